@@ -2,6 +2,7 @@
 // every verb is answered by a new state. No React here.
 
 import type { DiceVersion } from '../engine/dice.ts'
+import type { ClusterKit } from '../sim/cluster/cluster.ts'
 import type { RuleSwitch, SettingSpec, Symbols } from '../sim/define.ts'
 import type { RunDocument } from '../sim/document.ts'
 import type { Command, Intervention } from '../sim/engineTypes.ts'
@@ -58,6 +59,8 @@ export interface SimCard {
   /** How long its futures are, where that is not as for all others. */
   readonly futureUs: number | null
   readonly symbols: Symbols
+  /** What a cluster of one’s own is built from; null where there is no board. */
+  readonly kit: ClusterKit | null
   /** Marks of its runs that one can go on to. */
   readonly marks: readonly MarkUntil[]
 }
@@ -129,6 +132,14 @@ export interface LineProblem {
   readonly to: number
 }
 
+/** What was done to a line, where more is known of it than the new text. */
+export interface LineEdit {
+  /** For undo: "Add n4". */
+  readonly title?: string
+  /** New names by old ones: what was done to a node follows it. */
+  readonly renamed?: Readonly<Record<string, string>>
+}
+
 /** Where the playhead should go. */
 export type Target =
   | { readonly row: number }
@@ -157,6 +168,8 @@ export interface Lab {
    * branch of its own, and the run it left stays as it was.
    */
   inject(command: Command): Promise<LabState>
+  /** Several at once, undone as one: “Lose dublin”. */
+  injectAll(title: string, commands: readonly Command[]): Promise<LabState>
   /** Disables, moves, copies, reorders or deletes interventions, planned ones too. What comes of it is a branch. */
   editInterventions(edit: InterventionEdit): Promise<LabState>
   /**
@@ -174,7 +187,7 @@ export interface Lab {
   redo(): Promise<LabState>
   setSeed(seed: string): Promise<LabState>
   /** Another system, as a line of text, in the place of the one on show. */
-  setLine(line: string): Promise<LabState>
+  setLine(line: string, edit?: LineEdit): Promise<LabState>
   /** Before the run began, as against `inject({ kind: 'set' })` in its middle. */
   setAtStart(change: {
     readonly settings?: Readonly<Record<string, number | boolean | string>>

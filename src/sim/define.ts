@@ -7,6 +7,7 @@ import type { Json, Scalar } from '../engine/json.ts'
 import type { NodeView, Observer, Operation, Violation } from '../engine/observer.ts'
 import type { AnyProcess, Message, NodeId, Order, Settings } from '../engine/process.ts'
 import type { IsAnswer } from './answers.ts'
+import type { ClusterKit } from './cluster/cluster.ts'
 import { evenNetwork, steadyDisk } from './commonSettings.ts'
 import type { FaultPlan } from './faultPlan.ts'
 import type { FlowPicture } from './flowPicture.ts'
@@ -155,6 +156,8 @@ export interface Sim {
   }
   /** Makes its nodes from a line of text (see topology.ts), where it can. */
   readonly nodesOf?: (line: string) => NodesReading
+  /** What people can build a cluster of it from. Left out: it has no board. */
+  readonly kit?: ClusterKit
   readonly processes: Readonly<Record<string, AnyProcess>>
   /** Names of the processes that are the system; the others are its clients. */
   readonly servers: readonly string[]

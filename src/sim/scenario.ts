@@ -5,6 +5,7 @@ import type { Command, Intervention } from '../engine/intervention.ts'
 import type { Json, Scalar } from '../engine/json.ts'
 import type { NodeView, Operation, Violation } from '../engine/observer.ts'
 import type { Plan, Settings } from '../engine/process.ts'
+import type { BoardPlace } from './cluster/cluster.ts'
 
 export interface ScenarioNode {
   readonly id: string
@@ -14,6 +15,11 @@ export interface ScenarioNode {
   readonly disk?: Json
   /** Its own options, where its process has any. */
   readonly plan?: Plan
+  readonly region?: string
+  /** One way from its region to each of the others, by their names. */
+  readonly distancesUs?: Readonly<Record<string, number>>
+  /** Where somebody has put it. No run depends on it. */
+  readonly place?: BoardPlace
 }
 
 /** A moment of a recorded run: the row of an event, -1 before the first. */

@@ -41,15 +41,19 @@ export function problemWithStart(
   return commands.map((command) => commandProblem(place, command)).find((problem) => problem !== null) ?? null
 }
 
-/** What is done at this moment of a run, as an intervention; what is wrong with it where it cannot be done. */
-export function deedHere(
+/** What is done at this moment of a run, as interventions; what is wrong with it where it cannot be done. */
+export function deedsHere(
   place: Place,
   document: RunDocument,
   world: World,
-  command: Command,
-): Intervention | string {
-  const deed = { id: freshId(document, place.scenario), ...placeHere(world), do: command }
-  return problemWithAll(place, [deed], document.added.length) ?? deed
+  commands: readonly Command[],
+): readonly Intervention[] | string {
+  const deeds: Intervention[] = []
+  for (const command of commands) {
+    const id = freshId({ ...document, added: [...document.added, ...deeds] }, place.scenario)
+    deeds.push({ id, ...placeHere(world), do: command })
+  }
+  return problemWithAll(place, deeds, document.added.length) ?? deeds
 }
 
 /** After all that has happened at this microsecond. */

@@ -40,7 +40,7 @@ export function contrastRecipe(document: RunDocument, scenario: Scenario, isOn: 
 }
 
 /** Another system from the start on, with everything that can still be done to it. The scenario’s own line is not kept. */
-export function lineRecipe(place: Place, line: string): Recipe {
+export function lineRecipe(place: Place, line: string, _renamed: Readonly<Record<string, string>>): Recipe {
   const other = placeOf(place, { line })
   return (draft) => {
     const isStock = line === place.scenario.line

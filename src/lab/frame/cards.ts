@@ -42,6 +42,7 @@ export function simCard(sim: Sim): SimCard {
     settings,
     rules,
     symbols,
+    kit: sim.kit ?? null,
     marks: marksOf(sim),
     futureUs: sim.ending?.afterUs ?? null,
     alignable: alignable === null ? null : { timer: alignable.timer, title: alignable.title },

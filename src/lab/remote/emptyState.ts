@@ -74,6 +74,7 @@ export function emptyState(): LabState {
       rules: [],
       alignable: null,
       futureUs: null,
+      kit: null,
       symbols: { letters: {} },
       marks: [],
     },

@@ -12,11 +12,11 @@ import {
 import type { Command, Intervention } from '../../sim/engineTypes.ts'
 import type { LinkReading } from '../../sim/link.ts'
 import { isSameJson } from '../../sim/sameJson.ts'
-import { deedHere, problemWithAll, problemWithStart, type StartChange } from '../document/checks.ts'
+import { deedsHere, problemWithAll, problemWithStart, type StartChange } from '../document/checks.ts'
 import { hasContrast } from '../document/contrast.ts'
 import { editInterventions, type InterventionEdit } from '../document/interventionEdits.ts'
 import { contrastRecipe, lineRecipe, listRecipe, type Recipe, startRecipe } from '../document/recipes.ts'
-import type { Target, Trouble } from '../lab.ts'
+import type { LineEdit, Target, Trouble } from '../lab.ts'
 import { titleFor } from '../timeline/runInfo.ts'
 import type { Playhead } from '../timeline/seek.ts'
 import { troubleOf } from '../words/trouble.ts'
@@ -74,16 +74,25 @@ export class Session extends SessionQueries {
 
   /** Adds an intervention at the playhead and stands on it, to see what it did. */
   inject(command: Command): void {
+    this.injectAll(null, [command])
+  }
+
+  /** Several at once, as one thing to undo. Without a title it is called after the last. */
+  injectAll(title: string | null, commands: readonly Command[]): void {
     const { recording, document } = this
     const { sim, scenario } = recording.place
-    const deed = recording.fullAt(this.playhead) ?? deedHere(recording.place, document, this.world(), command)
-    if (typeof deed === 'string') return this.refuse(deed, JSON.stringify(command))
-    this.edit(titleFor(sim, command, interventionsOf(document, scenario)), (draft) => {
-      draft.added.push(structuredClone(deed) as never)
+    const deeds =
+      recording.fullAt(this.playhead) ?? deedsHere(recording.place, document, this.world(), commands)
+    if (typeof deeds === 'string')
+      return this.refuse(deeds, commands.map((one) => JSON.stringify(one)).join('\n'))
+    const last = deeds.at(-1)
+    if (last === undefined) return
+    this.edit(title ?? titleFor(sim, last.do, interventionsOf(document, scenario)), (draft) => {
+      draft.added.push(...(structuredClone(deeds) as never[]))
     })
-    const row = this.recording.chronicle.deeds.get(deed.id)
+    const row = this.recording.chronicle.deeds.get(last.id)
     if (row === undefined) return
-    this.playhead = { row, us: deed.atUs }
+    this.playhead = { row, us: last.atUs }
     this.branches.arrivedAt(this.playhead)
   }
 
@@ -112,11 +121,11 @@ export class Session extends SessionQueries {
   }
 
   /** What was done to nodes that are no longer there is left out. */
-  setLine(line: string): void {
+  setLine(line: string, { title = 'Change the system', renamed = {} }: LineEdit = {}): void {
     const place = stockPlaceOf(this.sims, this.document)
     const problem = lineProblem(place, line)
     if (problem !== null) return this.refuse(problem, line)
-    this.edit('Change the system', lineRecipe(place, line))
+    this.edit(title, lineRecipe(place, line, renamed), 'list')
   }
 
   setAtStart(change: StartChange): void {
