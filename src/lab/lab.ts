@@ -7,6 +7,7 @@ import type { RuleSwitch, SettingSpec, Symbols } from '../sim/define.ts'
 import type { RunDocument } from '../sim/document.ts'
 import type { Command, Intervention } from '../sim/engineTypes.ts'
 import type { LoadPoint } from '../sim/knee.ts'
+import type { OwnQuestion, OwnStory, StoryMoment } from '../sim/ownStory.ts'
 import type { PlacingAsk, PlacingPicture } from '../sim/placing.ts'
 import type { WhyNotQuestion } from '../sim/question.ts'
 import type { RequestReport, WhichRequest } from '../sim/requestPicture.ts'
@@ -23,6 +24,7 @@ import type { AsidePicture, BranchPicture } from './session/branches.ts'
 import type { Against, ComparisonPicture } from './session/comparison.ts'
 import type { Kept } from './session/kept.ts'
 import type { Tree } from './session/tree.ts'
+import type { ProbeResult, Script } from './story/script.ts'
 import type { Reached, UntilOptions } from './until/runUntil.ts'
 import type { MarkUntil, Until } from './until/until.ts'
 import type { Judgement } from './verdicts/judgement.ts'
@@ -84,6 +86,12 @@ export interface LabState {
   readonly sim: SimCard
   /** The system on show as text, and whether people may write another; null where it has no such text. */
   readonly line: { readonly text: string; readonly isOwn: boolean } | null
+  /** The story of one's own as its author edits it; null without one, and for whoever was handed the run. */
+  readonly story: OwnStory | null
+  /** What is told was written in the page, not in the scenario. */
+  readonly isOwnStory: boolean
+  /** The run is a candidate's or an audience's: while its question is open, nothing behind it is shown. */
+  readonly isHanded: boolean
   readonly seed: string
   readonly dice: DiceVersion
   readonly run: RunInfo
@@ -196,6 +204,16 @@ export interface Lab {
   /** The same seed with the scenario's one thing changed, from its opening, as one undoable action; `false` takes it back. */
   contrast(isOn?: boolean): Promise<LabState>
   predict(choice: number | 'skip'): Promise<LabState>
+  /** Tells this story over the run; null for the scenario's. `isTyping`: edits with one title in a row are undone as one. */
+  setStory(story: OwnStory | null, title?: string, isTyping?: boolean): Promise<LabState>
+  /** Goes to the opening of the story, with its question open again. */
+  rehearse(): Promise<LabState>
+  /** The playhead, as a story names it. */
+  storyMoment(): Promise<StoryMoment>
+  /** What the run says to a question; null if it has no probe. */
+  probe(question: OwnQuestion): Promise<ProbeResult | null>
+  /** Steps, notes and the right answer, for the speaker. */
+  script(): Promise<Script>
   /** Lines of the feed for the rows in [from, to). */
   feed(from: number, to: number): Promise<readonly FeedLine[]>
   /** What a person may do to a node, or to nothing in particular (null), at the playhead. */
@@ -221,8 +239,15 @@ export interface Lab {
   /** State of one node, or of all, as plain JSON. */
   state(node?: string): Promise<unknown>
   fingerprint(): Promise<string>
-  /** `see` is what the page shows, as it stands in the link. */
-  link(options?: { readonly at?: 'start' | 'playhead'; readonly see?: readonly string[] }): Promise<string>
+  /**
+   * `see` is what the page shows, as it stands in the link. `for` the audience it has no notes and no branches, its
+   * question is open, and it begins at the start unless `at` says otherwise.
+   */
+  link(options?: {
+    readonly at?: 'start' | 'playhead'
+    readonly see?: readonly string[]
+    readonly for?: 'audience'
+  }): Promise<string>
   /** The whole run as a file; `open` takes the text of a 'run'. */
   export(format: Format): Promise<ExportedFile>
   /** What a fault touched, by its id: every message, timer, write and operation. Null for what is no fault. */

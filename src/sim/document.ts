@@ -9,7 +9,8 @@ import type { WorldSpec } from '../engine/world.ts'
 import { checkRule, checkSetting, startSettings, worldSpec } from './build.ts'
 import type { Sim } from './define.ts'
 import { nearest } from './nearest.ts'
-import { grouped, oneSentence, quoted } from './result.ts'
+import { type Handout, type OwnStory, readHandout, readStory } from './ownStory.ts'
+import { grouped, oneSentence, quoted, type Result } from './result.ts'
 import type { Scenario } from './scenario.ts'
 import { complaint, documentSchema, parseIntervention } from './schema.ts'
 
@@ -23,8 +24,8 @@ export interface SavedMoment {
 }
 
 export interface RunDocument {
-  /** 3 with a line of its own, which earlier versions do not know. */
-  readonly v: 2 | 3
+  /** The earliest version that knows all of it: 3 with a line of its own, 4 with a story or as a handout. */
+  readonly v: 2 | 3 | 4
   readonly sim: string
   readonly scenario: string
   /** Its own nodes, as a line of text; left out where they are those of the scenario. */
@@ -46,6 +47,9 @@ export interface RunDocument {
   readonly fingerprint: string | null
   /** Along the way there, so that it can be said from where on the other version differs (see marks.ts). */
   readonly marks: readonly string[]
+  /** Told in the place of the scenario's. */
+  readonly story?: OwnStory
+  readonly handout?: Handout
 }
 
 /** What was read. `document` can always be run; `problem` is a sentence when it is not what was asked for. */
@@ -85,9 +89,20 @@ export function stockDocument({ sim, scenario }: Place, dice: DiceVersion = LATE
   }
 }
 
-/** The run alone, wherever one stands in it. */
+/** The run alone, wherever one stands in it and whatever is told over it. */
 export function withoutPlayhead(document: RunDocument): RunDocument {
-  return { ...document, at: null, fingerprint: null, marks: [] }
+  return { ...withStory(document, null, null), at: null, fingerprint: null, marks: [] }
+}
+
+/** With this story and handout in the place of what it has. */
+export function withStory(
+  document: RunDocument,
+  story: OwnStory | null,
+  handout: Handout | null,
+): RunDocument {
+  const { story: _story, handout: _handout, ...run } = document
+  if (story === null && handout === null) return { ...run, v: run.line === undefined ? 2 : 3 }
+  return { ...run, v: 4, ...(story !== null && { story }), ...(handout !== null && { handout }) }
 }
 
 /** The first scenario there is: what a person gets who asked for nothing, or for something unknown. */
@@ -166,16 +181,16 @@ export function readDocument(value: unknown, sims: readonly Sim[]): Reading {
   const stock = findPlace(sims, output.scenario)
   if (stock === null) return unread(sims, unknownScenario(sims, output.scenario))
   const problems: string[] = []
-  const { line, ...rest } = output
+  const { line, story, handout, ...rest } = output
   const problem = line === undefined ? null : lineProblem(stock, line)
   if (problem !== null) problems.push(problem)
   const own = line === undefined || problem !== null || line === stock.scenario.line ? {} : { line }
   const place = placeOf(stock, own)
   const added = goodInterventions(place, output.added, problems)
-  const document: RunDocument = {
+  const run: RunDocument = {
     ...rest,
     ...own,
-    v: 'line' in own ? 3 : 2,
+    v: 2,
     sim: place.sim.id,
     scenario: place.scenario.id,
     settings: goodSettings(place.sim, output.settings, problems),
@@ -184,7 +199,19 @@ export function readDocument(value: unknown, sims: readonly Sim[]): Reading {
     added,
     disabled: goodDisabled([...place.scenario.interventions, ...added], output.disabled, problems),
   }
+  const document = withStory(
+    run,
+    goodPart(story, readStory, problems),
+    goodPart(handout, readHandout, problems),
+  )
   return { document, problem: problems.length === 0 ? null : oneSentence(problems) }
+}
+
+function goodPart<T>(value: unknown, read: (value: unknown) => Result<T>, problems: string[]): T | null {
+  if (value === undefined || value === null) return null
+  const part = read(value)
+  if (!part.ok) problems.push(part.error)
+  return part.ok ? part.value : null
 }
 
 function goodSettings(sim: Sim, settings: Settings, problems: string[]): Settings {

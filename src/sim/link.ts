@@ -23,19 +23,18 @@ import { type Family, unpackFamily } from './family.ts'
 import { readMarks } from './marks.ts'
 import { unpackInterventions } from './pack.ts'
 import { asWritten } from './pasted.ts'
-import { payloadOf, readPayload, writePayload } from './payload.ts'
+import { ownPartOf, payloadOf, readPayload, writePayload } from './payload.ts'
 import { oneSentence, quoted } from './result.ts'
 import { readSavedRun } from './savedRun.ts'
 import { LONGEST_US } from './schema.ts'
 
 /**
  * What may stand in a link. Version 1 had no `see`, no `w`, and in `x` no branches; until version 3 there were only the
- * first dice, and `dice` was not named. `line` came with version 4. A link with nothing but a scenario and its start does without `v`.
+ * first dice, and `dice` was not named. `line` came with version 4; stories, handouts and long lines in `x` with version 5.
+ * A link with nothing but a scenario and its start does without `v`.
  */
 const KEYS = ['line', 'seed', 'dice', 'set', 'off', 'on', 't', 'e', 'see', 'f', 'w', 'x', 'v']
-const VERSION = 4
-/** Links without a line of their own are still those of version 3. */
-const VERSION_WITHOUT_LINE = 3
+const VERSION = 5
 
 /** What was read, with the runs that came with it; without them it stands alone. */
 export interface LinkReading extends Reading {
@@ -60,7 +59,8 @@ export async function writeLink(
   const { scenario } = scenarioOf(sims, document)
   const query: [string, string][] = []
   const { seed, dice, line } = document
-  if (line !== undefined) query.push(['line', line])
+  const own = ownPartOf(document)
+  if (line !== undefined && own?.line === undefined) query.push(['line', line])
   if (seed !== stockSeed(scenario, dice)) query.push(['seed', seed])
   query.push(['dice', String(dice)])
   for (const [key, value] of Object.entries(document.settings)) query.push(['set', `${key}:${value}`])
@@ -76,8 +76,9 @@ export async function writeLink(
   const isMarked = document.marks.length > 0 && (document.fingerprint !== null || payload !== null)
   if (isMarked) query.push(['w', document.marks.join('')])
   if (payload !== null) query.push(['x', await writePayload(payload)])
-  const version = line === undefined ? VERSION_WITHOUT_LINE : VERSION
-  if (line !== undefined || see.length > 0 || isMarked || family !== null) query.push(['v', String(version)])
+  // The earliest version that knows all of it.
+  const version = own !== null ? VERSION : line === undefined ? 3 : 4
+  if (version > 3 || see.length > 0 || isMarked || family !== null) query.push(['v', String(version)])
   const text = query.map(([key, value]) => `${key}=${escaped(value)}`).join('&')
   return `#/${scenario.id}?${text}`
 }
@@ -120,13 +121,15 @@ async function readFragment(
   const problems = strangeParts(query)
   const stock = stockDocument(place, readDice(query.get('dice'), otherwise, problems))
   const payload = await readPayload(query.get('x'), problems)
-  const line = query.get('line')
+  const line = query.get('line') ?? payload.own.line ?? null
   const draft = {
     ...stock,
     ...(line !== null && { line }),
     seed: readSeed(query.get('seed'), problems) ?? stock.seed,
     settings: readSettings(place, query.getAll('set'), problems),
     broken: [...stock.broken.filter((rule) => !query.getAll('on').includes(rule)), ...query.getAll('off')],
+    story: payload.own.story,
+    handout: payload.own.handout,
     planned: payload.planned,
     added: unpackInterventions(payload.added),
     disabled: payload.disabled,

@@ -1,5 +1,5 @@
-// The packed part of a link: interventions by hand, edits of the planned ones and the branches beside the run, as
-// JSON, deflated, in the characters of a link. What comes out is not judged here.
+// The packed part of a link: interventions by hand, edits of the planned ones, the branches beside the run, a story
+// of one's own and a long line, as JSON, deflated, in the characters of a link. What comes out is not judged here.
 
 import type { Json } from '../engine/json.ts'
 import { bytesToText, fromBase64Url, pack, textToBytes, toBase64Url, unpack } from './codec.ts'
@@ -13,14 +13,30 @@ interface Payload {
   readonly added: readonly unknown[]
   readonly disabled: unknown
   readonly family: unknown
+  readonly own: { readonly line?: unknown; readonly story?: unknown; readonly handout?: unknown }
 }
 
-const NO_PAYLOAD: Payload = { planned: {}, added: [], disabled: [], family: null }
+const NO_PAYLOAD: Payload = { planned: {}, added: [], disabled: [], family: null, own: {} }
+
+/** A longer line is packed: nobody reads it in an address, where its signs take three characters each. */
+const LONGEST_READABLE_LINE = 200
+
+/** What is packed since version 5 of links; null where there is nothing of the kind. */
+export function ownPartOf({ line = '', story, handout }: RunDocument): Payload['own'] | null {
+  const own = {
+    ...(line.length > LONGEST_READABLE_LINE && { line }),
+    ...(story && { story }),
+    ...(handout && { handout }),
+  }
+  return Object.keys(own).length === 0 ? null : own
+}
 
 /** What has to be packed; null for a run that can be told without it. */
 export function payloadOf(document: RunDocument, family: Family | null): readonly Json[] | null {
   const { added, planned, disabled } = document
   const parts: Json[] = [packInterventions(added), planned, disabled]
+  const own = ownPartOf(document)
+  if (own !== null) return [...parts, family && packFamily(family, document), own as Json]
   if (family !== null) return [...parts, packFamily(family, document)]
   const last = parts.findLastIndex((part) => Object.keys(part as object).length > 0)
   return last < 0 ? null : parts.slice(0, last + 1)
@@ -41,8 +57,11 @@ export async function readPayload(text: string | null, problems: string[]): Prom
 }
 
 /** Older links have fewer of them. */
-function readParts([added, planned = {}, disabled = [], family = null]: [unknown[], ...unknown[]]): Payload {
-  return { added, planned, disabled, family }
+function readParts([added, planned = {}, disabled = [], family = null, own]: [
+  unknown[],
+  ...unknown[],
+]): Payload {
+  return { added, planned, disabled, family, own: own ?? {} }
 }
 
 async function decoded(text: string): Promise<unknown> {

@@ -133,7 +133,7 @@ const mark = v.pipe(v.string(), v.regex(/^[\w-]{3}$/, 'expected 3 characters'))
 const moved = v.strictObject({ atUs: timeUs, after: v.exactOptional(count) })
 
 export const documentSchema = v.object({
-  v: v.picklist([1, 2, 3]),
+  v: v.picklist([1, 2, 3, 4]),
   sim: name,
   scenario: name,
   line: v.exactOptional(v.pipe(v.string(), v.maxLength(LONGEST_LINE))),
@@ -151,6 +151,9 @@ export const documentSchema = v.object({
   ),
   fingerprint: v.nullable(v.pipe(v.string(), v.regex(/^[0-9a-f]{16}$/, 'expected 16 hex digits'))),
   marks: v.optional(v.pipe(v.array(mark), v.maxLength(MOST_MARKS)), []),
+  // Judged apart, so that a damaged story does not cost the run.
+  story: v.optional(v.unknown()),
+  handout: v.optional(v.unknown()),
 })
 
 /** The first complaint of a failed parse: "do.probability is 7: expected …". */

@@ -56,6 +56,7 @@ const SIM: SimCard = {
   blurb:
     'Raft, as in the paper: leader election and a replicated log. Every guarantee is checked after every event.',
   symbols: { letters: { L: 'leader' } },
+  kit: null,
   sheet: {
     simulated: ['Elections, replication, commit'],
     simplified: ['One key space'],
@@ -139,6 +140,9 @@ export function createFakeLab({ hasPrediction = false, isBroken = false } = {}):
       scenario: CARDS[0]!,
       sim: SIM,
       line: null,
+      story: null,
+      isOwnStory: false,
+      isHanded: false,
       seed: '48213',
       dice: 2,
       run: {
@@ -243,6 +247,12 @@ export function createFakeLab({ hasPrediction = false, isBroken = false } = {}):
           : {},
       ),
     startAgain: () => renew(),
+    injectAll: () => renew(),
+    setStory: (story) => renew({ story }),
+    rehearse: () => renew(),
+    storyMoment: async () => ({ us: state.frame.atUs, after: 0 }),
+    probe: async () => null,
+    script: async () => ({ notes: '', steps: [], question: null }),
     seek: (target) => {
       if ('us' in target) goTo(target.us)
       else goTo(rowOf(target) * STEP_US)

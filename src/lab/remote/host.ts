@@ -21,7 +21,7 @@ interface HostVerbs {
 }
 
 /** The page can call every method of the session on show by its name. */
-export type Verbs = Omit<Session, 'document' | 'state' | 'open'> & HostVerbs
+export type Verbs = Omit<Session, 'document' | 'state' | 'curtain' | 'open'> & HostVerbs
 export type Verb = keyof Verbs
 /** What the page is told. */
 export type Told<V extends Verb> = Awaited<ReturnType<Verbs[V]>>
@@ -45,6 +45,8 @@ export class Host {
   async answer(call: Call): Promise<Answer> {
     if (call.verb === 'open') return this.open(...call.args)
     const session = await this.sessionNow()
+    if (isHeldBack(session, call))
+      return this.recover(session, { sentence: ANSWER_FIRST, original: '', isKept: true })
     try {
       return { value: await this.act(session, call), state: session.state }
     } catch (error) {
@@ -60,7 +62,7 @@ export class Host {
       const sims = await this.registry.of(text)
       const reading = await readRun(text, sims)
       if (reading.isUnread && before !== null) return this.keep(before, reading.problem ?? '', text)
-      if (before?.document.scenario === reading.document.scenario) before.open(reading, text)
+      if (before !== null && canGoOn(before, reading)) before.open(reading, text)
       else this.session = (await resumed(sims, reading, text, kept)) ?? new Session(sims, reading, text)
       return { value: null, state: this.session!.state }
     } catch (error) {
@@ -120,6 +122,38 @@ export class Host {
       return { value: null, state: this.session.state, problem: trouble.sentence }
     }
   }
+}
+
+/** A handed run has a session of its own: no undo and no branch leads from it to the author's, or to another candidate's. */
+function canGoOn(session: Session, { document }: LinkReading): boolean {
+  const isHanded = session.state.isHanded || document.handout !== undefined
+  return session.document.scenario === document.scenario && !isHanded
+}
+
+const ANSWER_FIRST = 'Answer the question first: until then the run stays as it was handed over.'
+
+/** Verbs that would tell of the future, or change what the question is about. */
+const AFTER_THE_ANSWER: readonly Verb[] = [
+  'inject',
+  'injectAll',
+  'editInterventions',
+  'setInterventions',
+  'setSeed',
+  'setLine',
+  'setAtStart',
+  'contrast',
+  'compare',
+  'practise',
+  'export',
+  'script',
+  'probe',
+  'tryLoad',
+]
+
+function isHeldBack(session: Session, { verb, args }: Call): boolean {
+  if (session.curtain === null || !AFTER_THE_ANSWER.includes(verb)) return false
+  // What the story itself asks to be pressed leads to its question.
+  return verb !== 'inject' || !isSameJson(args[0], session.state.press?.does)
 }
 
 /** The session that was kept, as it was left; null where there is none of this scenario, or another version kept it. */

@@ -40,7 +40,7 @@ function ancestry(branches: Branches, branch: Branch | null): readonly Branch[] 
 /** The tree that a link begins: its run alone, or the runs it came from with it on show. */
 export function treeOf({ document, family }: LinkReading, scenario: Scenario): Branches {
   const main = family?.branches[0]?.document ?? withoutPlayhead(document)
-  const branches = new Branches(scenario, seedling(main))
+  const branches = new Branches(scenario, seedling(main, document.story, document.handout !== undefined))
   if (family !== undefined) branches.go(plant(branches, family).shown)
   return branches
 }

@@ -4,6 +4,7 @@
 
 import { produce } from 'immer'
 import type { RunDocument } from '../../sim/document.ts'
+import type { OwnStory } from '../../sim/ownStory.ts'
 import { isSameJson } from '../../sim/sameJson.ts'
 import type { Scenario } from '../../sim/scenario.ts'
 import { firstDifferenceUs } from '../document/difference.ts'
@@ -78,6 +79,14 @@ export class Branches {
     for (let branch: Branch | null = this.current; branch !== null; branch = this.grewFrom(branch))
       if (branch.task !== undefined) return branch.task
     return null
+  }
+
+  get story(): OwnStory | null {
+    return this.version.story ?? null
+  }
+
+  get isHanded(): boolean {
+    return this.tree.isHanded === true
   }
 
   get canUndo(): boolean {
@@ -158,8 +167,13 @@ export class Branches {
 
   /** Where the edit just made came to stand, for redo. */
   arrivedAt(playhead: Playhead): void {
-    const version = { ...this.version, after: { branch: this.tree.current, playhead } }
-    this.change({ versions: this.tree.versions.map((one) => (one === this.version ? version : one)) })
+    this.amend({ after: { branch: this.tree.current, playhead } })
+  }
+
+  /** Another story over all runs. Without a title it is part of the latest deed, and undone with it. */
+  tell(story: OwnStory | null, title: string | null): void {
+    if (title !== null) this.did(title, this.all)
+    this.amend({ story })
   }
 
   /** Takes the latest deed back. Gives where to stand, null where nothing moves. */
@@ -269,7 +283,7 @@ export class Branches {
     const isGone = !branches.some(({ id }) => id === current)
     const before =
       after === null && !isGone ? null : { branch: current, playhead: after?.playhead ?? this.playhead }
-    const version = { title, branches, of, before, after }
+    const version = { title, branches, story: this.story, of, before, after }
     const latest = [...versions.slice(0, at + 1), version].slice(-MOST_DEEDS - 1)
     this.change({ versions: latest, at: latest.length - 2 })
     this.redo()
@@ -282,6 +296,11 @@ export class Branches {
     this.tree.visits[id] = { ...this.tree.visits[id]!, turn: turns }
     this.change({ current: id, turns })
     return playhead
+  }
+
+  private amend(changed: Partial<Version>): void {
+    const version = { ...this.version, ...changed }
+    this.change({ versions: this.tree.versions.map((one) => (one === this.version ? version : one)) })
   }
 
   private change(changed: Partial<Tree>): void {

@@ -1,6 +1,5 @@
 // A prediction asked of the person: what they chose, what of it is shown, and how far the run may be known meanwhile.
 
-import type { Scenario } from '../../sim/scenario.ts'
 import type { Horizon } from '../diagram/known.ts'
 import type { LabState } from '../lab.ts'
 import type { Playhead } from '../timeline/seek.ts'
@@ -15,7 +14,8 @@ export const UNASKED: PredictionChoice = { chosen: null, skipped: false }
 export const SKIPPED: PredictionChoice = { chosen: null, skipped: true }
 
 /** What was said to a story's question. */
-export function chosen(choice: number | 'skip', { predict }: Scenario): PredictionChoice {
+export function chosen(choice: number | 'skip', { telling, place }: Recording): PredictionChoice {
+  const predict = telling.predict ?? place.scenario.predict
   const isOption = choice !== 'skip' && predict?.options[choice] !== undefined
   return isOption ? { chosen: choice, skipped: false } : SKIPPED
 }
@@ -33,7 +33,7 @@ export function predictionState(
   if (telling.predict === null) return null
   const isOpen = chosen === null && !skipped
   const feedback = chosen === null ? null : (telling.feedback[chosen] ?? null)
-  return { chosen, skipped, feedback, answer: isOpen ? null : telling.answer }
+  return { chosen, skipped, feedback, answer: isOpen || telling.answer < 0 ? null : telling.answer }
 }
 
 /** The row of the question that one would go past without having been asked; null if there is none. */

@@ -2,9 +2,10 @@
 // The checkers, the writers of files and the like are loaded when they are first asked for.
 
 import type { Sim } from '../../sim/define.ts'
-import type { Place, RunDocument } from '../../sim/document.ts'
+import { type Place, type RunDocument, withStory } from '../../sim/document.ts'
 import type { LoadPoint } from '../../sim/knee.ts'
 import { writeLink } from '../../sim/link.ts'
+import { type OwnQuestion, type StoryMoment, withoutNotes } from '../../sim/ownStory.ts'
 import type { PlacingAsk, PlacingPicture } from '../../sim/placing.ts'
 import type { WhyNotQuestion } from '../../sim/question.ts'
 import type { RequestLook, RequestReport, WhichRequest } from '../../sim/requestPicture.ts'
@@ -14,11 +15,14 @@ import type { ExportedFile, Format } from '../export/format.ts'
 import { cardsOf } from '../frame/cards.ts'
 import { stateOf } from '../frame/inspect.ts'
 import { menuFor } from '../frame/menu.ts'
-import type { FeedLine, MenuItem } from '../frame.ts'
+import type { FeedLine, MenuItem, RunInfo } from '../frame.ts'
 import type { ImpactPicture } from '../impact/picture.ts'
 import type { LabState, LineProblem, Trouble } from '../lab.ts'
 import type { PracticePicture } from '../practice/picture.ts'
 import type { LocalView } from '../seen/localView.ts'
+import { beforeCurtain } from '../story/curtain.ts'
+import { momentAt } from '../story/ownTelling.ts'
+import type { ProbeResult, Script } from '../story/script.ts'
 import type { Playhead } from '../timeline/seek.ts'
 import type { Looked, Search } from '../until/search.ts'
 import type { Judgement } from '../verdicts/judgement.ts'
@@ -49,7 +53,7 @@ export class SessionQueries {
   protected localView: LocalView | null = null
   /** What the page was told last; null when something has changed since. */
   protected shown: LabState | null = null
-  private readonly cards: ReturnType<typeof cardsOf>
+  protected cards: ReturnType<typeof cardsOf>
 
   protected constructor(sims: readonly Sim[], place: Place, branches: Branches) {
     this.sims = sims
@@ -64,8 +68,9 @@ export class SessionQueries {
   }
 
   get state(): LabState {
-    const { recording, branches, playhead, comparison, prediction, trouble, cards, localView } = this
-    this.shown ??= compose({
+    if (this.shown !== null) return this.shown
+    const { recording, branches, playhead, comparison, prediction, trouble, cards, localView, curtain } = this
+    const whole = compose({
       recording,
       branches,
       playhead,
@@ -75,11 +80,33 @@ export class SessionQueries {
       cards,
       localView,
     })
+    this.shown = curtain === null ? whole : beforeCurtain(whole, curtain, recording)
     return this.shown
   }
 
+  /** The open question of a handed run, behind which nothing may be known; null otherwise. */
+  get curtain(): RunInfo['predict'] {
+    return this.branches.isHanded && this.prediction === UNASKED ? this.recording.telling.predict : null
+  }
+
+  storyMoment(): StoryMoment {
+    return momentAt(this.recording.timeline.trace, this.playhead)
+  }
+
+  async probe(question: OwnQuestion): Promise<ProbeResult | null> {
+    const { probeResultOf } = await import('../story/script.ts')
+    // More of the run may be recorded for it.
+    this.shown = null
+    return probeResultOf(this.recording, question)
+  }
+
+  async script(): Promise<Script> {
+    const { scriptOf } = await import('../story/script.ts')
+    return scriptOf(this.recording, this.branches.story)
+  }
+
   feed(from: number, to: number): readonly FeedLine[] {
-    return this.recording.feed(from, to)
+    return this.recording.feed(from, Math.min(to, (this.curtain?.row ?? to) + 1))
   }
 
   menu(node: string | null): readonly MenuItem[] {
@@ -118,6 +145,8 @@ export class SessionQueries {
   async look(search: Search): Promise<Looked> {
     const { look } = await import('../until/search.ts')
     const { recording, comparison, branches, prediction, playhead } = this
+    if (this.curtain !== null && search.step === 1)
+      return { kind: 'problem', says: 'answer the question first' }
     // More of the run may be recorded for it.
     this.shown = null
     const partingRow = () => comparison?.partsAt(recording, branches)
@@ -172,9 +201,17 @@ export class SessionQueries {
   /** With the branches this one came from, and `see`: what the page shows. */
   link(at: 'start' | 'playhead' = 'playhead', see: readonly string[] = []): Promise<string> {
     const { recording, branches } = this
-    const atStart = { ...this.document, marks: recording.marks(recording.timeline.rows) }
+    const atStart = { ...this.withWhatIsTold(), marks: recording.marks(recording.timeline.rows) }
     const family = familyOf(branches, this.comparison?.against ?? null)
     return writeLink(at === 'start' ? atStart : this.documentHere(), this.sims, { family, see })
+  }
+
+  /** Without notes and branches, and with the question open. */
+  audienceLink(at: 'start' | 'playhead' = 'start', see: readonly string[] = []): Promise<string> {
+    const { story } = this.branches
+    const atStart = { ...this.document, marks: this.recording.marks(this.recording.timeline.rows) }
+    const run = at === 'start' ? atStart : { ...atStart, at: this.documentHere().at }
+    return writeLink(withStory(run, story && withoutNotes(story), { choice: null }), this.sims, { see })
   }
 
   /** The whole run as a file. Writers are loaded when they are first asked for. */
@@ -204,7 +241,13 @@ export class SessionQueries {
     const isAfterAll = this.recording.timeline.trace.rowAt(us) === row
     const at = { us, row: isAfterAll ? null : row }
     const marks = this.recording.marks(row + 1)
-    return { ...this.document, at, fingerprint: this.fingerprint(), marks }
+    return { ...this.withWhatIsTold(), at, fingerprint: this.fingerprint(), marks }
+  }
+
+  private withWhatIsTold(): RunDocument {
+    const { story, isHanded } = this.branches
+    const choice = this.prediction.skipped ? 'skip' : this.prediction.chosen
+    return withStory(this.document, story, isHanded ? { choice } : null)
   }
 
   private requestLook(): RequestLook {

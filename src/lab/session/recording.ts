@@ -38,13 +38,17 @@ const MOST_TRIES = 10
 export class Recording {
   readonly place: Place
   readonly timeline: Timeline
-  readonly telling: Telling
+  /** The scenario's story over this run. */
+  readonly stockTelling: Telling
   chronicle: Chronicle
   readonly document: RunDocument
   private origins: Origins
   private readonly editions: Editions
   private readonly interventions: readonly Intervention[]
   private readonly events: EventChanges
+  private ownTelling: Telling | null = null
+  /** What was done by hand, but not by whoever watches. */
+  private given: readonly Intervention[] = []
   private reachUs = 0
   private runInfo: RunInfo | null = null
   /** undefined until somebody asks. */
@@ -68,7 +72,7 @@ export class Recording {
       this.origins = new Origins(place.sim, isServer, this.timeline.trace)
       this.editions = new Editions()
       this.events = new EventChanges(place.sim, this.timeline)
-      this.telling = this.tell()
+      this.stockTelling = this.tell()
       return
     }
     const changeUs = firstChangeUs(from.interventions, this.interventions)
@@ -82,7 +86,20 @@ export class Recording {
     // A change after the scenario's end leaves its story as it was.
     const isToldAgain = changeUs !== null && changeUs <= place.scenario.durationUs
     this.record(place.scenario.durationUs)
-    this.telling = isToldAgain ? this.tell() : from.telling
+    this.stockTelling = isToldAgain ? this.tell() : from.stockTelling
+  }
+
+  get telling(): Telling {
+    return this.ownTelling ?? this.stockTelling
+  }
+
+  /** Another story over the same run; null for the scenario's. */
+  retell(telling: Telling | null, given: readonly Intervention[]): void {
+    if (telling === this.ownTelling && given.length === 0) return
+    this.ownTelling = telling
+    this.given = given
+    this.runInfo = null
+    this.narration = null
   }
 
   /**
@@ -274,7 +291,7 @@ export class Recording {
       sim,
       trace: this.timeline.trace,
       landmarkOf: (row) => marks.get(row) ?? null,
-      interventionOf: doersOf(this.interventions, scenario.interventions),
+      interventionOf: doersOf(this.interventions, [...scenario.interventions, ...this.given]),
     }
   }
 

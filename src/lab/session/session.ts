@@ -11,12 +11,16 @@ import {
 } from '../../sim/document.ts'
 import type { Command, Intervention } from '../../sim/engineTypes.ts'
 import type { LinkReading } from '../../sim/link.ts'
+import { type OwnStory, readStory } from '../../sim/ownStory.ts'
 import { isSameJson } from '../../sim/sameJson.ts'
 import { deedsHere, problemWithAll, problemWithStart, type StartChange } from '../document/checks.ts'
 import { hasContrast } from '../document/contrast.ts'
 import { editInterventions, type InterventionEdit } from '../document/interventionEdits.ts'
 import { contrastRecipe, lineRecipe, listRecipe, type Recipe, startRecipe } from '../document/recipes.ts'
+import { cardsOf } from '../frame/cards.ts'
 import type { LineEdit, Target, Trouble } from '../lab.ts'
+import { ownCard } from '../story/ownCard.ts'
+import { tellOwn } from '../story/ownTelling.ts'
 import { titleFor } from '../timeline/runInfo.ts'
 import type { Playhead } from '../timeline/seek.ts'
 import { troubleOf } from '../words/trouble.ts'
@@ -27,7 +31,7 @@ import { type Against, comparisonWith } from './comparison.ts'
 import type { Kept } from './kept.ts'
 import { chosen, questionBetween, SKIPPED, settled, UNASKED } from './prediction.ts'
 import { SessionQueries } from './queries.ts'
-import type { EditOf } from './tree.ts'
+import { type EditOf, MAIN } from './tree.ts'
 
 /** Each method can be called by the page, by its name. */
 export class Session extends SessionQueries {
@@ -39,6 +43,7 @@ export class Session extends SessionQueries {
       place,
       kept === null ? treeOf(reading, place.scenario) : new Branches(place.scenario, kept.tree),
     )
+    this.retell()
     if (kept === null) this.arrive(reading, original)
     else this.goOn(kept, reading, original)
   }
@@ -51,6 +56,7 @@ export class Session extends SessionQueries {
     const there = recording.seek(target, from)
     const row = asksFirst ? questionBetween(prediction, recording, from, there) : null
     this.playhead = row === null ? there : recording.seek({ row }, there)
+    this.stayBeforeCurtain()
     this.shown = null
   }
 
@@ -186,8 +192,28 @@ export class Session extends SessionQueries {
   }
 
   predict(choice: number | 'skip'): void {
-    this.prediction = chosen(choice, this.recording.place.scenario)
-    this.shown = null
+    // A candidate has seen the future since.
+    if (this.branches.isHanded && this.prediction !== UNASKED) return
+    this.prediction = chosen(choice, this.recording)
+    this.retell()
+  }
+
+  /** `isTyping`: edits with one title in a row are undone as one. */
+  setStory(story: OwnStory | null, title = 'Change the story', isTyping = false): void {
+    const { branches } = this
+    if (branches.isHanded) return this.refuse('only its author can change this story', JSON.stringify(story))
+    const read = story === null ? null : readStory(story)
+    if (read?.ok === false) return this.refuse(read.error, JSON.stringify(story))
+    const goesOn = isTyping && branches.lastTitle === title && !branches.canRedo
+    branches.tell(read?.value ?? null, goesOn ? null : title)
+    // Whoever writes a question is not held up by it.
+    this.prediction = SKIPPED
+    this.retell()
+  }
+
+  rehearse(): void {
+    if (!this.branches.isHanded) this.prediction = UNASKED
+    this.seek({ to: 'opening' })
   }
 
   /** Says what went wrong, until it is dismissed. */
@@ -201,11 +227,17 @@ export class Session extends SessionQueries {
     this.trouble = null
     this.prediction = reading.task === undefined ? UNASKED : settled(this.prediction)
     const document = withoutPlayhead(reading.document)
+    const { versions } = this.branches.whole
     if (reading.family !== undefined) this.branch(plant(this.branches, reading.family).shown)
     else if (reading.task !== undefined || !isSameJson(document, this.document)) {
       this.branches.startOver(this.playhead, document, reading.task)
       this.computeEdit()
     }
+    const { story = null } = reading.document
+    const isStartedOver = reading.family === undefined && versions !== this.branches.whole.versions
+    if (!isSameJson(story, this.branches.story))
+      this.branches.tell(story, isStartedOver ? null : 'Open another story')
+    this.retell()
     this.arrive(reading, original)
   }
 
@@ -228,7 +260,7 @@ export class Session extends SessionQueries {
   }
 
   private returnTo(playhead: Playhead | null): void {
-    if (playhead === null) this.shown = null
+    if (playhead === null) this.retell()
     else this.recompute(playhead)
   }
 
@@ -236,7 +268,25 @@ export class Session extends SessionQueries {
     this.recording = this.recordings.of(this.document)
     this.recording.extendTo(playhead.us)
     this.playhead = this.recording.stay(playhead)
+    this.retell()
+  }
+
+  /** Brings what is told up to date with the story and the run on show. */
+  private retell(): void {
+    const { recording, branches, recordings } = this
+    const { story, isHanded } = branches
+    const given = isHanded ? branches.named(MAIN)!.document : this.document
+    const original = () => (given === this.document ? recording : recordings.beside(given))
+    recording.retell(story && tellOwn(story, recording, original()), isHanded ? given.added : [])
+    const scenario = ownCard(cardsOf(stockPlaceOf(this.sims, given)).scenario, story, this.curtain !== null)
+    if (!isSameJson(scenario, this.cards.scenario)) this.cards = { ...this.cards, scenario }
     this.shown = null
+  }
+
+  private stayBeforeCurtain(): void {
+    const { curtain, playhead } = this
+    if (curtain !== null && playhead.row >= curtain.row)
+      this.playhead = { row: curtain.row, us: curtain.atUs }
   }
 
   private arrive(reading: LinkReading, original: string): void {
@@ -245,7 +295,10 @@ export class Session extends SessionQueries {
     // Its branches are planted by now, so they are only found again.
     if (reading.family !== undefined) this.compare(plant(this.branches, reading.family).against)
     this.shown = null
-    if (arrival.isPastQuestion && this.prediction === UNASKED) this.prediction = SKIPPED
+    const { handout } = reading.document
+    if (handout === undefined && arrival.isPastQuestion) this.prediction = settled(this.prediction)
+    if (handout !== undefined && handout.choice !== null) this.predict(handout.choice)
+    this.stayBeforeCurtain()
     if (arrival.reason !== null) this.refuse(arrival.reason, original)
   }
 
@@ -255,9 +308,9 @@ export class Session extends SessionQueries {
     // The link may be older than the latest deed, and then says nothing of this run.
     const isOfThis = isSameJson(withoutPlayhead(reading.document), this.document)
     const reason = isOfThis ? arrivalOf(this.recording, reading, playhead).reason : reading.problem
+    this.prediction = prediction ?? UNASKED
     this.recompute(playhead)
     this.branches.stood({ ...this.playhead, us: seenUs })
-    this.prediction = prediction ?? UNASKED
     this.compare(against)
     if (reason !== null) this.refuse(reason, original)
   }

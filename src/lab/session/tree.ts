@@ -3,6 +3,7 @@
 
 import type { RunDocument } from '../../sim/document.ts'
 import { MOST_BRANCHES } from '../../sim/family.ts'
+import type { OwnStory } from '../../sim/ownStory.ts'
 import type { Playhead } from '../timeline/seek.ts'
 
 export const MAIN = 'main'
@@ -39,6 +40,8 @@ export interface Stand {
 export interface Version {
   /** In the order in which they were made, the main line first. */
   readonly branches: readonly Branch[]
+  /** Told over all of them. */
+  readonly story?: OwnStory | null
   /** What was done: "Crash n1". */
   readonly title: string
   /** null for what was done to the tree alone. */
@@ -68,14 +71,16 @@ export interface Tree {
   readonly made: number
   readonly turns: number
   readonly visits: Record<string, Visit>
+  /** It is a candidate's or an audience's: the main line is what they were given. */
+  readonly isHanded?: boolean
 }
 
 /** A tree with nothing but its main line. */
-export function seedling(document: RunDocument): Tree {
+export function seedling(document: RunDocument, story: OwnStory | null = null, isHanded = false): Tree {
   const main = { id: MAIN, name: MAIN, isNamed: false, parent: null, madeUs: 0, document }
-  const version = { branches: [main], title: '', of: null, before: null, after: null }
+  const version = { branches: [main], story, title: '', of: null, before: null, after: null }
   const visits = { [MAIN]: { playhead: { row: -1, us: 0 }, seenUs: 0, turn: 0 } }
-  return { versions: [version], at: 0, current: MAIN, made: 0, turns: 0, visits }
+  return { versions: [version], at: 0, current: MAIN, made: 0, turns: 0, visits, isHanded }
 }
 
 /** With this one in the place of what it was. */

@@ -21,12 +21,14 @@ export interface Telling {
   readonly predict: RunInfo['predict']
   /** What each option of the question is answered with. */
   readonly feedback: readonly string[]
-  /** Index of the right option; -1 without a question. */
+  /** Index of the right option; -1 where none is right. */
   readonly answer: number
   readonly learnt: RunInfo['learnt']
   readonly openingRow: number
   /** The scenario's own thing to press does in this run what its label says. */
   readonly isPressTrue: boolean
+  /** Somebody wrote it in the page: its question need not stand at one of its steps. */
+  readonly isOwn?: true
 }
 
 export function tell(place: Place, document: RunDocument, story: Story, timeline: Timeline): Telling {
@@ -133,13 +135,14 @@ export function runInfoOf(
 
 /** Whoever steps through a story does not step over what they did themselves. */
 function stopsOf(
-  { beats }: Telling,
+  { beats, predict, isOwn }: Telling,
   { deeds }: Chronicle,
   interventions: RunInfo['interventions'],
   { trace }: Timeline,
 ): RunInfo['stops'] {
   const own = interventions.flatMap(({ id, isPlanned }) => (isPlanned ? [] : (deeds.get(id) ?? [])))
   const rows = new Set([...beats.map(({ row }) => row), ...own])
+  if (isOwn && predict !== null) rows.add(predict.row)
   return [...rows].sort((a, b) => a - b).map((row) => ({ row, atUs: row < 0 ? 0 : trace.atUs(row) }))
 }
 

@@ -4,6 +4,7 @@ import { useEffect, useState } from 'react'
 import { askOdds } from '../../lab/batch/askOdds.ts'
 import { type Future, type OddsPicture, oddsOf, otherDice } from '../../lab/batch/futures.ts'
 import { milliseconds } from '../figures/shared/time.ts'
+import { isCurtained } from '../hooks/player.ts'
 import { useLab, useWorkspace } from '../hooks/workspace.ts'
 import { DialogFrame } from './Frame.tsx'
 
@@ -157,6 +158,7 @@ function useFutures(): Found & { readonly again: () => void } {
       setFound(({ futures }) => ({ ...NONE, futures: [...futures, ...more], isDone }))
     const fail = (problem: string) => setFound((before) => ({ ...before, problem }))
     setFound(NONE)
+    if (isCurtained(lab.getState())) return fail('Answer the question first: the futures would give it away.')
     void lab.moment().then((document) => {
       if (!isClosed) stop = askOdds(startFutures(), { document, horizonUs: HORIZON_US }, FUTURES, take, fail)
     })

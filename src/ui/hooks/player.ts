@@ -74,14 +74,15 @@ export function createPlayer(lab: Lab, say: (notice: string) => void, stopsAtVio
   const isHeld = (target: Target | null) => {
     const state = lab.getState()
     if (!isAsked(state) || (target !== null && !isAhead(state, target))) return false
-    const isStep = target !== null && 'by' in target
+    // A candidate skips on purpose or not at all.
+    const isStep = target !== null && 'by' in target && !state.isHanded
     if (isStep && heldAt === state.run) {
       void lab.predict('skip')
       say('')
       return false
     }
     if (isStep) heldAt = state.run
-    say(HELD)
+    say(state.isHanded ? 'What do you expect? Answer to go on' : HELD)
     return true
   }
   const sendUnlessHeld = (type: 'PLAY' | 'TOGGLE' | 'FASTER') => {
@@ -190,6 +191,11 @@ function isAhead({ run, frame }: LabState, target: Target): boolean {
 export function isAsked({ run: { predict }, frame, prediction }: LabState): boolean {
   if (predict === null || frame.row < predict.row) return false
   return prediction === null || (prediction.chosen === null && !prediction.skipped)
+}
+
+/** A candidate has yet to answer, wherever they stand. */
+export function isCurtained({ isHanded, prediction }: LabState): boolean {
+  return isHanded && prediction !== null && prediction.chosen === null && !prediction.skipped
 }
 
 export function usePlaying(player: Player): Playing {

@@ -15,16 +15,20 @@ export function Trouble() {
     <div className="trouble" role="alert">
       <p>
         {trouble.sentence}{' '}
-        <span className="soft">The run on screen is safe. This is the text as it came:</span>
+        {trouble.original !== '' && (
+          <span className="soft">The run on screen is safe. This is the text as it came:</span>
+        )}
       </p>
-      <textarea
-        className="text-input data"
-        readOnly
-        rows={1}
-        value={trouble.original}
-        aria-label="The text as it came"
-        onFocus={(event) => event.target.select()}
-      />
+      {trouble.original !== '' && (
+        <textarea
+          className="text-input data"
+          readOnly
+          rows={1}
+          value={trouble.original}
+          aria-label="The text as it came"
+          onFocus={(event) => event.target.select()}
+        />
+      )}
       <button type="button" className="icon" aria-label="Dismiss" onClick={() => lab.dismiss()}>
         <X size={16} aria-hidden />
       </button>
