@@ -88,6 +88,8 @@ export interface LabState {
   readonly line: { readonly text: string; readonly isOwn: boolean } | null
   /** The story of one's own as its author edits it; null without one, and for whoever was handed the run. */
   readonly story: OwnStory | null
+  /** The playhead, as a story names it. */
+  readonly here: StoryMoment
   /** What is told was written in the page, not in the scenario. */
   readonly isOwnStory: boolean
   /** The run is a candidate's or an audience's: while its question is open, nothing behind it is shown. */
@@ -208,8 +210,6 @@ export interface Lab {
   setStory(story: OwnStory | null, title?: string, isTyping?: boolean): Promise<LabState>
   /** Goes to the opening of the story, with its question open again. */
   rehearse(): Promise<LabState>
-  /** The playhead, as a story names it. */
-  storyMoment(): Promise<StoryMoment>
   /** What the run says to a question; null if it has no probe. */
   probe(question: OwnQuestion): Promise<ProbeResult | null>
   /** Steps, notes and the right answer, for the speaker. */

@@ -141,6 +141,7 @@ export function createFakeLab({ hasPrediction = false, isBroken = false } = {}):
       sim: SIM,
       line: null,
       story: null,
+      here: { us: 0, after: 0 },
       isOwnStory: false,
       isHanded: false,
       seed: '48213',
@@ -250,7 +251,6 @@ export function createFakeLab({ hasPrediction = false, isBroken = false } = {}):
     injectAll: () => renew(),
     setStory: (story) => renew({ story }),
     rehearse: () => renew(),
-    storyMoment: async () => ({ us: state.frame.atUs, after: 0 }),
     probe: async () => null,
     script: async () => ({ notes: '', steps: [], question: null }),
     seek: (target) => {

@@ -164,7 +164,6 @@ export function createLab(carry: Carrier, renew: () => void = () => {}): Lab {
     predict: (choice) => set('predict', choice),
     setStory: (story, title, isTyping) => set('setStory', story, title, isTyping),
     rehearse: () => move('rehearse'),
-    storyMoment: () => ask('storyMoment'),
     probe: (question) => ask('probe', question),
     script: () => ask('script'),
     feed: (from, to) => ask('feed', from, to),

@@ -80,6 +80,7 @@ export function emptyState(): LabState {
     },
     line: null,
     story: null,
+    here: { us: 0, after: 0 },
     isHanded: false,
     isOwnStory: false,
     seed: '',

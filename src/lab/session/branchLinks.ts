@@ -16,7 +16,9 @@ const OPENED = 'opened'
 export function familyOf(branches: Branches, against: Against | null): Family | null {
   const { current } = branches
   const other = against !== null && 'branch' in against ? branches.named(against.branch) : null
-  const related = [...new Set([...ancestry(branches, current), ...ancestry(branches, other)])]
+  // A candidate returns all that they tried.
+  const tried = branches.isHanded ? branches.pictures().map(({ id }) => branches.named(id)) : []
+  const related = [...new Set([current, other, ...tried].flatMap((branch) => ancestry(branches, branch)))]
   if (related.length === 1 && against === null) return null
   const relatives = related.map((branch): Relative => {
     const { name, madeUs, document } = branch

@@ -5,6 +5,7 @@ import { hasContrast } from '../document/contrast.ts'
 import type { cardsOf } from '../frame/cards.ts'
 import type { LabState, Trouble } from '../lab.ts'
 import type { LocalView } from '../seen/localView.ts'
+import { momentAt } from '../story/ownTelling.ts'
 import type { Telling } from '../timeline/runInfo.ts'
 import type { Playhead } from '../timeline/seek.ts'
 import { NEXT } from '../words/next.ts'
@@ -42,6 +43,7 @@ export function compose(parts: SessionParts): LabState {
     ...parts.cards,
     line: lineOf(recording.place),
     story: branches.isHanded ? null : branches.story,
+    here: momentAt(recording.timeline.trace, playhead),
     isHanded: branches.isHanded,
     isOwnStory: branches.story !== null,
     seed: document.seed,

@@ -5,7 +5,7 @@ import type { Sim } from '../../sim/define.ts'
 import { type Place, type RunDocument, withStory } from '../../sim/document.ts'
 import type { LoadPoint } from '../../sim/knee.ts'
 import { writeLink } from '../../sim/link.ts'
-import { type OwnQuestion, type StoryMoment, withoutNotes } from '../../sim/ownStory.ts'
+import { type OwnQuestion, withoutNotes } from '../../sim/ownStory.ts'
 import type { PlacingAsk, PlacingPicture } from '../../sim/placing.ts'
 import type { WhyNotQuestion } from '../../sim/question.ts'
 import type { RequestLook, RequestReport, WhichRequest } from '../../sim/requestPicture.ts'
@@ -21,7 +21,6 @@ import type { LabState, LineProblem, Trouble } from '../lab.ts'
 import type { PracticePicture } from '../practice/picture.ts'
 import type { LocalView } from '../seen/localView.ts'
 import { beforeCurtain } from '../story/curtain.ts'
-import { momentAt } from '../story/ownTelling.ts'
 import type { ProbeResult, Script } from '../story/script.ts'
 import type { Playhead } from '../timeline/seek.ts'
 import type { Looked, Search } from '../until/search.ts'
@@ -87,10 +86,6 @@ export class SessionQueries {
   /** The open question of a handed run, behind which nothing may be known; null otherwise. */
   get curtain(): RunInfo['predict'] {
     return this.branches.isHanded && this.prediction === UNASKED ? this.recording.telling.predict : null
-  }
-
-  storyMoment(): StoryMoment {
-    return momentAt(this.recording.timeline.trace, this.playhead)
   }
 
   async probe(question: OwnQuestion): Promise<ProbeResult | null> {

@@ -4,7 +4,7 @@ import type { World } from '../../engine/world.ts'
 import type { Place } from '../../sim/document.ts'
 import type { Probe } from '../../sim/ownStory.ts'
 import type { ScenarioNode } from '../../sim/scenario.ts'
-import { partAt } from '../until/partAt.ts'
+import { fieldProblem, partAt } from '../until/field.ts'
 
 export type Finding = {
   readonly says: string
@@ -82,6 +82,8 @@ function guarantee(id: string, { sim }: Place, { violations, settings }: World):
 function field({ node: id, path }: Extract<Probe, { kind: 'field' }>, world: World): Finding {
   const node = world.nodes.find((one) => one.id === id)
   if (node === undefined) return { kind: 'unknown', says: `There is no node “${id}”.` }
+  const problem = fieldProblem({ kind: 'field', node: id, path, sign: 'changes', value: null }, world.nodes)
+  if (problem !== null) return { kind: 'unknown', says: `${problem}.` }
   const status = node.up ? (node.paused ? 'paused' : 'up') : 'crashed'
   const part = partAt({ status, disk: node.disk, memory: node.memory }, path) ?? 'nothing'
   const name = `${path.join('.')} of ${id}`

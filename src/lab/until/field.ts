@@ -3,13 +3,22 @@
 
 import type { NodeView } from '../../sim/engineTypes.ts'
 import { quoted } from '../../sim/result.ts'
-import { partAt } from './partAt.ts'
 import { type FieldUntil, type Path, type Plain, pathText } from './until.ts'
 
 /** Parts of a node that can be asked about. */
 const ROOTS = ['status', 'disk', 'memory', 'timers'] as const
 /** Fields of a node are offered so deep, and of a list only its length. */
 const DEEPEST = 3
+
+/** The part of a value under a path; undefined where there is none. */
+export function partAt(value: unknown, path: Path): unknown {
+  let part = value
+  for (const key of path) {
+    if (part === null || part === undefined) return undefined
+    part = (part as Record<string | number, unknown>)[key]
+  }
+  return part
+}
 
 /** Does the field stand as asked? What is not there is nothing. */
 export function holds({ sign, value }: Pick<FieldUntil, 'sign' | 'value'>, part: unknown): boolean {

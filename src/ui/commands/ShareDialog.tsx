@@ -3,6 +3,7 @@
 
 import { useEffect, useRef, useState } from 'react'
 import { linkHere } from '../hooks/openLink.ts'
+import { isCurtained } from '../hooks/player.ts'
 import { goTo } from '../hooks/useRoute.ts'
 import { useLab, useWorkspace } from '../hooks/workspace.ts'
 import { clock } from '../panels/words.ts'
@@ -14,24 +15,10 @@ import { frameOf, wholeLink } from './links.ts'
 export function ShareDialog() {
   const workspace = useWorkspace()
   const { view } = workspace
-  const { frame } = useLab()
-  const [links, setLinks] = useState({ playhead: '', start: '' })
-  useEffect(() => {
-    void Promise.all([linkHere(workspace), linkHere(workspace, 'start')]).then(([playhead, start]) =>
-      setLinks({ playhead: wholeLink(playhead), start: wholeLink(start) }),
-    )
-  }, [workspace])
+  const state = useLab()
   return (
     <DialogFrame title="Share this run" kind="small">
-      <p className="soft">
-        The link holds the scenario, the seed, the settings, all you did, and what is on show. It gives the
-        same run everywhere.
-      </p>
-      <LinkField label={`At this moment, ${clock(frame.atUs)}`} link={links.playhead} isFirst />
-      <LinkField label="From the start" link={links.start} />
-      {links.playhead.startsWith('http') && (
-        <LinkField label="In a slide or a page" link={frameOf(links.playhead)} what="code" />
-      )}
+      <Links />
       <form
         className="line-form"
         onSubmit={(event) => {
@@ -53,11 +40,59 @@ export function ShareDialog() {
         </button>
       </form>
       <OpenFile />
-      <SaveAs />
+      {!isCurtained(state) && <SaveAs />}
       <p className="quiet">
-        Fingerprint <span className="data">{frame.fingerprint}</span>
+        Fingerprint <span className="data">{state.frame.fingerprint}</span>
       </p>
     </DialogFrame>
+  )
+}
+
+function Links() {
+  const workspace = useWorkspace()
+  const { frame, run, story, isHanded } = useLab()
+  const [[playhead = '', start = '', theirs = ''], setLinks] = useState<readonly string[]>([])
+  useEffect(() => {
+    const links = [linkHere(workspace), linkHere(workspace, 'start'), workspace.lab.link({ for: 'audience' })]
+    void Promise.all(links).then((all) => setLinks(all.map(wholeLink)))
+  }, [workspace])
+  if (isHanded)
+    return (
+      <>
+        <p className="soft">
+          The link holds the run you were given, your answer, and the branches you tried since.
+        </p>
+        <LinkField label="With your answer" link={playhead} isFirst />
+      </>
+    )
+  const notes = story === null ? '' : ', with your notes'
+  return (
+    <>
+      <p className="soft">
+        The link holds the scenario, the seed, the settings, all you did, and what is on show. It gives the
+        same run everywhere.
+      </p>
+      <LinkField
+        label={`At this moment, ${clock(frame.atUs)}${notes}`}
+        link={playhead}
+        isFirst={story === null}
+      />
+      <LinkField label={`From the start${notes}`} link={start} />
+      {(story !== null || run.predict !== null) && (
+        <LinkField
+          label="For a candidate: no notes, the future hidden"
+          link={theirs}
+          isFirst={story !== null}
+        />
+      )}
+      {playhead.startsWith('http') && (
+        <LinkField
+          label="In a slide or a page"
+          link={frameOf(story === null ? playhead : theirs)}
+          what="code"
+        />
+      )}
+    </>
   )
 }
 

@@ -2,8 +2,7 @@
 // offered; any other path can be typed.
 
 import type { InspectedNode } from '../../lab/frame.ts'
-import { fieldsOf } from '../../lab/until/field.ts'
-import { partAt } from '../../lab/until/partAt.ts'
+import { fieldsOf, partAt } from '../../lab/until/field.ts'
 import { pathText, readPath, SIGNS, type Sign } from '../../lab/until/until.ts'
 import type { Json } from '../../sim/engineTypes.ts'
 import { useLab } from '../hooks/workspace.ts'

@@ -4,6 +4,7 @@
 import { type ReactNode, useEffect, useRef } from 'react'
 import type { LabState } from '../../lab/lab.ts'
 import { stockLink } from '../../sim/stockLink.ts'
+import { WriteButton } from '../author/WriteButton.tsx'
 import { uncapitalised } from '../commands/contrast.ts'
 import { COURSES } from '../courses/courses.ts'
 import { wayThrough } from '../courses/wayOn.ts'
@@ -37,7 +38,11 @@ export function Ending({ state }: { state: LabState }) {
           </p>
         </Row>
       )}
-      <WayOn story={scenario.id} isMain={scenario.contrast === null} />
+      {state.isHanded || state.isOwnStory ? (
+        <AfterOwn state={state} />
+      ) : (
+        <WayOn story={scenario.id} isMain={scenario.contrast === null} />
+      )}
     </section>
   )
 }
@@ -52,17 +57,44 @@ function Row({ label, children }: { label: string; children: ReactNode }) {
   )
 }
 
-function Predicted({ state: { prediction, run } }: { state: LabState }) {
+function Predicted({ state: { prediction, run, isHanded, isOwnStory } }: { state: LabState }) {
+  if (isHanded && prediction?.skipped && run.predict?.options.length !== 0)
+    return <Row label="Answer given">none: skipped</Row>
   if (prediction === null || prediction.chosen === null || run.predict === null) return null
   const { chosen, answer, feedback } = prediction
   const { options } = run.predict
   const isRight = chosen === answer
   return (
     <>
-      <Row label="You said">{options[chosen]}</Row>
-      <Row label="The run shows">{isRight || answer === null ? 'the same' : options[answer]}</Row>
+      <Row label={isHanded ? 'Answer given' : 'You said'}>{options[chosen]}</Row>
+      {answer !== null && (
+        <Row label={isOwnStory ? 'Right answer' : 'The run shows'}>
+          {isRight ? 'the same' : options[answer]}
+        </Row>
+      )}
       <p className="soft">{feedback}</p>
     </>
+  )
+}
+
+/** Such a story belongs to no course: its author edits it, a candidate sends it back. */
+function AfterOwn({ state: { isHanded, run } }: { state: LabState }) {
+  const { view } = useWorkspace()
+  return (
+    <Row label="">
+      <p className="acts">
+        <WriteButton />
+        {isHanded && run.predict !== null && (
+          <button
+            type="button"
+            className="primary send-back"
+            onClick={() => view.set({ dialog: { kind: 'share' } })}
+          >
+            Send the answer back
+          </button>
+        )}
+      </p>
+    </Row>
   )
 }
 

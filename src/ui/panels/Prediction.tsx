@@ -3,6 +3,7 @@
 import { useRef, useState } from 'react'
 import { Radio, RadioGroup } from 'react-aria-components'
 import type { LabState } from '../../lab/lab.ts'
+import { WriteButton } from '../author/WriteButton.tsx'
 import { Told } from '../glossary/Told.tsx'
 import { useFocusIfLost } from '../hooks/useFocusIfLost.ts'
 import { useWorkspace } from '../hooks/workspace.ts'
@@ -18,7 +19,9 @@ export function Prediction({ state }: { state: LabState }) {
     void lab.predict(answer).then(() => player.seek({ by: 'beat', step: 1 }))
   }
   const skip = () => goOn('skip')
+  const isAloud = predict.options.length === 0
   const lockIn = () => {
+    if (isAloud) skip()
     if (choice !== null) goOn(Number(choice))
   }
   return (
@@ -26,28 +29,33 @@ export function Prediction({ state }: { state: LabState }) {
       <h2 id="ask-title" ref={asked} tabIndex={-1}>
         <Told text={predict.question} />
       </h2>
-      <RadioGroup aria-labelledby="ask-title" className="options" value={choice} onChange={setChoice}>
-        {predict.options.map((option, i) => (
-          <Radio key={option} value={String(i)} className="option">
-            {option}
-          </Radio>
-        ))}
-      </RadioGroup>
+      {!isAloud && (
+        <RadioGroup aria-labelledby="ask-title" className="options" value={choice} onChange={setChoice}>
+          {Object.entries(predict.options).map(([index, option]) => (
+            <Radio key={index} value={index} className="option">
+              {option}
+            </Radio>
+          ))}
+        </RadioGroup>
+      )}
       <div className="acts">
         <button
           type="button"
           className="primary"
-          disabled={choice === null}
+          disabled={choice === null && !isAloud}
           onClick={lockIn}
           aria-describedby="ask-why"
         >
-          Lock in and continue
+          {isAloud ? 'Show what happens' : 'Lock in and continue'}
         </button>
-        <button type="button" className="btn" onClick={skip}>
-          Skip
-        </button>
+        {!isAloud && (
+          <button type="button" className="btn" onClick={skip}>
+            Skip
+          </button>
+        )}
+        {state.isOwnStory && <WriteButton />}
         <span id="ask-why" className="quiet">
-          {choice === null ? 'Choose what you expect' : ''}
+          {choice === null && !isAloud ? 'Choose what you expect' : ''}
         </span>
       </div>
     </section>

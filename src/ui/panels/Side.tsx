@@ -1,6 +1,7 @@
 // The reasoning column: what is said and what to press stay put, what is below it is one of six tabs and scrolls.
 
 import { Suspense } from 'react'
+import { useWriting } from '../author/writing.ts'
 import { later } from '../hooks/later.ts'
 import { usePrefs, useViewPart, useWorkspace } from '../hooks/workspace.ts'
 import { StoryStep } from './StoryStep.tsx'
@@ -12,9 +13,10 @@ export function Side() {
   const isSideOpen = useViewPart((state) => state.isSideOpen)
   const { theme } = usePrefs()
   const isQuiet = theme === 'projector' && !isSideOpen
+  const isWriting = useWriting()
   return (
-    <aside className="side" aria-label="Reasons">
-      <StoryStep />
+    <aside className="side" aria-label="Reasons" data-writing={isWriting || undefined}>
+      {!isWriting && <StoryStep />}
       {isQuiet ? (
         <p className="row-of-buttons">
           <button type="button" className="btn" onClick={() => view.set({ isSideOpen: true })}>

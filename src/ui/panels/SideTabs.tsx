@@ -2,6 +2,7 @@
 
 import { Suspense } from 'react'
 import { Tab, TabList, TabPanel, Tabs } from 'react-aria-components'
+import { useWriting } from '../author/writing.ts'
 import { SIDE_TABS } from '../commands/views.ts'
 import { later } from '../hooks/later.ts'
 import type { SideTab } from '../hooks/view.ts'
@@ -9,6 +10,7 @@ import { useLabPart, useViewPart, useWorkspace } from '../hooks/workspace.ts'
 import { Boundary } from '../shell/Boundary.tsx'
 import { Story } from './Story.tsx'
 
+const StoryEditor = later(() => import('../author/StoryEditor.tsx').then((m) => ({ default: m.StoryEditor })))
 const Feed = later(() => import('./Feed.tsx').then((m) => ({ default: m.Feed })))
 export const NodePanel = later(() => import('./Node.tsx').then((m) => ({ default: m.NodePanel })))
 const Knows = later(() => import('./Knows.tsx').then((m) => ({ default: m.Knows })))
@@ -29,12 +31,9 @@ export function SideTabs() {
   const { view } = useWorkspace()
   const sideTab = useViewPart((state) => state.sideTab)
   const isSeen = useLabPart(({ seen }) => seen !== null)
-  if (isSeen)
-    return (
-      <Suspense fallback={null}>
-        <Knows />
-      </Suspense>
-    )
+  const isWriting = useWriting()
+  if (isSeen || isWriting)
+    return <Suspense fallback={null}>{isWriting ? <StoryEditor /> : <Knows />}</Suspense>
   return (
     <Tabs
       className="side-tabs"

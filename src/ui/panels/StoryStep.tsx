@@ -3,6 +3,7 @@
 
 import { Suspense } from 'react'
 import type { LabState } from '../../lab/lab.ts'
+import { WriteButton } from '../author/WriteButton.tsx'
 import { goOn } from '../commands/playing.ts'
 import { later } from '../hooks/later.ts'
 import { isAsked } from '../hooks/player.ts'
@@ -69,6 +70,7 @@ function GoOn({ state }: { state: LabState }) {
           {press?.label ?? 'Finish'}
         </button>
         {isContrast && <ContrastButton classes="btn" />}
+        {(state.isOwnStory || state.line?.isOwn) && <WriteButton />}
       </div>
       <InMind state={state} />
     </section>
@@ -90,7 +92,7 @@ function InMind({ state }: { state: LabState }) {
   if (chosen === null) return null
   return (
     <p className="in-mind">
-      <span className="quiet">You said </span>
+      <span className="quiet">{state.isHanded ? 'Answer given' : 'You said'} </span>
       {run.predict?.options[chosen]}
     </p>
   )

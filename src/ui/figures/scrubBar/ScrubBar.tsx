@@ -22,10 +22,12 @@ export interface ScrubBarProps extends ScrubInput {
   readonly isUnderLanes?: boolean
   /** What one press of an arrow moves; a two-hundredth of the run when left out. */
   readonly stepUs?: number
+  /** From where on a question hides the future. */
+  readonly curtainUs?: number | null
 }
 
 export function ScrubBar(props: ScrubBarProps) {
-  const { endUs, atUs, onSeek, stepUs = Math.max(1000, Math.round(endUs / 200)) } = props
+  const { endUs, atUs, onSeek, curtainUs = null, stepUs = Math.max(1000, Math.round(endUs / 200)) } = props
   const box = useRef<HTMLDivElement>(null)
   const { width } = useBox(box)
   const sizes = useSizes()
@@ -56,6 +58,9 @@ export function ScrubBar(props: ScrubBarProps) {
       onPointerMove={onPointerMove}
       onPointerLeave={() => setTipX(null)}
     >
+      {curtainUs !== null && (
+        <i className="scrub-curtain" style={{ left: `${(100 * curtainUs) / endUs}%` }} aria-hidden />
+      )}
       {tipX !== null && width > 0 && (
         <Tip lines={scrubTip(props, timeAt(tipX, endUs, width), nearUs)} x={tipX} width={width} />
       )}
