@@ -2,6 +2,7 @@
 
 import type { NodeView } from '../../src/engine/observer.ts'
 import { forClients, READ, WRITE } from '../../src/sim/clientActions.ts'
+import { withOwn } from '../../src/sim/cluster/own.ts'
 import { type ActionSpec, defineSim } from '../../src/sim/define.ts'
 import { hueOf } from '../../src/sim/picture.ts'
 import { before } from './before.ts'
@@ -10,6 +11,7 @@ import { deposedLeader } from './faultPlans/deposedLeader.ts'
 import { leaseVotes } from './faultPlans/leaseVotes.ts'
 import { restartedVoters } from './faultPlans/restartedVoters.ts'
 import { observer } from './observer/observer.ts'
+import { own } from './own.ts'
 import { invariants } from './promises.ts'
 import { raft } from './raft.ts'
 import { rules } from './rules.ts'
@@ -137,5 +139,5 @@ export const sim = defineSim({
   },
   judged: { before },
   operation: (operation) => ({ label: label(operation), answer: answer(operation) }),
-  scenarios,
+  ...withOwn(scenarios, own),
 })

@@ -44,6 +44,8 @@ export class Chance {
 export interface LinkState {
   readonly from: NodeId
   readonly to: NodeId
+  /** What every message takes on top of its latency. No setting or fault makes the way shorter. */
+  readonly farUs: number
   /** Messages sent on it so far. */
   nth: number
   readonly latencyDraw: Stream
@@ -66,11 +68,12 @@ export interface LinkState {
   reorderBy: string | null
 }
 
-export function openLink(from: NodeId, to: NodeId, streams: Streams, nth: number): LinkState {
+export function openLink(from: NodeId, to: NodeId, streams: Streams, nth: number, farUs: number): LinkState {
   const name = `${from}→${to}`
   return {
     from,
     to,
+    farUs,
     nth,
     latencyDraw: streams.open(`latency ${name}`),
     lossChance: new Chance(streams.open(`loss ${name}`), nth),

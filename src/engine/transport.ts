@@ -2,6 +2,7 @@
 // sent, except at a wall: a cut stands in the middle of its link and stops what reaches it while it stands.
 
 import { fail } from './assert.ts'
+import { farUs } from './distance.ts'
 import { sample } from './distribution.ts'
 import { DELIVER, LOSE, WALL } from './eventQueue.ts'
 import { countMessage } from './faultImpact.ts'
@@ -27,7 +28,7 @@ export function transmit(world: World, from: number, to: number, message: Messag
   const nth = link.nth++
   const extraUs = link.reorder > 0 ? drawExtraUs(link, nth) : 0
   const latency = link.legs === null ? link.latency : (link.legs[message.type] ?? link.latency)
-  const latencyUs = sample(latency, link.latencyDraw()) + extraUs
+  const latencyUs = sample(latency, link.latencyDraw()) + link.farUs + extraUs
   const isLost = link.loss > 0 && link.lossChance.drawFor(nth) < link.loss
   const isDoubled = link.duplicate > 0 && link.duplicateChance.drawFor(nth) < link.duplicate
   const dueUs = world.nowUs + latencyUs
@@ -100,7 +101,13 @@ export function linkBetween(world: World, from: number, to: number): LinkState {
 function openBetween(world: World, from: number, to: number): LinkState {
   const [sender, receiver] = [world.nodes[from]!.id, world.nodes[to]!.id]
   const sent = world.sentOn[linkName(sender, receiver)] ?? 0
-  const link = openLink(sender, receiver, world.streams, sent)
+  const link = openLink(
+    sender,
+    receiver,
+    world.streams,
+    sent,
+    farUs(world.spec.nodes[from]!, world.spec.nodes[to]!),
+  )
   configureLink(link, world.network, world.faults)
   world.links[from] ??= []
   world.links[from][to] = link

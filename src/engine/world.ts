@@ -6,6 +6,7 @@ import { NodeContext } from './context.ts'
 import { isDeferred, settle } from './deferred.ts'
 import type { DiceVersion } from './dice.ts'
 import { durableLengths, ownRecord } from './disk.ts'
+import { farthestUs, type Located } from './distance.ts'
 import type { Distribution } from './distribution.ts'
 import { BOOT, DELIVER, EventQueue, LOSE, SYNCED, TIMER, WALL } from './eventQueue.ts'
 import { type FaultListener, faultOn } from './faultImpact.ts'
@@ -35,12 +36,12 @@ export interface WorldSpec {
   readonly seed: string
   /** The latest when left out. */
   readonly dice?: DiceVersion
-  readonly nodes: readonly {
+  readonly nodes: readonly (Located & {
     readonly id: NodeId
     readonly process: AnyProcess
     readonly disk?: Json
     readonly plan?: Plan
-  }[]
+  })[]
   readonly settings: Settings
   /** Rules left out from the start. */
   readonly broken: readonly string[]
@@ -79,6 +80,7 @@ export class World {
   readonly interventions: readonly Intervention[]
   readonly around: WorldOptions['around']
   readonly faultListener: FaultListener | null
+  readonly farthestUs: number
   readonly queue = new EventQueue()
   readonly print = new Fingerprint()
   trace: Trace | null
@@ -118,6 +120,7 @@ export class World {
 
   constructor(spec: WorldSpec, options: WorldOptions) {
     this.spec = spec
+    this.farthestUs = farthestUs(spec.nodes)
     this.trace = options.trace ?? null
     this.around = options.around ?? null
     this.faultListener = options.faultListener ?? null

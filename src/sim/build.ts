@@ -96,10 +96,10 @@ export function worldSpec(
 ): WorldSpec {
   return {
     seed,
-    nodes: scenario.topology.map(({ id, process: name, disk, plan }) => {
+    nodes: scenario.topology.map(({ id, process: name, ...node }) => {
       const process = sim.processes[name]
       if (process === undefined) throw new Error(`assertion failed: ${scenario.id} names the process ${name}`)
-      return { id, process, ...(disk === undefined ? {} : { disk }), ...(plan === undefined ? {} : { plan }) }
+      return { id, process, ...node }
     }),
     settings,
     broken,

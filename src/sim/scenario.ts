@@ -5,7 +5,7 @@ import type { Command, Intervention } from '../engine/intervention.ts'
 import type { Json, Scalar } from '../engine/json.ts'
 import type { NodeView, Operation, Violation } from '../engine/observer.ts'
 import type { Plan, Settings } from '../engine/process.ts'
-import type { BoardPlace } from './cluster/cluster.ts'
+import type { BoardPlace, ClusterNode } from './cluster/cluster.ts'
 
 export interface ScenarioNode {
   readonly id: string
@@ -20,6 +20,8 @@ export interface ScenarioNode {
   readonly distancesUs?: Readonly<Record<string, number>>
   /** Where somebody has put it. No run depends on it. */
   readonly place?: BoardPlace
+  /** How a line of text says it, where the name of its process does not tell. */
+  readonly written?: Pick<ClusterNode, 'kind' | 'options'>
 }
 
 /** A moment of a recorded run: the row of an event, -1 before the first. */

@@ -109,3 +109,13 @@ function halves(ordered: readonly NodeId[], size: number): Shape {
 function without(all: readonly NodeId[], some: readonly NodeId[]): NodeId[] {
   return all.filter((node) => !some.includes(node))
 }
+
+/** A region, with its clients, against everybody else. By its name it is found again when the cluster changes. */
+export function cutRegion(
+  region: string,
+  nodes: readonly { readonly id: NodeId; readonly region?: string | null }[],
+): Shape {
+  const inside = nodes.filter((node) => node.region === region).map(({ id }) => id)
+  const everyone = nodes.map(({ id }) => id)
+  return { name: `${region} cut off`, links: between(inside, without(everyone, inside)) }
+}

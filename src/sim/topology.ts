@@ -51,19 +51,25 @@ export interface Topology {
   readonly distances: readonly Distance[]
 }
 
-export type TopologyReading =
-  | { readonly ok: true; readonly value: Topology }
-  /** `error` is a sentence; the span is what it speaks of. */
-  | ({ readonly ok: false; readonly error: string } & Span)
+/** `error` is a sentence; the span is what it speaks of. */
+export interface Refusal extends Span {
+  readonly ok: false
+  readonly error: string
+}
+
+export type TextReading<T> = { readonly ok: true; readonly value: T } | Refusal
+export type TopologyReading = TextReading<Topology>
 
 /** The nodes that a text describes. */
-export type NodesReading =
-  | { readonly ok: true; readonly value: readonly ScenarioNode[] }
-  | ({ readonly ok: false; readonly error: string } & Span)
+export type NodesReading = TextReading<readonly ScenarioNode[]>
+
+export function refusal(error: string, { from, to }: Span): Refusal {
+  return { ok: false, error, from, to }
+}
 
 /** More nodes than this nobody can look at, and no run would get anywhere. */
 export const MOST_NODES = 200
-const LONGEST_NAME = 30
+export const LONGEST_NAME = 30
 
 class Unreadable extends Error {
   readonly span: Span
@@ -73,9 +79,12 @@ class Unreadable extends Error {
   }
 }
 
-export function readTopology(text: string): TopologyReading {
+/** Boxes ask each other and may be named again. Nodes only stand side by side: each mention is a box, and there may be none. */
+type Parts = 'boxes' | 'nodes'
+
+export function readTopology(text: string, parts: Parts = 'boxes'): TopologyReading {
   try {
-    return { ok: true, value: new Reader(text).topology() }
+    return { ok: true, value: new Reader(text, parts).topology() }
   } catch (problem) {
     if (!(problem instanceof Unreadable)) throw problem
     return { ok: false, error: problem.message, ...problem.span }
@@ -95,6 +104,7 @@ const UNITS: Readonly<Record<string, number>> = { us: 1, µs: 1, ms: 1_000, s: 1
 
 class Reader {
   private readonly text: string
+  private readonly parts: Parts
   private token: Token
   private readonly boxes = new Map<string, Box>()
   private readonly mentions: Mention[] = []
@@ -104,7 +114,8 @@ class Reader {
   private readonly steps = new Map<string, number>()
   private at = 0
 
-  constructor(text: string) {
+  constructor(text: string, parts: Parts) {
+    this.parts = parts
     this.text = text
     this.token = this.next()
   }
@@ -115,7 +126,8 @@ class Reader {
       this.part()
     } while (this.take(';'))
     if (this.token.kind !== 'end') this.fail(`“${quoted(this.token.text)}” is not expected here`)
-    if (this.boxes.size === 0) this.fail('There is no box yet: begin with users(100/s) -> api')
+    if (this.boxes.size === 0 && this.parts === 'boxes')
+      this.fail('There is no box yet: begin with users(100/s) -> api')
     const { mentions, regions, distances } = this
     const boxes = [...this.boxes.values()]
     const nodes = boxes.reduce((sum, { count }) => sum + count, 0)
@@ -125,8 +137,14 @@ class Reader {
 
   private part(): void {
     const name = this.token
-    if (name.kind === 'name' && this.text.slice(name.to).trimStart().startsWith('[')) this.regionChain()
+    if (name.kind === 'name' && /^\s*(\[|-\s*\d)/.test(this.text.slice(name.to))) this.regionChain()
+    else if (this.parts === 'nodes') this.sideBySide(null)
     else this.chain()
+  }
+
+  private sideBySide(region: string | null): void {
+    do this.box([], region)
+    while (this.take('+'))
   }
 
   private chain(): void {
@@ -162,7 +180,7 @@ class Reader {
     let kind: string | null = null
     let count: number | null = null
     for (;;) {
-      if (this.take(':')) kind = this.word('a kind of box')
+      if (this.take(':')) kind = this.word(this.parts === 'nodes' ? 'a kind of node' : 'a kind of box')
       else if (this.take('*')) count = this.count()
       else break
     }
@@ -179,9 +197,10 @@ class Reader {
 
   /** What is said of a box at one place holds at all others. */
   private know(box: Box, isCounted: boolean): void {
-    const known = this.boxes.get(box.name)
+    const key = this.parts === 'nodes' ? String(box.from) : box.name
+    const known = this.boxes.get(key)
     if (known === undefined) {
-      this.boxes.set(box.name, box)
+      this.boxes.set(key, box)
       return
     }
     if (isCounted && known.count > 1 && known.count !== box.count)
@@ -211,15 +230,16 @@ class Reader {
 
   /** `dublin[n4 + n5]`; later only its name. */
   private region(): string {
+    const span = { from: this.token.from, to: this.token.to }
     const name = this.word('a region')
     if (!this.take('[')) {
-      if (!this.regions.includes(name)) this.fail(`“${quoted(name)}” is no region yet: write ${name}[…]`)
+      if (!this.regions.includes(name))
+        this.failAt(`“${quoted(name)}” is no region yet: write ${name}[…]`, span)
       return name
     }
     if (!this.regions.includes(name)) this.regions.push(name)
     if (this.take(']')) return name
-    do this.box([], name)
-    while (this.take('+'))
+    this.sideBySide(name)
     this.expect(']')
     return name
   }
@@ -303,7 +323,7 @@ class Reader {
   }
 
   private fail(sentence: string): never {
-    throw new Unreadable(sentence, this.token)
+    this.failAt(sentence, this.token)
   }
 
   private failAt(sentence: string, { from, to }: Span): never {
