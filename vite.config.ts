@@ -108,5 +108,8 @@ export default defineConfig({
     setupFiles: ['tests/setup.ts'],
     // Modules keep nothing between tests: loading them once is enough.
     isolate: false,
+    // Runs make many short-lived objects: a larger young generation is collected less often.
+    execArgv: ['--import', './tests/stripTypes.js', '--max-semi-space-size=64'],
+    server: { deps: { external: [/(?<!\/tests)\/(sims|src\/(engine|check|sim|lab))\/.*\.ts$/] } },
   },
 })
