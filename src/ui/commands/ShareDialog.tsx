@@ -1,7 +1,7 @@
 // The link to this run, in fields that can be selected where copying is not allowed; the run as a file; and ways to
 // open another one.
 
-import { useEffect, useRef, useState } from 'react'
+import { useEffect, useState } from 'react'
 import { linkHere } from '../hooks/openLink.ts'
 import { isCurtained } from '../hooks/player.ts'
 import { goTo } from '../hooks/useRoute.ts'
@@ -10,6 +10,7 @@ import { clock } from '../panels/words.ts'
 import { diagramSaveActions } from './diagram.ts'
 import { DialogFrame } from './Frame.tsx'
 import { openFileAction, openText, saveActions } from './files.ts'
+import { LinkField } from './LinkField.tsx'
 import { frameOf, wholeLink } from './links.ts'
 
 export function ShareDialog() {
@@ -94,60 +95,6 @@ function Links() {
       )}
     </>
   )
-}
-
-interface LinkFieldProps {
-  readonly label: string
-  readonly link: string
-  readonly isFirst?: boolean
-  readonly what?: 'link' | 'code'
-}
-
-function LinkField({ label, link, isFirst = false, what = 'link' }: LinkFieldProps) {
-  const { view } = useWorkspace()
-  const field = useRef<HTMLInputElement>(null)
-  const copy = async () => {
-    const isCopied = await copyFrom(field.current!)
-    view.set({
-      notice: isCopied
-        ? `${what === 'link' ? 'Link' : 'Code'} copied`
-        : `The ${what} is selected: copy it by hand`,
-    })
-  }
-  return (
-    <div className="line-form">
-      <label>
-        <span>{label}</span>
-        <input
-          ref={field}
-          className="text-input data"
-          readOnly
-          value={link}
-          onFocus={(event) => event.target.select()}
-        />
-      </label>
-      <button
-        type="button"
-        className={isFirst ? 'primary' : 'btn'}
-        disabled={link === ''}
-        onClick={() => void copy()}
-      >
-        {`Copy the ${what}`}
-      </button>
-    </div>
-  )
-}
-
-/** Pages that came by plain http have no clipboard; what is selected can be copied there too, in most browsers. */
-async function copyFrom(field: HTMLInputElement): Promise<boolean> {
-  try {
-    await navigator.clipboard.writeText(field.value)
-    return true
-  } catch {
-    field.focus()
-    field.select()
-    return document.execCommand('copy')
-  }
 }
 
 function OpenFile() {
