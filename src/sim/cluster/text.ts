@@ -150,14 +150,12 @@ export function clusterOfNodes(topology: readonly ScenarioNode[], kit: ClusterKi
     .filter(({ kind }) => kit.kinds.some(({ name }) => name === kind))
   const regions = [...new Set(nodes.flatMap(({ region }) => region ?? []))]
   const distances = regions.flatMap((a, i) =>
-    regions
-      .slice(i + 1)
-      .map(
-        (b): Distance => ({
-          between: [a, b],
-          us: topology.find(({ region }) => region === a)?.distancesUs?.[b] ?? INSIDE_US,
-        }),
-      ),
+    regions.slice(i + 1).map(
+      (b): Distance => ({
+        between: [a, b],
+        us: topology.find(({ region }) => region === a)?.distancesUs?.[b] ?? INSIDE_US,
+      }),
+    ),
   )
   return { nodes, regions, distances }
 }

@@ -1,8 +1,10 @@
 // Layouts: choosing one, resizing its panes, and giving them back the sizes they had.
 
 import { LAYOUTS, type LayoutId, type SplitId } from '../hooks/layout.ts'
+import { routeOf } from '../hooks/useRoute.ts'
 import type { SideTab } from '../hooks/view.ts'
 import type { Workspace } from '../hooks/workspace.ts'
+import { endTalk, present, speaking } from '../present/present.ts'
 import { type Action, action } from './action.ts'
 
 /** The reasons that a layout opens with. */
@@ -26,7 +28,22 @@ export function layoutActions(workspace: Workspace): readonly Action[] {
       }),
     ),
     resetAction(workspace),
+    presentAction(workspace),
   ]
+}
+
+export function presentAction(workspace: Workspace): Action {
+  const isOn = speaking.get().talk !== null
+  const isRun = !['gallery', 'glossary'].includes(routeOf(location.hash).page)
+  const handed = workspace.lab.getState().isHanded ? 'this is a candidate’s version' : null
+  return action({
+    id: 'page.present',
+    title: isOn ? 'Stop presenting' : 'Present in two windows',
+    also: 'speaker notes audience lecture interview clicker',
+    group: 'Page',
+    why: isOn ? null : isRun ? handed : 'open a story first',
+    run: isOn ? endTalk : () => present(workspace),
+  })
 }
 
 /** On a key of its own: the next layout. */

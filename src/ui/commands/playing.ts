@@ -4,6 +4,7 @@ import { stockLink } from '../../sim/stockLink.ts'
 import { RATES } from '../hooks/player.ts'
 import { isOver, isSummedUp } from '../hooks/storyEnd.ts'
 import type { Workspace } from '../hooks/workspace.ts'
+import { running, turnTo } from '../setList/running.ts'
 import { type Action, action } from './action.ts'
 
 export function playingActions(workspace: Workspace): readonly Action[] {
@@ -25,7 +26,13 @@ export function playingActions(workspace: Workspace): readonly Action[] {
     make('nextEvent', 'Next event', ['ArrowRight', 'n'], by('event', 1)),
     make('previousEvent', 'Previous event', ['ArrowLeft', 'p'], by('event', -1), atStart),
     make('nextBeat', 'Next step', ['PageDown'], () => goOn(workspace)),
-    make('previousBeat', 'Previous step', ['PageUp'], by('beat', -1), atStart),
+    make(
+      'previousBeat',
+      'Previous step',
+      ['PageUp'],
+      () => goBack(workspace),
+      running.get().place?.at ? null : atStart,
+    ),
     make('nextLandmark', 'Next key event', ['Shift+ArrowRight'], by('landmark', 1)),
     make('previousLandmark', 'Previous key event', ['Shift+ArrowLeft'], by('landmark', -1), atStart),
     make('faster', 'Play faster', ['l'], player.faster),
@@ -37,24 +44,36 @@ export function playingActions(workspace: Workspace): readonly Action[] {
   ]
 }
 
-/** To the next step of the story; from its last one to what it teaches. */
+/** To the next step of the story; from its last one to what it teaches, and from there on in a set list. */
 export function goOn({ lab, player, view }: Workspace): void {
   const state = lab.getState()
   const isEnd = isOver(state) && !player.getPlaying().isPlaying && state.compare === null
+  if (isEnd && isSummedUp(state, view.get()) && turnTo(1) !== null) return
   if (!isEnd || isSummedUp(state, view.get())) return player.seek({ by: 'beat', step: 1 })
   view.set({ summedUp: state.frame.fingerprint })
 }
 
+/** From the first step of a story in a set list, to the story before. */
+function goBack({ lab, player }: Workspace): void {
+  const { run, frame } = lab.getState()
+  if (run.stops.some(({ row }) => row < frame.row) || turnTo(-1) === null)
+    player.seek({ by: 'beat', step: -1 })
+}
+
 /** As it opened, with nothing done to it; what was done comes back with Undo. */
 export function startOver({ lab, player, view }: Workspace): void {
-  const { canUndo, prediction, scenario, seed, dice } = lab.getState()
+  const { canUndo, prediction, scenario, seed, dice, isOwnStory, isHanded, line } = lab.getState()
   const isAnswered = prediction !== null && (prediction.chosen !== null || prediction.skipped)
   // Only there: the playhead on its way back would see it all once more.
   const asNew = () => view.set({ begun: view.get().begun + 1 })
-  if (canUndo || isAnswered) {
-    player.pause()
-    void lab.open(stockLink(scenario.id, seed, dice))
-  } else player.seek({ to: 'opening' })
+  player.pause()
+  if (isHanded || isOwnStory || line?.isOwn) {
+    // A cluster of one's own stays, and so do the faults that a story of one's own tells of.
+    if (isHanded) void lab.branch('main')
+    else if (!isOwnStory) void lab.setInterventions([])
+    void lab.rehearse()
+  } else if (canUndo || isAnswered) void lab.open(stockLink(scenario.id, seed, dice))
+  else player.seek({ to: 'opening' })
   void lab.settled().then(asNew)
 }
 

@@ -5,12 +5,16 @@ import type { LabState } from '../../lab/lab.ts'
 import type { Kept } from '../../lab/session/kept.ts'
 import { oneSentence } from '../../sim/result.ts'
 import { seenIn } from '../../sim/see.ts'
+import { createStore } from './store.ts'
 import { OPENING_VIEW } from './view.ts'
 import { readView, writeView } from './viewParts.ts'
 import type { Workspace } from './workspace.ts'
 
 /** Opened while another was on its way: the earlier one no longer says what is on show. */
 let latest = 0
+
+/** The run as it was opened, to tell edits from it; null while one is on its way. */
+export const opened = createStore({ state: null as LabState | null })
 
 /** With what was `kept` of the session that had this address, all of it is there again. */
 export async function openLink(
@@ -22,8 +26,10 @@ export async function openLink(
   const before = view.get()
   player.pause()
   view.set(OPENING_VIEW)
+  opened.set({ state: null })
   const state = await lab.open(text, kept)
   if (mine !== latest) return state
+  opened.set({ state })
   if (state.trouble?.isKept) {
     view.set(before)
     return state

@@ -15,11 +15,13 @@ export type Route =
   | { readonly page: 'gallery'; readonly system: string | null }
   /** `term`: any name of the one to show; null for the top. */
   | { readonly page: 'glossary'; readonly term: string | null }
+  | { readonly page: 'audience'; readonly talk: string }
 
 export function routeOf(hash: string): Route {
-  const [, page, at = ''] = /^#\/(gallery|glossary)(?:\/(.*))?$/.exec(hash) ?? []
+  const [, page, at = ''] = /^#\/(gallery|glossary|audience)(?:\/(.*))?$/.exec(hash) ?? []
   if (page === 'gallery') return { page, system: at || null }
   if (page === 'glossary') return { page, term: at || null }
+  if (page === 'audience') return { page, talk: at }
   return { page: 'lab', text: hash === '' || hash === '#' || hash === '#/' ? null : hash }
 }
 
@@ -80,9 +82,10 @@ export function useRoute(workspace: Workspace, home: string): Route {
     if (text === null || text === written) return
     void openLink(workspace, text, keptHere())
   }, [workspace, text])
+  const needsGallery = page !== 'audience'
   useEffect(() => {
-    void lab.gallery().then((list) => shelves.set({ list }))
-  }, [lab, shelves])
+    if (needsGallery) void lab.gallery().then((list) => shelves.set({ list }))
+  }, [lab, shelves, needsGallery])
   return route
 }
 

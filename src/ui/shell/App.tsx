@@ -7,8 +7,9 @@ import { ThingMenu } from '../commands/Menus.tsx'
 import { useKeys } from '../commands/useKeys.ts'
 import { useOffersKept } from '../commands/useOffersKept.ts'
 import { fetchAtRest, later } from '../hooks/later.ts'
+import { useStore } from '../hooks/store.ts'
 import { useDroppedFiles } from '../hooks/useDroppedFiles.ts'
-import { useAddress, useRoute } from '../hooks/useRoute.ts'
+import { type Route, useAddress, useRoute } from '../hooks/useRoute.ts'
 import {
   useLabPart,
   useViewPart,
@@ -16,6 +17,7 @@ import {
   type Workspace,
   WorkspaceContext,
 } from '../hooks/workspace.ts'
+import { speaking } from '../present/present.ts'
 import { Boundary } from './Boundary.tsx'
 import { LabPage } from './LabPage.tsx'
 import { Loading } from './Loading.tsx'
@@ -35,6 +37,9 @@ import '../commands/commands.css'
 
 const Gallery = later(() => import('./Gallery.tsx').then((m) => ({ default: m.Gallery })))
 const Glossary = later(() => import('../glossary/Glossary.tsx').then((m) => ({ default: m.Glossary })))
+const AudiencePage = later(() =>
+  import('../present/AudiencePage.tsx').then((m) => ({ default: m.AudiencePage })),
+)
 
 /** The page speaks English, so its widgets do too, whatever the browser speaks: words, digits, and which way arrows go. */
 export function App({ workspace, home }: { workspace: Workspace; home: string }) {
@@ -42,28 +47,41 @@ export function App({ workspace, home }: { workspace: Workspace; home: string })
     <I18nProvider locale="en-US">
       <WorkspaceContext value={workspace}>
         <Boundary what="the page">
-          <Page home={home} />
+          <Routed home={home} />
         </Boundary>
       </WorkspaceContext>
     </I18nProvider>
   )
 }
 
-function Page({ home }: { home: string }) {
+/** The audience's window has none of the lab's keys, menus and dialogs. */
+function Routed({ home }: { home: string }) {
+  const route = useRoute(useWorkspace(), home)
+  const title = useLabPart((state) => state.scenario.title)
+  const isSpeaker = useStore(speaking).talk !== null
+  useEffect(() => {
+    // Whoever shares a window picks it by its title.
+    const lab = `${isSpeaker ? 'Speaker · ' : ''}${title} · `
+    const own = { lab, glossary: 'Glossary · ', gallery: '', audience: 'Audience · ' }
+    document.title = `${own[route.page]}Netsplit`
+  }, [route.page, title, isSpeaker])
+  if (route.page !== 'audience') return <Page route={route} />
+  return (
+    <Suspense fallback={null}>
+      <AudiencePage talk={route.talk} />
+    </Suspense>
+  )
+}
+
+function Page({ route }: { route: Route }) {
   const workspace = useWorkspace()
   const status = useLabPart((state) => state.status)
-  const title = useLabPart((state) => state.scenario.title)
-  const route = useRoute(workspace, home)
   const isLab = route.page === 'lab'
   useKeys(workspace)
   useDroppedFiles(workspace)
   // The first run has the line to itself.
   const isShown = status === 'ready'
   useEffect(() => (isShown ? fetchAtRest() : undefined), [isShown])
-  useEffect(() => {
-    const own = { lab: `${title} · `, glossary: 'Glossary · ', gallery: '' }
-    document.title = `${own[route.page]}Netsplit`
-  }, [route.page, title])
   return (
     <>
       <Suspense fallback={null}>

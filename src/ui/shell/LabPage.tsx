@@ -2,26 +2,33 @@
 
 import { Suspense } from 'react'
 import { later } from '../hooks/later.ts'
+import { useStore } from '../hooks/store.ts'
 import { useShape } from '../hooks/useShape.ts'
-import { useViewPart } from '../hooks/workspace.ts'
+import { useLabPart, useViewPart } from '../hooks/workspace.ts'
+import { speaking } from '../present/present.ts'
 import { WideLab } from './WideLab.tsx'
 
 const NarrowLab = later(() => import('./NarrowLab.tsx').then((m) => ({ default: m.NarrowLab })))
 const PhoneLab = later(() => import('./PhoneLab.tsx').then((m) => ({ default: m.PhoneLab })))
+const SpeakerPage = later(() =>
+  import('../present/SpeakerPage.tsx').then((m) => ({ default: m.SpeakerPage })),
+)
+
+const LABS = { wide: WideLab, narrow: NarrowLab, phone: PhoneLab }
 
 export function LabPage() {
-  const shape = useShape()
+  const Lab = LABS[useShape()]
+  const { talk } = useStore(speaking)
+  const isHanded = useLabPart((state) => state.isHanded)
   return (
     <>
-      <Suspense fallback={null}>
-        {shape === 'wide' ? <WideLab /> : shape === 'narrow' ? <NarrowLab /> : <PhoneLab />}
-      </Suspense>
+      <Suspense fallback={null}>{talk === null || isHanded ? <Lab /> : <SpeakerPage talk={talk} />}</Suspense>
       <Notice />
     </>
   )
 }
 
-function Notice() {
+export function Notice() {
   const notice = useViewPart((view) => view.notice)
   return (
     <output className="notice" data-empty={notice === '' || undefined}>

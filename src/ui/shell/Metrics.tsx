@@ -1,14 +1,30 @@
 // Consequences as numbers, one line at the foot of the page.
 
-import { metricText } from '../../sim/metric.ts'
-import { useLab } from '../hooks/workspace.ts'
+import { type Metric, metricText } from '../../sim/metric.ts'
+import { useLab, useViewPart } from '../hooks/workspace.ts'
 import { byStory } from '../panels/byStory.ts'
 
 export function Metrics() {
   const { frame, scenario } = useLab()
+  const isForRoom = useViewPart(({ layout }) => layout === 'presenting')
+  return isForRoom ? <KeyMetrics /> : <Numbers metrics={byStory(frame.metrics, scenario)} />
+}
+
+/** One of each kind that the system has. Where there is no p99, the slowest write stands for it. */
+const KEY_KINDS = [[/p99|99th/, /^slowest/], [/^error/], [/writes lost/, /\blost\b/], [/^hit ratio/]]
+
+/** The few that a room can take in. */
+export function KeyMetrics() {
+  const { metrics } = useLab().frame
+  const named = (name: RegExp) => metrics.filter(({ title }) => name.test(title))
+  const found = KEY_KINDS.map((names) => names.flatMap(named))
+  return <Numbers metrics={found.flatMap((kind) => kind.find(({ isBroken }) => isBroken) ?? kind[0] ?? [])} />
+}
+
+function Numbers({ metrics }: { metrics: readonly Metric[] }) {
   return (
     <dl className="metrics" aria-label="Consequences">
-      {byStory(frame.metrics, scenario).map((metric) => (
+      {metrics.map((metric) => (
         <div key={metric.title}>
           <dt>{metric.title}</dt>
           <dd className={metric.isBroken ? 'data broken' : 'data'}>{metricText(metric)}</dd>

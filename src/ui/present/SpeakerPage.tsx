@@ -1,0 +1,110 @@
+// The speaker's window: the run, to be broken as ever, and beside it the clock, the script and the clicker's two buttons.
+
+import { useCallback, useEffect, useRef } from 'react'
+import { useStore } from '../hooks/store.ts'
+import { useLab, useLabPart, useView, useWorkspace } from '../hooks/workspace.ts'
+import { running } from '../setList/running.ts'
+import { Looks } from '../shell/Bar.tsx'
+import { TimeBar } from '../shell/ChartsPlace.tsx'
+import { Faults } from '../shell/Faults.tsx'
+import { KeyMetrics } from '../shell/Metrics.tsx'
+import { SelectionTools } from '../shell/SelectionTools.tsx'
+import { StagePlace } from '../shell/StagePlace.tsx'
+import { PlayButton, Time } from '../shell/Transport.tsx'
+import { Trouble } from '../shell/Trouble.tsx'
+import { InterviewClock } from './InterviewClock.tsx'
+import { lead } from './lead.ts'
+import type { Move } from './messages.ts'
+import { move, nextLabel } from './moves.ts'
+import { Prompter } from './Prompter.tsx'
+import { endTalk, openAudience, speaking, type Talk } from './present.ts'
+import { PAGE_KEYS, useClicker } from './useClicker.ts'
+import './present.css'
+
+export function SpeakerPage({ talk }: { talk: Talk }) {
+  const workspace = useWorkspace()
+  const title = useLabPart(({ scenario }) => scenario.title)
+  const onMove = useCallback((wanted: Move) => move(workspace, wanted), [workspace])
+  useEffect(() => lead(workspace, talk.id), [workspace, talk.id])
+  useClicker(PAGE_KEYS, onMove)
+  return (
+    <div className="lab speaker">
+      <header className="bar">
+        <h1>{title}</h1>
+        <span className="bar-space" />
+        <nav aria-label="Page">
+          <Looks />
+          <button type="button" className="btn" onClick={endTalk}>
+            Stop presenting
+          </button>
+        </nav>
+      </header>
+      <main aria-label="Speaker’s window">
+        <AudienceLine />
+        <InterviewClock talk={talk} />
+        <Prompter onMove={onMove} />
+        <div className="speaker-run">
+          <Trouble />
+          <Faults />
+          <StagePlace />
+          <div className="speaker-tools">
+            <PlayButton />
+            <span className="data">
+              <Time />
+            </span>
+            <span className="bar-space" />
+            <SelectionTools />
+          </div>
+          <TimeBar />
+          <KeyMetrics />
+        </div>
+        <Clicker onMove={onMove} />
+      </main>
+    </div>
+  )
+}
+
+function AudienceLine() {
+  const { audience, isBlocked } = useStore(speaking)
+  if (audience !== null)
+    return (
+      <p className="speaker-line quiet">
+        Only you see this window. Share the other one, or move it to the projector.
+      </p>
+    )
+  return (
+    <p className="speaker-line" role="alert">
+      {isBlocked
+        ? 'The browser blocked the audience’s window. Allow pop-ups for this page.'
+        : 'The audience’s window is not open.'}
+      <button type="button" className="primary" onClick={openAudience}>
+        Open the audience’s window
+      </button>
+    </p>
+  )
+}
+
+function Clicker({ onMove }: { onMove: (move: Move) => void }) {
+  useLab()
+  useView()
+  useStore(running)
+  const label = nextLabel(useWorkspace())
+  const button = useRef<HTMLButtonElement>(null)
+  useEffect(() => button.current?.focus({ preventScroll: true }), [])
+  return (
+    <nav className="speaker-clicker" aria-label="Steps">
+      <button type="button" className="btn" onClick={() => onMove({ kind: 'back' })}>
+        Back <kbd aria-hidden>PgUp</kbd>
+      </button>
+      <button
+        type="button"
+        className="primary"
+        ref={button}
+        aria-disabled={label === null}
+        onClick={() => onMove({ kind: 'next' })}
+      >
+        {label ?? 'The end'} <kbd aria-hidden>PgDn</kbd>
+      </button>
+    </nav>
+  )
+}
