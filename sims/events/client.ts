@@ -131,7 +131,7 @@ function begin({ memory }: State, task: Task, ctx: ClientCtx): void {
 
 /** Each client has another read model that is nearest. */
 function serverFor({ f, to }: Task, level: Level, ctx: ClientCtx): NodeId {
-  const models = ctx.group('projector')
+  const models = ctx.nearest('projector')
   if (f !== 'read' || level === 'writer' || models.length === 0) return ctx.group('writer')[0]!
   return to ?? models[ctx.group('client').indexOf(ctx.id) % models.length]!
 }

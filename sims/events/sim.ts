@@ -1,9 +1,11 @@
 // The log and its read models as the lab knows them: everything of this folder, put together.
 
+import { withOwn } from '../../src/sim/cluster/own.ts'
 import { defineSim, soleLeader } from '../../src/sim/define.ts'
 import { actions } from './actions.ts'
 import { client, isAnswered } from './client.ts'
 import { observer } from './observer/observer.ts'
+import { own } from './own.ts'
 import { projector } from './projector.ts'
 import { invariants } from './promises.ts'
 import { rules } from './rules.ts'
@@ -89,5 +91,5 @@ export const sim = defineSim({
   lane,
   isAnswer: isAnswered,
   operation: (operation) => ({ label: label(operation), answer: answer(operation) }),
-  scenarios,
+  ...withOwn(scenarios, own),
 })

@@ -114,8 +114,8 @@ function announceFirst(state: State, ctx: DirectoryCtx): void {
   announce(state, { epoch: 1, now, was: null, origin: now }, ctx)
 }
 
-function memberOf({ id, weight, domain }: Seat): Member {
-  return { id, weight, domain }
+function memberOf({ id, weight, domain, shard }: Seat): Member {
+  return { id, weight, domain, ...(shard !== undefined && { shard }) }
 }
 
 function announce(state: State, view: View, ctx: DirectoryCtx): void {

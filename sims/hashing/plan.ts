@@ -1,6 +1,6 @@
 // What the directory makes of the settings: the layout that is asked for. Rules that are left out are left out here.
 
-import type { Settings } from '../../src/engine/process.ts'
+import type { Plan, Settings } from '../../src/engine/process.ts'
 import { evenStarts } from './keys.ts'
 import { type Layout, optionsOf } from './layout.ts'
 import type { Member } from './placement/placement.ts'
@@ -8,6 +8,8 @@ import { schemeOf } from './placement/schemes.ts'
 import { settingsOf } from './state.ts'
 
 interface Asked {
+  /** Shards have as many `copies` as replicas, whatever the setting says. */
+  readonly plan?: Plan
   readonly settings: Settings
   readonly broken: Readonly<Record<string, boolean>>
 }
@@ -33,7 +35,7 @@ export function planLayout(
     parts,
     epsilon: broken.ignoresLid === true ? NO_LID : epsilon,
     salt,
-    copies,
+    copies: Number(asked.plan?.copies ?? copies),
     isSpread: isSpread && broken.sameHosts !== true,
     ...(apart === 'host' ? {} : { apart }),
     writes,

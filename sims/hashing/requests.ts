@@ -82,7 +82,7 @@ export function coordinate(state: State, view: View, request: Get | Put, ctx: St
     best: request.type === 'Put' ? recordOf(request) : null,
     heard: {},
     isAnswered: false,
-    dueUs: ctx.now() + LINGER_US,
+    dueUs: ctx.now() + LINGER_US + 2 * ctx.farthestUs,
   }
   memory.ops.push(op)
   const owners = askedOwners(view, key, request.type, ctx)
@@ -90,7 +90,7 @@ export function coordinate(state: State, view: View, request: Get | Put, ctx: St
   for (const owner of owners) if (owner !== ctx.id) askOwner(op, owner, ctx)
   progress(state, view, op, ctx)
   // Whoever is the first to wait winds the clock for all.
-  if (memory.ops.length === 1 && memory.ops[0] === op) ctx.setTimer('ops', LINGER_US)
+  if (memory.ops.length === 1 && memory.ops[0] === op) ctx.setTimer('ops', LINGER_US + 2 * ctx.farthestUs)
 }
 
 /** All who have the key or are to have it. */

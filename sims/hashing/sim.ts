@@ -1,5 +1,6 @@
 // The store as the lab knows it: everything of this folder, put together.
 
+import { withOwn } from '../../src/sim/cluster/own.ts'
 import { defineSim, soleLeader } from '../../src/sim/define.ts'
 import { actions } from './actions.ts'
 import { cache } from './cache.ts'
@@ -8,6 +9,7 @@ import { client } from './client.ts'
 import { database } from './database.ts'
 import { directory } from './directory.ts'
 import { observer } from './observer/observer.ts'
+import { own } from './own.ts'
 import { singles } from './pairs.ts'
 import { invariants } from './promises.ts'
 import { rules } from './rules.ts'
@@ -84,5 +86,5 @@ export const sim = defineSim({
   lane,
   judged: { initial: FIRST.value, meant: singles },
   operation: (operation) => ({ label: label(operation), answer: answer(operation) }),
-  scenarios,
+  ...withOwn(scenarios, own),
 })

@@ -46,7 +46,7 @@ function windClock({ silences }: Pull, ctx: StoreCtx): void {
   const { chunkKeys, recordBytes, bytesPerSecond } = settingsOf(ctx)
   const chunkUs = Math.floor((chunkKeys * recordBytes * 1_000_000) / bytesPerSecond)
   const times = Math.min(MOST_PATIENCE, 1 << Math.min(silences, 10))
-  ctx.setTimer('pull', times * (ASK_AGAIN_US + 4 * chunkUs))
+  ctx.setTimer('pull', times * (ASK_AGAIN_US + 2 * ctx.farthestUs + 4 * chunkUs))
 }
 
 /** Whether there can be a key that this node is to take over. Names of keys are numbers: all are known. */

@@ -63,7 +63,7 @@ function begin(state: State, count: number, ctx: ClientCtx): void {
 }
 
 function workerFor(ctx: ClientCtx): NodeId {
-  return shared(ctx.group('client'), ctx.group('worker'), ctx.id)
+  return shared(ctx.group('client'), ctx.nearest('worker'), ctx.id)
 }
 
 /** Clients share the workers there are. */

@@ -1,10 +1,12 @@
 // A lock with a TTL as the lab knows it: everything of this folder, put together.
 
 import { forClients } from '../../src/sim/clientActions.ts'
+import { withOwn } from '../../src/sim/cluster/own.ts'
 import { defineSim, soleLeader } from '../../src/sim/define.ts'
 import { client } from './client.ts'
 import { lock } from './lockServer.ts'
 import { observer } from './observer/observer.ts'
+import { own } from './own.ts'
 import { invariants } from './promises.ts'
 import { rules } from './rules.ts'
 import { topology } from './scenarios/cluster.ts'
@@ -104,5 +106,5 @@ export const sim = defineSim({
     answer: outcome === 'ok' ? `file=${String(result)}` : outcome === 'pending' ? 'no answer yet' : 'gave up',
   }),
   truth: (code, params) => (code === 'truth' ? { key: 'file', text: `file=${params[0]}` } : null),
-  scenarios,
+  ...withOwn(scenarios, own),
 })

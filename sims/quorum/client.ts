@@ -94,7 +94,7 @@ export const client: Process<ClientDisk, ClientMemory, QuorumMessage> = {
   boot(_disk, ctx) {
     const nowUs = ctx.now()
     think(ctx)
-    const nodes = ctx.group('replica')
+    const nodes = ctx.nearest('replica')
     return {
       session: nowUs === 0 ? ctx.id : `${ctx.id}@${nowUs}`,
       // A later life goes on above all numbers of the ones before, so that no late answer is taken for its own.

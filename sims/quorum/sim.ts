@@ -3,6 +3,7 @@
 import type { Operation } from '../../src/engine/observer.ts'
 import type { Order } from '../../src/engine/process.ts'
 import { forClients, nextRead, nextWrite, READ, WRITE } from '../../src/sim/clientActions.ts'
+import { withOwn } from '../../src/sim/cluster/own.ts'
 import { type ActionSpec, defineSim } from '../../src/sim/define.ts'
 import { hueOf } from '../../src/sim/picture.ts'
 import { before } from './before.ts'
@@ -10,6 +11,7 @@ import { client } from './client.ts'
 import type { Level } from './messages.ts'
 import { observer } from './observer/observer.ts'
 import { answer, label } from './operations.ts'
+import { own } from './own.ts'
 import { invariants } from './promises.ts'
 import { replica } from './quorum.ts'
 import { rules } from './rules.ts'
@@ -99,5 +101,5 @@ export const sim = defineSim({
   },
   judged: { before },
   operation: (operation) => ({ label: label(operation), answer: answer(operation) }),
-  scenarios,
+  ...withOwn(scenarios, own),
 })

@@ -123,7 +123,7 @@ function levelOf({ op, level }: Task, ctx: ClientCtx): Level {
 /** Reads that may be old go to the nearest replica: each client has another one. */
 function guess(memory: ClientMemory, { op }: Task, ctx: ClientCtx): NodeId {
   if (memory.level !== 'eventual') return op === 'read' ? memory.reader : memory.writer
-  const replicas = ctx.group('replica')
+  const replicas = ctx.nearest('replica')
   return replicas[(ctx.group('client').indexOf(ctx.id) + 1) % replicas.length]!
 }
 

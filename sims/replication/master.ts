@@ -310,7 +310,7 @@ function obstacleTo(state: State, base: Configuration, change: Change, ctx: Mast
     ctx.setTimer('decide', leaseUs)
     return 'lease'
   }
-  const isGathering = !isHasty && ctx.now() - change.sinceUs < GATHER_US
+  const isGathering = !isHasty && ctx.now() - change.sinceUs < GATHER_US + 2 * ctx.farthestUs
   const isAwaited = (id: NodeId) => change.fenced[id] === undefined && !isSilent(state, id, base, ctx)
   return isGathering && base.members.some(isAwaited) ? 'more' : null
 }

@@ -1,11 +1,13 @@
 // Replication as the lab knows it: everything of this folder, put together.
 
+import { withOwn } from '../../src/sim/cluster/own.ts'
 import { defineSim } from '../../src/sim/define.ts'
 import { hueOf } from '../../src/sim/picture.ts'
 import { actions, inCharge } from './actions.ts'
 import { client } from './client.ts'
 import { master } from './master.ts'
 import { observer } from './observer/observer.ts'
+import { own } from './own.ts'
 import { invariants } from './promises.ts'
 import { replica } from './replica.ts'
 import { rules } from './rules.ts'
@@ -139,5 +141,5 @@ export const sim = defineSim({
     if (code === 'gone') return { key, text: `no ${key}` }
     return code === 'truth' ? { key, text: `${key}=${params[1]}` } : null
   },
-  scenarios,
+  ...withOwn(scenarios, own),
 })

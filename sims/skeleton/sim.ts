@@ -4,8 +4,10 @@
 // the sim in src/app/systems.ts. This one is not listed: it is here to be copied.
 
 import { forClients } from '../../src/sim/clientActions.ts'
+import { withOwn } from '../../src/sim/cluster/own.ts'
 import { defineSim, soleLeader } from '../../src/sim/define.ts'
 import { client } from './client.ts'
+import { own } from './own.ts'
 import { picture } from './picture.ts'
 import { invariants, observer, rules } from './promises.ts'
 import { register } from './register.ts'
@@ -54,5 +56,5 @@ export const sim = defineSim({
   waits: ['retry'],
   lane,
   operation,
-  scenarios: [powerCut],
+  ...withOwn([powerCut], own),
 })

@@ -90,7 +90,7 @@ function coordinatorFor(wish: Wish, ctx: ClientCtx): NodeId {
   const sites = ctx.group('participant')
   if (protocol === 'choreographed') return partsOf(wish, ctx.id, sites, settings)[0]!.site
   if (place === 'beside') return sites[0]!
-  const all = ctx.group('coordinator')
+  const all = ctx.nearest('coordinator')
   // There may be a thousand clients: none looks for its place among them for nothing.
   return all.length === 1 ? all[0]! : all[ctx.group('client').indexOf(ctx.id) % all.length]!
 }

@@ -102,6 +102,11 @@ export function isAccount(key: string): boolean {
   return /^a\d+$/.test(key)
 }
 
+/** A client's card is the row of its name, which may be any that no other row has. */
+export function isCard(key: string): boolean {
+  return key !== ITEM && key !== 'slot' && key !== 'shop' && !isAccount(key)
+}
+
 function siteOf(account: string, sites: readonly NodeId[]): NodeId {
   return sites[(Number(account.slice(1)) - 1) % sites.length]!
 }

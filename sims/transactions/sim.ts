@@ -2,10 +2,12 @@
 
 import type { Settings } from '../../src/engine/process.ts'
 import { forClients } from '../../src/sim/clientActions.ts'
+import { withOwn } from '../../src/sim/cluster/own.ts'
 import { defineSim, soleLeader } from '../../src/sim/define.ts'
 import type { ScenarioNode } from '../../src/sim/scenario.ts'
 import { client } from './client.ts'
 import { observer } from './observer/observer.ts'
+import { own } from './own.ts'
 import { provider } from './payment/provider.ts'
 import { invariants } from './promises.ts'
 import { raft } from './raft.ts'
@@ -169,5 +171,5 @@ export const sim = defineSim({
   onBehalf: ['tick', 'restart'],
   isAnswer: isAnswered,
   operation: (operation) => ({ label: label(operation), answer: answer(operation) }),
-  scenarios,
+  ...withOwn(scenarios, own),
 })

@@ -3,6 +3,7 @@
 
 import type { DiceVersion } from './dice.ts'
 import { appendItem, truncateLog, writeField } from './disk.ts'
+import { farUs } from './distance.ts'
 import { countReading } from './faultImpact.ts'
 import type { Json, Scalar } from './json.ts'
 import { monotonicUs, type Node } from './node.ts'
@@ -45,6 +46,19 @@ export class NodeContext implements Ctx {
 
   group(process: string): readonly NodeId[] {
     return this.world.group(process)
+  }
+
+  nearest(process: string): readonly NodeId[] {
+    const all = this.group(process)
+    if (this.farthestUs === 0) return all
+    const { spec, indexOf } = this.world
+    const awayUs = all.map((id) => farUs(spec.nodes[this.node.index]!, spec.nodes[indexOf[id]!]!))
+    const leastUs = Math.min(...awayUs)
+    return all.filter((_, i) => awayUs[i] === leastUs)
+  }
+
+  get farthestUs(): number {
+    return this.world.farthestUs
   }
 
   /** Made when first asked for: a thousand clients that never ask need not hold a list of a thousand each. */

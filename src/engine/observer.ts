@@ -48,6 +48,8 @@ export interface WorldView {
   readonly faults: readonly ActiveFault[]
   /** When a fault last began or ended, or something else was changed from outside. */
   readonly disturbedUs: number
+  /** What distance adds to a message at most, one way; nothing when left out. */
+  readonly farthestUs?: number
 }
 
 /** What an observer may say. Only the first violation of each invariant is kept, with its event. */

@@ -66,6 +66,10 @@ export interface Ctx<Disk = Record<string, Json>, M extends Message = Message> {
   readonly dice: DiceVersion
   /** All nodes that run the named process, in the order of the topology. */
   group(process: string): readonly NodeId[]
+  /** Those of them that are nearest to this node: all, where there are no regions. */
+  nearest(process: string): readonly NodeId[]
+  /** What distance adds to a message at most, one way; 0 where there are no regions. For waits that are no setting. */
+  readonly farthestUs: number
 
   /** This node's monotonic clock, µs. Drift moves it; jumps do not. */
   now(): number

@@ -2,6 +2,7 @@
 // that a setting means the same everywhere. A system that needs another default or another sentence says only that.
 
 import type { Distribution } from '../engine/distribution.ts'
+import type { WorldView } from '../engine/observer.ts'
 import type { Settings } from '../engine/process.ts'
 import type { SettingSpec } from './define.ts'
 
@@ -122,4 +123,13 @@ export function steadyDisk(settings: Settings): { readonly sync: Distribution } 
 
 function numbersOf(settings: Settings): Readonly<Record<string, number>> {
   return settings as Readonly<Record<string, number>>
+}
+
+/** For whoever judges how long things may take: the settings, with the latency between the nodes that are farthest apart. */
+export function atFarthest({ settings, farthestUs = 0 }: Pick<WorldView, 'settings' | 'farthestUs'>): {
+  readonly settings: Settings
+} {
+  if (farthestUs === 0) return { settings }
+  const { latencyMinUs, latencyMaxUs } = numbersOf(settings)
+  return { settings: { ...settings, latencyMaxUs: Math.max(latencyMinUs!, latencyMaxUs!) + farthestUs } }
 }

@@ -20,8 +20,8 @@ export interface ScenarioNode {
   readonly distancesUs?: Readonly<Record<string, number>>
   /** Where somebody has put it. No run depends on it. */
   readonly place?: BoardPlace
-  /** How a line of text says it, where the name of its process does not tell. */
-  readonly written?: Pick<ClusterNode, 'kind' | 'options'>
+  /** What a line of text says of it that a run keeps elsewhere, such as on a disk. */
+  readonly written?: Partial<Pick<ClusterNode, 'region' | 'options'>>
 }
 
 /** A moment of a recorded run: the row of an event, -1 before the first. */

@@ -91,6 +91,9 @@ export function readTopology(text: string, parts: Parts = 'boxes'): TopologyRead
   }
 }
 
+/** Finds every name in a text. */
+export const NAMES = /[\p{L}_][\p{L}\p{N}_]*(?:-[\p{L}\p{N}_]+)*/gu
+
 const TOKEN =
   /\s*(?:(->|→)|-\s*(\d+(?:\.\d+)?)\s*(us|µs|ms|s)\s*-|([\p{L}_][\p{L}\p{N}_]*(?:-[\p{L}\p{N}_]+)*)|(\d+)|(\S))/uy
 

@@ -53,7 +53,7 @@ class Writer {
     return left.filter((mention) => mention.step === step)
   }
 
-  private mention({ box, options }: Mention): string {
+  private mention({ box, options }: Pick<Mention, 'box' | 'options'>): string {
     const head = this.head(box)
     return options.length === 0 ? head : `${head}(${options.map(({ text }) => text).join(', ')})`
   }
@@ -72,10 +72,12 @@ class Writer {
       if (written.has(name)) return name
       written.add(name)
       const inside = boxes.filter((box) => box.region === name)
-      const own = inside.map((box) =>
-        mentions.find((mention) => mention.box === box.name && mention.by === null),
-      )
-      return `${name}[${inside.map((box, i) => (own[i] === undefined ? this.head(box.name) : this.mention(own[i]))).join(' + ')}]`
+      // A box may have its options in its region or where its chain begins.
+      const own = inside.map((box) => {
+        const unasked = mentions.filter((mention) => mention.box === box.name && mention.by === null)
+        return this.mention({ box: box.name, options: unasked.flatMap(({ options }) => options) })
+      })
+      return `${name}[${own.join(' + ')}]`
     }
     const parts: string[] = []
     let last: string | null = null

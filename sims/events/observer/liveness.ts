@@ -2,6 +2,7 @@
 // it never has them all; but it may not stand still.
 
 import type { Report, WorldView } from '../../../src/engine/observer.ts'
+import { atFarthest } from '../../../src/sim/commonSettings.ts'
 import { whyMayStall } from '../promiseLimits.ts'
 import { settingsOf } from '../settings.ts'
 import { isAtStop, type ProjectorDisk } from '../state.ts'
@@ -13,7 +14,7 @@ const SLACK_US = 1_000_000
 
 /** Some questions, with the longest work on a batch and some messages and syncs. */
 function patienceUs(world: WorldView): number {
-  const { fetchUs, batch, applyUs, latencyMaxUs, diskSyncUs } = settingsOf(world)
+  const { fetchUs, batch, applyUs, latencyMaxUs, diskSyncUs } = settingsOf(atFarthest(world))
   return SLACK_US + 3 * fetchUs + 2 * batch * applyUs + 20 * (latencyMaxUs + diskSyncUs)
 }
 

@@ -30,10 +30,17 @@ export function copiesOf(
 ): readonly number[] {
   if (count === 1) return [placement.owner(hash, key)]
   const order = placement.preference(hash, key)
-  if (apart === null) return order.slice(0, count)
+  const { shard } = placement.members[order[0]!]!
+  // Others stand in only where a shard has lost a member.
+  const replicas =
+    shard === undefined ? [] : order.filter((member) => placement.members[member]!.shard === shard)
+  const levels = apart === null ? [] : LEVELS.slice(LEVELS.indexOf(apart))
   const chosen: number[] = []
-  for (const level of LEVELS.slice(LEVELS.indexOf(apart))) addApart(chosen, order, placement, level)
-  return [...chosen, ...order.filter((member) => !chosen.includes(member))].slice(0, count)
+  for (const offered of [replicas, order]) {
+    for (const level of levels) addApart(chosen, offered, placement, level)
+    chosen.push(...offered.filter((member) => !chosen.includes(member)))
+  }
+  return chosen.slice(0, count)
 }
 
 function addApart(chosen: number[], order: readonly number[], { members }: Placement, level: Apart): void {

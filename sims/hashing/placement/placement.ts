@@ -8,6 +8,8 @@ export interface Member {
   readonly weight: number
   /** What fails as one: its host, rack or zone. */
   readonly domain: string
+  /** Members of the same shard keep the copies of each other's keys. */
+  readonly shard?: string
 }
 
 export interface PlacementOptions {

@@ -35,16 +35,26 @@ export function cacheTopology(cluster: Cluster): ScenarioNode[] {
   return [...keepers(cluster, 'cache'), directory(cluster), database, ...clients(cluster)]
 }
 
-function keepers({ nodes, spares = 0 }: Cluster, process: string): ScenarioNode[] {
-  return Array.from({ length: nodes + spares }, (_, i) => ({ id: `n${i + 1}`, process }))
+function keepers(cluster: Cluster, process: string): ScenarioNode[] {
+  return seatsOf(cluster).map((seat) => ({ id: seat.id, process, written: writtenOf(seat) }))
 }
 
-function directory({ nodes, spares = 0, domains = [], weights = {} }: Cluster): ScenarioNode {
-  const seats = Array.from({ length: nodes + spares }, (_, i): Seat => {
+/** Stories name their racks and hosts as options do: "a/rack 1/host 1". */
+function writtenOf({ id, weight, domain, isSpare }: Seat): NonNullable<ScenarioNode['written']> {
+  const [host, rack, region = null] = domain.split('/').reverse()
+  const options = [isSpare && 'spare', weight !== 1 && `weight ${weight}`, rack, host !== id && host]
+  return { region, options: options.filter((option) => typeof option === 'string') }
+}
+
+function seatsOf({ nodes, spares = 0, domains = [], weights = {} }: Cluster): readonly Seat[] {
+  return Array.from({ length: nodes + spares }, (_, i): Seat => {
     const id = `n${i + 1}`
     return { id, weight: weights[id] ?? 1, domain: domains[i] ?? id, isSpare: i >= nodes }
   })
-  return { id: 'dir', process: 'directory', disk: { seats, view: null } as never }
+}
+
+function directory(cluster: Cluster): ScenarioNode {
+  return { id: 'dir', process: 'directory', disk: { seats: seatsOf(cluster), view: null } as never }
 }
 
 function clients({ clients: count }: Cluster): ScenarioNode[] {

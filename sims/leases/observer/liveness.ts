@@ -2,6 +2,7 @@
 // something is broken, and for a while after that, nothing is judged.
 
 import type { Report, WorldView } from '../../../src/engine/observer.ts'
+import { atFarthest } from '../../../src/sim/commonSettings.ts'
 import { type LeaseSettings, settingsOf } from '../settings.ts'
 import type { Truth } from './truth.ts'
 
@@ -20,7 +21,7 @@ export function calmUs(settings: LeaseSettings): number {
 export function checkLiveness(truth: Truth, world: WorldView, report: Report): void {
   if (world.nowUs < truth.nextLookUs) return
   truth.nextLookUs = world.nowUs + LOOK_EVERY_US
-  const settings = settingsOf(world)
+  const settings = settingsOf(atFarthest(world))
   const sinceUs = world.nowUs - calmUs(settings)
   if (world.faults.length > 0 || world.disturbedUs > sinceUs || settings.lossProbability > 0) return
   if (truth.grantedUs > sinceUs) return

@@ -2,6 +2,7 @@
 
 import type { Json } from '../../../src/engine/json.ts'
 import type { Plan } from '../../../src/engine/process.ts'
+import { distanceBetween, distancesProblem, locatedIn } from '../../../src/sim/cluster/distances.ts'
 import type { Result } from '../../../src/sim/result.ts'
 import type { ScenarioNode } from '../../../src/sim/scenario.ts'
 import { type Box, type Mention, readTopology, type Span, type Topology } from '../../../src/sim/topology.ts'
@@ -42,7 +43,7 @@ export function boxes(text: string): readonly ScenarioNode[] {
 
 export function nodesOf(text: string): Built {
   const read = readTopology(text)
-  return read.ok ? build(read.value) : read
+  return read.ok ? (distancesProblem(text, read.value.distances) ?? build(read.value)) : read
 }
 
 /** By name of the box. */
@@ -58,16 +59,28 @@ function build(topology: Topology): Built {
   const said = topology.mentions.map((mention) => saidAt(mention, kinds, problems))
   const circle = circleIn(topology, kinds)
   if (circle !== null) problems.push(circle)
+  problems.push(...unmeasuredWires(topology))
   const scalings = scalingsOf(topology, said, problems)
   const [problem] = problems
   if (problem !== undefined) return { ok: false, ...problem }
   const nodes: readonly ScenarioNode[] = topology.boxes.flatMap((box) => {
     const plan = planOf(box, kinds, topology, said)
     const process = Number(plan.partitions ?? 0) > 0 ? 'log' : kinds.get(box.name)!
-    return idsOf(box).map((id) => ({ id, process, plan }))
+    const located = locatedIn(box.region, topology.regions, topology.distances)
+    return idsOf(box).map((id) => ({ id, process, plan, ...located }))
   })
   const value = scalings.reduce((all, [box, scaling]) => withScaler(all, box, scaling), nodes)
   return { ok: true, value }
+}
+
+/** A box in no region is near all others, and so are regions in a line that names no distance at all. */
+function unmeasuredWires({ boxes: all, mentions, distances }: Topology): readonly Problem[] {
+  if (distances.length === 0) return []
+  return mentions.flatMap(({ box, by, from, to }) => {
+    const [here, there] = [box, by].map((name) => all.find((one) => one.name === name)?.region)
+    if (!here || !there || here === there || distanceBetween(distances, here, there)) return []
+    return [{ error: `${box} is in ${here}, which has no distance to ${there}`, from, to }]
+  })
 }
 
 function scalingsOf(

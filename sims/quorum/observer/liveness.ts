@@ -2,6 +2,7 @@
 // acknowledged is on every copy. While something is broken, and for a while after that, nothing is judged.
 
 import type { NodeView, Report, WorldView } from '../../../src/engine/observer.ts'
+import { atFarthest } from '../../../src/sim/commonSettings.ts'
 import { preferenceList } from '../ring.ts'
 import { type QuorumSettings, settingsIn } from '../settings.ts'
 import { type Disk, versionsAt } from '../state.ts'
@@ -37,7 +38,7 @@ export function oblige(
   versions: readonly Version[],
   sinceUs: number,
 ): void {
-  const settings = settingsIn(world.settings)
+  const settings = settingsIn(atFarthest(world).settings)
   if (versions.length === 0 || settings.asks !== 'all' || !isKind(settings)) return
   truth.duties.push(Object.freeze({ key, versions, sinceUs, dueUs: world.nowUs + slackUs(settings) }))
 }
@@ -58,7 +59,7 @@ function checkDuty(world: WorldView, { key, versions }: Duty, report: Report): v
 }
 
 function checkAgreement({ live }: Truth, world: WorldView, report: Report): void {
-  const settings = settingsIn(world.settings)
+  const settings = settingsIn(atFarthest(world).settings)
   const calmUs = world.nowUs - agreementUs(settings, replicasOf(world).length)
   if (settings.exchangeEveryUs === 0 || !isKind(settings) || world.disturbedUs > calmUs) return
   for (const { key, version, ackedUs } of live) {

@@ -4,6 +4,7 @@
 import type { CommandKind } from '../../../src/engine/intervention.ts'
 import type { NodeView, Report, WorldView } from '../../../src/engine/observer.ts'
 import type { Settings } from '../../../src/engine/process.ts'
+import { atFarthest } from '../../../src/sim/commonSettings.ts'
 import { whyMayStall, whyMayStay } from '../promiseLimits.ts'
 import type { RaftSettings } from '../settings.ts'
 import type { Patience, ServerMemo, Truth } from './truth.ts'
@@ -15,7 +16,7 @@ const UNTIMELY: ReadonlySet<CommandKind> = new Set(['pause', 'slow', 'clock'])
 
 export function checkLiveness(state: Truth, world: WorldView, report: Report): void {
   state.nextLookUs = world.nowUs + LOOK_EVERY_US
-  state.patience = longer(state.patience, world.settings)
+  state.patience = longer(state.patience, atFarthest(world).settings)
   const leader = leaderIn(world)
   for (const [i, memo] of state.servers.entries()) {
     const view = world.nodes[i]!

@@ -14,7 +14,7 @@ import { type Outcome, type SiteCtx, type State, settingsOf, type Task } from '.
 /** A message there and one back, and what both wait for. */
 function roundUs(ctx: SiteCtx): number {
   const { latencyMinUs, latencyMaxUs, diskSyncUs } = settingsOf(ctx)
-  return 2 * Math.max(latencyMinUs, latencyMaxUs) + 2 * diskSyncUs + 1_000
+  return 2 * (Math.max(latencyMinUs, latencyMaxUs) + ctx.farthestUs) + 2 * diskSyncUs + 1_000
 }
 
 /** Later ones wait longer, so that the first that is left takes the lead alone. */

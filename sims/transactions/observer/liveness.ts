@@ -2,6 +2,7 @@
 // over. While something is broken, and for a while after that, nothing is judged.
 
 import type { NodeView, Report, WorldView } from '../../../src/engine/observer.ts'
+import { atFarthest } from '../../../src/sim/commonSettings.ts'
 import type { TransactionSettings } from '../settings.ts'
 import type { Memory } from '../state.ts'
 import { isProvider, isSagaIn, isSite, settingsOf } from '../state.ts'
@@ -26,7 +27,7 @@ export function calmUs(settings: TransactionSettings, hasProvider = false): numb
 export function checkLiveness(truth: Truth, world: WorldView, report: Report): void {
   if (world.nowUs < truth.nextLookUs) return
   truth.nextLookUs = world.nowUs + LOOK_EVERY_US
-  const settings = settingsOf(world)
+  const settings = settingsOf(atFarthest(world))
   const sinceUs = world.nowUs - calmUs(settings, world.nodes.some(isProvider))
   if (world.faults.length > 0 || world.disturbedUs > sinceUs || settings.lossProbability > 0) return
   for (const node of world.nodes) checkNode(truth, node, sinceUs, report)

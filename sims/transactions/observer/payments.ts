@@ -3,6 +3,7 @@
 
 import type { NodeView, Report, WorldView } from '../../../src/engine/observer.ts'
 import { heldOn, type ProviderMemory, takenFrom } from '../payment/provider.ts'
+import { isCard } from '../requests.ts'
 import type { LogRecord } from '../state.ts'
 import { note } from './atomicity.ts'
 import { isAllIdle } from './liveness.ts'
@@ -60,7 +61,7 @@ export function cardsOf({ initial }: Pick<Truth, 'initial'>, nodes: readonly Nod
     nodes.find(({ process }) => process === 'provider')?.memory ?? undefined
   if (memory === undefined) return []
   return Object.keys(initial)
-    .filter((key) => /^c\d+$/.test(key))
+    .filter(isCard)
     .map((card) => ({
       card,
       paid: takenFrom(memory, card),

@@ -2,6 +2,7 @@
 // whole, and what is undone is undone in reverse. What is on a log but not on disk yet, a crash may take back.
 
 import type { NodeView, Report, WorldView } from '../../../src/engine/observer.ts'
+import { isAccount, isCard } from '../requests.ts'
 import type { SagaRecord, StepRecord } from '../state.ts'
 import { type Fate, requestOf, type SagaFate, type Truth } from './truth.ts'
 
@@ -158,5 +159,5 @@ export function totalMoney(nodes: readonly NodeView[]): number {
 }
 
 export function isMoney(key: string): boolean {
-  return key === 'shop' || /^[ac]\d+$/.test(key)
+  return key === 'shop' || isAccount(key) || isCard(key)
 }

@@ -3,6 +3,7 @@
 // does another; so a client whose operation stays open goes on under another process number, as Jepsen's workers do.
 // Values are tuples of key and value, as for independent keys. What others need not know stands in fields of its own.
 
+import { scenarioOf } from '../../sim/document.ts'
 import type { Json, NodeId, Operation } from '../../sim/engineTypes.ts'
 import { type Beginning, beginningOf, meantFor } from '../verdicts/beginning.ts'
 import { type OperationEvent, operationEvents } from '../verdicts/operationEvents.ts'
@@ -47,7 +48,7 @@ export function jepsenOps(run: Recorded): JepsenOp[] {
 }
 
 function beginningFor({ narrated: { sim }, document }: Recorded): Beginning {
-  return beginningOf(sim, sim.scenarios.find(({ id }) => id === document.scenario)?.topology ?? [])
+  return beginningOf(sim, scenarioOf([sim], document).scenario.topology)
 }
 
 const BEFORE = 'before'

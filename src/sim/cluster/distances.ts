@@ -1,7 +1,7 @@
 // From the distances that a line names to what each node knows of them, for clusters and for systems of boxes alike.
 
 import type { Located } from '../../engine/distance.ts'
-import { type Distance, type Refusal, refusal, type Span } from '../topology.ts'
+import { type Distance, NAMES, type Refusal, refusal, type Span } from '../topology.ts'
 
 export const LONGEST_DISTANCE_US = 10_000_000
 
@@ -23,7 +23,7 @@ export function distancesProblem(line: string, distances: readonly Distance[]): 
 
 /** Where the line last has this name. */
 export function spanOfName(line: string, name: string): Span {
-  const words = [...line.matchAll(/[\p{L}_][\p{L}\p{N}_]*(?:-[\p{L}\p{N}_]+)*/gu)]
+  const words = [...line.matchAll(NAMES)]
   const from = words.filter(([word]) => word === name).at(-1)?.index
   return from === undefined ? { from: 0, to: line.length } : { from, to: from + name.length }
 }

@@ -16,20 +16,24 @@ export interface Objection {
 /** How a system makes its nodes. It gets them in the order of its kinds, and within a kind as they are written. */
 export interface Builder {
   readonly kit: ClusterKit
+  /** Kinds, or names of nodes, that come before all others, in this order. */
+  readonly first?: readonly string[]
   /** What it asks of a cluster besides what its kit says. */
   readonly objection?: (nodes: readonly ClusterNode[]) => Objection | null
-  /** Left out: a node runs the process that its kind names, on an empty disk. */
+  /** A node runs the process that its kind names. Left out: on an empty disk. */
   readonly equip?: (
     node: ClusterNode,
     nodes: readonly ClusterNode[],
-  ) => Partial<Pick<ScenarioNode, 'process' | 'disk' | 'plan'>>
+  ) => Partial<Pick<ScenarioNode, 'disk' | 'plan'>>
 }
 
-export function nodesOfLine(line: string, { kit, objection, equip }: Builder): NodesReading {
+export function nodesOfLine(line: string, { kit, first = [], objection, equip }: Builder): NodesReading {
   const read = readWithSpans(line, kit)
   if (!read.ok) return read
   const { cluster, spans } = read.value
-  const nodes = kit.kinds.flatMap(({ name }) => ofKind(cluster.nodes, name))
+  const order = [...first, ...kit.kinds.map(({ name }) => name)]
+  const rankOf = ({ id, kind }: ClusterNode) => order.indexOf(first.includes(id) ? id : kind)
+  const nodes = [...cluster.nodes].sort((a, b) => rankOf(a) - rankOf(b))
   const problem = kindProblem(nodes, kit) ?? regionProblem(cluster) ?? objection?.(nodes)
   if (problem)
     return refusal(problem.error, spans.get(problem.node?.id ?? '') ?? { from: 0, to: line.length })
@@ -38,7 +42,7 @@ export function nodesOfLine(line: string, { kit, objection, equip }: Builder): N
     (node): ScenarioNode => ({
       id: node.id,
       process: node.kind,
-      written: { kind: node.kind, options: node.options },
+      written: { options: node.options },
       ...locatedIn(node.region, inUse, cluster.distances),
       ...(node.place === null ? {} : { place: node.place }),
       ...equip?.(node, nodes),

@@ -2,6 +2,7 @@
 
 import type { Distance } from '../topology.ts'
 import type { Cluster } from './cluster.ts'
+import { optionOf } from './nodes.ts'
 
 export interface RegionSet extends Pick<Cluster, 'regions' | 'distances'> {
   readonly id: string
@@ -26,6 +27,9 @@ export const REGION_SETS: readonly RegionSet[] = [
 export function spreadOver({ nodes }: Cluster, { regions, distances }: RegionSet): Cluster {
   const spread = nodes.map((node) => {
     const alike = nodes.filter(({ kind }) => kind === node.kind)
+    // The replicas of a shard stand side by side, and are to fail apart.
+    if (optionOf(node, 'shard') !== null)
+      return { ...node, region: regions[alike.indexOf(node) % regions.length] ?? null, place: null }
     const share = alike.indexOf(node) * Math.min(regions.length, alike.length)
     return { ...node, region: regions[Math.floor(share / alike.length)] ?? null, place: null }
   })

@@ -157,5 +157,6 @@ export function clusterOfNodes(topology: readonly ScenarioNode[], kit: ClusterKi
       }),
     ),
   )
-  return { nodes, regions, distances }
+  const home = regions.length > 1 ? regions[0]! : null
+  return { nodes: nodes.map((node) => ({ ...node, region: node.region ?? home })), regions, distances }
 }

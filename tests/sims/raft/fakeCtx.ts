@@ -66,6 +66,8 @@ export function lone(id: string, options: LoneOptions = {}): Lone {
     plan: {},
     broken: options.broken ?? {},
     dice: LATEST_DICE,
+    farthestUs: 0,
+    nearest: (process) => ctx.group(process),
     group: () => ['c1'],
     now: () => self.nowUs,
     wallNow: () => self.nowUs,

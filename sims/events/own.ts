@@ -1,0 +1,16 @@
+// What people build an event log with its read models from.
+
+import { CLIENT, nodeKind, type OwnCluster } from '../../src/sim/cluster/own.ts'
+
+export const own: OwnCluster = {
+  title: 'Build read models and break them',
+  kit: {
+    kinds: [nodeKind('projector', 'Read model', 'r'), nodeKind('writer', 'Writer', 'w', { most: 1 }), CLIENT],
+    presets: [
+      { title: 'Two read models', line: 'w + r1 + r2 + c1' },
+      { title: 'Three read models, a client for each', line: 'w + r*3 + c*3' },
+    ],
+  },
+  first: ['writer'],
+  settings: { fetchUs: 400_000, clientTimeoutUs: 700_000, workloadEveryUs: 300_000 },
+}

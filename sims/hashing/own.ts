@@ -1,0 +1,111 @@
+// What people build a sharded store, or caches before a database, from.
+
+import type { Json } from '../../src/engine/json.ts'
+import type { ClusterNode } from '../../src/sim/cluster/cluster.ts'
+import { type Objection, ofKind, optionOf } from '../../src/sim/cluster/nodes.ts'
+import { CLIENT, nodeKind, type OwnCluster } from '../../src/sim/cluster/own.ts'
+import { quoted } from '../../src/sim/result.ts'
+import type { Seat } from './directory.ts'
+
+const OPTIONS = ['spare', 'weight 2', 'rack r1', 'host h1']
+
+export const own: OwnCluster = {
+  title: 'Build a sharded store and break it',
+  kit: {
+    kinds: [
+      nodeKind('store', 'Node', 'n', { least: 0, options: [...OPTIONS, 'shard a'] }),
+      nodeKind('cache', 'Cache', 'cache', { least: 0, options: OPTIONS }),
+      nodeKind('directory', 'Directory', 'dir', { most: 1 }),
+      nodeKind('database', 'Database', 'db', { least: 0, most: 1 }),
+      CLIENT,
+    ],
+    presets: [
+      { title: 'Four nodes', line: 'n1 + n2 + n3 + n4 + dir + c1' },
+      { title: 'Three caches and a database', line: 'cache*3 + dir + db + c1' },
+      { title: 'Four nodes and a spare', line: 'n*4 + n5(spare) + dir + c1' },
+      {
+        title: 'Three shards with two replicas each',
+        line: 'n*2(shard a) + n*2(shard b) + n*2(shard c) + dir + c1',
+      },
+    ],
+  },
+  objection: (nodes) => mixProblem(nodes) ?? weightProblem(nodes) ?? shardProblem(nodes),
+  equip({ kind }, nodes) {
+    if (kind !== 'directory') return {}
+    const disk = { seats: keepersOf(nodes).map(seatOf), view: null } as unknown as Json
+    const shard = optionOf(keepersOf(nodes)[0]!, 'shard')
+    if (shard !== null) return { disk, plan: { copies: replicasOf(shard, nodes) } }
+    return ofKind(nodes, 'cache').length > 0 ? { disk, plan: { copies: 1 } } : { disk }
+  },
+  settings: { copies: 3, apart: 'zone', clientTimeoutUs: 700_000, workloadEveryUs: 200_000 },
+}
+
+function keepersOf(nodes: readonly ClusterNode[]): readonly ClusterNode[] {
+  return [...ofKind(nodes, 'store'), ...ofKind(nodes, 'cache')]
+}
+
+/** Its region is its zone. */
+function seatOf(node: ClusterNode): Seat {
+  const { id, region } = node
+  const domain = [region, optionOf(node, 'rack'), optionOf(node, 'host')]
+    .filter((part) => part !== null)
+    .join('/')
+  const shard = optionOf(node, 'shard')
+  return {
+    id,
+    weight: weightOf(node),
+    domain: domain || id,
+    isSpare: isSpare(node),
+    ...(shard !== null && { shard }),
+  }
+}
+
+const isSpare = (node: ClusterNode): boolean => optionOf(node, 'spare') !== null
+const weightOf = (node: ClusterNode): number => Number(optionOf(node, 'weight') ?? 1)
+
+function replicasOf(shard: string, nodes: readonly ClusterNode[]): number {
+  return nodes.filter((node) => optionOf(node, 'shard') === shard && !isSpare(node)).length
+}
+
+function mixProblem(nodes: readonly ClusterNode[]): Objection | null {
+  const [store, cache, database] = ['store', 'cache', 'database'].map((kind) => ofKind(nodes, kind)[0])
+  if (keepersOf(nodes).every(isSpare))
+    return { error: 'The cluster needs at least 1 node that keeps keys and is no spare' }
+  if (store && cache)
+    return {
+      error: `${cache.id} is a cache and ${store.id} is not: all must be caches, or none`,
+      node: cache,
+    }
+  if (cache && !database)
+    return { error: `${cache.id} is a cache with no database behind it: add db`, node: cache }
+  if (store && database)
+    return { error: `Only caches use ${database.id}, and there are none`, node: database }
+  return null
+}
+
+function weightProblem(nodes: readonly ClusterNode[]): Objection | null {
+  const node = nodes.find((one) => !(weightOf(one) >= 0.25 && weightOf(one) <= 8))
+  if (node === undefined) return null
+  return {
+    error: `${node.id} has the weight ${quoted(optionOf(node, 'weight'))}: it must be between 0.25 and 8`,
+    node,
+  }
+}
+
+/** Quorums are of one size for all keys, so shards are too. */
+function shardProblem(nodes: readonly ClusterNode[]): Objection | null {
+  const [first] = nodes.flatMap((node) => optionOf(node, 'shard') ?? [])
+  if (first === undefined) return null
+  for (const node of keepersOf(nodes)) {
+    const shard = optionOf(node, 'shard')
+    if (shard === null)
+      return { error: `${node.id} is in no shard: write ${node.id}(shard ${quoted(first)})`, node }
+    const [size, wanted] = [replicasOf(shard, nodes), replicasOf(first, nodes)]
+    if (size !== wanted)
+      return {
+        error: `Shards need equally many replicas: ${quoted(first)} has ${wanted}, ${quoted(shard)} has ${size}`,
+        node,
+      }
+  }
+  return null
+}

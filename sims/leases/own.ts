@@ -1,0 +1,27 @@
+// What people build a distributed lock from.
+
+import { CLIENT, nodeKind, type OwnCluster } from '../../src/sim/cluster/own.ts'
+
+export const own: OwnCluster = {
+  title: 'Build a distributed lock and break it',
+  kit: {
+    kinds: [
+      nodeKind('worker', 'Worker', 'w'),
+      nodeKind('lock', 'Lock server', 'lock', { most: 1 }),
+      nodeKind('storage', 'Storage node', 'file', { most: 1 }),
+      CLIENT,
+    ],
+    presets: [
+      { title: 'Two workers', line: 'lock + w1 + w2 + file + c1 + c2' },
+      { title: 'Three workers', line: 'lock + w*3 + file + c*3' },
+    ],
+  },
+  first: ['lock'],
+  settings: {
+    ttlUs: 1_500_000,
+    askEveryUs: 300_000,
+    retryUs: 400_000,
+    clientTimeoutUs: 3_000_000,
+    workloadEveryUs: 1_000_000,
+  },
+}

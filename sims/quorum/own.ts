@@ -1,0 +1,21 @@
+// What people build a leaderless store from.
+
+import { CLIENT, nodeKind, type OwnCluster } from '../../src/sim/cluster/own.ts'
+
+export const own: OwnCluster = {
+  title: 'Build a leaderless store and break it',
+  kit: {
+    kinds: [nodeKind('replica', 'Replica', 'n'), CLIENT],
+    presets: [
+      { title: 'Three replicas', line: 'n1 + n2 + n3 + c1' },
+      { title: 'Five nodes, three copies of each key', line: 'n*5 + c*2' },
+      { title: 'Nine nodes, three copies of each key', line: 'n*9 + c*3' },
+    ],
+  },
+  settings: {
+    handoffAfterUs: 300_000,
+    giveUpAfterUs: 800_000,
+    clientTimeoutUs: 1_500_000,
+    workloadEveryUs: 300_000,
+  },
+}

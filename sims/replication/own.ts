@@ -1,0 +1,15 @@
+// What people build a primary with its backups, or a chain, from.
+
+import { CLIENT, nodeKind, type OwnCluster } from '../../src/sim/cluster/own.ts'
+
+export const own: OwnCluster = {
+  title: 'Build a replicated database and break it',
+  kit: {
+    kinds: [nodeKind('replica', 'Replica', 'n'), nodeKind('master', 'Master', 'm', { most: 1 }), CLIENT],
+    presets: [
+      { title: 'A primary and two backups', line: 'n1 + n2 + n3 + m + c1' },
+      { title: 'A primary and four backups', line: 'n*5 + m + c*2' },
+    ],
+  },
+  settings: { leaseUs: 800_000, heartbeatUs: 100_000, clientTimeoutUs: 800_000, workloadEveryUs: 300_000 },
+}
