@@ -1,8 +1,9 @@
 // A short spelling of interventions for links: times as differences, fields in a fixed order without their names,
 // links grouped by sender. Unpacking promises nothing: what comes out is judged by the schema like anything else.
 
-import type { CommandKind, Intervention } from '../engine/intervention.ts'
+import type { CommandKind, Intervention, Link } from '../engine/intervention.ts'
 import type { Json } from '../engine/json.ts'
+import { between, oneWay } from './shapes.ts'
 
 /** Fields of each command in the order in which they are packed. Append only: old links count on it. */
 const FIELDS: Readonly<Record<CommandKind, readonly string[]>> & Readonly<Record<string, readonly string[]>> =
@@ -98,6 +99,8 @@ function unpackField(field: string, value: unknown): unknown {
 
 /** "n1>n2,n3 n2>n1": runs of links from the same node. */
 function packLinks(links: readonly (readonly [string, string])[]): string {
+  const sides = packSides(links)
+  if (sides !== null) return sides
   const runs: { from: string; to: string[] }[] = []
   for (const [from, to] of links) {
     const last = runs.at(-1)
@@ -107,8 +110,27 @@ function packLinks(links: readonly (readonly [string, string])[]): string {
   return runs.map(({ from, to }) => `${from}>${to.join(',')}`).join(' ')
 }
 
+/** Fewer links are short enough as runs. Of more, a short address could make millions. */
+const LEAST_BY_SIDES = 16
+const MOST_BY_SIDES = 500
+
+/** "n1,n2|n3,n4": every link between two sides. "n1<n2,n3": every link to the first. Null where they are neither. */
+function packSides(links: readonly Link[]): string | null {
+  if (links.length < LEAST_BY_SIDES || links.length > MOST_BY_SIDES) return null
+  const ends = (some: readonly Link[], end: 0 | 1) => [...new Set(some.map((link) => link[end]))].join(',')
+  const half = links.slice(0, links.length / 2)
+  const spellings = [`${ends(half, 0)}|${ends(half, 1)}`, `${ends(links, 1)}<${ends(links, 0)}`]
+  return spellings.find((text) => String(unpackLinks(text)) === String(links)) ?? null
+}
+
 function unpackLinks(text: string): unknown {
   if (text === '') return []
+  const [, first, sign, second] = /^([^|<>]+)([|<])([^|<>]+)$/.exec(text) ?? []
+  if (first !== undefined && second !== undefined) {
+    const [a, b] = [first.split(','), second.split(',')]
+    if (a.length * b.length > MOST_BY_SIDES) return text
+    return sign === '|' ? between(a, b) : oneWay(b, a)
+  }
   return text.split(' ').flatMap((run) => {
     const [from = '', to = ''] = run.split('>')
     return to.split(',').map((node) => [from, node])

@@ -1,12 +1,13 @@
 // Changes of the document that are more than a line: another list of interventions, another start.
 
-import type { Draft } from 'immer'
+import { current, type Draft } from 'immer'
 import { startSettings } from '../../sim/build.ts'
-import { commandProblem, type Place, placeOf, type RunDocument } from '../../sim/document.ts'
-import type { Command, Intervention } from '../../sim/engineTypes.ts'
+import { type Place, placeOf, type RunDocument } from '../../sim/document.ts'
+import type { Intervention } from '../../sim/engineTypes.ts'
 import type { Scenario } from '../../sim/scenario.ts'
 import type { StartChange } from './checks.ts'
 import { putContrast, withoutContrast } from './contrast.ts'
+import { allFollowed } from './follow.ts'
 
 /** Changes the draft, or gives a whole new document. */
 export type Recipe = (draft: Draft<RunDocument>) => undefined | Draft<RunDocument>
@@ -40,14 +41,18 @@ export function contrastRecipe(document: RunDocument, scenario: Scenario, isOn: 
 }
 
 /** Another system from the start on, with everything that can still be done to it. The scenario’s own line is not kept. */
-export function lineRecipe(place: Place, line: string, _renamed: Readonly<Record<string, string>>): Recipe {
-  const other = placeOf(place, { line })
+export function lineRecipe(place: Place, line: string, renamed: Readonly<Record<string, string>>): Recipe {
   return (draft) => {
+    const change = {
+      before: placeOf(place, draft),
+      after: placeOf(place, { line }),
+      renamed: new Map(Object.entries(renamed)),
+    }
     const isStock = line === place.scenario.line
     if (isStock) delete draft.line
     else draft.line = line
-    draft.v = isStock ? 2 : 3
-    draft.added = draft.added.filter(({ do: command }) => commandProblem(other, command as Command) === null)
+    if (draft.v < 4) draft.v = isStock ? 2 : 3
+    draft.added = allFollowed(current(draft).added, change) as never
     draft.disabled = draft.disabled.filter((id) => draft.added.some((one) => one.id === id))
   }
 }

@@ -1,0 +1,87 @@
+// What was done to a cluster goes on meaning the same when its nodes are renamed, moved, added or removed.
+
+import { commandProblem, type Place } from '../../sim/document.ts'
+import type { Command, Intervention } from '../../sim/engineTypes.ts'
+import { alone, cutRegion, deaf, isolate, mute, type Shape, shape } from '../../sim/shapes.ts'
+import { NAMES, readTopology } from '../../sim/topology.ts'
+
+export interface ClusterChange {
+  readonly before: Place
+  readonly after: Place
+  /** New names of nodes and regions, by their old ones. */
+  readonly renamed: ReadonlyMap<string, string>
+}
+
+/** A fault that has lost its meaning goes, and its heal with it. */
+export function allFollowed(list: readonly Intervention[], change: ClusterChange): readonly Intervention[] {
+  const gone = new Set<string | undefined>()
+  const kept = list.flatMap((one) => {
+    const command = followed(one.do, change)
+    if (command !== null && commandProblem(change.after, command) === null) return [{ ...one, do: command }]
+    gone.add(one.id)
+    return []
+  })
+  return kept.filter(({ do: command }) => command.kind !== 'heal' || !gone.has(command.fault))
+}
+
+/** The command for the changed cluster; null if nothing is left that it was about. It may still name a node that is gone. */
+function followed(command: Command, change: ClusterChange): Command | null {
+  const rename = (name: string) => change.renamed.get(name) ?? name
+  const isThere = (id: string) => change.after.scenario.topology.some((node) => node.id === id)
+  const again = command.kind === 'cut' ? cutAgain(command, change, rename) : null
+  if (again !== null) return { kind: 'cut', ...again }
+  const named = 'name' in command ? { ...command, name: command.name.replace(NAMES, rename) } : command
+  if ('links' in named && named.links !== 'all') {
+    const links = named.links
+      .map(([from, to]) => [rename(from), rename(to)] as const)
+      .filter((link) => link.every(isThere))
+    return links.length === 0 ? null : { ...named, links }
+  }
+  if ('nodes' in named) {
+    const nodes = named.nodes.map(rename).filter(isThere)
+    return nodes.length === 0 ? null : { ...named, nodes }
+  }
+  if (named.kind === 'message') {
+    const { from, to, nth } = named.message
+    return { ...named, message: { from: rename(from), to: rename(to), nth } }
+  }
+  if (named.kind === 'tell') {
+    const order = { ...named.order }
+    for (const key of ['to', 'node']) if (typeof order[key] === 'string') order[key] = rename(order[key])
+    return { ...named, node: rename(named.node), order }
+  }
+  return 'node' in named ? { ...named, node: rename(named.node) } : named
+}
+
+/** A cut around a region or one node is drawn anew, so that it also stands against nodes that have come since. */
+function cutAgain(
+  cut: Shape,
+  { before, after }: ClusterChange,
+  rename: (name: string) => string,
+): Shape | null {
+  const linksOf = ({ links }: Shape) => links.map(String).sort().join(' ')
+  for (const name of cut.name.match(NAMES) ?? []) {
+    const which = cutsAround(name, before).findIndex(
+      (one) => one.name === cut.name && linksOf(one) === linksOf(cut),
+    )
+    if (which >= 0) return cutsAround(rename(name), after)[which] ?? null
+  }
+  return null
+}
+
+function cutsAround(name: string, { sim, scenario: { topology, line = '' } }: Place): readonly Shape[] {
+  const everyone = topology.map(({ id }) => id)
+  if (!everyone.includes(name)) {
+    // The line also knows the regions that are empty for now.
+    const read = readTopology(line, sim.kit === undefined ? 'boxes' : 'nodes')
+    return read.ok && read.value.regions.includes(name) ? [cutRegion(name, topology)] : []
+  }
+  const servers = topology.filter(({ process }) => sim.servers.includes(process)).map(({ id }) => id)
+  return [
+    ...[everyone, servers].flatMap((others) =>
+      [isolate, alone, deaf, mute].map((make) => make(name, others)),
+    ),
+    shape('isolate-one', servers, name),
+    shape('leader-alone', servers, name),
+  ]
+}
