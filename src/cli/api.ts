@@ -4,6 +4,7 @@ import { SIMS } from '../app/registry.ts'
 import { createHandle, type Glance, type Netsplit } from '../lab/console/handle.ts'
 import { createLocalLab } from '../lab/remote/local.ts'
 import { checkRule, checkSetting, type SettingValue } from '../sim/build.ts'
+import { stockDocument } from '../sim/document.ts'
 import { need } from './badInput.ts'
 import { placeNamed } from './choices.ts'
 import { type SweepControl, sweepSeeds } from './sweepSeeds.ts'
@@ -54,7 +55,7 @@ export async function sweep(target: string, question: SweepQuestion = {}): Promi
   for (const [key, value] of Object.entries(settings)) need(checkSetting(sim, key, value))
   const isScenario = target.includes('/')
   const job = {
-    target,
+    document: stockDocument({ sim, scenario }),
     isScenario,
     settings,
     broken: rules.map((rule) => need(checkRule(sim, rule)).id),

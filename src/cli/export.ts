@@ -13,10 +13,11 @@ import { quoted } from '../sim/result.ts'
 import { LONGEST_US } from '../sim/schema.ts'
 import { BadInput, need } from './badInput.ts'
 import { untilUs } from './choices.ts'
-import { documentFrom, runToPlayhead, specOf, withChanges } from './source.ts'
+import { documentFrom, nameFor, runToPlayhead, specOf, withChanges } from './source.ts'
 
 export interface ExportOptions {
   readonly as: string
+  readonly cluster?: string
   readonly seed?: string
   readonly until?: string
   readonly set: readonly string[]
@@ -26,7 +27,7 @@ export interface ExportOptions {
 
 export async function exportTo(source: string, options: ExportOptions): Promise<number> {
   const format = need(formatNamed(options.as))
-  const given = await documentFrom(source)
+  const given = await documentFrom(nameFor(source, options))
   const document = standing(changed(given, options))
   const { text } = exportRun(recorded(document, options), format)
   if (options.out === undefined) process.stdout.write(text)
@@ -37,10 +38,11 @@ export async function exportTo(source: string, options: ExportOptions): Promise<
 }
 
 /** A length moves the playhead to the end. */
-function changed(document: RunDocument, options: ExportOptions): RunDocument {
+function changed(given: RunDocument, options: ExportOptions): RunDocument {
+  const document = withChanges(given, options)
   const { until } = options
   const at = until === undefined ? document.at : { us: endUsOf(document, until), row: null }
-  return { ...withChanges(document, options), at }
+  return { ...document, at }
 }
 
 /** The whole run as on the page: to the end of the scenario, or to a playhead that stands later. */
@@ -73,8 +75,8 @@ function recorded(document: RunDocument, { until }: ExportOptions): Recorded {
 
 /** The same run as the link's, and yet another: it was made with another version. */
 function hasParted(given: RunDocument, document: RunDocument, options: ExportOptions): boolean {
-  const { seed, until, set, switch: rules } = options
-  const isAsGiven = seed === undefined && until === undefined && set.length === 0 && rules.length === 0
+  const { cluster, seed, until, set, switch: rules } = options
+  const isAsGiven = (cluster ?? seed ?? until) === undefined && set.length === 0 && rules.length === 0
   return isAsGiven && given.fingerprint !== null && given.fingerprint !== document.fingerprint
 }
 

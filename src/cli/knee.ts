@@ -2,21 +2,18 @@
 
 import { SIMS } from '../app/registry.ts'
 import { findKnee } from '../lab/batch/knee.ts'
-import { stockDocument } from '../sim/document.ts'
 import type { Knee, LoadPoint } from '../sim/knee.ts'
 import { quoted } from '../sim/result.ts'
 import { milliseconds } from '../sim/words.ts'
 import { BadInput } from './badInput.ts'
-import { placeNamed } from './choices.ts'
-import { type ChangeOptions, documentFrom, withChanges } from './source.ts'
+import { type ChangeOptions, runNamed } from './source.ts'
 
 export interface KneeOptions extends ChangeOptions {
   readonly json?: boolean
 }
 
 export async function knee(name: string, options: KneeOptions): Promise<number> {
-  const given = /[#?]/.test(name) ? await documentFrom(name) : stockDocument(placeNamed(name))
-  const found = findKnee(SIMS, withChanges(given, options))
+  const found = findKnee(SIMS, await runNamed(name, options))
   if (found === null) throw new BadInput(`${quoted(name)} is under no load; try load/own`)
   if (options.json) console.log(JSON.stringify(found))
   else print(found)

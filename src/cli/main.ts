@@ -29,6 +29,11 @@ export async function main(args: readonly string[]): Promise<void> {
   }
 }
 
+const CLUSTER = [
+  '--cluster <line>',
+  "your own cluster, e.g. 'eu[n*3 + c1] -40ms- us[n*2]'; for load 'users(500/s) -> api*4 -> db'",
+] as const
+
 const HELP = `
 Examples:
   ${COMMAND} open
@@ -71,8 +76,8 @@ async function dispatch(args: readonly string[]): Promise<number> {
     })
   program
     .command('run <scenario-or-link>')
-    .description('run a scenario, or what a link describes, and say what happened')
-    .option('--cluster <line>', "your own system, e.g. 'users(500/s) -> api*4 -> db', for load/own")
+    .description('run a scenario, or what a link or a file describes, and say what happened')
+    .option(...CLUSTER)
     .option('--seed <seed>', "another seed than the scenario's")
     .option('--until <time>', 'how long, e.g. 20s or 3400ms')
     .option('--set <key=value>', 'change a setting (repeatable)', collect, [])
@@ -84,8 +89,10 @@ async function dispatch(args: readonly string[]): Promise<number> {
     })
   program
     .command('sweep <target>')
-    .description('run a system or a scenario on many seeds and check every guarantee')
+    .description('run a system, a scenario, a link or a file on many seeds and check every guarantee')
     .requiredOption('--seeds <range>', 'e.g. 1..1000')
+    .option(...CLUSTER)
+    .option('--any-cluster', 'each seed draws a cluster of 1 to 9 nodes, and its regions')
     .option('--chaos', 'with random faults, healed at the end')
     .option('--until <time>', 'how long each run is')
     .option('--set <key=value>', 'change a setting (repeatable)', collect, [])
@@ -106,16 +113,18 @@ async function dispatch(args: readonly string[]): Promise<number> {
       status = await knee(name, options)
     })
   program
-    .command('verify <scenario>')
+    .command('verify <scenario-link-or-file>')
     .description('prove that a run is reproducible: twice, in odd steps, through checkpoints, forked')
+    .option(...CLUSTER)
     .option('--seed <seed>', "another seed than the scenario's")
     .option('--json', 'one JSON object')
-    .action((scenario, options) => {
-      status = verify(scenario, options)
+    .action(async (scenario, options) => {
+      status = await verify(scenario, options)
     })
   program
     .command('replay <link-or-file>')
     .description('run what a link or a saved file describes, up to its playhead')
+    .option(...CLUSTER)
     .option('--json', 'one JSON object')
     .action(async (source, options) => {
       status = await replay(source, options)
@@ -125,6 +134,7 @@ async function dispatch(args: readonly string[]): Promise<number> {
     .command('export <scenario-link-or-file>')
     .description('write a run in a format that others read')
     .requiredOption('--as <format>', FORMATS.join(', '))
+    .option(...CLUSTER)
     .option('--seed <seed>', 'another seed')
     .option('--until <time>', 'how long, e.g. 20s or 3400ms')
     .option('--set <key=value>', 'change a setting (repeatable)', collect, [])

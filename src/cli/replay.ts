@@ -6,10 +6,13 @@ import { createWorld } from '../engine/world.ts'
 import { scenarioOf } from '../sim/document.ts'
 import { partingWords } from '../sim/marks.ts'
 import { printReport, reportOf } from './report.ts'
-import { documentFrom, runToPlayhead, specOf } from './source.ts'
+import { documentFrom, nameFor, runToPlayhead, specOf, withChanges } from './source.ts'
 
-export async function replay(source: string, options: { readonly json?: boolean }): Promise<number> {
-  const document = await documentFrom(source)
+export async function replay(
+  source: string,
+  options: { readonly cluster?: string; readonly json?: boolean },
+): Promise<number> {
+  const document = withChanges(await documentFrom(nameFor(source, options)), options)
   const { sim, scenario } = scenarioOf(SIMS, document)
   const world = createWorld(specOf(document))
   const marks = runToPlayhead(world, document)

@@ -5,13 +5,13 @@ import { Trace } from '../engine/trace.ts'
 import { createWorld } from '../engine/world.ts'
 import { eventsOf } from '../lab/export/events.ts'
 import { doersOf } from '../lab/words/narrate.ts'
-import { interventionsOf, scenarioOf, stockDocument } from '../sim/document.ts'
+import { interventionsOf, scenarioOf } from '../sim/document.ts'
 import { storyOf } from '../sim/story.ts'
 import { sentencesOf } from '../sim/telling.ts'
 import { milliseconds } from '../sim/words.ts'
-import { placeNamed, untilUs } from './choices.ts'
+import { untilUs } from './choices.ts'
 import { printEvents, printReport, reportOf } from './report.ts'
-import { documentFrom, specOf, withChanges } from './source.ts'
+import { runNamed, specOf } from './source.ts'
 
 export interface RunOptions {
   readonly cluster?: string
@@ -25,8 +25,7 @@ export interface RunOptions {
 
 /** Of a link the whole run is run, whatever moment it leads to. */
 export async function run(name: string, options: RunOptions): Promise<number> {
-  const given = /[#?]/.test(name) ? await documentFrom(name) : stockDocument(placeNamed(name))
-  const document = withChanges(given, options)
+  const document = await runNamed(name, options)
   const { sim, scenario } = scenarioOf(SIMS, document)
   const endUs = untilUs(options.until, Math.max(scenario.durationUs, document.at?.us ?? 0))
   const trace = new Trace(scenario.topology.map(({ id }) => id))

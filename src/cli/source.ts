@@ -1,25 +1,52 @@
 // What a person named: a scenario, a link, or a saved file. Read into a document that can be run.
 
 import { statSync } from 'node:fs'
+import { produce } from 'immer'
 import { SIMS } from '../app/registry.ts'
 import type { World } from '../engine/world.ts'
-import { lineProblem, type Place, type RunDocument, scenarioOf, specOfRun } from '../sim/document.ts'
+import { lineRecipe } from '../lab/document/recipes.ts'
+import {
+  findPlace,
+  lineProblem,
+  type RunDocument,
+  scenarioOf,
+  specOfRun,
+  stockDocument,
+  stockPlaceOf,
+} from '../sim/document.ts'
 import { readRun } from '../sim/link.ts'
 import { markedAt, markOf } from '../sim/marks.ts'
 import { quoted } from '../sim/result.ts'
 import { BadInput } from './badInput.ts'
-import { changesFrom, seedFrom } from './choices.ts'
+import { changesFrom, placeNamed, seedFrom } from './choices.ts'
 import { textFrom } from './files.ts'
 
 export interface ChangeOptions {
   readonly cluster?: string
   readonly seed?: string
-  readonly set: readonly string[]
-  readonly switch: readonly string[]
+  readonly set?: readonly string[]
+  readonly switch?: readonly string[]
 }
 
 /** "run.json": with an ending, as no scenario has one, and nothing of a link. */
 const FILE_NAME = /^[^#?]*\.\w+$/
+
+/** The run of a scenario, a link or a file, with what was asked for besides. */
+export async function runNamed(name: string, options: ChangeOptions): Promise<RunDocument> {
+  const isSaved =
+    findPlace(SIMS, name) === null && (/[#?]/.test(name) || FILE_NAME.test(name) || isFile(name))
+  const given = isSaved ? await documentFrom(name) : stockDocument(placeNamed(nameFor(name, options)))
+  return withChanges(given, options)
+}
+
+export function isSystem(name: string): boolean {
+  return SIMS.some(({ id }) => id === name)
+}
+
+/** With a cluster, "raft" means "raft/own". */
+export function nameFor(name: string, { cluster }: ChangeOptions): string {
+  return cluster !== undefined && isSystem(name) ? `${name}/own` : name
+}
 
 export async function documentFrom(source: string): Promise<RunDocument> {
   const isFromFile = isFile(source)
@@ -43,24 +70,27 @@ function isFile(name: string): boolean {
 /** With what was asked for on the command line besides. */
 export function withChanges(
   document: RunDocument,
-  { cluster, seed, set, switch: rules }: ChangeOptions,
+  { cluster, seed, set = [], switch: rules = [] }: ChangeOptions,
 ): RunDocument {
   const place = scenarioOf(SIMS, document)
   const { settings, broken } = changesFrom(place, set, rules)
   return {
-    ...document,
-    ...(cluster !== undefined && lineFrom(place, cluster)),
+    ...(cluster === undefined ? document : withLine(document, cluster)),
     seed: seedFrom(seed, document.seed),
     settings: { ...document.settings, ...settings },
     broken: [...new Set([...document.broken, ...broken])],
   }
 }
 
-/** A system of one’s own, as a line of text. */
-function lineFrom(place: Place, cluster: string): Pick<RunDocument, 'v' | 'line'> {
-  const problem = lineProblem(place, cluster)
-  if (problem !== null) throw new BadInput(`--cluster: ${problem}`)
-  return { v: 3, line: cluster }
+/** A system of one’s own, as a line of text. What was done to nodes that it does not have is left out. */
+function withLine(document: RunDocument, line: string): RunDocument {
+  const place = stockPlaceOf(SIMS, document)
+  const problem = lineProblem(place, line)
+  const hint = place.scenario.isOwn ? '' : `; try ${place.sim.id}/own`
+  if (problem !== null) throw new BadInput(`--cluster: ${problem}${hint}`)
+  // It is another run than the one that was recorded.
+  const at = document.at === null ? null : { us: document.at.us, row: null }
+  return { ...produce(document, lineRecipe(place, line, {})), at, fingerprint: null, marks: [] }
 }
 
 export function specOf(document: RunDocument) {

@@ -2,17 +2,24 @@
 // still prints what was found.
 
 import { SIMS } from '../app/registry.ts'
+import { drawLine } from '../lab/batch/anyCluster.ts'
 import type { Trial } from '../lab/batch/trial.ts'
-import { findPlace } from '../sim/document.ts'
+import type { Sim } from '../sim/define.ts'
+import { scenarioOf } from '../sim/document.ts'
+import { quoted } from '../sim/result.ts'
 import { counted, fill, milliseconds } from '../sim/words.ts'
-import { changesFrom, placeNamed, seedRange, untilUs } from './choices.ts'
+import { BadInput } from './badInput.ts'
+import { changesFrom, seedRange, untilUs } from './choices.ts'
 import { COMMAND } from './command.ts'
 import { progressBar } from './progress.ts'
+import { isSystem, nameFor, runNamed } from './source.ts'
 import { sweepSeeds, type Tally } from './sweepSeeds.ts'
 import type { SweepJob } from './sweepWorker.ts'
 
 export interface SweepOptions {
   readonly seeds: string
+  readonly cluster?: string
+  readonly anyCluster?: boolean
   readonly chaos?: boolean
   readonly until?: string
   readonly set: readonly string[]
@@ -26,12 +33,25 @@ const SWEEP_US = 20_000_000
 const INTERRUPTED = 130
 
 export async function sweep(target: string, options: SweepOptions): Promise<number> {
-  const place = placeNamed(target)
+  const isAnyCluster = options.anyCluster === true
+  const name = isAnyCluster ? ownOf(target, options) : nameFor(target, options)
+  const document = await runNamed(name, options)
+  const place = scenarioOf(SIMS, document)
   const [from, to] = seedRange(options.seeds)
-  const isScenario = target.includes('/')
+  const isScenario = !isSystem(name)
   const changes = changesFrom(place, options.set, options.switch)
-  const endUs = untilUs(options.until, isScenario && !options.chaos ? place.scenario.durationUs : SWEEP_US)
-  const job: SweepJob = { target, isScenario, ...changes, isChaotic: options.chaos === true, endUs }
+  const endUs = untilUs(
+    options.until,
+    isScenario && !options.chaos ? Math.max(place.scenario.durationUs, document.at?.us ?? 0) : SWEEP_US,
+  )
+  const job: SweepJob = {
+    document,
+    isScenario,
+    isAnyCluster,
+    ...changes,
+    isChaotic: options.chaos === true,
+    endUs,
+  }
   const bar = progressBar(to - from + 1, options.json !== true)
   const interrupt = new AbortController()
   const stop = () => interrupt.abort()
@@ -42,14 +62,28 @@ export async function sweep(target: string, options: SweepOptions): Promise<numb
   })
   process.removeListener('SIGINT', stop)
   bar.stop()
-  report(target, options, tally, isWhole)
+  report(place.sim, target, options, tally, isWhole)
   if (!isWhole) return INTERRUPTED
   return Object.keys(tally.broken).length > 0 || tally.stuck.length > 0 ? 1 : 0
 }
 
+function ownOf(system: string, { cluster }: SweepOptions): string {
+  if (cluster !== undefined) throw new BadInput('--any-cluster draws the clusters: leave out --cluster')
+  const known = SIMS.filter(({ kit }) => kit !== undefined).map(({ id }) => id)
+  if (!known.includes(system))
+    throw new BadInput(`--any-cluster draws no clusters of ${quoted(system)}; try ${known.join(', ')}`)
+  return `${system}/own`
+}
+
+function forShell(word: string): string {
+  return /^[\w./-]+$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`
+}
+
 /** The command that shows the violation of one seed again. */
 function reproduce(target: string, options: SweepOptions, seed: string): string {
-  const words = [`${COMMAND} sweep`, target, '--seeds', seed]
+  const words = [`${COMMAND} sweep`, forShell(target), '--seeds', seed]
+  if (options.cluster !== undefined) words.push('--cluster', forShell(options.cluster))
+  if (options.anyCluster) words.push('--any-cluster')
   if (options.chaos) words.push('--chaos')
   if (options.until !== undefined) words.push('--until', options.until)
   for (const assignment of options.set) words.push('--set', assignment)
@@ -57,12 +91,13 @@ function reproduce(target: string, options: SweepOptions, seed: string): string 
   return words.join(' ')
 }
 
-function report(target: string, options: SweepOptions, tally: Tally, isWhole: boolean): void {
+function report(sim: Sim, target: string, options: SweepOptions, tally: Tally, isWhole: boolean): void {
   const broken = Object.entries(tally.broken).map(([invariant, { seeds, first }]) => ({
     invariant,
     seeds,
     firstSeed: first.seed,
-    sentence: sentenceOf(target, invariant, first),
+    ...(options.anyCluster && { cluster: drawLine(sim.kit!, first.seed) }),
+    sentence: sentenceOf(sim, invariant, first),
     reproduce: reproduce(target, options, first.seed),
   }))
   const { seeds, events, answered, stuck } = tally
@@ -76,8 +111,9 @@ function report(target: string, options: SweepOptions, tally: Tally, isWhole: bo
     `${counted(seeds, 'seed')}${isWhole ? '' : ' (stopped)'}, ${events} events, ${answered} operations answered`,
   )
   if (broken.length === 0) console.log('every guarantee held')
-  for (const { invariant, seeds: count, sentence, reproduce: command } of broken) {
+  for (const { invariant, seeds: count, sentence, cluster, reproduce: command } of broken) {
     console.log(`broken in ${counted(count, 'seed')}: ${invariant}\n  ${sentence}\n  ${command}`)
+    if (cluster !== undefined) console.log(`  on ${cluster}`)
   }
   if (stuck.length > 0)
     console.log(
@@ -85,8 +121,7 @@ function report(target: string, options: SweepOptions, tally: Tally, isWhole: bo
     )
 }
 
-function sentenceOf(target: string, invariant: string, { seed, violations }: Trial): string {
-  const sim = findPlace(SIMS, target)!.sim
+function sentenceOf(sim: Sim, invariant: string, { seed, violations }: Trial): string {
   const { atUs, row, params } = violations.find((violation) => violation.invariant === invariant)!
   const template = sim.invariants.find(({ id }) => id === invariant)?.broken ?? invariant
   return `seed ${seed}, event ${row + 1}, ${milliseconds(atUs)} ms: ${fill(template, params, '', sim.words.reasons)}`

@@ -1,17 +1,13 @@
 // One core's share of a sweep: takes batches of seeds, gives back their trials.
 
 import { parentPort, workerData } from 'node:worker_threads'
-import type { Settings } from '../engine/process.ts'
-import { trial } from '../lab/batch/trial.ts'
-import { placeNamed } from './choices.ts'
+import { SIMS } from '../app/registry.ts'
+import { type TrialOptions, trial } from '../lab/batch/trial.ts'
+import { interventionsOf, type RunDocument, scenarioOf } from '../sim/document.ts'
 
-export interface SweepJob {
-  readonly target: string
+export interface SweepJob extends TrialOptions {
+  readonly document: RunDocument
   readonly isScenario: boolean
-  readonly settings: Settings
-  readonly broken: readonly string[]
-  readonly isChaotic: boolean
-  readonly endUs: number
 }
 
 export interface Batch {
@@ -20,7 +16,14 @@ export interface Batch {
 }
 
 const job = workerData as SweepJob
-const { sim, scenario } = placeNamed(job.target)
+const { document } = job
+const { sim, scenario: given } = scenarioOf(SIMS, document)
+const scenario = {
+  ...given,
+  settings: { ...given.settings, ...document.settings },
+  rules: document.broken,
+  interventions: interventionsOf(document, given),
+}
 
 parentPort?.on('message', ({ from, to }: Batch) => {
   const trials = []

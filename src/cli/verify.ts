@@ -1,25 +1,28 @@
 // Proves a run reproducible by going every way to its end and comparing fingerprints.
 
+import { SIMS } from '../app/registry.ts'
 import { REPLAY_CHECKS, straight } from '../lab/batch/replayChecks.ts'
-import { startSettings, worldSpec } from '../sim/build.ts'
-import { placeNamed, seedFrom } from './choices.ts'
+import { scenarioOf } from '../sim/document.ts'
 import { reportOf } from './report.ts'
+import { runNamed, specOf } from './source.ts'
 
 export interface VerifyOptions {
+  readonly cluster?: string
   readonly seed?: string
   readonly json?: boolean
 }
 
-export function verify(name: string, options: VerifyOptions): number {
-  const { sim, scenario } = placeNamed(name)
-  const seed = seedFrom(options.seed, scenario.seed)
-  const settings = startSettings(sim, scenario, {})
-  const spec = worldSpec(sim, scenario, seed, settings, scenario.rules, scenario.interventions)
-  const first = straight(spec, scenario.durationUs)
+export async function verify(name: string, options: VerifyOptions): Promise<number> {
+  const document = await runNamed(name, options)
+  const { sim, scenario } = scenarioOf(SIMS, document)
+  const { seed, at } = document
+  const spec = specOf(document)
+  const endUs = Math.max(scenario.durationUs, at?.us ?? 0)
+  const first = straight(spec, endUs)
   const fingerprint = first.fingerprint()
   const ways = Object.entries(REPLAY_CHECKS).map(([way, go]) => ({
     way,
-    fingerprint: go(spec, scenario.durationUs).fingerprint(),
+    fingerprint: go(spec, endUs).fingerprint(),
   }))
   const isSame = ways.every((one) => one.fingerprint === fingerprint)
   if (options.json)

@@ -9,12 +9,14 @@ import type { NodeId, Order, Settings } from '../engine/process.ts'
 import type { SettingValue } from './build.ts'
 import { type Dice, diceFrom, drawOne } from './draw.ts'
 import type { FaultPlan } from './faultPlan.ts'
-import { bridge, deaf, isolate, majoritiesRing, mute, split } from './shapes.ts'
+import { bridge, cutRegion, deaf, isolate, majoritiesRing, mute, split } from './shapes.ts'
 
 export interface ChaosOptions {
   readonly seed: string
   readonly servers: readonly NodeId[]
   readonly everyone: readonly NodeId[]
+  /** Who is in which region, where there are any. */
+  readonly located?: readonly { readonly id: NodeId; readonly region?: string }[]
   /** Faults begin after this, so that there is something to break. */
   readonly fromUs: number
   /** Everything is healed here. */
@@ -48,6 +50,7 @@ const CLASSES: Readonly<Record<string, Class>> = {
   pause: (dice, { servers }) => [{ kind: 'pause', node: dice.pick(servers) }],
   partition: (dice, options) => [{ kind: 'cut', ...dice.pick(SHAPES)(dice, options) }],
   link: (dice, { everyone }) => {
+    if (everyone.length < 2) return []
     const link = aLink(dice, everyone)
     return [{ kind: 'cut', name: `${link[0]} to ${link[1]} cut`, links: [link] }]
   },
@@ -57,7 +60,8 @@ const CLASSES: Readonly<Record<string, Class>> = {
   reorder: (dice) => [
     { kind: 'reorder', links: 'all', probability: 0.5 * dice.unit(), extraUs: dice.integer(1_000, 200_000) },
   ],
-  hold: (dice, { everyone }) => [{ kind: 'hold', links: [aLink(dice, everyone)] }],
+  hold: (dice, { everyone }) =>
+    everyone.length < 2 ? [] : [{ kind: 'hold', links: [aLink(dice, everyone)] }],
   slow: (dice, { servers }) => [
     { kind: 'slow', node: dice.pick(servers), serviceUs: dice.integer(500, 20_000) },
   ],
@@ -92,7 +96,11 @@ const SHAPES = [
 /** The interventions of one run of chaos, in order of time. */
 export function chaos(options: ChaosOptions): readonly Intervention[] {
   const planned = plannedFaults(options)
-  const list = [...(planned.length > 0 ? planned : drawFaults(options)), ...drawCommands(options)]
+  const list = [
+    ...(planned.length > 0 ? planned : drawFaults(options)),
+    ...drawCommands(options),
+    ...drawRegionFaults(options),
+  ]
   list.push({ id: 'chaos-over', atUs: options.untilUs, do: { kind: 'heal' } })
   return list.sort((a, b) => a.atUs - b.atUs)
 }
@@ -149,6 +157,25 @@ function drawCommands({ seed, fromUs, untilUs, chaosCommands = [] }: ChaosOption
     atUs: dice.integer(fromUs, untilUs),
     do: dice.pick(chaosCommands),
   }))
+}
+
+/** Up to three times a region is cut off or lost. From dice of their own, as above. */
+function drawRegionFaults({ seed, fromUs, untilUs, located = [] }: ChaosOptions): readonly Intervention[] {
+  const regions = [...new Set(located.flatMap(({ region }) => region ?? []))]
+  if (regions.length < 2) return []
+  const dice = diceFrom(seed, 'regions')
+  return Array.from({ length: dice.integer(0, 3) }, () => dice.pick(regions)).flatMap((region, i) => {
+    const atUs = dice.integer(fromUs, untilUs)
+    const healUs = dice.integer(atUs, untilUs)
+    const commands: readonly Command[] =
+      dice.unit() < 0.5
+        ? [{ kind: 'cut', ...cutRegion(region, located) }]
+        : located.filter((node) => node.region === region).map(({ id }) => ({ kind: 'crash', node: id }))
+    return commands.flatMap((command, j) => [
+      { id: `region-${i}-${j}`, atUs, do: command },
+      healOf(`region-${i}-${j}`, healUs),
+    ])
+  })
 }
 
 /** A few classes a run, so that they meet themselves and each other often; some runs have many. */

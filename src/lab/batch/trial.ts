@@ -8,15 +8,19 @@ import { createWorld, type WorldSpec } from '../../engine/world.ts'
 import { startSettings, worldSpec } from '../../sim/build.ts'
 import { chaos, drawPlan, drawSettings } from '../../sim/chaos.ts'
 import type { Sim } from '../../sim/define.ts'
+import { nodesOf, placeOf } from '../../sim/document.ts'
 import { drawOne } from '../../sim/draw.ts'
 import type { FaultPlan } from '../../sim/faultPlan.ts'
 import type { Scenario } from '../../sim/scenario.ts'
+import { drawLine } from './anyCluster.ts'
 
 export interface TrialOptions {
   readonly settings: Settings
   readonly broken: readonly string[]
   readonly isChaotic: boolean
   readonly endUs: number
+  /** Each seed draws a cluster of another size and in other regions. The scenario is then the system's `own`. */
+  readonly isAnyCluster?: boolean
 }
 
 export interface Trial {
@@ -50,13 +54,14 @@ export function trial(
   const answeredAfterHeal = world.history.some(
     ({ outcome, invokedUs }) => outcome === 'ok' && invokedUs > healUs,
   )
+  const hasClients = world.nodes.some(({ process }) => !sim.servers.includes(process))
   return {
     seed,
     events: world.rows,
     fingerprint: world.fingerprint(),
     violations: world.violations,
     answered: world.history.filter(({ outcome }) => outcome === 'ok').length,
-    isStuck: isChaotic && (!answeredAfterHeal || world.rows >= MOST_EVENTS),
+    isStuck: isChaotic && ((hasClients && !answeredAfterHeal) || world.rows >= MOST_EVENTS),
   }
 }
 
@@ -66,10 +71,15 @@ export function trialSpec(
   scenario: Scenario,
   seed: string,
   isScenario: boolean,
-  { settings: chosen, broken, isChaotic, endUs }: TrialOptions,
+  options: TrialOptions,
 ): WorldSpec {
+  const { settings: chosen, broken, isChaotic, endUs, isAnyCluster } = options
+  if (isAnyCluster)
+    return trialSpec(sim, drawScenario(sim, scenario, seed), seed, true, { ...options, isAnyCluster: false })
+  const isBuilt = scenario.isOwn === true && sim.kit !== undefined
   const planned = isScenario ? scenario.interventions : []
-  const traffic = isChaotic || !isScenario ? sim.traffic : {}
+  // A cluster of one's own has traffic already, with timeouts that fit its distances.
+  const traffic = (isChaotic && !isBuilt) || !isScenario ? sim.traffic : {}
   const isDrawn = isChaotic && !isScenario
   const plan = isDrawn ? drawPlan(seed, sim.faultPlans ?? []) : null
   const drawn = isDrawn ? drawAll(sim, plan, seed) : {}
@@ -81,6 +91,12 @@ export function trialSpec(
   const faults = isChaotic ? chaosFor(sim, topology, settings, plan, seed, healUsOf(endUs)) : []
   const rules = [...new Set([...(isScenario ? scenario.rules : []), ...broken])]
   return worldSpec(sim, { ...scenario, topology }, seed, settings, rules, [...planned, ...faults])
+}
+
+/** Settings are drawn too, except those by which the scenario allows for distances. */
+function drawScenario(sim: Sim, own: Scenario, seed: string): Scenario {
+  const { scenario } = placeOf({ sim, scenario: own }, { line: drawLine(sim.kit!, seed) })
+  return { ...scenario, settings: { ...drawSettings(seed, sim.swarm), ...own.settings } }
 }
 
 function drawAll({ swarm, corners = [] }: Sim, plan: FaultPlan | null, seed: string): Settings {
@@ -109,10 +125,12 @@ function chaosFor(
   untilUs: number,
 ): readonly Intervention[] {
   const servers = topology.filter(({ process }) => sim.servers.includes(process)).map(({ id }) => id)
-  return chaos({
+  const everyone = topology.map(({ id }) => id)
+  const faults = chaos({
     seed,
     servers,
-    everyone: topology.map(({ id }) => id),
+    everyone,
+    located: topology,
     fromUs: CHAOS_FROM_US,
     untilUs,
     timer: sim.alignable?.timer ?? null,
@@ -121,4 +139,6 @@ function chaosFor(
     plan,
     settings,
   })
+  // The commands of a system name the nodes of its stories.
+  return faults.filter((fault) => nodesOf(fault.do).every((id) => everyone.includes(id)))
 }

@@ -1,0 +1,28 @@
+// A cluster drawn from a seed: one of a system's presets with 1 to 9 nodes of its main kind, in one of the stock sets of regions.
+
+import type { Cluster, ClusterKit, ClusterNode, NodeKind } from '../../sim/cluster/cluster.ts'
+import { ofKind } from '../../sim/cluster/nodes.ts'
+import { REGION_SETS, spreadOver } from '../../sim/cluster/regions.ts'
+import { readCluster, writeCluster } from '../../sim/cluster/text.ts'
+import { diceFrom } from '../../sim/draw.ts'
+
+export function drawLine(kit: ClusterKit, seed: string): string {
+  const dice = diceFrom(seed, 'any cluster')
+  const preset = readCluster(dice.pick(kit.presets).line, kit)
+  if (!preset.ok) throw new Error(`assertion failed: ${preset.error}`)
+  const used = kit.kinds.filter(({ name }) => ofKind(preset.value.nodes, name).length > 0)
+  let cluster = resized(preset.value, used[0]!, dice.integer(1, 9))
+  for (const kind of used) if (kind.isClient) cluster = resized(cluster, kind, dice.integer(1, 3))
+  return writeCluster(spreadOver(cluster, dice.pick(REGION_SETS)), kit)
+}
+
+/** Nodes with options, such as the replicas of shards, belong together as they are. */
+function resized(cluster: Cluster, { name, prefix, least, most }: NodeKind, count: number): Cluster {
+  if (ofKind(cluster.nodes, name).some(({ options }) => options.length > 0)) return cluster
+  const length = Math.min(most, Math.max(least, count))
+  const fresh = Array.from(
+    { length },
+    (_, i): ClusterNode => ({ id: prefix + (i + 1), kind: name, region: null, place: null, options: [] }),
+  )
+  return { ...cluster, nodes: [...fresh, ...cluster.nodes.filter(({ kind }) => kind !== name)] }
+}
