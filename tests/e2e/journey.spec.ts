@@ -27,5 +27,5 @@ test('the one button plays on to the next sentence; pressed again it is there at
     .poll(async () => (await labState(page)).frame.row)
     .toBe((second!.row === first.row ? third : second)!.row)
   // On the way it was seen in between.
-  expect(new Set(rows).size).toBeGreaterThan(4)
+  expect(rows.filter((row) => run.beats.every((beat) => beat.row !== row))).not.toEqual([])
 })

@@ -32,6 +32,7 @@ async function tellAll(page: Page, next: () => Promise<void>, atBeat = async () 
   await hear()
   for (let presses = 0; beat < beats.length && presses < 2 * beats.length; presses++) {
     await next()
+    await settled(page)
     const now = (await moment(page)).beat
     if (now !== beat) await hear()
     beat = now

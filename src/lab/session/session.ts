@@ -21,6 +21,7 @@ import { cardsOf } from '../frame/cards.ts'
 import type { LineEdit, Target, Trouble } from '../lab.ts'
 import { ownCard } from '../story/ownCard.ts'
 import { tellOwn } from '../story/ownTelling.ts'
+import { withNames } from '../story/renamed.ts'
 import { titleFor } from '../timeline/runInfo.ts'
 import type { Playhead } from '../timeline/seek.ts'
 import { troubleOf } from '../words/trouble.ts'
@@ -131,7 +132,10 @@ export class Session extends SessionQueries {
     const place = stockPlaceOf(this.sims, this.document)
     const problem = lineProblem(place, line)
     if (problem !== null) return this.refuse(problem, line)
-    this.edit(title, lineRecipe(place, line, renamed), 'list')
+    const { branches, playhead } = this
+    if (!branches.edit(title, playhead, lineRecipe(place, line, renamed), 'list')) return
+    if (branches.story !== null && !branches.isHanded) branches.tell(withNames(branches.story, renamed), null)
+    this.computeEdit()
   }
 
   setAtStart(change: StartChange): void {

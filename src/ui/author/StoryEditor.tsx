@@ -4,6 +4,7 @@ import { useEffect, useState } from 'react'
 import { STORY_LIMITS } from '../../sim/storyLimits.ts'
 import { wholeLink } from '../commands/links.ts'
 import { useLabPart, useWorkspace } from '../hooks/workspace.ts'
+import { present } from '../present/present.ts'
 import { Written } from './Fields.tsx'
 import { QuestionEditor } from './QuestionEditor.tsx'
 import { StepsEditor } from './StepsEditor.tsx'
@@ -90,6 +91,11 @@ function HandOver() {
   useEffect(() => {
     void lab.link({ for: 'audience' }).then((text) => setLink(wholeLink(text)))
   }, [lab, tree])
+  const begin = () => {
+    stopWriting(workspace)
+    void lab.rehearse()
+    present(workspace)
+  }
   const copy = async () => {
     try {
       await navigator.clipboard.writeText(link)
@@ -103,6 +109,9 @@ function HandOver() {
     <div className="author-foot">
       <p className="quiet">They get the run and the question. Your notes stay with you.</p>
       <p className="acts">
+        <button type="button" className="primary" onClick={begin}>
+          Present
+        </button>
         <button type="button" className="btn" onClick={() => void copy()}>
           Copy their link
         </button>

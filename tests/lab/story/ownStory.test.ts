@@ -96,6 +96,14 @@ test('typing is undone as one, makes no branch, and another link does not lose t
   expect((await lab.undo()).story).toEqual(STORY)
 })
 
+test('answers follow a client that is renamed', async () => {
+  const lab = await authored()
+  await lab.setLine('eu[n1 + n2 + alice:client] -20ms- us[n3 + c2]', { renamed: { c1: 'alice' } })
+  const { options, answer } = (await lab.script()).question!
+  expect(options[answer!]).toMatch(/^alice:/)
+  expect((await lab.undo()).story).toEqual(STORY)
+})
+
 test('a damaged story is named, and its run opens', async () => {
   const file = JSON.parse((await (await authored()).export('run')).text)
   file.story.question.options = 7
