@@ -44,6 +44,8 @@ export interface ScenarioCard {
   readonly design: Design | null
   /** The run with the contrast, as one to put beside the stock run; null if more than the start is changed. */
   readonly beside: Against | null
+  /** The cluster of the open scenario as a line to build on; null in the gallery, and where there is no board. */
+  readonly line: string | null
 }
 
 export interface SimCard {

@@ -1,7 +1,9 @@
 // Pictures: plain data that a view can draw. Sims make them, views draw them, and neither knows the other.
 // Text in pictures is ready to read; it was made from codes by the sim's words.
 
+import type { ClusterNode } from './cluster/cluster.ts'
 import type { MessageRef, Outcome, Violation } from './engineTypes.ts'
+import type { Distance } from './topology.ts'
 
 /** A cycle of four hues: term n takes hue ((n - 1) mod 4) + 1. null is ink: nobody's. */
 export type Hue = 1 | 2 | 3 | 4 | null
@@ -115,7 +117,19 @@ export interface LinkPicture {
   readonly disturbed: string | null
 }
 
+export interface MapNode extends Pick<ClusterNode, 'id' | 'region' | 'place'> {
+  readonly isClient: boolean
+}
+
+/** Where the nodes are. It does not change during a run. */
+export interface MapPicture {
+  readonly nodes: readonly MapNode[]
+  readonly distances: readonly Distance[]
+}
+
 export interface ClusterPicture {
+  /** Only of a system of one's own, or one with regions. */
+  readonly map?: MapPicture
   readonly nodes: readonly NodePicture[]
   readonly links: readonly LinkPicture[]
   readonly walls: readonly WallPicture[]

@@ -47,6 +47,7 @@ function card(
     contrast: null,
     design: null,
     beside: null,
+    line: null,
   }
 }
 

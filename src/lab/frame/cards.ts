@@ -1,5 +1,7 @@
 // Scenarios and sims as the gallery and the bar show them: data only, fit to be sent to the page.
 
+import type { ClusterKit } from '../../sim/cluster/cluster.ts'
+import { clusterOfNodes, writeCluster } from '../../sim/cluster/text.ts'
 import type { Sim } from '../../sim/define.ts'
 import type { Place } from '../../sim/document.ts'
 import type { Scenario } from '../../sim/scenario.ts'
@@ -20,6 +22,7 @@ export function scenarioCard(scenario: Scenario): ScenarioCard {
     contrast: scenario.contrast?.say ?? null,
     design: scenario.design ?? null,
     beside: besideOf(scenario),
+    line: null,
   }
 }
 
@@ -53,5 +56,9 @@ export function cardsOf({ sim, scenario }: Place): {
   readonly scenario: ScenarioCard
   readonly sim: SimCard
 } {
-  return { scenario: scenarioCard(scenario), sim: simCard(sim) }
+  return { scenario: { ...scenarioCard(scenario), line: lineOf(scenario, sim.kit) }, sim: simCard(sim) }
+}
+
+function lineOf({ topology }: Scenario, kit: ClusterKit | undefined): string | null {
+  return kit === undefined ? null : writeCluster(clusterOfNodes(topology, kit), kit)
 }

@@ -5,6 +5,7 @@ import type { World } from '../../engine/world.ts'
 import type { PictureView, Sim } from '../../sim/define.ts'
 import type { NodeView } from '../../sim/engineTypes.ts'
 import type { LanePicture, OperationPicture, PromisePicture } from '../../sim/picture.ts'
+import type { Scenario } from '../../sim/scenario.ts'
 import { fill } from '../../sim/words.ts'
 import type { FaultChip, FieldChange, Frame } from '../frame.ts'
 import type { Chronicle } from '../timeline/chronicle.ts'
@@ -15,6 +16,7 @@ import { type Narrated, narrate } from '../words/narrate.ts'
 import { effectText, faultTitle } from '../words/titles.ts'
 import { clusterOf, pictureView, serversOf } from './clusterOf.ts'
 import { inspectNodes } from './inspect.ts'
+import { mapOf } from './map.ts'
 import { generalMetrics, metricsOf, serviceMetrics } from './metrics.ts'
 import { trailsOf } from './trails.ts'
 
@@ -25,6 +27,7 @@ const MOST_LANES = 600
 
 export interface FrameSource {
   readonly sim: Sim
+  readonly scenario: Scenario
   readonly timeline: Timeline
   readonly endUs: number
   readonly chronicle: Chronicle
@@ -48,6 +51,7 @@ export function frameOf(source: FrameSource): Frame {
   const wrong = sim.wrong(world.truth, world.violations)
   const servers = serversOf(sim, world)
   const cluster = clusterOf(narrated, world, view, picture)
+  const map = mapOf(source.scenario, cluster.nodes)
   return {
     row,
     rows: timeline.rows,
@@ -56,7 +60,7 @@ export function frameOf(source: FrameSource): Frame {
     nextUs: row + 1 < timeline.rows ? trace.atUs(row + 1) : null,
     endUs: source.endUs,
     fingerprint: world.fingerprint(),
-    cluster,
+    cluster: map === null ? cluster : { ...cluster, map },
     table: picture.table,
     charts: picture.charts,
     ring: picture.ring ?? null,

@@ -64,6 +64,7 @@ export function emptyState(): LabState {
       contrast: null,
       design: null,
       beside: null,
+      line: null,
     },
     sim: {
       id: '',

@@ -190,6 +190,7 @@ export class Recording {
     const { row } = playhead
     const narrated = this.narrated()
     return frameOf({
+      scenario: place.scenario,
       sim: place.sim,
       timeline,
       endUs: this.endUs,

@@ -9,7 +9,7 @@ import { useLabPart, useWorkspace } from '../hooks/workspace.ts'
 import './build.css'
 
 export function SystemLine() {
-  const line = useLabPart((state) => state.line)
+  const line = useLabPart((state) => (state.isHanded ? null : state.line))
   const { view } = useWorkspace()
   if (line === null) return null
   return (

@@ -19,8 +19,8 @@ const MOST_SERVERS = 20
 
 /** What is asked of a system as a whole. */
 export function lineActions({ lab, view, player }: Workspace): readonly Action[] {
-  const { line } = lab.getState()
-  if (line === null) return []
+  const { line, sim, isHanded } = lab.getState()
+  if (line === null || sim.kit !== null || isHanded) return []
   const open = (kind: 'knee' | 'estimate', title: string) =>
     action({
       id: `build.${kind}`,
@@ -37,9 +37,9 @@ export function lineActions({ lab, view, player }: Workspace): readonly Action[]
 
 /** Actions on one node of a system of one's own; none elsewhere. */
 export function buildActions(workspace: Workspace, node: string): readonly Action[] {
-  const { line, frame } = workspace.lab.getState()
+  const { line, frame, isHanded } = workspace.lab.getState()
   const box = frame.flow?.boxes.find((one) => one.node === node)?.box
-  if (line?.isOwn !== true || box === undefined) return []
+  if (line?.isOwn !== true || isHanded || box === undefined) return []
   const reading = readTopology(line.text)
   const count = reading.ok ? reading.value.boxes.find(({ name }) => name === box)?.count : undefined
   if (!reading.ok || count === undefined) return []

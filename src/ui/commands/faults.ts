@@ -10,6 +10,7 @@ import { type Action, action } from './action.ts'
 import { buildActions } from './build.ts'
 import { cutShapes } from './cuts.ts'
 import { areCut, flightName, flightOf, linksBetween, linksInWords, nodeOf, servers } from './names.ts'
+import { everyRegionAction } from './regions.ts'
 import { seeAction } from './seen.ts'
 import { whyAction } from './why.ts'
 
@@ -217,6 +218,7 @@ export function worldActions(workspace: Workspace): readonly Action[] {
   const make = (kind: string, title: string, run: () => void) =>
     action({ id: `world.${kind}`, title, group: 'Break', run })
   return [
+    ...everyRegionAction(workspace),
     ...cutShapes(workspace.lab.getState()).map((shape) =>
       action({
         id: `cut.${shape.id}`,

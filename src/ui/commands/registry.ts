@@ -8,6 +8,7 @@ import { goTo } from '../hooks/useRoute.ts'
 import { LONGEST_SPAN_US, SHORTEST_SPAN_US } from '../hooks/view.ts'
 import type { Workspace } from '../hooks/workspace.ts'
 import { type Action, action } from './action.ts'
+import { boardActions } from './board.ts'
 import { branchKeys, everyBranchAction } from './branches.ts'
 import { lineActions } from './build.ts'
 import { compareActions } from './compare.ts'
@@ -32,6 +33,7 @@ export function actionsNow(workspace: Workspace, offers: Offers): readonly Actio
   const changed = [contrastAction(workspace), besideAction(workspace)].filter((each) => each !== null)
   return [
     ...stopSearchActions(workspace),
+    ...boardActions(workspace),
     ...seenActions(workspace),
     ...playingActions(workspace),
     untilAction(workspace),

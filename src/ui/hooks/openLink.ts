@@ -13,6 +13,9 @@ import type { Workspace } from './workspace.ts'
 /** Opened while another was on its way: the earlier one no longer says what is on show. */
 let latest = 0
 
+/** A cluster of one's own to which nothing was done yet. */
+const UNBUILT = /\/own(\?dice=\d+)?$/
+
 /** The run as it was opened, to tell edits from it; null while one is on its way. */
 export const opened = createStore({ state: null as LabState | null })
 
@@ -35,7 +38,11 @@ export async function openLink(
     return state
   }
   const { seen, problems } = readView(seenIn(text), state)
-  view.set({ ...seen, ...(problems.length > 0 && { notice: `In the link, ${oneSentence(problems)}` }) })
+  view.set({
+    isBoardOpen: UNBUILT.test(text),
+    ...seen,
+    ...(problems.length > 0 && { notice: `In the link, ${oneSentence(problems)}` }),
+  })
   return state
 }
 

@@ -97,6 +97,8 @@ export interface View {
   readonly key: string | null
   /** What the bars in the middle of the ring are. */
   readonly bars: Measure
+  /** The board stands in place of the run. */
+  readonly isBoardOpen: boolean
 }
 
 export const DIAGRAM: DiagramSettings = {
@@ -113,6 +115,18 @@ export const DIAGRAM: DiagramSettings = {
 /** In debugging the diagram is at home. */
 export function isDiagramOpen({ diagram, layout }: Pick<View, 'diagram' | 'layout'>): boolean {
   return diagram.isOpen ?? layout === 'debugging'
+}
+
+/** A cluster of one's own can be edited, but not by whoever was handed it. */
+export function hasBoard({ sim, line, isHanded }: LabState): boolean {
+  return sim.kit !== null && line?.isOwn === true && !isHanded
+}
+
+export function isBuilding(
+  { isBoardOpen, layout }: Pick<View, 'isBoardOpen' | 'layout'>,
+  state: LabState,
+): boolean {
+  return isBoardOpen && layout !== 'presenting' && hasBoard(state)
 }
 
 const NO_CHOICE: readonly StageId[] = ['cluster']
@@ -162,6 +176,7 @@ export const OPENING_VIEW = {
   stage: null,
   key: null,
   bars: 'keys',
+  isBoardOpen: false,
   summedUp: null,
 } as const satisfies Partial<View>
 

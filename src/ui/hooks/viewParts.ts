@@ -8,7 +8,7 @@ import { PHONE_TABS, SIDE_TABS } from '../commands/views.ts'
 import type { Thing } from '../figures/thing.ts'
 import { diagramSpelled, spelledDiagram } from './diagramSeen.ts'
 import { LAYOUTS } from './layout.ts'
-import { LONGEST_SPAN_US, OPENING_VIEW, SHORTEST_SPAN_US, stagesOf, type View } from './view.ts'
+import { isBuilding, LONGEST_SPAN_US, OPENING_VIEW, SHORTEST_SPAN_US, stagesOf, type View } from './view.ts'
 
 export interface ViewPart {
   /** As links spell it: `see=tab:feed` is the part "tab". */
@@ -100,6 +100,13 @@ const VIEW_PARTS: readonly ViewPart[] = [
     name: 'bars',
     write: ({ bars }, { frame }) => (bars === OPENING_VIEW.bars || frame.ring === null ? null : bars),
     read: (text) => oneOf('bars', text, BARS, (bars) => ({ bars })),
+  },
+  {
+    // A link with a story opens on the story.
+    name: 'board',
+    write: (view, state) => (isBuilding(view, state) && !state.isOwnStory ? 'open' : null),
+    read: (text) =>
+      text === 'open' ? good({ isBoardOpen: true }) : bad(`board is ${quoted(text)}: it must be open`),
   },
 ]
 

@@ -6,6 +6,7 @@ import { openImpact } from '../commands/impact.ts'
 import { printed } from '../commands/keys.ts'
 import { ActionsButton } from '../commands/Menus.tsx'
 import { useLab, useLabPart, useOffers, useWorkspace } from '../hooks/workspace.ts'
+import { BoardButton } from './BoardPlace.tsx'
 import { SeenBar } from './SeenBar.tsx'
 
 export function Faults() {
@@ -36,6 +37,7 @@ export function Faults() {
       >
         Choose a fault <ChevronDown size={14} aria-hidden />
       </ActionsButton>
+      <BoardButton id="board.open" />
     </section>
   )
 }

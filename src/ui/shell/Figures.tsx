@@ -3,11 +3,12 @@
 import { type CSSProperties, Suspense, useMemo } from 'react'
 import type { FeedLine } from '../../lab/frame.ts'
 import type { LabState } from '../../lab/lab.ts'
+import type { MapPicture } from '../../sim/picture.ts'
 import { LogTable } from '../figures/logTable/LogTable.tsx'
 import { ScrubBar } from '../figures/scrubBar/ScrubBar.tsx'
 import { milliseconds } from '../figures/shared/time.ts'
 import { folded } from '../figures/stage/folded.ts'
-import { Stage } from '../figures/stage/Stage.tsx'
+import { Stage, type StageProps } from '../figures/stage/Stage.tsx'
 import type { MenuPlace, Thing } from '../figures/thing.ts'
 import { TimePane } from '../figures/timePane/TimePane.tsx'
 import { actingIn } from '../hooks/acting.ts'
@@ -16,7 +17,7 @@ import { isAsked, useMoment, usePlaying } from '../hooks/player.ts'
 import { useChain } from '../hooks/useChain.ts'
 import { useSeen } from '../hooks/useSeen.ts'
 import { useShape } from '../hooks/useShape.ts'
-import { isDiagramOpen, isPlacement, stageOf, stagesOf } from '../hooks/view.ts'
+import { isBuilding, isDiagramOpen, isPlacement, stageOf, stagesOf } from '../hooks/view.ts'
 import { useLab, useView, useWorkspace } from '../hooks/workspace.ts'
 import { count } from '../panels/words.ts'
 
@@ -24,6 +25,27 @@ const KeysLine = later(() => import('../figures/keys/KeysLine.tsx').then((m) => 
 const BranchTree = later(() =>
   import('../figures/branchTree/BranchTree.tsx').then((m) => ({ default: m.BranchTree })),
 )
+
+const RegionStage = later(() => import('../board/RegionStage.tsx').then((m) => ({ default: m.RegionStage })))
+
+/** The ring of the stories has room for a few nodes with short names. */
+function fitsRing({ nodes }: MapPicture): boolean {
+  const clients = nodes.filter(({ isClient }) => isClient).length
+  const isPlain = nodes.every(({ id, region, place }) => region === null && place === null && id.length < 12)
+  return isPlain && clients <= 4 && nodes.length - clients <= 7
+}
+
+function AnyStage({ isOnShow = false, ...stage }: StageProps & { readonly isOnShow?: boolean }) {
+  const { frame, line } = useWorkspace().lab.getState()
+  // What one node knows has no map, but the nodes stay where they are.
+  const { map } = isOnShow ? frame.cluster : stage.cluster
+  if (map === undefined || !line?.isOwn || fitsRing(map)) return <Stage {...stage} />
+  return (
+    <Suspense fallback={null}>
+      <RegionStage {...stage} map={map} />
+    </Suspense>
+  )
+}
 
 export function StageView() {
   const { player, view } = useWorkspace()
@@ -46,7 +68,8 @@ export function StageView() {
   }
   const menu = (target: Thing, { x, y }: MenuPlace) => view.set({ selection: target, menu: { target, x, y } })
   return (
-    <Stage
+    <AnyStage
+      isOnShow
       cluster={cluster}
       atUs={atUs}
       acting={acting}
@@ -64,7 +87,7 @@ function OtherStage({ compare: { frame } }: { compare: NonNullable<LabState['com
   const { sim } = useLab()
   const atUs = useMoment(player)
   return (
-    <Stage
+    <AnyStage
       cluster={frame.cluster}
       atUs={Math.max(frame.rowAtUs, atUs)}
       brokenRules={sim.rules.filter(({ id }) => frame.brokenRules.includes(id)).map(({ title }) => title)}
@@ -205,7 +228,9 @@ export function ScrubView() {
   const shape = useShape()
   const isOpen = isDiagramOpen(view)
   const isCovered =
-    isOpen || (shape === 'wide' && layout === 'learning' && isPlacement(stageOf(view, stagesOf(state))))
+    isOpen ||
+    isBuilding(view, state) ||
+    (shape === 'wide' && layout === 'learning' && isPlacement(stageOf(view, stagesOf(state))))
   const hasLanes = !isCovered && shape !== 'phone' && layout !== 'presenting'
   const lanes = hasLanes ? windowAt(atUs, spanUs) : null
   return (
@@ -216,6 +241,7 @@ export function ScrubView() {
       atUs={atUs}
       window={isOpen ? diagram.windowUs : lanes}
       bands={run.bands}
+      curtainUs={state.isOwnStory ? (run.predict?.atUs ?? null) : null}
       landmarks={run.landmarks}
       partsUs={compare?.parting?.atUs ?? null}
       faultSpans={run.faultSpans}

@@ -6,6 +6,7 @@ import { useLabPart, useViewPart } from '../hooks/workspace.ts'
 import { SideTabs } from '../panels/SideTabs.tsx'
 import { StoryStep } from '../panels/StoryStep.tsx'
 import { Bar } from './Bar.tsx'
+import { BoardPlace, useBuilding } from './BoardPlace.tsx'
 import { Boundary } from './Boundary.tsx'
 import { ChartsPlace, TimeBar, useMeasured } from './ChartsPlace.tsx'
 import { DiagramButton, DiagramPlace, useDiagramOpen } from './DiagramPlace.tsx'
@@ -21,17 +22,24 @@ import { useDress } from './useDress.ts'
 export function NarrowLab() {
   const isDiagramOpen = useDiagramOpen()
   const layout = useViewPart((view) => view.layout)
+  const isBuilding = useBuilding()
   useDress(layout, null)
   return (
     <div className="lab narrow" data-layout={layout}>
       <Bar />
       <main>
         <Trouble />
-        <Faults />
-        {isDiagramOpen ? <DiagramPlace /> : <StagePlace />}
-        <StageFoot />
+        {isBuilding ? (
+          <BoardPlace />
+        ) : (
+          <>
+            <Faults />
+            {isDiagramOpen ? <DiagramPlace /> : <StagePlace />}
+            <StageFoot />
+          </>
+        )}
         <StoryStep />
-        {isDiagramOpen ? <LogView /> : <PastTabs />}
+        {!isBuilding && (isDiagramOpen ? <LogView /> : <PastTabs />)}
         <aside aria-label="Reasons">
           <SideTabs />
         </aside>

@@ -4,9 +4,12 @@
 import { ChevronLeft, Ellipsis } from 'lucide-react'
 import { Suspense } from 'react'
 import { Group, Tab, TabList, TabPanel, Tabs } from 'react-aria-components'
+import { authorActions } from '../author/writing.ts'
 import { action } from '../commands/action.ts'
+import { waysToBoard } from '../commands/board.ts'
 import { inject, tellActions, worldActions } from '../commands/faults.ts'
 import { impactActions } from '../commands/impact.ts'
+import { presentAction } from '../commands/layouts.ts'
 import { lookActions } from '../commands/looks.ts'
 import { ActionsButton } from '../commands/Menus.tsx'
 import { goOn, rateActions } from '../commands/playing.ts'
@@ -20,6 +23,7 @@ import { type PhoneTab, stagesOf } from '../hooks/view.ts'
 import { useLab, useLabPart, useOffers, useView, useViewPart, useWorkspace } from '../hooks/workspace.ts'
 import { SideTabs } from '../panels/SideTabs.tsx'
 import { StoryStep } from '../panels/StoryStep.tsx'
+import { BoardButton, BoardPlace, useBuilding } from './BoardPlace.tsx'
 import { Boundary } from './Boundary.tsx'
 import { ChartsButton, ChartsPlace, TimeBar, useCharted, useMeasured } from './ChartsPlace.tsx'
 import { ClientLine } from './ClientLine.tsx'
@@ -51,6 +55,17 @@ export function PhoneLab() {
   // Which of the figures it is says the switch on the stage.
   const hasKey = useStage() === 'cluster'
   const hasStages = useLabPart(stagesOf).length > 1
+  const area = useStageArea()
+  if (useBuilding() && phoneTab === 'cluster')
+    return (
+      <div className="lab phone">
+        <Head />
+        <main>
+          <Trouble />
+          <BoardPlace />
+        </main>
+      </div>
+    )
   return (
     <div className="lab phone">
       <Head />
@@ -73,10 +88,13 @@ export function PhoneLab() {
           <Trouble />
           <SeenBar />
           <TabPanel id="cluster" className="phone-panel phone-cluster">
-            <div {...useStageArea()}>
+            <div {...area}>
               <StageInside />
             </div>
-            {hasKey && <StageKey />}
+            <div className="phone-key">
+              {hasKey && <StageKey />}
+              <BoardButton id="board.open" />
+            </div>
           </TabPanel>
           <TabPanel id="time" className="phone-panel">
             {isCharted ? (
@@ -154,6 +172,9 @@ function More() {
   const actions = () => [
     make('share', 'Share', open('share')),
     make('find', 'Find a command', open('palette')),
+    ...waysToBoard(workspace),
+    ...authorActions(workspace),
+    presentAction(workspace),
     make('go', 'Go to a time or an event', open('go')),
     untilAction(workspace),
     ...healActions(workspace)

@@ -2,15 +2,18 @@
 
 import type { ReactNode } from 'react'
 import { arc } from '../figures/glyphs/paths.ts'
-import { useLabPart } from '../hooks/workspace.ts'
+import { useLabPart, useViewPart } from '../hooks/workspace.ts'
+import { BoardButton } from './BoardPlace.tsx'
 import { SelectionTools } from './SelectionTools.tsx'
 import { useStage } from './StagePlace.tsx'
 
 export function StageFoot({ children }: { readonly children?: ReactNode }) {
+  const hasRoom = useViewPart(({ selection }) => selection === null)
   return (
     <div className="stage-foot">
       {useStage() === 'cluster' && <StageKey />}
       <SelectionTools />
+      {hasRoom && <BoardButton id="board.use" />}
       {children}
     </div>
   )

@@ -43,6 +43,7 @@ export function useClusterSwitch(): boolean {
 export function useStageArea() {
   return {
     className: isPlacement(useStage()) ? 'area-stage area-placement' : 'area-stage',
+    'data-own': useLabPart(({ frame, line }) => line?.isOwn && frame.flow === null) || undefined,
     'data-switched': useClusterSwitch() || undefined,
   }
 }

@@ -10,6 +10,7 @@ import { isPlacement } from '../hooks/view.ts'
 import { useLabPart, usePrefs, useViewPart } from '../hooks/workspace.ts'
 import { Side } from '../panels/Side.tsx'
 import { Bar } from './Bar.tsx'
+import { BoardPlace, useBuilding } from './BoardPlace.tsx'
 import { Boundary } from './Boundary.tsx'
 import { ChartsButton, ChartsPlace, TimeBar, useCharted, useMeasured } from './ChartsPlace.tsx'
 import { DiagramButton, DiagramPlace, useDiagramOpen } from './DiagramPlace.tsx'
@@ -38,10 +39,18 @@ const PANES: Readonly<Record<LayoutId, React.ComponentType<PanesProps>>> = {
   presenting: PresentingPanes,
 }
 
+/** With more nodes, lanes and log scroll and leave the stage its room. */
+const MOST_LANES = 9
+
 export function WideLab() {
   const main = useRef<HTMLElement>(null)
   const { width } = useBox(main)
-  const layout = useViewPart((view) => view.layout)
+  const isBuilding = useBuilding()
+  const layout = useViewPart((view) => (isBuilding ? 'learning' : view.layout))
+  const isCrowd = useLabPart(
+    ({ frame, line }) =>
+      line?.isOwn === true && frame.flow === null && frame.cluster.nodes.length > MOST_LANES,
+  )
   const sizes = usePrefs().sizes[layout] ?? {}
   useDress(layout, sizes.rows ?? null)
   const isOpen = useLabPart((state) => isAsked(state) && state.compare === null)
@@ -49,11 +58,17 @@ export function WideLab() {
   const hasCharts = useMeasured() && (layout === 'debugging' || (layout === 'learning' && !isDiagramOpen))
   const Panes = PANES[layout]
   return (
-    <div className="lab wide" data-layout={layout} data-asked={isOpen || undefined} style={styleOf(sizes)}>
+    <div
+      className="lab wide"
+      data-layout={layout}
+      data-crowd={isCrowd || undefined}
+      data-asked={isOpen || undefined}
+      style={styleOf(sizes)}
+    >
       <Bar />
       <main ref={main}>
         <Trouble />
-        <Faults />
+        {!isBuilding && <Faults />}
         <Panes width={width} />
       </main>
       <footer>
@@ -81,13 +96,14 @@ const ROWS = { least: 18, most: 64 }
 
 function LearningPanes({ width }: PanesProps) {
   const isDiagramOpen = useDiagramOpen()
-  const hasLanes = !isPlacement(useStage()) && !isDiagramOpen
+  const isBuilding = useBuilding()
+  const hasLanes = !isPlacement(useStage()) && !isBuilding && !isDiagramOpen
   const right = useRef<HTMLDivElement>(null)
   const side = useBox(right)
   return (
     <>
-      {isDiagramOpen ? <DiagramPlace /> : <StagePlace />}
-      <StageFoot>{hasLanes && <ChartsButton />}</StageFoot>
+      {isBuilding ? <BoardPlace /> : isDiagramOpen ? <DiagramPlace /> : <StagePlace />}
+      {!isBuilding && <StageFoot>{hasLanes && <ChartsButton />}</StageFoot>}
       {hasLanes && <Lanes />}
       <div className="right" id="pane-side" ref={right}>
         <SideSplitter width={width} side={side.width} />
@@ -128,7 +144,9 @@ function Lanes() {
         <ChartsPlace />
       ) : (
         <Boundary what="the time pane">
-          <TimeView />
+          <div className="lanes-place">
+            <TimeView />
+          </div>
         </Boundary>
       )}
       <DiagramButton />

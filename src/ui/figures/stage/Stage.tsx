@@ -12,13 +12,14 @@ import { stopsOf } from './roving.ts'
 import { FlightHead, FlightWay } from './StageFlight.tsx'
 import { StageLink, StageWall, WallBar } from './StageLink.tsx'
 import { LineLabelText, StageNode, StageNodeLabel } from './StageNode.tsx'
-import { type Acting, type StageGeometry, stageGeometry } from './stage.ts'
+import { type Acting, type StageGeometry, type StagePlan, stageGeometry } from './stage.ts'
 import { useStageHands } from './useStageHands.ts'
 import { clusterWords } from './words.ts'
 
 export interface StageProps {
   readonly cluster: ClusterPicture
   readonly atUs: number
+  readonly plan?: StagePlan
   readonly acting?: Acting | null
   readonly selected?: Thing | null
   /** Pressed: a thing, or null for the ground between things. */
@@ -35,6 +36,7 @@ const NO_RULES: readonly string[] = []
 export function Stage({
   cluster,
   atUs,
+  plan,
   acting = null,
   selected = null,
   onSelect,
@@ -46,8 +48,8 @@ export function Stage({
   const sizes = useSizes()
   const isUnsafe = brokenRules.length > 0
   const geometry = useMemo(
-    () => stageGeometry({ cluster, atUs, size, sizes, isUnsafe, acting }),
-    [cluster, atUs, size, sizes, isUnsafe, acting],
+    () => stageGeometry({ cluster, atUs, size, sizes, isUnsafe, acting, plan }),
+    [cluster, atUs, size, sizes, isUnsafe, acting, plan],
   )
   return (
     <div ref={box} className="figure-box">

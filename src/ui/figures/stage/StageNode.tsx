@@ -24,7 +24,7 @@ export function StageNode({
   readonly isSelected: boolean
 }) {
   const { node, place, silence, light } = view
-  const arcR = form.radius + SILENCE_GAP
+  const arcR = form.radius + Math.min(SILENCE_GAP, form.radius / 2)
   const focusR = place.radius + 14
   return (
     // biome-ignore lint/a11y/useSemanticElements: a mark in a drawing cannot be a <button>
@@ -52,7 +52,7 @@ export function StageNode({
         radius={form.radius}
         isHearsay={node.isHearsay === true}
         isInDoubt={node.isInDoubt === true}
-        {...(form.radius < 22 && { letterPx: Math.min(form.sizes.letter, 15) })}
+        {...(form.radius < 22 && { letterPx: Math.min(form.sizes.letter, form.radius < 16 ? 12 : 15) })}
       />
       <Focus radius={focusR} />
     </g>

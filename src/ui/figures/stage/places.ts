@@ -27,7 +27,7 @@ export interface StageForm {
 
 /** Around the ring of a node runs the arc of silence. */
 export const SILENCE_GAP = 9
-const CLIENT_SHARE = 0.63
+export const CLIENT_SHARE = 0.63
 /** The ring may be flatter than a circle, but not a line. */
 const FLATTEST = 3
 const FLATTEST_CROWDED = 6

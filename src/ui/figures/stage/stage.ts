@@ -1,6 +1,6 @@
 // The whole stage as data: everything that is drawn and where, from a picture, a moment and a size. Pure.
 
-import type { ClusterPicture, NodePicture } from '../../../sim/picture.ts'
+import type { ClusterPicture, LinkPicture, NodePicture } from '../../../sim/picture.ts'
 import { plateSize } from '../glyphs/plate.ts'
 import { type Box, grown, type Point, type Size } from '../shared/geometry.ts'
 import { cheapest, type Ground, newGround } from '../shared/ground.ts'
@@ -49,7 +49,18 @@ export interface StageGeometry {
   readonly plate: Point | null
 }
 
+/** Places that were decided elsewhere, in place of the ring. */
+export interface StagePlan {
+  readonly form: StageForm
+  readonly places: ReadonlyMap<string, Place>
+  /** What labels must not cover. */
+  readonly taken: readonly Box[]
+  readonly labelOf: (node: NodePicture, taken: readonly Box[]) => NodeLabel
+  readonly linksOf: (cluster: ClusterPicture) => readonly LinkPicture[]
+}
+
 export interface StageInput {
+  readonly plan?: StagePlan | undefined
   readonly cluster: ClusterPicture
   readonly atUs: number
   readonly size: Size
@@ -59,19 +70,29 @@ export interface StageInput {
   readonly acting: Acting | null
 }
 
-export function stageGeometry({ cluster, atUs, size, sizes, isUnsafe, acting }: StageInput): StageGeometry {
+export function stageGeometry({
+  cluster,
+  atUs,
+  size,
+  sizes,
+  isUnsafe,
+  acting,
+  plan,
+}: StageInput): StageGeometry {
   const servers = cluster.nodes.filter((node) => node.glyph !== 'client').length
-  const form = stageForm(size, servers, sizes)
-  const places = placeNodes(cluster.nodes, form)
+  const form = plan?.form ?? stageForm(size, servers, sizes)
+  const places = plan?.places ?? placeNodes(cluster.nodes, form)
   // A narrow stage has no room for clients: nobody steps back for one.
   const shown = acting !== null && places.has(acting.actor) ? acting : null
-  const walls = standingWalls(cluster, places, size)
+  const walls = standingWalls(cluster, places, form.size)
   const cuts = bars(cluster, walls, places)
-  const links = linkViews(cluster, places, walls, cuts)
+  const links = linkViews(plan ? { ...cluster, links: plan.linksOf(cluster) } : cluster, places, walls, cuts)
   const flights = flightViews(cluster, atUs, places, walls, cuts)
 
   const ground = startGround(form, places, walls, cuts, links)
-  const sides = wallLabels(walls, cluster.nodes.length, form, ground)
+  ground.boxes.push(...(plan?.taken ?? []))
+  // With a plan, the names of the regions say who is on which side.
+  const sides = plan ? [] : wallLabels(walls, cluster.nodes.length, form, ground)
   const plate = isUnsafe ? placePlate(form, ground) : null
   // A held message stands still: words make room for it. Moving ones they ignore, or they would jump about.
   for (const view of flights) if (view.state === 'held') ground.discs.push({ at: view.at, radius: 13 })
@@ -85,7 +106,7 @@ export function stageGeometry({ cluster, atUs, size, sizes, isUnsafe, acting }: 
     [...nodes]
       .sort((one, other) => Number(other.isBrief) - Number(one.isBrief))
       .map(({ node, place, isBrief }) => {
-        const label = placeNodeLabel(node, place, form, ground, isBrief)
+        const label = plan?.labelOf(node, ground.boxes) ?? placeNodeLabel(node, place, form, ground, isBrief)
         ground.boxes.push(label.box)
         if (label.owed) ground.boxes.push(label.owed.box)
         return [node.id, label]

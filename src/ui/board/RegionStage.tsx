@@ -1,0 +1,24 @@
+// The running stage with regions: the name of each opens what can be done to it.
+
+import { ChevronDown } from 'lucide-react'
+import { ActionsButton } from '../commands/Menus.tsx'
+import { regionActions } from '../commands/regions.ts'
+import { MapStage, type MapStageProps } from '../figures/stage/map/MapStage.tsx'
+import { useWorkspace } from '../hooks/workspace.ts'
+
+export function RegionStage(props: Omit<MapStageProps, 'name'>) {
+  const workspace = useWorkspace()
+  const name = (region: string) =>
+    props.onSelect === undefined ? (
+      region
+    ) : (
+      <ActionsButton
+        label={`Region ${region}`}
+        className="map-word"
+        actions={() => regionActions(workspace, region)}
+      >
+        {region} <ChevronDown size={14} aria-hidden />
+      </ActionsButton>
+    )
+  return <MapStage {...props} name={name} />
+}
