@@ -1,8 +1,8 @@
 // What was done to a cluster goes on meaning the same when its nodes are renamed, moved, added or removed.
 
-import { commandProblem, type Place } from '../../sim/document.ts'
+import { commandProblem, nodeProblem, type Place } from '../../sim/document.ts'
 import type { Command, Intervention } from '../../sim/engineTypes.ts'
-import { alone, cutRegion, deaf, isolate, mute, type Shape, shape } from '../../sim/shapes.ts'
+import { cutRegion, deaf, isolate, mute, type Shape } from '../../sim/shapes.ts'
 import { NAMES, readTopology } from '../../sim/topology.ts'
 
 export interface ClusterChange {
@@ -27,10 +27,14 @@ export function allFollowed(list: readonly Intervention[], change: ClusterChange
 /** The command for the changed cluster; null if nothing is left that it was about. It may still name a node that is gone. */
 function followed(command: Command, change: ClusterChange): Command | null {
   const rename = (name: string) => change.renamed.get(name) ?? name
-  const isThere = (id: string) => change.after.scenario.topology.some((node) => node.id === id)
-  const again = command.kind === 'cut' ? cutAgain(command, change, rename) : null
-  if (again !== null) return { kind: 'cut', ...again }
-  const named = 'name' in command ? { ...command, name: command.name.replace(NAMES, rename) } : command
+  const isThere = (id: string) => nodeProblem(change.after.scenario, id) === null
+  const isGone = (id: string) => nodeProblem(change.before.scenario, id) === null && !isThere(rename(id))
+  const reword = (text: string) => withoutGone(text, isGone).replace(NAMES, rename)
+  if (command.kind === 'cut') {
+    const again = cutAgain(command, change, rename)
+    if (again !== null) return { ...command, name: reword(command.name), links: again.links }
+  }
+  const named = 'name' in command ? { ...command, name: reword(command.name) } : command
   if ('links' in named && named.links !== 'all') {
     const links = named.links
       .map(([from, to]) => [rename(from), rename(to)] as const)
@@ -60,13 +64,22 @@ function cutAgain(
   rename: (name: string) => string,
 ): Shape | null {
   const linksOf = ({ links }: Shape) => links.map(String).sort().join(' ')
-  for (const name of cut.name.match(NAMES) ?? []) {
-    const which = cutsAround(name, before).findIndex(
-      (one) => one.name === cut.name && linksOf(one) === linksOf(cut),
-    )
-    if (which >= 0) return cutsAround(rename(name), after)[which] ?? null
-  }
-  return null
+  const [name, ...others] = (cut.name.match(NAMES) ?? []).filter(
+    (word) => cutsAround(word, before).length > 0,
+  )
+  if (name === undefined || others.length > 0) return null
+  const which = cutsAround(name, before).findIndex((one) => linksOf(one) === linksOf(cut))
+  return cutsAround(rename(name), after)[which] ?? null
+}
+
+/** "n1, n2, n3 cut off" without n2. */
+function withoutGone(text: string, isGone: (name: string) => boolean): string {
+  return text.replace(/[^\s,]+(?:, [^\s,]+)+/g, (list) =>
+    list
+      .split(', ')
+      .filter((name) => !isGone(name))
+      .join(', '),
+  )
 }
 
 function cutsAround(name: string, { sim, scenario: { topology, line = '' } }: Place): readonly Shape[] {
@@ -77,11 +90,5 @@ function cutsAround(name: string, { sim, scenario: { topology, line = '' } }: Pl
     return read.ok && read.value.regions.includes(name) ? [cutRegion(name, topology)] : []
   }
   const servers = topology.filter(({ process }) => sim.servers.includes(process)).map(({ id }) => id)
-  return [
-    ...[everyone, servers].flatMap((others) =>
-      [isolate, alone, deaf, mute].map((make) => make(name, others)),
-    ),
-    shape('isolate-one', servers, name),
-    shape('leader-alone', servers, name),
-  ]
+  return [everyone, servers].flatMap((others) => [isolate, deaf, mute].map((make) => make(name, others)))
 }
