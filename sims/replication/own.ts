@@ -5,7 +5,11 @@ import { CLIENT, nodeKind, type OwnCluster } from '../../src/sim/cluster/own.ts'
 export const own: OwnCluster = {
   title: 'Build a replicated database and break it',
   kit: {
-    kinds: [nodeKind('replica', 'Replica', 'n'), nodeKind('master', 'Master', 'm', { most: 1 }), CLIENT],
+    kinds: [
+      nodeKind('replica', 'Replica', 'n'),
+      nodeKind('master', 'Failover manager', 'm', { most: 1 }),
+      CLIENT,
+    ],
     presets: [
       { title: 'A primary and two backups', line: 'n1 + n2 + n3 + m + c1' },
       { title: 'A primary and four backups', line: 'n*5 + m + c*2' },

@@ -1,10 +1,9 @@
 // What a person named: a scenario, a link, or a saved file. Read into a document that can be run.
 
 import { statSync } from 'node:fs'
-import { produce } from 'immer'
 import { SIMS } from '../app/registry.ts'
 import type { World } from '../engine/world.ts'
-import { lineRecipe } from '../lab/document/recipes.ts'
+import { applied, lineRecipe } from '../lab/document/recipes.ts'
 import {
   findPlace,
   lineProblem,
@@ -90,7 +89,7 @@ function withLine(document: RunDocument, line: string): RunDocument {
   if (problem !== null) throw new BadInput(`--cluster: ${problem}${hint}`)
   // It is another run than the one that was recorded.
   const at = document.at === null ? null : { us: document.at.us, row: null }
-  return { ...produce(document, lineRecipe(place, line, {})), at, fingerprint: null, marks: [] }
+  return { ...applied(document, lineRecipe(place, line, {})), at, fingerprint: null, marks: [] }
 }
 
 export function specOf(document: RunDocument) {

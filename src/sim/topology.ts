@@ -183,8 +183,9 @@ class Reader {
     let kind: string | null = null
     let count: number | null = null
     for (;;) {
-      if (this.take(':')) kind = this.word(this.parts === 'nodes' ? 'a kind of node' : 'a kind of box')
-      else if (this.take('*')) count = this.count()
+      if (kind === null && this.take(':'))
+        kind = this.word(this.parts === 'nodes' ? 'a kind of node' : 'a kind of box')
+      else if (count === null && this.take('*')) count = this.count()
       else break
     }
     const options = this.take('(') ? this.options() : []

@@ -77,7 +77,7 @@ test.each([
   ['a -> b:store; c -> b:queue', '“b” is said to be a store and a queue', 'b:queue'],
   ['users(500/s -> db', 'A bracket is not closed', '(500/s -> db'],
   ['a -> b c', '“c” is not expected here', 'c'],
-  ['x[a] -5ms- y', '“y” is no region yet: write y[…]', ''],
+  ['x[a] -5ms- y', '“y” is no region yet: write y[…]', 'y'],
   ['a -> 7', 'A name is missing before “7”', '7'],
 ])('%s: %s', (text, error, about) => {
   const reading = readTopology(text)

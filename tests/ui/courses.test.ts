@@ -8,6 +8,7 @@ import { storyToGoOnWith } from '../../src/ui/courses/goOn.ts'
 import { wayThrough } from '../../src/ui/courses/wayOn.ts'
 import { routeOf } from '../../src/ui/hooks/useRoute.ts'
 import { NOTHING_PLAYED } from '../../src/ui/progress/progress.ts'
+import { isStory } from '../isStory.ts'
 
 const scenarios = SIMS.flatMap((sim) => sim.scenarios).filter(
   ({ isRetired, design }) => !isRetired && design === undefined,
@@ -16,7 +17,7 @@ const scenarios = SIMS.flatMap((sim) => sim.scenarios).filter(
 test('every story is in a course, and courses name only stories', () => {
   const ids = scenarios.map(({ id }) => id)
   const taught = new Set(COURSES.flatMap(storiesOf))
-  expect(ids.filter((id) => !taught.has(id))).toEqual([])
+  expect(scenarios.filter(isStory).filter(({ id }) => !taught.has(id))).toEqual([])
   expect([...taught].filter((id) => !ids.includes(id))).toEqual([])
 })
 

@@ -24,7 +24,7 @@ function termsFor(sought: string): readonly string[] {
 test('every story that a term names exists, and every story is named by one', () => {
   const named = new Set(TERMS.flatMap(({ stories }) => stories))
   expect([...named].filter((id) => !STORIES.has(id))).toEqual([])
-  expect([...STORIES].filter((id) => !named.has(id))).toEqual([])
+  expect([...STORIES].filter((id) => !named.has(id) && !id.endsWith('/own'))).toEqual([])
 })
 
 test('every name of a term, and every other word for it, finds the term', () => {

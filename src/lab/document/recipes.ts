@@ -1,6 +1,6 @@
 // Changes of the document that are more than a line: another list of interventions, another start.
 
-import { current, type Draft } from 'immer'
+import { current, type Draft, produce } from 'immer'
 import { startSettings } from '../../sim/build.ts'
 import { type Place, placeOf, type RunDocument } from '../../sim/document.ts'
 import type { Intervention } from '../../sim/engineTypes.ts'
@@ -11,6 +11,11 @@ import { allFollowed } from './follow.ts'
 
 /** Changes the draft, or gives a whole new document. */
 export type Recipe = (draft: Draft<RunDocument>) => undefined | Draft<RunDocument>
+
+/** For whoever has no session, and nothing to undo. */
+export function applied(document: RunDocument, recipe: Recipe): RunDocument {
+  return produce(document, recipe)
+}
 
 /** Those that are not planned are by hand; planned ones stand where the list has them, or are left out. */
 export function listRecipe(

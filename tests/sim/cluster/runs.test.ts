@@ -54,7 +54,9 @@ test('a latency fault leaves the distance in place', () => {
 })
 
 test('a client asks the replica in its own region', () => {
-  expect(tookMs(ran('quorum', 'eu[n1] -40ms- us[n2 + n3 + c1]', STEADY))).toEqual([4])
+  expect(tookMs(ran('quorum', 'eu[n1] -40ms- us[n2 + n3 + c1]', { ...STEADY, workloadReads: 1 }))).toEqual([
+    4,
+  ])
 })
 
 test('places, and a region around all, change no run', () => {

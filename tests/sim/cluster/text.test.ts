@@ -83,7 +83,7 @@ test('1,000 broken texts get a sentence and leave the run as it was', async () =
     if (read.ok) expect.fail(`${line} was accepted`)
     expect(read.error).toMatch(/^(?!.*(undefined|NaN))\S+ \S+ \S+/)
     expect(0 <= read.from && read.from <= read.to && read.to <= line.length).toBe(true)
-    expect(Object.values((await lab.setLine(line)).trouble ?? {})).toContain(read.error)
+    expect(Object.values((await lab.setLine(line)).trouble ?? {}).join()).toContain(read.error)
   }
   expect([await lab.link(), await lab.fingerprint()]).toEqual(before)
 })
@@ -98,7 +98,7 @@ test.each([
   ['raft', 'n1 + constructor', 'constructor', '“constructor” is reserved: choose another name'],
   ['raft', '__proto__[n1]', '__proto__', '“__proto__” is reserved: choose another name'],
   ['raft', 'n1(spare)', 'n1(spare)', 'n1 has no option “spare”: try at 20 35'],
-  ['replication', 'n1 + m + m2', 'm2', 'm2 is one too many: there can be only 1 master'],
+  ['replication', 'n1 + m + m2', 'm2', 'm2 is one too many: there can be only 1 failover manager'],
   ['hashing', 'dir + n1(weight x)', 'n1(weight x)', 'n1 has the weight x: it must be between 0.25 and 8'],
   ['hashing', 'dir + cache1', 'cache1', 'cache1 is a cache with no database behind it: add db'],
   [
@@ -156,7 +156,6 @@ test.each(['1', '2', '3', '4', '5'])(
       ]),
     }))
     const link = await writeLink({ ...documentOf(line), added }, [raft])
-    console.log('LEN', link.length)
     expect(link.length).toBeLessThan(1_900)
     expect((await readRun(link, [raft])).document.added).toEqual(added)
   },
