@@ -9,11 +9,13 @@ interface Props {
   readonly title: string
   readonly kind: 'small' | 'wide' | 'sheet' | 'palette'
   readonly children: ReactNode
+  /** For a dialog that is not the view's. */
+  readonly onClose?: () => void
 }
 
-export function DialogFrame({ title, kind, children }: Props) {
+export function DialogFrame({ title, kind, children, onClose }: Props) {
   const { view } = useWorkspace()
-  const close = () => view.set({ dialog: null })
+  const close = onClose ?? (() => view.set({ dialog: null }))
   return (
     <ModalOverlay
       isOpen

@@ -8,13 +8,15 @@ import { goToLab } from '../hooks/useRoute.ts'
 import type { Workspace } from '../hooks/workspace.ts'
 import { type Action, action } from './action.ts'
 
-/** A saved run is some kilobytes; nothing near this is one. */
+/** A saved run is some kilobytes; nothing near this is one. A shelf may be as large as a browser's storage. */
 const MOST_BYTES = 2_000_000
+const MOST_SHELF_BYTES = 20_000_000
 /** Some browsers begin to read what is saved only after the click. */
 const LONG_ENOUGH_MS = 10_000
+const SHELF = /"format":\s*"netsplit-shelf"/
 
 export function saveActions(workspace: Workspace): readonly Action[] {
-  return FORMATS.map((format) =>
+  const asFiles = FORMATS.map((format) =>
     action({
       id: `page.save.${format}`,
       title: FORMAT_TITLES[format],
@@ -23,6 +25,14 @@ export function saveActions(workspace: Workspace): readonly Action[] {
       run: () => void save(workspace, format),
     }),
   )
+  const onShelf = action({
+    id: 'page.keep',
+    title: 'Entry on your shelf',
+    full: 'Keep this run on your shelf',
+    group: 'Page',
+    run: () => void import('../shelf/keeping.ts').then(({ keepRun }) => keepRun(workspace)),
+  })
+  return [...asFiles, onShelf]
 }
 
 export function openFileAction(workspace: Workspace): Action {
@@ -57,12 +67,14 @@ export async function openFile(workspace: Workspace, file: File | undefined): Pr
   if (file === undefined) return
   const { view, player } = workspace
   player.pause()
-  if (file.size > MOST_BYTES) {
+  const isLarge = file.size > MOST_BYTES
+  if (isLarge && (file.size > MOST_SHELF_BYTES || !SHELF.test(await file.slice(0, 100).text()))) {
     view.set({ notice: `${file.name} is too large to be a saved run` })
     return
   }
   const { text } = fileText(new Uint8Array(await file.arrayBuffer()))
   if (text.trim() === '') view.set({ notice: `${file.name} is empty` })
+  else if (SHELF.test(text)) view.set({ notice: (await import('../shelf/storage.ts')).importShelf(file.name, text) })
   else if (await isProgress(text)) view.set({ notice: `Progress loaded from ${file.name}` })
   else await openText(workspace, text)
 }

@@ -1,5 +1,6 @@
 // Layouts: choosing one, resizing its panes, and giving them back the sizes they had.
 
+import { authorActions } from '../author/writing.ts'
 import { LAYOUTS, type LayoutId, type SplitId } from '../hooks/layout.ts'
 import { routeOf } from '../hooks/useRoute.ts'
 import type { SideTab } from '../hooks/view.ts'
@@ -28,6 +29,7 @@ export function layoutActions(workspace: Workspace): readonly Action[] {
       }),
     ),
     resetAction(workspace),
+    ...authorActions(workspace),
     presentAction(workspace),
   ]
 }

@@ -16,12 +16,14 @@ export type Route =
   /** `term`: any name of the one to show; null for the top. */
   | { readonly page: 'glossary'; readonly term: string | null }
   | { readonly page: 'audience'; readonly talk: string }
+  | { readonly page: 'set'; readonly link: string }
 
 export function routeOf(hash: string): Route {
   const [, page, at = ''] = /^#\/(gallery|glossary|audience)(?:\/(.*))?$/.exec(hash) ?? []
   if (page === 'gallery') return { page, system: at || null }
   if (page === 'glossary') return { page, term: at || null }
   if (page === 'audience') return { page, talk: at }
+  if (/^#\/set(\?|$)/.test(hash)) return { page: 'set', link: hash }
   return { page: 'lab', text: hash === '' || hash === '#' || hash === '#/' ? null : hash }
 }
 
@@ -63,7 +65,7 @@ export function useRoute(workspace: Workspace, home: string): Route {
     const onHash = () => {
       const next = routeOf(location.hash)
       const text = next.page === 'lab' ? (next.text ?? home) : null
-      if (page === 'lab' || text === null || text === written) return setRoute(next)
+      if (page === 'lab' || page === 'set' || text === null || text === written) return setRoute(next)
       // The page that led here stays until the run is there: no other one flashes up.
       written = text
       const here = location.hash
@@ -96,7 +98,7 @@ function after(ms: number): Promise<void> {
 }
 
 /** What the browser's history holds for this address beside it. */
-function keptHere(): Kept | null {
+export function keptHere(): Kept | null {
   return (history.state as { readonly kept?: Kept } | null)?.kept ?? null
 }
 
@@ -119,15 +121,21 @@ function write(lab: Lab, address: string, isNew = false): void {
   }
 }
 
+export function writeAddress(lab: Lab, address: string): void {
+  written = address
+  const isSamePlace = location.hash.split('?')[0] === address.split('?')[0] || location.hash.length < 3
+  write(lab, address, !isSamePlace)
+}
+
 const APART_MS = 1000
 
 /** Keeps the address true to the run, so that what is copied from there is what is on the screen. */
-export function useAddress(workspace: Workspace, isLab: boolean): void {
+export function useAddress(workspace: Workspace, isLab: boolean, linkOf = linkHere): void {
   const state = useLab()
-  const { frame, run, trouble, status, tree } = state
+  const { frame, run, trouble, status, tree, story } = state
   const { isPlaying } = usePlaying(workspace.player)
   const see = writeView(useView(), state).join('&')
-  const beside = JSON.stringify([state.compare?.against, state.branches.map(({ name }) => name)])
+  const beside = JSON.stringify([state.prediction, state.compare?.against, state.branches.map(({ name }) => name)])
   const isTrue = isLab && trouble === null && status === 'ready' && !isPlaying
   // What was done is kept at once, as the link to its moment takes a while; at the latest when the page is left.
   useEffect(() => {
@@ -146,18 +154,16 @@ export function useAddress(workspace: Workspace, isLab: boolean): void {
     let isStale = false
     const timer = setTimeout(() => {
       const before = location.hash
-      void linkHere(workspace).then((link) => {
+      void linkOf(workspace).then((link) => {
         const at = link.indexOf('#')
         // Who changed the address in the meantime means to go there.
         if (isStale || at < 0 || location.hash !== before) return
-        written = link.slice(at)
-        const isSamePlace = location.hash.split('?')[0] === written.split('?')[0] || location.hash.length < 3
-        write(workspace.lab, written, !isSamePlace)
+        writeAddress(workspace.lab, link.slice(at))
       })
     }, APART_MS)
     return () => {
       isStale = true
       clearTimeout(timer)
     }
-  }, [workspace, isTrue, frame.row, frame.atUs, run, see, beside])
+  }, [workspace, isTrue, frame.row, frame.atUs, run, see, beside, story, linkOf])
 }

@@ -40,6 +40,8 @@ const Glossary = later(() => import('../glossary/Glossary.tsx').then((m) => ({ d
 const AudiencePage = later(() =>
   import('../present/AudiencePage.tsx').then((m) => ({ default: m.AudiencePage })),
 )
+const SetListPage = later(() => import('../setList/SetListPage.tsx').then((m) => ({ default: m.SetListPage })))
+const Keeper = later(() => import('../shelf/keeping.ts').then((m) => ({ default: m.Keeper })))
 
 /** The page speaks English, so its widgets do too, whatever the browser speaks: words, digits, and which way arrows go. */
 export function App({ workspace, home }: { workspace: Workspace; home: string }) {
@@ -62,7 +64,7 @@ function Routed({ home }: { home: string }) {
   useEffect(() => {
     // Whoever shares a window picks it by its title.
     const lab = `${isSpeaker ? 'Speaker · ' : ''}${title} · `
-    const own = { lab, glossary: 'Glossary · ', gallery: '', audience: 'Audience · ' }
+    const own = { lab, set: lab, glossary: 'Glossary · ', gallery: '', audience: 'Audience · ' }
     document.title = `${own[route.page]}Netsplit`
   }, [route.page, title, isSpeaker])
   if (route.page !== 'audience') return <Page route={route} />
@@ -89,7 +91,7 @@ function Page({ route }: { route: Route }) {
           <Gallery system={route.system} />
         ) : route.page === 'glossary' ? (
           <Glossary named={route.term} />
-        ) : status === 'loading' ? (
+        ) : route.page === 'set' ? (<SetListPage route={route} />) : status === 'loading' ? (
           <Loading />
         ) : (
           <LabPage />
@@ -110,7 +112,8 @@ function Kept({ isLab }: { isLab: boolean }) {
   useOffersKept()
   useNoticeOfAside(workspace)
   useNoticeThatFades(workspace)
-  return null
+  const isOwn = useLabPart(({ line, isOwnStory, isHanded }) => !isHanded && (isOwnStory || line?.isOwn))
+  return <Suspense fallback={null}>{isOwn && <Keeper />}</Suspense>
 }
 
 /** A branch that made room for another says where it is. */

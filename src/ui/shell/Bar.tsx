@@ -48,12 +48,13 @@ export function Brand() {
 }
 
 /** Of a page without a run. */
-export function PageBar() {
+export function PageBar({ children }: { children?: React.ReactNode }) {
   return (
     <header className="bar">
       <Brand />
       <span className="bar-space" />
       <nav aria-label="Page">
+{children}
         <PageTools />
       </nav>
     </header>

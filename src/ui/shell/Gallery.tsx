@@ -16,6 +16,8 @@ import { useShownAt } from '../hooks/useShownAt.ts'
 import { useWorkspace } from '../hooks/workspace.ts'
 import { kept } from '../progress/kept.ts'
 import { OutcomeMark } from '../progress/OutcomeMark.tsx'
+import { YourOwn } from '../shelf/YourOwn.tsx'
+import { Notice } from './LabPage.tsx'
 import { PageBar } from './Bar.tsx'
 import { type Answer, type Answers, answersTo } from './galleryFilter.ts'
 import './gallery.css'
@@ -34,7 +36,7 @@ export function Gallery({ system }: { readonly system: string | null }) {
   useShownAt(system === null || course !== null ? null : `group-${system}`, shelves.length > 0)
   return (
     <div className="gallery">
-      <PageBar />
+      <PageBar><a className="btn bar-own" href="#/gallery/own" onClick={() => document.getElementById('group-own')?.scrollIntoView()}>Build your own</a></PageBar>
       <main>
         <section className="hero" aria-labelledby="hero-title">
           <div>
@@ -48,6 +50,7 @@ export function Gallery({ system }: { readonly system: string | null }) {
           <Hero />
         </section>
         {shelves.length > 0 && <Courses open={course} titles={titles} />}
+{shelves.length > 0 && <YourOwn />}
         {shelves.length > 0 && (
           <div className="shelves">
             <Contents found={found} sought={sought} seek={setSought} />
@@ -64,6 +67,7 @@ export function Gallery({ system }: { readonly system: string | null }) {
           </div>
         )}
       </main>
+<Notice />
     </div>
   )
 }

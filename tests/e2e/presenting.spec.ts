@@ -1,0 +1,122 @@
+// A talk in two windows, the shelf, and a set list that a candidate answers and returns.
+
+import type { Page } from '@playwright/test'
+import { findings } from './axe.ts'
+import { expect, labState, moment, openLab, ready, test, watch } from './page.ts'
+
+const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name, exact: true })
+const region = (page: Page, name: string) => page.getByRole('region', { name, exact: true })
+
+const windowFrom = async (page: Page, name: string) =>
+  (await Promise.all([page.context().waitForEvent('page'), button(page, name).click()]))[0]
+
+async function writeStory(page: Page): Promise<void> {
+  await openLab(page, '#/raft/own?dice=2&t=600ms')
+  await page.evaluate(async () => {
+    const { lab } = window.netsplit
+    const at = (us: number) => ({ us, after: 0 })
+    const steps = [
+      { at: at(600_000), say: 'All is calm.', notes: 'SECRET step' },
+      { at: at(900_000), say: 'Now think.', notes: '' },
+      { at: at(1_500_000), say: 'FUTURE sentence.', notes: '' },
+    ]
+    const question = { at: steps[1]!.at, text: 'Does it hold?', options: ['Yes', 'No'], answer: 0, probe: null, probeAfterUs: 1_000_000 }
+    await lab.setStory({ title: 'Draft', notes: '', learnt: '', steps, question: null })
+    await lab.setStory({ title: 'Mine', notes: 'SECRET story', learnt: '', steps, question })
+  })
+}
+
+async function composeSetList(page: Page): Promise<void> {
+  await writeStory(page)
+  await page.getByRole('link', { name: 'Scenarios', exact: true }).click()
+  await page.getByLabel('Story to add').selectOption('raft/leader-dies')
+  await button(page, 'Add to the set list').click()
+  await page.getByLabel('Story to add').selectOption({ label: 'Mine' })
+  await button(page, 'Add to the set list').click()
+  await button(page, 'Move up: Mine').click()
+}
+
+test('a clicker leads two windows through a set list, and the audience is told nothing ahead', async ({ page }) => {
+  await composeSetList(page)
+  await page.evaluate(() => Object.assign(window, { open: () => null }) && null)
+  await button(page, 'Present').click()
+  await expect(page.getByRole('alert')).toContainText('blocked')
+  await page.reload()
+  const room = await windowFrom(page, 'Open the audience’s window')
+  const problems = watch(room)
+  await expect(region(page, 'This step')).toContainText('SECRET step')
+  await expect(room.getByRole('status')).toHaveText('All is calm.')
+
+  await room.keyboard.press('PageDown')
+  await button(room, 'No').click()
+  await expect(region(page, 'Question')).toContainText(/Yes\s+right answer.*No chosen/)
+  const known = await room.evaluate(() => JSON.stringify([document.documentElement.outerHTML, location.href, history.state, { ...sessionStorage }]))
+  expect(known).toContain('Does it hold?')
+  expect(known).not.toMatch(/SECRET|FUTURE|right answer/)
+  expect(JSON.stringify(await labState(room))).not.toContain('SECRET')
+  expect([...(await findings(page)), ...(await findings(room))]).toEqual([])
+
+  await page.reload()
+  await expect(button(page, 'Reveal')).toBeFocused()
+  await page.keyboard.press('PageDown')
+  await expect(room.getByRole('status')).toHaveText('FUTURE sentence.')
+  await page.evaluate(() => window.netsplit.lab.inject({ kind: 'crash', node: 'n2' }).then(() => {}))
+  await expect(room.getByRole('list', { name: 'Faults' })).toContainText('n2')
+  await room.reload()
+  await expect(room.getByRole('list', { name: 'Faults' })).toContainText('n2')
+  expect(await moment(room)).toEqual(await moment(page))
+
+  await room.keyboard.press('PageDown')
+  await expect(region(room, 'Question')).toContainText(/Yes\s+right answer/)
+  await room.keyboard.press('PageDown')
+  await expect(room.getByRole('banner')).toContainText('2 of 2')
+  await page.keyboard.press('PageUp')
+  await expect(room.getByRole('banner')).toContainText('Mine1 of 2')
+  await button(page, 'Stop presenting').click()
+  await expect.poll(() => room.isClosed()).toBe(true)
+  expect(problems).toEqual([])
+})
+
+test('the shelf keeps one entry for a story, and a candidate returns a set list as one link', async ({ page }) => {
+  await composeSetList(page)
+  const entries = region(page, 'Your shelf').getByRole('link')
+  await button(page, 'Rename: Mine').click()
+  await page.keyboard.type('SECRET <name>\n')
+  await entries.click()
+  await ready(page)
+  await page.evaluate(() => window.netsplit.lab.setSeed('another').then(() => {}))
+  await page.getByRole('link', { name: 'Scenarios', exact: true }).click()
+  await expect(entries).toHaveAttribute('href', /seed=another/)
+  await button(page, /^Remove: /).click()
+  await page.keyboard.press('Enter')
+  const [file] = await Promise.all([page.waitForEvent('download'), button(page, 'Export the shelf').click()])
+  await button(page, /^Remove: /).click()
+  const [chooser] = await Promise.all([page.waitForEvent('filechooser'), button(page, 'Import a file').click()])
+  await chooser.setFiles(await file.path())
+  await expect(entries).toHaveText(['SECRET <name>'])
+  expect(await findings(page, { within: '.your-own' })).toEqual([])
+
+  const follow = async (label: string) => {
+    await expect(page.getByLabel(label)).toHaveValue(/#\/set/)
+    const link = await page.getByLabel(label).inputValue()
+    await page.goto('about:blank')
+    await page.goto(link)
+    await ready(page)
+  }
+  await button(page, 'Get links').click()
+  await follow('For a candidate')
+  await page.keyboard.press('PageDown')
+  await page.getByText('No', { exact: true }).click()
+  await button(page, /^Lock in/).click()
+  await button(page, 'Next story').click()
+  await expect(page.getByRole('navigation', { name: 'Set list' })).toContainText('2 of 2')
+  await button(page, 'All answers').click()
+  await expect(page.getByRole('dialog')).toContainText(/MineAnswered: No.*Not answered yet/)
+  await follow('to send back')
+  const state = await labState(page)
+  expect(state).toMatchObject({ seed: 'another', prediction: { chosen: 1 } })
+  expect(JSON.stringify(state)).not.toContain('SECRET')
+
+  await page.goto(page.url().slice(0, -40))
+  await expect(page.getByRole('heading')).toContainText('cut short or damaged')
+})
