@@ -23,6 +23,7 @@ const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
     'react-dom',
     'react-aria-components',
     'lucide-react',
+    'valibot',
     'd3-array',
     'd3-shape',
     'd3-zoom',

@@ -20,7 +20,14 @@ async function writeStory(page: Page): Promise<void> {
       { at: at(900_000), say: 'Now think.', notes: '' },
       { at: at(1_500_000), say: 'FUTURE sentence.', notes: '' },
     ]
-    const question = { at: steps[1]!.at, text: 'Does it hold?', options: ['Yes', 'No'], answer: 0, probe: null, probeAfterUs: 1_000_000 }
+    const question = {
+      at: steps[1]!.at,
+      text: 'Does it hold?',
+      options: ['Yes', 'No'],
+      answer: 0,
+      probe: null,
+      probeAfterUs: 1_000_000,
+    }
     await lab.setStory({ title: 'Draft', notes: '', learnt: '', steps, question: null })
     await lab.setStory({ title: 'Mine', notes: 'SECRET story', learnt: '', steps, question })
   })
@@ -36,7 +43,9 @@ async function composeSetList(page: Page): Promise<void> {
   await button(page, 'Move up: Mine').click()
 }
 
-test('a clicker leads two windows through a set list, and the audience is told nothing ahead', async ({ page }) => {
+test('a clicker leads two windows through a set list, and the audience is told nothing ahead', async ({
+  page,
+}) => {
   await composeSetList(page)
   await page.evaluate(() => Object.assign(window, { open: () => null }) && null)
   await button(page, 'Present').click()
@@ -50,7 +59,9 @@ test('a clicker leads two windows through a set list, and the audience is told n
   await room.keyboard.press('PageDown')
   await button(room, 'No').click()
   await expect(region(page, 'Question')).toContainText(/Yes\s+right answer.*No chosen/)
-  const known = await room.evaluate(() => JSON.stringify([document.documentElement.outerHTML, location.href, history.state, { ...sessionStorage }]))
+  const known = await room.evaluate(() =>
+    JSON.stringify([document.documentElement.outerHTML, location.href, history.state, { ...sessionStorage }]),
+  )
   expect(known).toContain('Does it hold?')
   expect(known).not.toMatch(/SECRET|FUTURE|right answer/)
   expect(JSON.stringify(await labState(room))).not.toContain('SECRET')
@@ -77,7 +88,9 @@ test('a clicker leads two windows through a set list, and the audience is told n
   expect(problems).toEqual([])
 })
 
-test('the shelf keeps one entry for a story, and a candidate returns a set list as one link', async ({ page }) => {
+test('the shelf keeps one entry for a story, and a candidate returns a set list as one link', async ({
+  page,
+}) => {
   await composeSetList(page)
   const entries = region(page, 'Your shelf').getByRole('link')
   await button(page, 'Rename: Mine').click()
@@ -91,7 +104,10 @@ test('the shelf keeps one entry for a story, and a candidate returns a set list 
   await page.keyboard.press('Enter')
   const [file] = await Promise.all([page.waitForEvent('download'), button(page, 'Export the shelf').click()])
   await button(page, /^Remove: /).click()
-  const [chooser] = await Promise.all([page.waitForEvent('filechooser'), button(page, 'Import a file').click()])
+  const [chooser] = await Promise.all([
+    page.waitForEvent('filechooser'),
+    button(page, 'Import a file').click(),
+  ])
   await chooser.setFiles(await file.path())
   await expect(entries).toHaveText(['SECRET <name>'])
   expect(await findings(page, { within: '.your-own' })).toEqual([])

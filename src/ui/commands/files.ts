@@ -74,7 +74,8 @@ export async function openFile(workspace: Workspace, file: File | undefined): Pr
   }
   const { text } = fileText(new Uint8Array(await file.arrayBuffer()))
   if (text.trim() === '') view.set({ notice: `${file.name} is empty` })
-  else if (SHELF.test(text)) view.set({ notice: (await import('../shelf/storage.ts')).importShelf(file.name, text) })
+  else if (SHELF.test(text))
+    view.set({ notice: (await import('../shelf/storage.ts')).importShelf(file.name, text) })
   else if (await isProgress(text)) view.set({ notice: `Progress loaded from ${file.name}` })
   else await openText(workspace, text)
 }

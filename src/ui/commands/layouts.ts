@@ -36,7 +36,7 @@ export function layoutActions(workspace: Workspace): readonly Action[] {
 
 export function presentAction(workspace: Workspace): Action {
   const isOn = speaking.get().talk !== null
-  const isRun = !['gallery', 'glossary'].includes(routeOf(location.hash).page)
+  const isRun = !['gallery', 'glossary'].includes(routeOf(globalThis.location?.hash ?? '').page)
   const handed = workspace.lab.getState().isHanded ? 'this is a candidate’s version' : null
   return action({
     id: 'page.present',

@@ -128,6 +128,8 @@ export function writeAddress(lab: Lab, address: string): void {
 }
 
 const APART_MS = 1000
+/** For a reload the second comes too late; phones know only the second. */
+const LEAVING = ['beforeunload', 'pagehide']
 
 /** Keeps the address true to the run, so that what is copied from there is what is on the screen. */
 export function useAddress(workspace: Workspace, isLab: boolean, linkOf = linkHere): void {
@@ -135,19 +137,25 @@ export function useAddress(workspace: Workspace, isLab: boolean, linkOf = linkHe
   const { frame, run, trouble, status, tree, story } = state
   const { isPlaying } = usePlaying(workspace.player)
   const see = writeView(useView(), state).join('&')
-  const beside = JSON.stringify([state.prediction, state.compare?.against, state.branches.map(({ name }) => name)])
+  const beside = JSON.stringify([
+    state.prediction,
+    state.compare?.against,
+    state.branches.map(({ name }) => name),
+  ])
   const isTrue = isLab && trouble === null && status === 'ready' && !isPlaying
-  // What was done is kept at once, as the link to its moment takes a while; at the latest when the page is left.
+  const restingRow = isPlaying ? null : frame.row
+  // Runs again by more than it reads. What was done is kept at once, as the link to its moment takes a while;
+  // at the latest when the page is left.
   useEffect(() => {
     if (!isLab || tree === null) return
     const keep = () => write(workspace.lab, location.hash)
     const timer = setTimeout(keep, writtenMs + LEAST_APART_MS - performance.now())
-    addEventListener('pagehide', keep)
+    for (const leaving of LEAVING) addEventListener(leaving, keep)
     return () => {
       clearTimeout(timer)
-      removeEventListener('pagehide', keep)
+      for (const leaving of LEAVING) removeEventListener(leaving, keep)
     }
-  }, [workspace, isLab, tree])
+  }, [workspace, isLab, tree, restingRow, beside])
   // Runs again by more than it reads: the link changes with the moment, the run and the view
   useEffect(() => {
     if (!isTrue) return

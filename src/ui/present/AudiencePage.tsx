@@ -16,6 +16,7 @@ import type { Cue } from './cue.ts'
 import { createFollower } from './follow.ts'
 import { HELLO_MS, listen, type Move, post } from './messages.ts'
 import { Options } from './Options.tsx'
+import { PastChart } from './PastChart.tsx'
 import { type ClickerKeys, PAGE_KEYS, useClicker } from './useClicker.ts'
 import './present.css'
 
@@ -91,6 +92,7 @@ function Slide({ cue, onMove }: Props) {
           <StagePlace />
           <Question cue={cue} onMove={onMove} />
         </div>
+        {frame.flow !== null && <PastChart />}
         <p className="audience-says" role="status">
           {cue.ending?.learnt ?? sentence}
         </p>

@@ -26,6 +26,12 @@ export function SpeakerPage({ talk }: { talk: Talk }) {
   const title = useLabPart(({ scenario }) => scenario.title)
   const onMove = useCallback((wanted: Move) => move(workspace, wanted), [workspace])
   useEffect(() => lead(workspace, talk.id), [workspace, talk.id])
+  useEffect(() => {
+    // Figures and commands then know that there are neither lanes nor a board.
+    const { view, prefs } = workspace
+    view.set({ layout: 'presenting' })
+    return () => view.set({ layout: prefs.get().layout })
+  }, [workspace])
   useClicker(PAGE_KEYS, onMove)
   return (
     <div className="lab speaker">

@@ -11,7 +11,7 @@ import type { Move } from './messages.ts'
 let latest: Promise<unknown> = Promise.resolve()
 
 /** Each waits for the one before, since what it does depends on where that one ends. */
-export function move(workspace: Workspace, wanted: Move): void {
+export function move(workspace: Workspace, wanted: Move): Promise<unknown> {
   const make = async () => {
     workspace.player.pause()
     await workspace.lab.settled()
@@ -19,6 +19,7 @@ export function move(workspace: Workspace, wanted: Move): void {
     return wanted.kind === 'next' ? next(workspace) : back(workspace)
   }
   latest = latest.then(make, make)
+  return latest
 }
 
 async function next({ lab, view }: Workspace): Promise<unknown> {

@@ -29,18 +29,37 @@ export function SetListEditor() {
   }
   return (
     <section className="set-editor" aria-labelledby="set-title">
-      <h3 id="set-title" tabIndex={-1} ref={heading}>Set list</h3>
+      <h3 id="set-title" tabIndex={-1} ref={heading}>
+        Set list
+      </h3>
       {picks.length === 0 ? (
         <p className="soft">A few stories in order, as one link, for a lecture or an interview.</p>
       ) : (
-        <input className="text-input" aria-label="Title of the set list" placeholder="Title of the set list" maxLength={100} value={title} onChange={({ target }) => edit(() => ({ title: target.value }))} />
+        <input
+          className="text-input"
+          aria-label="Title of the set list"
+          placeholder="Title of the set list"
+          maxLength={100}
+          value={title}
+          onChange={({ target }) => edit(() => ({ title: target.value }))}
+        />
       )}
       <ol className="shelf-rows">
         {picks.map(({ id }, at) => (
-          <Row key={id} title={list.items[at]!.title} at={at} count={picks.length} remove={() => remove(id)} />
+          <Row
+            key={id}
+            title={list.items[at]!.title}
+            at={at}
+            count={picks.length}
+            remove={() => remove(id)}
+          />
         ))}
       </ol>
-      {picks.length < MOST_STORIES ? <Add /> : <p className="quiet">A set list holds at most {MOST_STORIES} stories.</p>}
+      {picks.length < MOST_STORIES ? (
+        <Add />
+      ) : (
+        <p className="quiet">A set list holds at most {MOST_STORIES} stories.</p>
+      )}
       {picks.length > 0 && <Uses list={list} />}
     </section>
   )
@@ -50,12 +69,26 @@ function Row({ title, at, count, remove }: { title: string; at: number; count: n
   const move = (step: 1 | -1) => () => edit(({ picks }) => ({ picks: moved(picks, at, at + step) }))
   return (
     <li>
-      <span className="data quiet" aria-hidden>{at + 1}</span>
+      <span className="data quiet" aria-hidden>
+        {at + 1}
+      </span>
       <span className="shelf-name">{title}</span>
-      <button type="button" className="icon" aria-label={`Move up: ${title}`} aria-disabled={at === 0} onClick={move(-1)}>
+      <button
+        type="button"
+        className="icon"
+        aria-label={`Move up: ${title}`}
+        aria-disabled={at === 0}
+        onClick={move(-1)}
+      >
         <ArrowUp size={16} aria-hidden />
       </button>
-      <button type="button" className="icon" aria-label={`Move down: ${title}`} aria-disabled={at === count - 1} onClick={move(1)}>
+      <button
+        type="button"
+        className="icon"
+        aria-label={`Move down: ${title}`}
+        aria-disabled={at === count - 1}
+        onClick={move(1)}
+      >
         <ArrowDown size={16} aria-hidden />
       </button>
       <button type="button" className="icon" aria-label={`Take out: ${title}`} onClick={remove}>
@@ -69,10 +102,15 @@ function Add() {
   const { list: sections } = useStore(useWorkspace().shelves)
   const runs = useStore(shelved).shelf.entries.filter(({ link }) => routeOf(link).page === 'lab')
   const groups = [
-    { label: 'Your shelf', stories: runs.map((entry) => ({ of: entry.id, title: nameOf(entry), link: entry.link })) },
+    {
+      label: 'Your shelf',
+      stories: runs.map((entry) => ({ of: entry.id, title: nameOf(entry), link: entry.link })),
+    },
     ...sections.map(({ sim, scenarios }) => ({
       label: sim.title,
-      stories: scenarios.filter(({ id }) => id !== `${sim.id}/own`).map(({ id, title }) => ({ of: id, title, link: stockLink(id) })),
+      stories: scenarios
+        .filter(({ id }) => id !== `${sim.id}/own`)
+        .map(({ id, title }) => ({ of: id, title, link: stockLink(id) })),
     })),
   ].filter(({ stories }) => stories.length > 0)
   const all = groups.flatMap(({ stories }) => stories)
@@ -81,14 +119,27 @@ function Add() {
   if (story === undefined) return null
   return (
     <div className="set-add">
-      <select className="text-input" aria-label="Story to add" value={story.of} onChange={({ target }) => setWanted(target.value)}>
+      <select
+        className="text-input"
+        aria-label="Story to add"
+        value={story.of}
+        onChange={({ target }) => setWanted(target.value)}
+      >
         {groups.map(({ label, stories }) => (
           <optgroup key={label} label={label}>
-            {stories.map(({ of, title }) => <option key={of} value={of}>{title}</option>)}
+            {stories.map(({ of, title }) => (
+              <option key={of} value={of}>
+                {title}
+              </option>
+            ))}
           </optgroup>
         ))}
       </select>
-      <button type="button" className="btn" onClick={() => edit(({ picks }) => ({ picks: [...picks, { ...story, id: newId() }] }))}>
+      <button
+        type="button"
+        className="btn"
+        onClick={() => edit(({ picks }) => ({ picks: [...picks, { ...story, id: newId() }] }))}
+      >
         Add to the set list
       </button>
     </div>
@@ -105,14 +156,24 @@ function Uses({ list }: { list: SetList }) {
   }
   const shelve = async () => {
     const link = await writeSetList(list)
-    view.set({ notice: keep({ title: list.title, about: `Set list of ${list.items.length}`, link, content: link }) })
+    view.set({
+      notice: keep({ title: list.title, about: `Set list of ${list.items.length}`, link, content: link }),
+    })
   }
   return (
     <p className="acts">
-      <button type="button" className="primary" onClick={play}>Play</button>
-      <button type="button" className="btn" onClick={present}>Present</button>
-      <button type="button" className="btn" onClick={() => setShared(list)}>Get links</button>
-      <button type="button" className="btn" onClick={shelve}>Keep on the shelf</button>
+      <button type="button" className="primary" onClick={play}>
+        Play
+      </button>
+      <button type="button" className="btn" onClick={present}>
+        Present
+      </button>
+      <button type="button" className="btn" onClick={() => setShared(list)}>
+        Get links
+      </button>
+      <button type="button" className="btn" onClick={shelve}>
+        Keep on the shelf
+      </button>
       {shared !== null && (
         <DialogFrame title={shared.title} kind="small" onClose={() => setShared(null)}>
           <SetListLinks list={shared} />

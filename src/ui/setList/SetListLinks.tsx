@@ -1,8 +1,8 @@
 // The links of a set list: the author's and the candidate's, or the one in which a candidate returns all answers.
 
 import { useEffect, useState } from 'react'
-import { wholeLink } from '../commands/links.ts'
 import { LinkField } from '../commands/LinkField.tsx'
+import { wholeLink } from '../commands/links.ts'
 import { useWorkspace } from '../hooks/workspace.ts'
 import { forAudience, type SetList, writeSetList } from './setList.ts'
 

@@ -67,14 +67,30 @@ function Strip({ tour, title, place }: { tour: Tour; title: string; place: Place
   return (
     <nav className="set-strip" aria-label="Set list">
       <b>{title}</b>
-      <button type="button" className="btn" aria-label="Previous story" aria-disabled={place.at === 0} onClick={() => turnTo(-1)}>
+      <button
+        type="button"
+        className="btn"
+        aria-label="Previous story"
+        aria-disabled={place.at === 0}
+        onClick={() => turnTo(-1)}
+      >
         <ChevronLeft size={16} aria-hidden />
       </button>
       <span aria-live="polite">{placeText(place)}</span>
-      <button type="button" className={isEnd && !isLast ? 'primary' : 'btn'} aria-disabled={isLast} onClick={() => turnTo(1)}>
+      <button
+        type="button"
+        className={isEnd && !isLast ? 'primary' : 'btn'}
+        aria-disabled={isLast}
+        onClick={() => turnTo(1)}
+      >
         Next story <ChevronRight size={16} aria-hidden />
       </button>
-      <button type="button" className={isEnd && isLast ? 'primary' : 'btn'} aria-haspopup="dialog" onClick={open}>
+      <button
+        type="button"
+        className={isEnd && isLast ? 'primary' : 'btn'}
+        aria-haspopup="dialog"
+        onClick={open}
+      >
         {state.isHanded ? 'All answers' : 'All stories'}
       </button>
       {list !== null && <Overview list={list} place={place} close={() => setList(null)} />}
@@ -93,7 +109,9 @@ function Overview({ list, place, close }: { list: SetList; place: Place; close: 
       <ol className="set-overview">
         {[...list.items.entries()].map(([at, { title, answer = 'Not opened yet' }]) => (
           <li key={at} aria-current={at === place.at ? 'step' : undefined}>
-            <button type="button" className="plain" onClick={() => go(at)}>{title}</button>
+            <button type="button" className="plain" onClick={() => go(at)}>
+              {title}
+            </button>
             {isHanded && <p className="soft">{answer}</p>}
           </li>
         ))}

@@ -14,7 +14,10 @@ export const PageLink = v.pipe(v.string(), v.startsWith('#/'))
 
 /** `answer`: what a candidate said, for the overview. Their link holds it too. */
 const Item = v.object({ title: v.string(), link: PageLink, answer: v.optional(v.string()) })
-const Schema = v.object({ title: v.string(), items: v.pipe(v.array(Item), v.minLength(1), v.maxLength(MOST_STORIES)) })
+const Schema = v.object({
+  title: v.string(),
+  items: v.pipe(v.array(Item), v.minLength(1), v.maxLength(MOST_STORIES)),
+})
 
 export type SetItem = v.InferOutput<typeof Item>
 export type SetList = v.InferOutput<typeof Schema>
@@ -28,7 +31,8 @@ export async function writeSetList(list: SetList, at = 0): Promise<string> {
 export async function readSetList(link: string): Promise<Result<{ list: SetList; at: number }>> {
   const query = new URLSearchParams(asWritten(link).split('?').at(-1))
   const version = query.get('v') || VERSION
-  if (version !== VERSION) return refused(`it has version ${quoted(version)}, and this page knows version ${VERSION}`)
+  if (version !== VERSION)
+    return refused(`it has version ${quoted(version)}, and this page knows version ${VERSION}`)
   const read = v.safeParse(Schema, await unpacked(query.get('x') ?? ''))
   if (!read.success) return refused('its link is cut short or damaged. Ask for the whole link')
   const list = read.output
@@ -57,7 +61,8 @@ export async function forAudience(lab: Lab, list: SetList): Promise<Result<SetLi
   for (const item of list.items) {
     const { trouble, stopped, scenario } = await lab.open(item.link)
     const problem = stopped ?? trouble?.sentence
-    if (problem !== undefined) return { ok: false, error: `“${item.title}” cannot be handed over. ${problem}` }
+    if (problem !== undefined)
+      return { ok: false, error: `“${item.title}” cannot be handed over. ${problem}` }
     // Its name on the author's shelf may give the answer away.
     items.push({ title: scenario.title, link: await lab.link({ for: 'audience' }) })
   }

@@ -13,18 +13,22 @@ import './shelf.css'
 
 export function YourOwn() {
   const { list } = useStore(useWorkspace().shelves)
-  const buildable = list.filter(({ sim, scenarios }) => sim.kit !== null || scenarios.some(({ id }) => id === `${sim.id}/own`))
+  const buildable = list.filter(
+    ({ sim, scenarios }) => sim.kit !== null || scenarios.some(({ id }) => id === `${sim.id}/own`),
+  )
   return (
     <section className="your-own" aria-labelledby="group-own">
       <header>
-        <h2 id="group-own" tabIndex={-1}>Build your own</h2>
+        <h2 id="group-own" tabIndex={-1}>
+          Build your own
+        </h2>
         <p className="soft">Sketch a cluster, break it, and ask your own question.</p>
       </header>
       <div>
         <nav aria-label="Build a cluster">
           {buildable.map(({ sim }) => (
             <a key={sim.id} className="btn framed" href={stockLink(`${sim.id}/own`)}>
-              <Plus size={14} aria-hidden /> {sim.title.replace(/ \(.*/, '')}
+              <Plus size={14} aria-hidden /> {sim.title}
             </a>
           ))}
         </nav>
@@ -45,31 +49,45 @@ function ShelfList() {
   const [removed, setRemoved] = useState<readonly Entry[]>([])
   const [isAll, setAll] = useState(false)
   const heading = useRef<HTMLHeadingElement>(null)
-  const [last] = removed
+  const last = removed.find(({ id }) => entries.every((entry) => entry.id !== id))
   const remove = (entry: Entry) => {
     change((now) => withoutEntry(now, entry.id))
     setRemoved([entry, ...removed])
   }
   const putBack = (entry: Entry) => {
     change((now) => withEntry(now, entry))
-    setRemoved(removed.slice(1))
+    setRemoved(removed.filter((other) => other !== entry))
     heading.current?.focus()
   }
   const save = () => download(workspace, 'netsplit-shelf.json', new Blob([writeShelf(shelf)]))
   return (
     <section aria-labelledby="shelf-title">
-      <h3 id="shelf-title" tabIndex={-1} ref={heading}>Your shelf</h3>
-      <p className={problem === null ? 'soft' : 'strong'}>{problem ?? 'The clusters and stories you make are kept in this browser.'}</p>
+      <h3 id="shelf-title" tabIndex={-1} ref={heading}>
+        Your shelf
+      </h3>
+      <p className={problem === null ? 'soft' : 'strong'}>
+        {problem ?? 'The clusters and stories you make are kept in this browser.'}
+      </p>
       <ul className="shelf-rows">
-        {(isAll ? entries : entries.slice(0, SHOWN)).map((entry) => <Row key={entry.id} entry={entry} remove={() => remove(entry)} />)}
+        {(isAll ? entries : entries.slice(0, SHOWN)).map((entry) => (
+          <Row key={entry.id} entry={entry} remove={() => remove(entry)} />
+        ))}
       </ul>
       {last !== undefined && <Removed key={last.id} name={nameOf(last)} undo={() => putBack(last)} />}
       <p className="acts">
         {entries.length > SHOWN && (
-          <button type="button" className="btn" onClick={() => setAll(!isAll)}>{isAll ? 'Show fewer' : `Show all ${entries.length}`}</button>
+          <button type="button" className="btn" onClick={() => setAll(!isAll)}>
+            {isAll ? 'Show fewer' : `Show all ${entries.length}`}
+          </button>
         )}
-        <button type="button" className="btn" onClick={openFileAction(workspace).run}>Import a file</button>
-        {entries.length + shelf.draft.picks.length > 0 && <button type="button" className="btn" onClick={save}>Export the shelf</button>}
+        <button type="button" className="btn" onClick={openFileAction(workspace).run}>
+          Import a file
+        </button>
+        {entries.length + shelf.draft.picks.length > 0 && (
+          <button type="button" className="btn" onClick={save}>
+            Export the shelf
+          </button>
+        )}
       </p>
     </section>
   )
@@ -81,7 +99,9 @@ function Removed({ name, undo }: { name: string; undo: () => void }) {
   return (
     <p className="acts">
       <span id="shelf-removed">“{name}” was removed.</span>
-      <button type="button" className="btn" ref={button} aria-describedby="shelf-removed" onClick={undo}>Undo</button>
+      <button type="button" className="btn" ref={button} aria-describedby="shelf-removed" onClick={undo}>
+        Undo
+      </button>
     </p>
   )
 }
@@ -98,10 +118,22 @@ function Row({ entry, remove }: { entry: Entry; remove: () => void }) {
   return (
     <li>
       <div className="shelf-name">
-        {isRenaming ? <NameField name={name} rename={rename} leave={() => pencil.current?.focus()} /> : <a href={entry.link}>{name}</a>}
-        <p className="quiet">{entry.about} · {when}</p>
+        {isRenaming ? (
+          <NameField name={name} rename={rename} leave={() => pencil.current?.focus()} />
+        ) : (
+          <a href={entry.link}>{name}</a>
+        )}
+        <p className="quiet">
+          {entry.about} · {when}
+        </p>
       </div>
-      <button type="button" className="icon" ref={pencil} aria-label={`Rename: ${name}`} onClick={() => setRenaming(true)}>
+      <button
+        type="button"
+        className="icon"
+        ref={pencil}
+        aria-label={`Rename: ${name}`}
+        onClick={() => setRenaming(true)}
+      >
         <Pencil size={15} aria-hidden />
       </button>
       <button type="button" className="icon" aria-label={`Remove: ${name}`} onClick={remove}>
@@ -112,7 +144,15 @@ function Row({ entry, remove }: { entry: Entry; remove: () => void }) {
 }
 
 /** What is typed counts when the field is left. */
-function NameField({ name, rename, leave }: { name: string; rename: (name: string) => void; leave: () => void }) {
+function NameField({
+  name,
+  rename,
+  leave,
+}: {
+  name: string
+  rename: (name: string) => void
+  leave: () => void
+}) {
   const field = useRef<HTMLInputElement>(null)
   useEffect(() => {
     field.current?.focus()
@@ -124,5 +164,15 @@ function NameField({ name, rename, leave }: { name: string; rename: (name: strin
     event.preventDefault()
     leave()
   }
-  return <input ref={field} className="text-input" aria-label="Name" maxLength={100} defaultValue={name} onKeyDown={onKey} onBlur={({ target }) => rename(target.value)} />
+  return (
+    <input
+      ref={field}
+      className="text-input"
+      aria-label="Name"
+      maxLength={100}
+      defaultValue={name}
+      onKeyDown={onKey}
+      onBlur={({ target }) => rename(target.value)}
+    />
+  )
 }

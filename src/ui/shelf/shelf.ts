@@ -45,7 +45,9 @@ export function nameOf({ name, title }: Entry): string {
 export function withEntry(shelf: Shelf, entry: Entry): Shelf {
   const whole = { ...shelf.entries.find(({ id }) => id === entry.id), ...entry }
   const entries = [whole, ...withoutEntry(shelf, entry.id).entries].sort((a, b) => b.keptMs - a.keptMs)
-  const picks = shelf.draft.picks.map((pick) => (pick.of === entry.id ? { ...pick, title: nameOf(whole), link: whole.link } : pick))
+  const picks = shelf.draft.picks.map((pick) =>
+    pick.of === entry.id ? { ...pick, title: nameOf(whole), link: whole.link } : pick,
+  )
   return { entries, draft: { ...shelf.draft, picks } }
 }
 
@@ -70,7 +72,10 @@ export function moved<T>(list: readonly T[], from: number, to: number): T[] {
 }
 
 export function listOf({ draft }: Shelf): SetList {
-  return { title: draft.title.trim() || 'Set list', items: draft.picks.map(({ title, link }) => ({ title, link })) }
+  return {
+    title: draft.title.trim() || 'Set list',
+    items: draft.picks.map(({ title, link }) => ({ title, link })),
+  }
 }
 
 export function writeShelf(shelf: Shelf): string {
@@ -85,7 +90,10 @@ export function readShelf(text: string): Result<Shelf> {
     return { ok: false, error: 'it is cut short or damaged' }
   }
   if (value?.version !== VERSION)
-    return { ok: false, error: `it has version ${quoted(value?.version)}, and this page knows version ${VERSION}` }
+    return {
+      ok: false,
+      error: `it has version ${quoted(value?.version)}, and this page knows version ${VERSION}`,
+    }
   const read = v.safeParse(Schema, value)
   if (read.success) return { ok: true, value: read.output }
   const [issue] = read.issues

@@ -52,14 +52,22 @@ export function importShelf(name: string, text: string): string {
   change((shelf) => joined(shelf, read.value))
   const { shelf, problem } = shelved.get()
   const added = shelf.entries.length - before
-  return problem ?? (added === 0 ? `All runs of ${name} are on your shelf already` : `${counted(added, 'run')} from ${name} added to your shelf`)
+  return (
+    problem ??
+    (added === 0
+      ? `All runs of ${name} are on your shelf already`
+      : `${counted(added, 'run')} from ${name} added to your shelf`)
+  )
 }
 
 function stored(): Shelved {
   try {
     const read = readShelf(localStorage.getItem(KEY) ?? writeShelf(EMPTY))
     if (read.ok) return { shelf: read.value, problem: null }
-    return { shelf: EMPTY, problem: `The shelf in this browser cannot be read: ${read.error}. Nothing new is kept. ${ADVICE}` }
+    return {
+      shelf: EMPTY,
+      problem: `The shelf in this browser cannot be read: ${read.error}. Nothing new is kept. ${ADVICE}`,
+    }
   } catch {
     return { shelf: EMPTY, problem: REFUSED }
   }

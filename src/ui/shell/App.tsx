@@ -40,7 +40,9 @@ const Glossary = later(() => import('../glossary/Glossary.tsx').then((m) => ({ d
 const AudiencePage = later(() =>
   import('../present/AudiencePage.tsx').then((m) => ({ default: m.AudiencePage })),
 )
-const SetListPage = later(() => import('../setList/SetListPage.tsx').then((m) => ({ default: m.SetListPage })))
+const SetListPage = later(() =>
+  import('../setList/SetListPage.tsx').then((m) => ({ default: m.SetListPage })),
+)
 const Keeper = later(() => import('../shelf/keeping.ts').then((m) => ({ default: m.Keeper })))
 
 /** The page speaks English, so its widgets do too, whatever the browser speaks: words, digits, and which way arrows go. */
@@ -91,7 +93,9 @@ function Page({ route }: { route: Route }) {
           <Gallery system={route.system} />
         ) : route.page === 'glossary' ? (
           <Glossary named={route.term} />
-        ) : route.page === 'set' ? (<SetListPage route={route} />) : status === 'loading' ? (
+        ) : route.page === 'set' ? (
+          <SetListPage route={route} />
+        ) : status === 'loading' ? (
           <Loading />
         ) : (
           <LabPage />

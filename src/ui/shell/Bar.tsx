@@ -54,7 +54,7 @@ export function PageBar({ children }: { children?: React.ReactNode }) {
       <Brand />
       <span className="bar-space" />
       <nav aria-label="Page">
-{children}
+        {children}
         <PageTools />
       </nav>
     </header>

@@ -1,6 +1,7 @@
 // The front page of what there is: systems, and under each its scenarios, every one a question. A line of contents leads to each
 // system, by an address of its own, and finds stories by the words that people use for what they show.
 
+import { Plus } from 'lucide-react'
 import { type ReactNode, useRef, useState } from 'react'
 import type { GallerySection, ScenarioCard } from '../../lab/lab.ts'
 import { stockLink } from '../../sim/stockLink.ts'
@@ -17,14 +18,14 @@ import { useWorkspace } from '../hooks/workspace.ts'
 import { kept } from '../progress/kept.ts'
 import { OutcomeMark } from '../progress/OutcomeMark.tsx'
 import { YourOwn } from '../shelf/YourOwn.tsx'
-import { Notice } from './LabPage.tsx'
 import { PageBar } from './Bar.tsx'
-import { type Answer, type Answers, answersTo } from './galleryFilter.ts'
+import { type Answer, type Answers, answersTo, withoutBoards } from './galleryFilter.ts'
+import { Notice } from './LabPage.tsx'
 import './gallery.css'
 
 /** `system`: the one to begin at, or the course to open; null for the top. */
 export function Gallery({ system }: { readonly system: string | null }) {
-  const { list: shelves } = useStore(useWorkspace().shelves)
+  const shelves = withoutBoards(useStore(useWorkspace().shelves).list)
   const [sought, setSought] = useState('')
   const found = answersTo(shelves, sought)
   const { progress } = useStore(kept)
@@ -36,7 +37,11 @@ export function Gallery({ system }: { readonly system: string | null }) {
   useShownAt(system === null || course !== null ? null : `group-${system}`, shelves.length > 0)
   return (
     <div className="gallery">
-      <PageBar><a className="btn bar-own" href="#/gallery/own" onClick={() => document.getElementById('group-own')?.scrollIntoView()}>Build your own</a></PageBar>
+      <PageBar>
+        <button type="button" className="btn bar-own" onClick={showOwn}>
+          Build your own
+        </button>
+      </PageBar>
       <main>
         <section className="hero" aria-labelledby="hero-title">
           <div>
@@ -50,7 +55,7 @@ export function Gallery({ system }: { readonly system: string | null }) {
           <Hero />
         </section>
         {shelves.length > 0 && <Courses open={course} titles={titles} />}
-{shelves.length > 0 && <YourOwn />}
+        {shelves.length > 0 && <YourOwn />}
         {shelves.length > 0 && (
           <div className="shelves">
             <Contents found={found} sought={sought} seek={setSought} />
@@ -67,9 +72,15 @@ export function Gallery({ system }: { readonly system: string | null }) {
           </div>
         )}
       </main>
-<Notice />
+      <Notice />
     </div>
   )
+}
+
+function showOwn(): void {
+  const heading = document.getElementById('group-own')
+  heading?.scrollIntoView()
+  heading?.focus()
 }
 
 function isNothing({ answers, rest }: Answers): boolean {
@@ -183,6 +194,11 @@ function Group({ shelf: { sim, scenarios }, titles }: { shelf: GallerySection; t
           {sim.title}
         </h2>
         <p className="soft">{sim.blurb}</p>
+        {sim.kit !== null && (
+          <a className="btn" href={stockLink(`${sim.id}/own`)}>
+            <Plus size={14} aria-hidden /> Build a cluster
+          </a>
+        )}
       </header>
       <Cards cards={scenarios} titles={titles} />
     </section>

@@ -11,7 +11,12 @@ export function Metrics() {
 }
 
 /** One of each kind that the system has. Where there is no p99, the slowest write stands for it. */
-const KEY_KINDS = [[/p99|^99 of 100/, /^slowest/], [/^failed a second/, /^error/], [/writes lost/, /\blost\b/], [/^hit ratio/]]
+const KEY_KINDS = [
+  [/p99|^99 of 100/, /^slowest/],
+  [/^failed a second/, /^error/],
+  [/writes lost/, /\blost\b/],
+  [/^hit ratio/],
+]
 
 /** The few that a room can take in. */
 export function KeyMetrics() {

@@ -55,6 +55,11 @@ export function matching(
   })
 }
 
+/** A board tells no story, so it has a link and no card. */
+export function withoutBoards(shelves: readonly GallerySection[]): readonly GallerySection[] {
+  return only(shelves, ({ sim }, card) => sim.kit === null || card.id !== `${sim.id}/own`)
+}
+
 function only(
   shelves: readonly GallerySection[],
   isWanted: (shelf: GallerySection, card: ScenarioCard) => boolean,
