@@ -71,6 +71,12 @@ export function refusal(error: string, { from, to }: Span): Refusal {
 export const MOST_NODES = 200
 export const LONGEST_NAME = 30
 
+export function nameProblem(name: string): string | null {
+  if (name.length > LONGEST_NAME) return `“${quoted(name)}” is longer than ${LONGEST_NAME} characters`
+  // Protocols keep plain records by the names of their peers, and every record has these keys already.
+  return name in Object.prototype ? `“${name}” is reserved: choose another name` : null
+}
+
 class Unreadable extends Error {
   readonly span: Span
   constructor(message: string, span: Span) {
@@ -178,7 +184,7 @@ class Reader {
   ): string {
     const { text: name, from } = this.token
     if (this.token.kind !== 'name') this.fail(`A name is missing before ${this.shown()}`)
-    if (name.length > LONGEST_NAME) this.fail(`“${quoted(name)}” is longer than ${LONGEST_NAME} characters`)
+    this.checkName(name, this.token)
     this.advance()
     let kind: string | null = null
     let count: number | null = null
@@ -236,6 +242,7 @@ class Reader {
   private region(): string {
     const span = { from: this.token.from, to: this.token.to }
     const name = this.word('a region')
+    this.checkName(name, span)
     if (!this.take('[')) {
       if (!this.regions.includes(name))
         this.failAt(`“${quoted(name)}” is no region yet: write ${name}[…]`, span)
@@ -273,6 +280,11 @@ class Reader {
     if (count < 1 || count > MOST_NODES) this.fail(`“${quoted(text)}” is no number from 1 to ${MOST_NODES}`)
     this.advance()
     return count
+  }
+
+  private checkName(name: string, span: Span): void {
+    const problem = nameProblem(name)
+    if (problem !== null) this.failAt(problem, span)
   }
 
   private word(what: string): string {

@@ -22,7 +22,7 @@ export function distancesProblem(line: string, distances: readonly Distance[]): 
 }
 
 /** Where the line last has this name. */
-export function spanOfName(line: string, name: string): Span {
+function spanOfName(line: string, name: string): Span {
   const words = [...line.matchAll(NAMES)]
   const from = words.filter(([word]) => word === name).at(-1)?.index
   return from === undefined ? { from: 0, to: line.length } : { from, to: from + name.length }

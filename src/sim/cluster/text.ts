@@ -8,7 +8,7 @@ import type { ScenarioNode } from '../scenario.ts'
 import {
   type Box,
   type Distance,
-  LONGEST_NAME,
+  nameProblem,
   type Option,
   readTopology,
   refusal,
@@ -16,7 +16,7 @@ import {
   type TextReading,
 } from '../topology.ts'
 import type { BoardPlace, Cluster, ClusterKit, ClusterNode } from './cluster.ts'
-import { distanceBetween, distancesProblem, spanOfName } from './distances.ts'
+import { distanceBetween, distancesProblem } from './distances.ts'
 
 /** More cannot be told apart on the stage. */
 export const MOST_IN_CLUSTER = 30
@@ -50,22 +50,12 @@ export function readWithSpans(
       nodes.push({ ...node.value, id })
     }
   }
-  for (const region of regions) {
-    const problem = nameProblem(region)
-    if (problem !== null) return refusal(problem, spanOfName(line, region))
-  }
   return (
     distancesProblem(line, distances) ?? {
       ok: true,
       value: { cluster: { nodes, regions, distances }, spans },
     }
   )
-}
-
-function nameProblem(name: string): string | null {
-  if (name.length > LONGEST_NAME) return `“${quoted(name)}” is longer than ${LONGEST_NAME} characters`
-  // Protocols keep plain records by the names of their peers, and every record has these keys already.
-  return name in Object.prototype ? `“${name}” is reserved: choose another name` : null
 }
 
 /** `n*3` takes the first three of n1, n2 … that are free. */

@@ -83,7 +83,7 @@ test('1,000 broken texts get a sentence and leave the run as it was', async () =
     if (read.ok) expect.fail(`${line} was accepted`)
     expect(read.error).toMatch(/^(?!.*(undefined|NaN))\S+ \S+ \S+/)
     expect(0 <= read.from && read.from <= read.to && read.to <= line.length).toBe(true)
-    expect(Object.values((await lab.setLine(line)).trouble ?? {}).join()).toContain(read.error)
+    expect((await lab.setLine(line)).trouble?.sentence).toContain(read.error.slice(1))
   }
   expect([await lab.link(), await lab.fingerprint()]).toEqual(before)
 })
@@ -97,6 +97,7 @@ test.each([
   ['raft', 'n1 + n1', 'n1', 'The name n1 is used twice'],
   ['raft', 'n1 + constructor', 'constructor', '“constructor” is reserved: choose another name'],
   ['raft', '__proto__[n1]', '__proto__', '“__proto__” is reserved: choose another name'],
+  ['load', 'users -> __proto__', '__proto__', '“__proto__” is reserved: choose another name'],
   ['raft', 'n1(spare)', 'n1(spare)', 'n1 has no option “spare”: try at 20 35'],
   ['replication', 'n1 + m + m2', 'm2', 'm2 is one too many: there can be only 1 failover manager'],
   ['hashing', 'dir + n1(weight x)', 'n1(weight x)', 'n1 has the weight x: it must be between 0.25 and 8'],
