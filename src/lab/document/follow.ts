@@ -32,6 +32,7 @@ function followed(command: Command, change: ClusterChange): Command | null {
   const reword = (text: string) => withoutGone(text, isGone).replace(NAMES, rename)
   if (command.kind === 'cut') {
     const again = cutAgain(command, change, rename)
+    if (again === 'gone') return null
     if (again !== null) return { ...command, name: reword(command.name), links: again.links }
   }
   const named = 'name' in command ? { ...command, name: reword(command.name) } : command
@@ -62,14 +63,14 @@ function cutAgain(
   cut: Shape,
   { before, after }: ClusterChange,
   rename: (name: string) => string,
-): Shape | null {
+): Shape | 'gone' | null {
   const linksOf = ({ links }: Shape) => links.map(String).sort().join(' ')
   const [name, ...others] = (cut.name.match(NAMES) ?? []).filter(
     (word) => cutsAround(word, before).length > 0,
   )
   if (name === undefined || others.length > 0) return null
   const which = cutsAround(name, before).findIndex((one) => linksOf(one) === linksOf(cut))
-  return cutsAround(rename(name), after)[which] ?? null
+  return which < 0 ? null : (cutsAround(rename(name), after)[which] ?? 'gone')
 }
 
 /** "n1, n2, n3 cut off" without n2. */

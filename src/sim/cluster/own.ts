@@ -2,7 +2,7 @@
 
 import type { Settings } from '../../engine/process.ts'
 import type { Sim } from '../define.ts'
-import type { Scenario, Story } from '../scenario.ts'
+import type { Row, Scenario, Story } from '../scenario.ts'
 import type { NodeKind } from './cluster.ts'
 import { type Builder, nodesOfLine } from './nodes.ts'
 import { MOST_IN_CLUSTER } from './text.ts'
@@ -40,11 +40,16 @@ export function withOwn(
 
 const OPENS_US = 2_000_000
 
+/** A large cluster across continents takes longer until it has done its first write. */
+function opensAt(story: Story): Row {
+  const written = story.history.find(({ f, outcome }) => f !== 'read' && outcome === 'ok')
+  return story.at(Math.max(OPENS_US, written?.completedUs ?? 0))
+}
+
 function ownScenario(sim: string, own: OwnCluster): Scenario {
   const { line } = own.kit.presets[0]!
   const nodes = nodesOfLine(line, own)
   if (!nodes.ok) throw new Error(`assertion failed: ${nodes.error}`)
-  const opensAt = (story: Story) => story.at(OPENS_US)
   return {
     id: `${sim}/own`,
     sim,

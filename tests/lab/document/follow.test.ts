@@ -54,3 +54,7 @@ test('a removed node takes its links, its faults and their heals with it', () =>
   ]
   expect(after(commands, ['n1 + n3'])).toEqual([cut('n1 cut off', 'n1', 'n3'), { kind: 'heal' }])
 })
+
+test('a cut of a region goes with the region', () => {
+  expect(after([cut('us cut off', 'n3', 'n1 n2 c1')], ['n*3 + c1'])).toEqual([])
+})
