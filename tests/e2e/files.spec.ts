@@ -47,6 +47,7 @@ test('the share dialog saves the run in seven formats, and its diagram in two', 
   await press(page, 'y')
   const group = page.getByRole('dialog').getByRole('region', { name: 'Save as' })
   await expect(group.getByRole('button')).toHaveText([
+    'Entry on your shelf',
     'Run file',
     'Events (JSON Lines)',
     'History (EDN)',

@@ -32,7 +32,7 @@ export function saveActions(workspace: Workspace): readonly Action[] {
     group: 'Page',
     run: () => void import('../shelf/keeping.ts').then(({ keepRun }) => keepRun(workspace)),
   })
-  return [...asFiles, onShelf]
+  return [onShelf, ...asFiles]
 }
 
 export function openFileAction(workspace: Workspace): Action {

@@ -7,7 +7,7 @@ import { type Kept, keptOf } from '../../lab/session/kept.ts'
 import { linkHere, openLink } from './openLink.ts'
 import { usePlaying } from './player.ts'
 import { writeView } from './viewParts.ts'
-import { useLab, useView, type Workspace } from './workspace.ts'
+import { useLab, useLabPart, useView, type Workspace } from './workspace.ts'
 
 export type Route =
   | { readonly page: 'lab'; readonly text: string | null }
@@ -84,7 +84,9 @@ export function useRoute(workspace: Workspace, home: string): Route {
     if (text === null || text === written) return
     void openLink(workspace, text, keptHere())
   }, [workspace, text])
-  const needsGallery = page !== 'audience'
+  // Asking for it begins a session, which would take the place of the one that a set list is about to resume.
+  const isReady = useLabPart(({ status }) => status === 'ready')
+  const needsGallery = page === 'set' ? isReady : page !== 'audience'
   useEffect(() => {
     if (needsGallery) void lab.gallery().then((list) => shelves.set({ list }))
   }, [lab, shelves, needsGallery])
