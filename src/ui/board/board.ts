@@ -148,6 +148,8 @@ export function retype({ sketch, hand }: Board, item: Item, text: string): strin
 export async function watch(board: Board): Promise<void> {
   await board.sketch.settled()
   const { problem } = board.sketch
-  if (problem === null) board.workspace.view.set({ isBoardOpen: false })
+  // Only the cluster's own figure shows regions.
+  const stage = board.sketch.cluster.regions.length > 0 ? 'cluster' : board.workspace.view.get().stage
+  if (problem === null) board.workspace.view.set({ isBoardOpen: false, stage })
   else say(board, `It cannot run yet. ${problem.error}`)
 }

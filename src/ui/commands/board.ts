@@ -31,7 +31,7 @@ export function waysToBoard({ lab, view, player }: Workspace): readonly Action[]
 /** With the story's settings, except its times: those are too short for regions. */
 export function linkToBoard({ sim, frame }: LabState, line: string): string {
   const settings = sim.settings
-    .filter((spec) => !spec.key.endsWith('Us') && frame.settings[spec.key] !== spec.default)
+    .filter((spec) => !spec.key.endsWith('Us'))
     .map(({ key }) => `&set=${encodeURIComponent(`${key}:${frame.settings[key]}`)}`)
   return `${ownLink(sim.id, line)}${settings.join('')}&see=board:open`
 }

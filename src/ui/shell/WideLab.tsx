@@ -75,7 +75,7 @@ export function WideLab() {
         <div className="area-scrub">{!hasCharts && <TimeBar />}</div>
         <Transport />
         <Clock />
-        <BranchView />
+        {!isBuilding && <BranchView />}
         <Metrics />
       </footer>
     </div>

@@ -12,15 +12,18 @@ export function useDress(layout: LayoutId, rowPx: number | null): void {
   const hasMany = useLabPart(
     ({ frame }) => frame.cluster.nodes.filter(({ glyph }) => glyph !== 'client').length > FEW,
   )
+  const isOwn = useLabPart(({ line, sim }) => line?.isOwn === true && sim.kit !== null)
   useLayoutEffect(() => {
     const root = document.documentElement
     root.dataset.layout = layout
     root.toggleAttribute('data-many', hasMany)
+    root.toggleAttribute('data-own', isOwn)
     if (rowPx !== null) root.style.setProperty('--row', `${rowPx}px`)
     return () => {
       delete root.dataset.layout
       delete root.dataset.many
+      delete root.dataset.own
       root.style.removeProperty('--row')
     }
-  }, [layout, rowPx, hasMany])
+  }, [layout, rowPx, hasMany, isOwn])
 }

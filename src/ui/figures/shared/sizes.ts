@@ -81,7 +81,7 @@ function watch(): void {
   }
   new MutationObserver(changed).observe(document.documentElement, {
     attributes: true,
-    attributeFilter: ['data-theme', 'data-scale', 'data-layout', 'data-many', 'style'],
+    attributeFilter: ['data-theme', 'data-scale', 'data-layout', 'data-many', 'data-own', 'style'],
   })
   addEventListener('resize', changed)
   matchMedia('(pointer: coarse)').addEventListener('change', changed)

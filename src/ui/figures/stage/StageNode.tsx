@@ -46,7 +46,7 @@ export function StageNode({
       )}
       <NodeGlyph
         glyph={node.glyph}
-        letter={node.letter}
+        letter={place.isClient && form.radius < 16 ? '' : node.letter}
         hue={node.hue}
         status={node.status}
         radius={form.radius}

@@ -56,6 +56,7 @@ export interface StagePlan {
   /** What labels must not cover. */
   readonly taken: readonly Box[]
   readonly labelOf: (node: NodePicture, taken: readonly Box[]) => NodeLabel
+  readonly wallsOf: (cluster: ClusterPicture) => readonly StandingWall[]
   readonly linksOf: (cluster: ClusterPicture) => readonly LinkPicture[]
 }
 
@@ -84,12 +85,13 @@ export function stageGeometry({
   const places = plan?.places ?? placeNodes(cluster.nodes, form)
   // A narrow stage has no room for clients: nobody steps back for one.
   const shown = acting !== null && places.has(acting.actor) ? acting : null
-  const walls = standingWalls(cluster, places, form.size)
+  const walls = plan?.wallsOf(cluster) ?? standingWalls(cluster, places, size)
   const cuts = bars(cluster, walls, places)
   const links = linkViews(plan ? { ...cluster, links: plan.linksOf(cluster) } : cluster, places, walls, cuts)
   const flights = flightViews(cluster, atUs, places, walls, cuts)
 
   const ground = startGround(form, places, walls, cuts, links)
+  const wallBoxes = ground.boxes.length
   ground.boxes.push(...(plan?.taken ?? []))
   // With a plan, the names of the regions say who is on which side.
   const sides = plan ? [] : wallLabels(walls, cluster.nodes.length, form, ground)
@@ -106,7 +108,9 @@ export function stageGeometry({
     [...nodes]
       .sort((one, other) => Number(other.isBrief) - Number(one.isBrief))
       .map(({ node, place, isBrief }) => {
-        const label = plan?.labelOf(node, ground.boxes) ?? placeNodeLabel(node, place, form, ground, isBrief)
+        const label =
+          plan?.labelOf(node, ground.boxes.slice(wallBoxes)) ??
+          placeNodeLabel(node, place, form, ground, isBrief)
         ground.boxes.push(label.box)
         if (label.owed) ground.boxes.push(label.owed.box)
         return [node.id, label]

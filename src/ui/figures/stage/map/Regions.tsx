@@ -1,17 +1,17 @@
 // Regions as they are drawn on the board and on the stage: lines under the nodes, and words over them.
 
 import type { CSSProperties, ReactNode } from 'react'
-import type { Box } from '../../shared/geometry.ts'
+import { type Box, pathOf } from '../../shared/geometry.ts'
 import type { Arrangement } from './arrange.ts'
 import { type Dimension, dimensionPath } from './dimensions.ts'
-import { loopPath } from './loops.ts'
+import { outlineOf } from './loops.ts'
 import './map.css'
 
 export function RegionLines({ arranged: { loops, dimensions } }: { readonly arranged: Arrangement }) {
   return (
     <svg className="map-lines" aria-hidden="true">
       {loops.map((loop) => (
-        <path key={loop.region} className="map-loop" d={loopPath(loop)} />
+        <path key={loop.region} className="map-loop" d={pathOf(...outlineOf(loop.corners))} />
       ))}
       {dimensions.map(
         ({ between, drawn }) => drawn && <path key={between.join()} d={dimensionPath(drawn.line)} />,

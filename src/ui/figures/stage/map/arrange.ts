@@ -49,8 +49,8 @@ function seatingOf(nodes: readonly MapNode[], area: Box, sizes: FigureSizes): Se
     seat,
     boxes: new Map([...corners].map(([id, at]) => [id, { ...at, w: seat.w, h: seat.h }])),
   })
-  const best = (tries: readonly Seating[]): Seating => {
-    const costs = tries.map((seating) => crowding(nodes, seating))
+  const best = (tries: readonly Seating[], isByHand = false): Seating => {
+    const costs = tries.map((seating) => crowding(nodes, seating, isByHand))
     return tries[costs.indexOf(Math.min(...costs))]!
   }
   const tidy = best(seats.flatMap((seat) => tidyLayouts(nodes, area, seat).map((each) => seated(seat, each))))
@@ -61,20 +61,21 @@ function seatingOf(nodes: readonly MapNode[], area: Box, sizes: FigureSizes): Se
     seats
       .slice(seats.indexOf(tidy.seat))
       .map((seat) => seated(seat, new Map(places.map(([id, place]) => [id, boxAt(place, area, seat)])))),
+    true,
   )
 }
 
 /** The area by which seats cover each other or leave the stage. Seats of different regions need room for the loops too. */
-function crowding(nodes: readonly MapNode[], { boxes, area, seat }: Seating): number {
+function crowding(nodes: readonly MapNode[], { boxes, area, seat }: Seating, isByHand: boolean): number {
   let sum = 0
   for (const [i, node] of nodes.entries()) {
     const box = boxes.get(node.id)!
     // Places are whole numbers, so seats that touched may overlap by a little.
-    const slack = node.place === null ? 0 : -seat.radius / 3
+    const slack = isByHand ? -seat.radius / 3 : 0
     sum += outside(box, area)
     for (const other of nodes.slice(0, i))
       sum += overlap(
-        grown(box, other.region === node.region ? slack : node.place === null ? 34 : 16),
+        grown(box, other.region === node.region ? slack : isByHand ? 16 : 34),
         boxes.get(other.id)!,
       )
   }

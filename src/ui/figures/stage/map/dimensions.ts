@@ -45,7 +45,12 @@ export function dimensionsOf(
       const isBeside = line.from.x === line.to.x && distance(line.from, line.to) < 2.5 * LABEL_HEIGHT
       return {
         line,
-        label: { x: isBeside ? x + TICK_PX + 1 : x - w / 2, y: y - LABEL_HEIGHT / 2, w, h: LABEL_HEIGHT },
+        label: {
+          x: !isBeside ? x - w / 2 : x > 2 * w ? x - TICK_PX - 1 - w : x + TICK_PX + 1,
+          y: y - LABEL_HEIGHT / 2,
+          w,
+          h: LABEL_HEIGHT,
+        },
       }
     })
     const drawn = tries.find(({ line, label }) =>

@@ -1,16 +1,7 @@
 // The loop round the nodes of a region, and the place of its name.
 
 import type { MapNode } from '../../../../sim/picture.ts'
-import {
-  along,
-  type Box,
-  distance,
-  grown,
-  overlap,
-  type Point,
-  px,
-  type Size,
-} from '../../shared/geometry.ts'
+import { along, type Box, distance, grown, overlap, type Point, type Size } from '../../shared/geometry.ts'
 import type { FigureSizes } from '../../shared/sizes.ts'
 import { textWidth } from '../../shared/textWidth.ts'
 
@@ -90,12 +81,15 @@ export function isInside({ x, y }: Point, corners: readonly Point[]): boolean {
   return crossed.length % 2 === 1
 }
 
-export function loopPath({ corners }: Loop): string {
-  const curves = corners.map((corner, i) => {
+const CURVE = [0, 0.15, 0.32, 0.5, 0.68, 0.85, 1]
+
+/** The closed line through a polygon, with its corners rounded. */
+export function outlineOf(corners: readonly Point[]): readonly Point[] {
+  const points = corners.flatMap((corner, i) => {
     const towards = (other: Point): Point =>
-      along(corner, other, Math.min(0.5, ROUNDINGS[i % ROUNDINGS.length]! / distance(corner, other)))
+      along(corner, other, Math.min(0.45, ROUNDINGS[i % ROUNDINGS.length]! / distance(corner, other)))
     const [from, to] = [towards(corners.at(i - 1)!), towards(corners[(i + 1) % corners.length]!)]
-    return `${px(from.x)} ${px(from.y)}Q${px(corner.x)} ${px(corner.y)} ${px(to.x)} ${px(to.y)}`
+    return CURVE.map((share) => along(along(from, corner, share), along(corner, to, share), share))
   })
-  return `M${curves.join('L')}Z`
+  return [...points, points[0]!]
 }

@@ -6,7 +6,9 @@ import type { FigureSizes } from '../../shared/sizes.ts'
 import { type LabelLine, type NodeLabel, nodeLines } from '../nodeLabels.ts'
 import { CLIENT_SHARE, type StageForm } from '../places.ts'
 import type { StagePlan } from '../stage.ts'
+import type { StandingWall } from '../walls.ts'
 import type { Arrangement } from './arrange.ts'
+import { wallsAmong } from './enclosures.ts'
 import { nodeAt, type Seat, shortened } from './seats.ts'
 
 /** With more servers, lines between all of them would be a grey web. */
@@ -26,19 +28,27 @@ export function planOf(map: MapPicture, arranged: Arrangement, size: Size, sizes
     const region = map.nodes.find((node) => node.id === id)?.region
     return loops.find((loop) => loop.region === region)?.box ?? grown(arranged.area, 10)
   }
+  const places = new Map(
+    map.nodes.map(({ id, isClient }) => [
+      id,
+      {
+        id,
+        isClient,
+        at: nodeAt(boxes.get(id)!, seat),
+        radius: seat.radius * (isClient ? CLIENT_SHARE : 1),
+      },
+    ]),
+  )
+  // Finding a way for a wall takes too long to do it at every event.
+  let known: { readonly key: string; readonly walls: readonly StandingWall[] } | null = null
   return {
     form,
-    places: new Map(
-      map.nodes.map(({ id, isClient }) => [
-        id,
-        {
-          id,
-          isClient,
-          at: nodeAt(boxes.get(id)!, seat),
-          radius: seat.radius * (isClient ? CLIENT_SHARE : 1),
-        },
-      ]),
-    ),
+    places,
+    wallsOf: (cluster) => {
+      const key = JSON.stringify(cluster.walls)
+      if (known?.key !== key) known = { key, walls: wallsAmong(cluster, map, arranged, places, size) }
+      return known.walls
+    },
     taken: [...loops.map(({ name }) => name), ...dimensions.flatMap(({ drawn }) => drawn?.label ?? [])],
     labelOf: (node, taken) => labelOf(node, arranged, form, roomOf(node.id), taken),
     linksOf: ({ links, nodes }) => (isFew ? links : linksThatMatter(links, nodes)),

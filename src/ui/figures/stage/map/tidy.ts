@@ -25,6 +25,10 @@ export function tidyLayouts(nodes: readonly MapNode[], area: Box, seat: Seat): r
   const clients = nodes.filter(({ isClient }) => isClient).length
   const isFew = nodes.length - clients <= MOST_ON_RING && clients <= CLIENT_CORNERS.length
   if (groups.length <= 1 && isFew && seat.radius > 12) return [ring(nodes, area, seat)]
+  if (groups.length === 3 && area.w >= 560) {
+    const clear = UPPER_SHARES.map((share) => triangle(groups, share, area, seat))
+    return seat.captionEm > 0 ? clear : [...clear, blocks(groups, 3, area, seat)]
+  }
   const counts = groups.map((_, i) => i + 1)
   // On a wide stage the regions stand side by side at any height, so that the board and the run look alike.
   const across = area.w < 560 ? counts : groups.length <= 3 ? [groups.length] : counts.slice(1)
@@ -48,6 +52,30 @@ function ring(nodes: readonly MapNode[], area: Box, seat: Seat): Corners {
     ...servers.map(({ id }, i) => [id, onRing(i)] as const),
     ...clients.map(({ id }, i) => [id, at(CLIENT_CORNERS[i]!)] as const),
   ])
+}
+
+const UPPER_SHARES = [0.5, 2 / 3, 1 / 3]
+
+/** The second region stands below the way between the other two, so that their messages do not cross it. */
+function triangle(
+  groups: readonly (readonly MapNode[])[],
+  upperShare: number,
+  area: Box,
+  seat: Seat,
+): Corners {
+  const xs = divided(
+    area.x,
+    area.w,
+    GAP.x * 0.7,
+    groups.map(({ length }) => length + 12),
+  )
+  const ys = divided(area.y, area.h, 4, [upperShare, 1 - upperShare])
+  return new Map(
+    groups.flatMap((group, i) => {
+      const [[x, w], [y, h]] = [xs[i]!, ys[i % 2]!]
+      return block(group, { x, y, w, h }, seat, { x: 0.5, y: i === 1 ? 0.7 : 0.3 })
+    }),
+  )
 }
 
 function blocks(groups: readonly (readonly MapNode[])[], columns: number, area: Box, seat: Seat): Corners {

@@ -1,0 +1,95 @@
+// Edits of the board, from line to line, and their way into a real lab.
+
+import { expect, test } from 'vitest'
+import { createLocalLab } from '../../../src/lab/remote/local.ts'
+import type { Cluster } from '../../../src/sim/cluster/cluster.ts'
+import { readCluster, writeCluster } from '../../../src/sim/cluster/text.ts'
+import * as edits from '../../../src/ui/board/edits.ts'
+import { Sketch } from '../../../src/ui/board/sketch.ts'
+import { linkToBoard } from '../../../src/ui/commands/board.ts'
+import { EVERY_SIM } from '../../sims/everySim.ts'
+
+const kit = EVERY_SIM.find(({ id }) => id === 'raft')!.kit!
+const TWO = 'eu[n1 + n3] -40ms- us[n4]'
+
+function read(line: string): Cluster {
+  const reading = readCluster(line, kit)
+  if (!reading.ok) throw new Error(reading.error)
+  return reading.value
+}
+
+test.each<[string, (cluster: Cluster) => Cluster, string]>([
+  [
+    'a new node fills a gap',
+    (c) => edits.withNode(c, edits.newNode(c, kit.kinds[0]!)),
+    'eu[n1 + n3] -40ms- us[n4 + n2]',
+  ],
+  ['a region goes with its last node', (c) => edits.withoutNodes(c, ['n4']), 'eu[n1 + n3]'],
+  [
+    'a new region gets distances',
+    (c) => edits.changed(c, ['n3'], { region: 'au' }),
+    'eu[n1] -40ms- us[n4] -40ms- au[n3] -40ms- eu',
+  ],
+  [
+    'a renamed region keeps its distances',
+    (c) => edits.renamed(c, 'us', 'ohio'),
+    'eu[n1 + n3] -40ms- ohio[n4]',
+  ],
+  ['a renamed node keeps its kind', (c) => edits.renamed(c, 'n4', 'c1'), 'eu[n1 + n3] -40ms- us[c1:server]'],
+  [
+    'a distance holds both ways',
+    (c) => edits.withDistance(c, ['us', 'eu'], 1_500),
+    'eu[n1 + n3] -1.5ms- us[n4]',
+  ],
+  ['a preset keeps the regions', (c) => edits.withPreset(c, read('n*4')), 'eu[n1 + n2] -40ms- us[n3 + n4]'],
+])('%s', (_, edit, line) => {
+  expect(writeCluster(edit(read(TWO)), kit)).toBe(line)
+})
+
+test('nodes that move together stop together at the edge', () => {
+  const moved = edits.shifted(read('a(at 10 10) + b(at 90 20) + d(at 5 5)'), ['a', 'b'], { x: 30, y: -30 })
+  expect(writeCluster(moved, kit)).toBe('a(at 20 0) + b(at 100 10) + d(at 5 5)')
+})
+
+test('bad names and distances are named', () => {
+  for (const name of ['eu', 'n1', 'a + b', 'n*3', '9', 'constructor'])
+    expect(edits.nameProblem(read(TWO), name, kit)).toContain(name)
+  expect(edits.nameProblem(read(TWO), 'zürich-1', kit)).toBeNull()
+  for (const text of ['far', '-1', '11 s'])
+    expect(edits.readDistance(text)).toEqual({ ok: false, error: expect.stringContaining(text) })
+})
+
+test('a cluster that cannot run waits on the board, and faults follow what was renamed meanwhile', async () => {
+  const lab = createLocalLab(EVERY_SIM)
+  await lab.open('raft/own')
+  await lab.inject({ kind: 'crash', node: 'n1' })
+  const sketch = new Sketch(lab)
+  const before = sketch.line
+  sketch.edit('Regions', read('eu[n1]; us[n2]'))
+  sketch.edit('Rename', edits.renamed(sketch.cluster, 'n1', 'a'), { n1: 'a' })
+  sketch.edit('Rename', edits.renamed(sketch.cluster, 'a', 'b'), { a: 'b' })
+  await sketch.undo()
+  expect(sketch.line).toBe('eu[a]; us[n2]')
+  await sketch.redo()
+  expect(sketch.problem?.error).toContain('no distance')
+  expect(lab.getState().line?.text).toBe(before)
+  sketch.edit('Distance', edits.withDistance(sketch.cluster, ['eu', 'us'], 5_000))
+  await sketch.settled()
+  const { frame } = await lab.seek({ us: 3_000_000 })
+  expect(frame.cluster.nodes[0]).toMatchObject({ id: 'b', status: 'crashed' })
+  expect(frame.cluster.map).toEqual(edits.mapOfCluster(sketch.cluster, kit))
+  await sketch.undo()
+  expect(sketch.line).toBe(before)
+})
+
+const STORIES = EVERY_SIM.filter((sim) => sim.kit !== undefined).flatMap(({ scenarios }) =>
+  (process.env.STORIES === 'all' ? scenarios : scenarios.slice(0, 1)).map(({ id }) => id),
+)
+
+test.each(STORIES)('the cluster of %s can be used', async (id) => {
+  const lab = createLocalLab(EVERY_SIM)
+  const story = await lab.open(id)
+  const own = await lab.open(linkToBoard(story, story.scenario.line!))
+  expect(own.trouble).toBeNull()
+  expect(own.line).toEqual({ text: story.scenario.line, isOwn: true })
+})
