@@ -1,6 +1,7 @@
 // The board by mouse and by keys, and regions in the run that comes of it.
 
 import type { Page } from '@playwright/test'
+import { ownLink } from '../../src/sim/stockLink.ts'
 import { findings } from './axe.ts'
 import { expect, labState, openLab, press, statusOf, test } from './page.ts'
 
@@ -83,4 +84,10 @@ test('keys, commands and the line build too, and a step shows the run', async ({
   await press(page, 'Enter', 'Tab', 'ArrowRight')
   await expect(button(page, 'Edit the cluster')).toBeVisible()
   expect(await statusOf(page, 'n5')).toBe('up')
+})
+
+test('a system under load loses a region too', async ({ page }) => {
+  await openLab(page, ownLink('load', 'eu[users -> api] -40ms- us[db]; api -> db'))
+  await choose(page, 'Choose a fault', 'Lose us')
+  await expect.poll(() => statusOf(page, 'db')).toBe('crashed')
 })

@@ -51,7 +51,7 @@ export function frameOf(source: FrameSource): Frame {
   const wrong = sim.wrong(world.truth, world.violations)
   const servers = serversOf(sim, world)
   const cluster = clusterOf(narrated, world, view, picture)
-  const map = mapOf(source.scenario, cluster.nodes)
+  const map = mapOf(source.scenario, sim.kit, cluster.nodes)
   return {
     row,
     rows: timeline.rows,

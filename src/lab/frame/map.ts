@@ -1,9 +1,15 @@
 // Regions, distances and places of a scenario's nodes, for the stage.
 
+import type { ClusterKit } from '../../sim/cluster/cluster.ts'
+import { readCluster } from '../../sim/cluster/text.ts'
 import type { MapPicture, NodePicture } from '../../sim/picture.ts'
 import type { Scenario } from '../../sim/scenario.ts'
 
-export function mapOf({ topology, isOwn }: Scenario, drawn: readonly NodePicture[]): MapPicture | null {
+export function mapOf(
+  { topology, isOwn, line = '' }: Scenario,
+  kit: ClusterKit | undefined,
+  drawn: readonly NodePicture[],
+): MapPicture | null {
   const regions = [...new Set(topology.flatMap(({ region }) => region ?? []))]
   if (!isOwn && regions.length === 0) return null
   const nodes = topology.map(({ id, region = null, place = null }, i) => ({
@@ -18,5 +24,9 @@ export function mapOf({ topology, isOwn }: Scenario, drawn: readonly NodePicture
       return us === undefined ? [] : [{ between: [a, b] as const, us }]
     }),
   )
+  // In the order of the line, as on the board, so that both lay them out alike.
+  const read = kit && readCluster(line, kit)
+  const order = read?.ok ? read.value.nodes.map(({ id }) => id) : []
+  nodes.sort((a, b) => order.indexOf(a.id) - order.indexOf(b.id))
   return { nodes, distances }
 }

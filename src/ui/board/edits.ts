@@ -137,12 +137,15 @@ export function readDistance(text: string): Result<number> {
   }
 }
 
-/** In the order of a run's nodes, so that the stage lays them out alike. */
-export function mapOfCluster(cluster: Cluster, kit: ClusterKit): MapPicture {
-  const nodes = kit.kinds.flatMap(({ name, isClient }) =>
-    cluster.nodes
-      .filter(({ kind }) => kind === name)
-      .map(({ id, region, place }) => ({ id, region, place, isClient })),
-  )
-  return { nodes, distances: cluster.distances }
+export function mapOfCluster({ nodes, distances }: Cluster, { kinds }: ClusterKit): MapPicture {
+  const clients = kinds.filter(({ isClient }) => isClient).map(({ name }) => name)
+  return {
+    nodes: nodes.map(({ id, kind, region, place }) => ({
+      id,
+      region,
+      place,
+      isClient: clients.includes(kind),
+    })),
+    distances,
+  }
 }

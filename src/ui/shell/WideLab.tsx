@@ -42,15 +42,19 @@ const PANES: Readonly<Record<LayoutId, React.ComponentType<PanesProps>>> = {
 /** With more nodes, lanes and log scroll and leave the stage its room. */
 const MOST_LANES = 9
 
+function useCrowd(): boolean {
+  return useLabPart(
+    ({ frame, line }) =>
+      line?.isOwn === true && frame.flow === null && frame.cluster.nodes.length > MOST_LANES,
+  )
+}
+
 export function WideLab() {
   const main = useRef<HTMLElement>(null)
   const { width } = useBox(main)
   const isBuilding = useBuilding()
   const layout = useViewPart((view) => (isBuilding ? 'learning' : view.layout))
-  const isCrowd = useLabPart(
-    ({ frame, line }) =>
-      line?.isOwn === true && frame.flow === null && frame.cluster.nodes.length > MOST_LANES,
-  )
+  const isCrowd = useCrowd()
   const sizes = usePrefs().sizes[layout] ?? {}
   useDress(layout, sizes.rows ?? null)
   const isOpen = useLabPart((state) => isAsked(state) && state.compare === null)
@@ -124,6 +128,7 @@ function Lanes() {
     Math.max(1, frame.cluster.nodes.filter(({ glyph }) => glyph !== 'client').length),
   )
   const { row } = useSizes()
+  const isCrowd = useCrowd()
   const pane = useRef<HTMLElement>(null)
   // Measured again whenever its height changes.
   useBox(pane)
@@ -144,7 +149,7 @@ function Lanes() {
         <ChartsPlace />
       ) : (
         <Boundary what="the time pane">
-          <div className="lanes-place">
+          <div className="lanes-place" tabIndex={isCrowd ? 0 : undefined}>
             <TimeView />
           </div>
         </Boundary>

@@ -3,6 +3,7 @@
 import { type CSSProperties, useLayoutEffect, useMemo, useRef } from 'react'
 import type { TablePicture } from '../../../sim/picture.ts'
 import { useSizes } from '../shared/sizes.ts'
+import { ROW_NAME_LETTERS, shortened } from '../shared/textWidth.ts'
 import { useBox } from '../shared/useBox.ts'
 import { type CellView, cellChars, keyOf, keyWord, type RowView, rowViews } from './logTable.ts'
 import './logTable.css'
@@ -108,8 +109,13 @@ function Row({
     >
       <th scope="row" className="log-name">
         {onSelect ? (
-          <button type="button" aria-pressed={isSelected} onClick={() => onSelect(row.node)}>
-            {row.node}
+          <button
+            type="button"
+            aria-label={row.node}
+            aria-pressed={isSelected}
+            onClick={() => onSelect(row.node)}
+          >
+            {shortened(row.node, ROW_NAME_LETTERS)}
           </button>
         ) : (
           row.node

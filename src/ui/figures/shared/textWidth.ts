@@ -20,3 +20,11 @@ export function textWidth(text: string, sizePx: number): number {
 export function dataWidth(text: string, sizePx: number): number {
   return [...text].length * 0.602 * sizePx
 }
+
+/** Keeps the end, where names of one kind differ. */
+export function shortened(name: string, letters: number): string {
+  return name.length <= letters ? name : `${name.slice(0, letters - 3)}…${name.slice(-2)}`
+}
+
+/** Of a name at the head of a lane or of a row of the log. */
+export const ROW_NAME_LETTERS = 11

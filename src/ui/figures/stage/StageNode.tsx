@@ -36,7 +36,7 @@ export function StageNode({
       aria-label={nodeWords(node)}
       {...hands}
     >
-      {isSelected && <circle r={place.radius + 17} className="sel" />}
+      {isSelected && <circle r={place.radius + (form.radius < 19 ? 8 : 17)} className="sel" />}
       <circle r={Math.max(18, place.radius + 8)} className="hit" />
       {silence !== null && (
         <>

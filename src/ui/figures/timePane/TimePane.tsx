@@ -5,6 +5,7 @@ import { Hatched } from '../glyphs/Hatch.tsx'
 import { Axis } from '../shared/Axis.tsx'
 import { Needle } from '../shared/Needle.tsx'
 import { useSizes } from '../shared/sizes.ts'
+import { ROW_NAME_LETTERS, shortened } from '../shared/textWidth.ts'
 import { milliseconds } from '../shared/time.ts'
 import { useBox } from '../shared/useBox.ts'
 import { Chain } from './Chain.tsx'
@@ -81,7 +82,7 @@ function Rows({
         dy=".35em"
         className={row.kind === 'node' ? 'f2 strong end' : 'f2 soft end'}
       >
-        {row.id}
+        {shortened(row.id, ROW_NAME_LETTERS)}
       </text>
       {row.kind !== 'truth' && onSelect && (
         // biome-ignore lint/a11y/noStaticElementInteractions: a shortcut for the hand; by key, nodes are selected on the stage

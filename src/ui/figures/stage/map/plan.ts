@@ -3,13 +3,14 @@
 import type { LinkPicture, MapPicture, NodePicture } from '../../../../sim/picture.ts'
 import { type Box, grown, outside, overlap, type Size } from '../../shared/geometry.ts'
 import type { FigureSizes } from '../../shared/sizes.ts'
+import { shortened } from '../../shared/textWidth.ts'
 import { type LabelLine, type NodeLabel, nodeLines } from '../nodeLabels.ts'
 import { CLIENT_SHARE, type StageForm } from '../places.ts'
 import type { StagePlan } from '../stage.ts'
 import type { StandingWall } from '../walls.ts'
 import type { Arrangement } from './arrange.ts'
 import { wallsAmong } from './enclosures.ts'
-import { nodeAt, type Seat, shortened } from './seats.ts'
+import { nodeAt, type Seat } from './seats.ts'
 
 /** With more servers, lines between all of them would be a grey web. */
 const MOST_LINKED = 7

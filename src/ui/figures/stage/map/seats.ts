@@ -2,7 +2,7 @@
 
 import type { Box, Point } from '../../shared/geometry.ts'
 import type { FigureSizes } from '../../shared/sizes.ts'
-import { textWidth } from '../../shared/textWidth.ts'
+import { shortened, textWidth } from '../../shared/textWidth.ts'
 import { SILENCE_GAP } from '../places.ts'
 
 export interface Seat {
@@ -55,11 +55,6 @@ export function seatsFor(names: readonly string[], sizes: FigureSizes): readonly
       : { w: 2 * rim + wordsW, h: Math.max(2 * rim, wordsH) }
     return { radius, rim, captionEm, isNameBelow, namePx, letters, ...room }
   })
-}
-
-/** Keeps the end, where names of one kind differ. */
-export function shortened(name: string, letters: number): string {
-  return name.length <= letters ? name : `${name.slice(0, letters - 3)}…${name.slice(-2)}`
 }
 
 /** The centre of the node in its seat. */
