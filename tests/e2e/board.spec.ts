@@ -87,7 +87,7 @@ test('keys, commands and the line build too, and a step shows the run', async ({
 })
 
 test('a system under load loses a region too', async ({ page }) => {
-  await openLab(page, ownLink('load', 'eu[users -> api] -40ms- us[db]; api -> db'))
+  await openLab(page, ownLink('load', 'eu[users + api] -40ms- us[db]; users -> api -> db'))
   await choose(page, 'Choose a fault', 'Lose us')
   await expect.poll(() => statusOf(page, 'db')).toBe('crashed')
 })

@@ -5,6 +5,7 @@ import { ownLink } from '../../sim/stockLink.ts'
 import { goTo } from '../hooks/useRoute.ts'
 import { hasBoard, isBuilding } from '../hooks/view.ts'
 import type { Workspace } from '../hooks/workspace.ts'
+import { speaking } from '../present/present.ts'
 import { type Action, action } from './action.ts'
 
 export const lentActions = new WeakMap<Workspace, () => readonly Action[]>()
@@ -16,8 +17,8 @@ export function boardActions(workspace: Workspace): readonly Action[] {
 export function waysToBoard({ lab, view, player }: Workspace): readonly Action[] {
   const state = lab.getState()
   const { line } = state.scenario
-  if (line === null || state.isHanded || view.get().layout === 'presenting' || isBuilding(view.get(), state))
-    return []
+  const isPresented = view.get().layout === 'presenting' || speaking.get().talk !== null
+  if (line === null || state.isHanded || isPresented || isBuilding(view.get(), state)) return []
   const open = (): void => {
     player.pause()
     view.set({ isBoardOpen: true, selection: null, phoneTab: 'cluster' })

@@ -87,13 +87,13 @@ export function PhoneLab() {
         <main>
           <Trouble />
           <SeenBar />
-          <TabPanel id="cluster" className="phone-panel phone-cluster">
+          <TabPanel id="cluster" className="phone-panel phone-cluster" data-asked={isOpen || undefined}>
             <div {...area}>
               <StageInside />
             </div>
             <div className="phone-key">
               {hasKey && <StageKey />}
-              <BoardButton id="board.open" />
+              {!isOpen && <BoardButton id="board.open" />}
             </div>
           </TabPanel>
           <TabPanel id="time" className="phone-panel">
