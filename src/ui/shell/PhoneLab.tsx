@@ -58,7 +58,7 @@ export function PhoneLab() {
   const area = useStageArea()
   if (useBuilding() && phoneTab === 'cluster')
     return (
-      <div className="lab phone">
+      <div className="lab phone phone-board">
         <Head />
         <main>
           <Trouble />
