@@ -133,9 +133,13 @@ export class Session extends SessionQueries {
     const problem = lineProblem(place, line)
     if (problem !== null) return this.refuse(problem, line)
     const { branches, playhead } = this
+    const isAtOpening = playhead.row === this.recording.telling.openingRow
     if (!branches.edit(title, playhead, lineRecipe(place, line, renamed), 'list')) return
     if (branches.story !== null && !branches.isHanded) branches.tell(withNames(branches.story, renamed), null)
     this.computeEdit()
+    if (!isAtOpening) return
+    this.seek({ to: 'opening' })
+    branches.arrivedAt(this.playhead)
   }
 
   setAtStart(change: StartChange): void {

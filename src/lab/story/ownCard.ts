@@ -13,8 +13,14 @@ export function ownCard(card: ScenarioCard, story: OwnStory | null, isCurtained:
   const question = story.question?.text.trim() ?? ''
   return {
     ...silent,
-    title: story.title.trim() || 'Untitled story',
+    title: story.title.trim() || opening(story) || 'Untitled story',
     question: question || 'What happens?',
     minutes: 1 + Math.ceil(story.steps.length / STEPS_A_MINUTE),
   }
+}
+
+/** The first thing that is said, which gives nothing away. */
+function opening({ question, steps: [first] }: OwnStory): string {
+  const isAskedFirst = question !== null && (first === undefined || question.at.us <= first.at.us)
+  return ((isAskedFirst ? question.text : first?.say) ?? '').trim()
 }

@@ -93,7 +93,6 @@ function HandOver() {
   }, [lab, tree])
   const begin = () => {
     stopWriting(workspace)
-    void lab.rehearse()
     present(workspace)
   }
   const copy = async () => {

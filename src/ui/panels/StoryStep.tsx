@@ -90,8 +90,9 @@ function InMind({ state }: { state: LabState }) {
       </p>
     )
   if (chosen === null) return null
+  // Whoever opens a returned link looks for this first, on any screen.
   return (
-    <p className="in-mind">
+    <p className={state.isHanded ? undefined : 'in-mind'}>
       <span className="quiet">{state.isHanded ? 'Answer given' : 'You said'} </span>
       {run.predict?.options[chosen]}
     </p>
