@@ -3,7 +3,7 @@
 
 import type { Json } from '../../src/engine/json.ts'
 import type { Before } from '../../src/sim/define.ts'
-import { execute, freshMachine } from './machine.ts'
+import { execute, freshMachine, isWrite } from './machine.ts'
 import type { Disk, Entry } from './state.ts'
 
 export function before(disks: readonly Json[]): Before {
@@ -14,7 +14,7 @@ export function before(disks: readonly Json[]): Before {
   const agreed = parting < 0 ? first.length : parting
   const machine = freshMachine()
   first.slice(0, agreed).forEach((entry, index) => {
-    execute(machine, entry, index + 1)
+    if (isWrite(entry)) execute(machine, entry, index + 1)
   })
   return { held: machine.values, unsettled: distinct(logs, agreed) }
 }
@@ -24,7 +24,7 @@ function distinct(logs: readonly (readonly Entry[])[], from: number): Before['un
   const entries = new Map<string, Entry>()
   for (const log of logs)
     log.forEach((entry, index) => {
-      if (index >= from && entry.op !== 'noop') entries.set(`${index} ${entry.term}`, entry)
+      if (index >= from && isWrite(entry)) entries.set(`${index} ${entry.term}`, entry)
     })
   return [...entries.values()].map(({ op, key, value, expect }) => {
     return { f: op, key, value: op === 'cas' ? [expect, value] : value }

@@ -2,11 +2,20 @@
 // and a serial number, so that each takes effect once.
 
 import type { Json } from '../../src/engine/json.ts'
-import type { Ctx, NodeId, NodeState, Order, Process } from '../../src/engine/process.ts'
+import type { Ctx, NodeId, NodeState, Order, Process, Request } from '../../src/engine/process.ts'
 import { type ClientDisk, freshRequesting, Requester, type Requesting } from '../../src/sim/requester.ts'
 import { think } from '../../src/sim/workload.ts'
 import { scalar } from './apply.ts'
 import type { ClientReply, RaftMessage } from './messages.ts'
+import {
+  freshOperating,
+  isOperatorOrder,
+  type Operating,
+  onAdminReply,
+  onOperatorOrder,
+  onOperatorTimer,
+} from './operator.ts'
+import { settingsOf } from './state.ts'
 
 /** What it was told to do. */
 export interface Task {
@@ -18,6 +27,15 @@ export interface Task {
 
 export interface ClientMemory extends Requesting<Task> {
   redirects: number
+  /** The name that its commands carry: its own, or that of a registered session; null while it must register first. */
+  session: string | null
+  /** The session of the latest command that was answered. */
+  finishedSession: string
+  /** Where followers answer reads: whom it asks first for each. */
+  reader: NodeId
+  writer: NodeId
+  /** Null until it is first told to act as operator. */
+  operating: Operating | null
 }
 
 type State = NodeState<ClientDisk, ClientMemory>
@@ -28,7 +46,7 @@ const requester = new Requester<Task, ClientMemory, RaftMessage>({
   redirects: ['redirects', 'redirectFollowed'],
   shown: scalar,
   taskFor: (op, key, value) => ({ op, key, value, expect: null }),
-  begin: (_memory, task) => ({ f: task.op, key: task.key, value: historyValue(task) }),
+  begin,
   message: messageFor,
   giveUp,
 })
@@ -42,22 +60,39 @@ export const client: Process<ClientDisk, ClientMemory, RaftMessage> = {
     think(ctx)
     const servers = ctx.group('server')
     const first = servers[ctx.group('client').indexOf(ctx.id) % servers.length]!
-    return { ...freshRequesting(first, ctx), redirects: 0 }
+    const requesting = freshRequesting(first, ctx)
+    const session = requesting.clientId
+    return {
+      ...requesting,
+      redirects: 0,
+      session,
+      finishedSession: session,
+      reader: first,
+      writer: first,
+      operating: null,
+    }
   },
 
   onMessage(state, from, message, ctx) {
     if (message.type === 'ClientReply') onReply(state, from, message, ctx)
+    const { operating } = state.memory
+    if (message.type === 'AdminReply' && operating !== null) onAdminReply(operating, from, message, ctx)
   },
 
   onTimer({ memory }, timer, ctx) {
     if (timer === 'retry') requester.onRetry(memory, ctx)
+    if (timer === 'operator') onOperatorTimer(memory.operating!, ctx)
     if (timer === 'workload') requester.onWorkload(memory, ctx)
   },
 
   onOrder({ memory }, order, ctx) {
+    if (isOperatorOrder(order)) {
+      memory.operating ??= freshOperating(memory.server, ctx)
+      return onOperatorOrder(memory.operating, order, ctx)
+    }
     const task = taskOf(order)
     if (task === null) return ctx.note('orderUnknown', order.name)
-    if (ctx.group('server').some((server) => server === order.to)) memory.server = String(order.to)
+    if (ctx.group('server').some((server) => server === order.to)) prefer(memory, task, String(order.to))
     requester.accept(memory, task, ctx)
   },
 }
@@ -68,15 +103,37 @@ function taskOf(order: Order): Task | null {
   return { op: name, key: String(key), value: name === 'read' ? null : value, expect }
 }
 
+function prefer(memory: ClientMemory, { op }: Task, server: NodeId): void {
+  memory.server = server
+  if (op === 'read') memory.reader = server
+  else memory.writer = server
+}
+
+/** A command keeps its session through all retries, whatever becomes of the settings meanwhile. */
+function begin(memory: ClientMemory, task: Task, ctx: ClientCtx): Request {
+  const { reads, sessionTtlUs } = settingsOf(ctx)
+  if (reads === 'follower') memory.server = task.op === 'read' ? memory.reader : memory.writer
+  if (sessionTtlUs === 0) memory.session = memory.clientId
+  else if (memory.session === memory.clientId) memory.session = null
+  return { f: task.op, key: task.key, value: historyValue(task) }
+}
+
 /** What a history records of a cas: both values. */
 function historyValue({ op, value, expect }: Task): Json {
   return op === 'cas' ? [expect, value] : value
 }
 
-function messageFor({ clientId, sequenceNum }: ClientMemory, task: Task): RaftMessage {
+function messageFor(
+  { clientId, session, sequenceNum }: ClientMemory,
+  task: Task,
+  ctx: ClientCtx,
+): RaftMessage {
   const { op, key, value, expect } = task
   if (op === 'read') return { type: 'ClientQuery', sequenceNum, key }
-  return { type: 'ClientRequest', clientId, sequenceNum, op, key, value, expect }
+  if (session !== null)
+    return { type: 'ClientRequest', clientId: session, sequenceNum, op, key, value, expect }
+  const ttlUs = settingsOf(ctx).sessionTtlUs
+  return { type: 'ClientRequest', clientId, sequenceNum, op: 'register', key: '', value: ttlUs, expect: null }
 }
 
 function onReply({ memory }: State, from: NodeId, m: ClientReply, ctx: ClientCtx): void {
@@ -86,10 +143,29 @@ function onReply({ memory }: State, from: NodeId, m: ClientReply, ctx: ClientCtx
     requester.onRedirect(memory, from, m.leaderHint === from ? null : m.leaderHint, ctx)
     return
   }
-  memory.server = from
+  if (m.status === 'REGISTERED') return onRegistered(memory, from, String(m.response), ctx)
+  prefer(memory, task, from)
+  if (m.status === 'SESSION_EXPIRED') return onExpired(memory, task, from, ctx)
+  memory.finishedSession = memory.session ?? memory.clientId
   if (task.op === 'read' && m.response === null) ctx.note('foundNothing', task.key, from)
   else ctx.note('completed', answerCode(task.op, m.response), task.key, scalar(answeredValue(task, m)), from)
   requester.end(memory, 'ok', m.response, ctx)
+}
+
+/** A retry may have opened a second session, which is left to expire. */
+function onRegistered(memory: ClientMemory, from: NodeId, session: string, ctx: ClientCtx): void {
+  if (memory.session !== null) return ctx.note('replyIgnored', from, memory.sequenceNum)
+  memory.session = session
+  memory.server = from
+  ctx.note('registered', session, from)
+  requester.ask(memory, ctx)
+}
+
+/** Dissertation §6.3: an earlier copy may have been executed, and nobody remembers. The next command gets a new session. */
+function onExpired(memory: ClientMemory, { key }: Task, from: NodeId, ctx: ClientCtx): void {
+  ctx.note('sessionLost', memory.session, key, from)
+  memory.session = null
+  requester.end(memory, 'unknown', null, ctx)
 }
 
 function answerCode(op: Task['op'], response: Json): string {

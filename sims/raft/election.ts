@@ -1,22 +1,31 @@
 // Leader election: §5.2, the restriction of §5.4.1, and from the dissertation PreVote (§9.6) and the rule that
-// servers which hear a leader disregard candidates (§4.2.3, on with CheckQuorum).
+// servers which hear a leader disregard candidates (§4.2.3, on with CheckQuorum, leases and changing members).
 
 import type { NodeId } from '../../src/engine/process.ts'
-import type { RequestPreVote, RequestPreVoteReply, RequestVote, RequestVoteReply } from './messages.ts'
+import {
+  adoptConfiguration,
+  countOf,
+  decidesAlone,
+  isJoint,
+  isMember,
+  isQuorum,
+  isVoter,
+  majorityOf,
+  mayStand,
+} from './configuration.ts'
+import { lastLogIndex, lastLogTerm, truncateAfter } from './log.ts'
+import type {
+  RequestPreVote,
+  RequestPreVoteReply,
+  RequestVote,
+  RequestVoteReply,
+  TimeoutNow,
+} from './messages.ts'
+import { trackMembers, untrack } from './progress.ts'
 import { freshRounds } from './quorum.ts'
 import { appendToLog, broadcastAppendEntries } from './replication.ts'
 import { becomeFollower } from './roles.ts'
-import {
-  lastLogIndex,
-  lastLogTerm,
-  majority,
-  NOOP,
-  persist,
-  type RaftCtx,
-  resetElectionTimer,
-  type State,
-  settingsOf,
-} from './state.ts'
+import { NOOP, persist, type RaftCtx, resetElectionTimer, type State, settingsOf } from './state.ts'
 
 /** §5.2: "if a follower receives no communication over a period of time called the election timeout …" */
 export function onElectionTimeout(state: State, ctx: RaftCtx, why: 'silence' | 'told'): void {
@@ -25,6 +34,7 @@ export function onElectionTimeout(state: State, ctx: RaftCtx, why: 'silence' | '
     ctx.note('timeoutIgnored', state.disk.currentTerm)
     return
   }
+  if (!mayStand(state, ctx)) return standNever(state, ctx)
   if (mayHaveGivenLease(state, ctx)) return standLater(state, ctx)
   const reason = why === 'told' || role === 'follower' ? why : 'noMajority'
   // While it led itself there was nobody to hear from.
@@ -33,12 +43,29 @@ export function onElectionTimeout(state: State, ctx: RaftCtx, why: 'silence' | '
   else startElection(state, ctx, reason, silenceUs)
 }
 
+/** A learner, a spare or a removed server. Its timer runs again when it hears a leader. */
+function standNever({ memory }: State, ctx: RaftCtx): void {
+  memory.leader = null
+  ctx.note('noElection', isMember(memory.configuration, ctx.id) ? 'isLearner' : 'isNoMember')
+}
+
+/** Dissertation §3.10. It skips PreVote, which all would refuse: they hear the leader. */
+export function onTimeoutNow(state: State, from: NodeId, m: TimeoutNow, ctx: RaftCtx): void {
+  const { disk, memory } = state
+  if (m.term !== disk.currentTerm || memory.role === 'leader' || !mayStand(state, ctx))
+    return ctx.note('timeoutNowIgnored', from, m.term)
+  if (ctx.broken.transferAsksFirst === true && settingsOf(ctx).preVote)
+    startPreVote(state, ctx, 'handedOver', 0)
+  else startElection(state, ctx, 'handedOver', 0)
+}
+
 /** Candidates (§5.2): increment currentTerm, vote for self, reset election timer, send RequestVote to all others. */
 function startElection(state: State, ctx: RaftCtx, why: string, silenceUs: number): void {
   const { disk, memory } = state
   ctx.write('currentTerm', disk.currentTerm + 1)
   ctx.write('votedFor', ctx.id)
   memory.role = 'candidate'
+  memory.isSuccessor = why === 'handedOver'
   memory.leader = null
   ctx.note('candidate', disk.currentTerm, why, silenceUs)
   beginVoting(state, ctx)
@@ -51,7 +78,7 @@ function startPreVote(state: State, ctx: RaftCtx, why: string, silenceUs: number
   memory.leader = null
   ctx.note('preCandidate', disk.currentTerm + 1, why, silenceUs)
   beginVoting(state, ctx)
-  if (majority(ctx) === 1) startElection(state, ctx, 'preVotes', 0)
+  if (decidesAlone(state, ctx)) startElection(state, ctx, 'preVotes', 0)
 }
 
 function beginVoting(state: State, ctx: RaftCtx): void {
@@ -63,8 +90,12 @@ function beginVoting(state: State, ctx: RaftCtx): void {
 
 /** "Servers retry RPCs" (§5.1). */
 export function askAgain(state: State, ctx: RaftCtx): void {
-  if (ctx.peers.some((peer) => state.memory.votes[peer] === undefined)) ctx.note('asksAgain')
+  if (silentVoters(state, ctx).length > 0) ctx.note('asksAgain')
   askForVotes(state, ctx)
+}
+
+function silentVoters({ memory }: State, ctx: RaftCtx): readonly NodeId[] {
+  return ctx.peers.filter((peer) => memory.votes[peer] === undefined && isVoter(memory.configuration, peer))
 }
 
 /** Asks everyone who has not answered, and again after a while. */
@@ -74,10 +105,11 @@ function askForVotes(state: State, ctx: RaftCtx): void {
   const message: RequestVote | RequestPreVote = {
     type: isPreVote ? 'RequestPreVote' : 'RequestVote',
     term: isPreVote ? disk.currentTerm + 1 : disk.currentTerm,
-    lastLogIndex: lastLogIndex(disk.log),
-    lastLogTerm: lastLogTerm(disk.log),
+    lastLogIndex: lastLogIndex(disk),
+    lastLogTerm: lastLogTerm(disk),
+    ...(memory.isSuccessor && !isPreVote && { isTransfer: true }),
   }
-  for (const peer of ctx.peers) if (memory.votes[peer] === undefined) ctx.send(peer, message)
+  for (const peer of silentVoters(state, ctx)) ctx.send(peer, message)
   ctx.setTimer('retry', settingsOf(ctx).heartbeatUs)
 }
 
@@ -85,12 +117,19 @@ function askForVotes(state: State, ctx: RaftCtx): void {
 export function onRequestVote(state: State, from: NodeId, m: RequestVote, ctx: RaftCtx): void {
   const { currentTerm, votedFor } = state.disk
   if (m.term < currentTerm) return refuseVote(state, from, ctx, 'oldTerm', m.term, currentTerm) // rule 1
+  if (refusesAsLearner(state, ctx))
+    return refuseVote(state, from, ctx, 'believesLearner', m.term, currentTerm)
   const isFree = votedFor === null || votedFor === from || ctx.broken.votesTwice === true
   if (!isFree) return refuseVote(state, from, ctx, 'alreadyVoted', votedFor, currentTerm)
   if (!mayLead(state, m, ctx)) return refuseAsBehind(state, from, m, ctx)
   if (votedFor !== from) giveVote(state, from, m, ctx) // rule 2
   persist(ctx)
   ctx.send(from, { type: 'RequestVoteReply', term: currentTerm, voteGranted: true })
+}
+
+/** Dissertation §4.1: a server votes without a look at its own configuration, which may lack its promotion. */
+function refusesAsLearner({ memory }: State, ctx: RaftCtx): boolean {
+  return ctx.broken.learnersRefuse === true && !isVoter(memory.configuration, ctx.id)
 }
 
 /** Giving a vote, but not repeating it, counts as hearing from a candidate. */
@@ -108,16 +147,16 @@ function mayLead(state: State, m: RequestVote | RequestPreVote, ctx: RaftCtx): b
 
 /** §5.4.1: the later last term is more up-to-date; with equal last terms, the longer log. */
 function isUpToDate(state: State, m: RequestVote | RequestPreVote): boolean {
-  const { log } = state.disk
-  const ownTerm = lastLogTerm(log)
-  return m.lastLogTerm > ownTerm || (m.lastLogTerm === ownTerm && m.lastLogIndex >= lastLogIndex(log))
+  const { disk } = state
+  const ownTerm = lastLogTerm(disk)
+  return m.lastLogTerm > ownTerm || (m.lastLogTerm === ownTerm && m.lastLogIndex >= lastLogIndex(disk))
 }
 
 function refuseAsBehind(state: State, from: NodeId, m: RequestVote, ctx: RaftCtx): void {
-  const { log } = state.disk
-  const ownTerm = lastLogTerm(log)
+  const { disk } = state
+  const ownTerm = lastLogTerm(disk)
   if (m.lastLogTerm < ownTerm) refuseVote(state, from, ctx, 'logTermBehind', m.lastLogTerm, ownTerm)
-  else refuseVote(state, from, ctx, 'logShorter', m.lastLogIndex, lastLogIndex(log))
+  else refuseVote(state, from, ctx, 'logShorter', m.lastLogIndex, lastLogIndex(disk))
 }
 
 function refuseVote(
@@ -145,19 +184,19 @@ function recordVote(state: State, from: NodeId, voteGranted: boolean, ctx: RaftC
   // A vote that was given stays given: a refusal that comes after it is an old one.
   if (votes[from] === true || votes[from] === voteGranted) return false
   votes[from] = voteGranted
-  ctx.note(voteGranted ? 'voteReceived' : 'voteDenied', from, countVotes(state, ctx), majority(ctx))
+  ctx.note(voteGranted ? 'voteReceived' : 'voteDenied', from, ...tally(state, 'voters', ctx))
+  if (isJoint(state.memory.configuration)) ctx.note('outgoingVotes', ...tally(state, 'outgoing', ctx))
   return true
 }
 
-function countVotes(state: State, ctx: RaftCtx): number {
-  const { votes } = state.memory
-  let count = votes[ctx.id] === true ? 1 : 0
-  for (const peer of ctx.peers) if (votes[peer] === true) count++
-  return count
+/** The votes that it has of one half of its configuration, and those that it needs. */
+function tally({ memory }: State, half: 'voters' | 'outgoing', ctx: RaftCtx): [number, number] {
+  const voters = memory.configuration[half]
+  return [countOf(voters, (id) => memory.votes[id] === true), majorityOf(voters, ctx.broken)]
 }
 
-function hasMajority(state: State, ctx: RaftCtx): boolean {
-  return countVotes(state, ctx) >= majority(ctx)
+function hasMajority({ memory }: State, ctx: RaftCtx): boolean {
+  return isQuorum(memory.configuration, (id) => memory.votes[id] === true, ctx.broken)
 }
 
 /** The candidate's own vote counts when it is on disk: with one server, or one too few, that alone decides. */
@@ -168,30 +207,35 @@ export function onOwnVoteSynced(state: State, ctx: RaftCtx): void {
 /** §5.2: "sends heartbeat messages to all of the other servers to establish its authority". */
 function becomeLeader(state: State, ctx: RaftCtx): void {
   const { disk, memory } = state
-  ctx.note('elected', disk.currentTerm, countVotes(state, ctx), majority(ctx))
+  ctx.note('elected', disk.currentTerm, ...tally(state, 'voters', ctx))
   memory.role = 'leader'
   memory.leader = ctx.id
   ctx.clearTimer('election')
   ctx.clearTimer('retry')
   if (ctx.broken.dropsTail === true) dropTail(state, ctx)
-  for (const peer of ctx.peers) {
-    memory.nextIndex[peer] = lastLogIndex(disk.log) + 1
-    memory.matchIndex[peer] = 0
-    memory.sentIndex[peer] = 0
-  }
-  freshRounds(state, ctx)
+  untrack(
+    state,
+    memory.followers.filter((id) => !isMember(memory.configuration, id)),
+  )
+  memory.followers = []
+  trackMembers(state, lastLogIndex(disk) + 1, ctx)
+  memory.syncedIndex = 0
+  memory.syncingIndex = 0
+  freshRounds(state)
   // §8: a blank no-op at the start of the term finds out which entries are committed; §5.4.2 forbids counting them.
   appendToLog(state, NOOP, ctx)
-  ctx.note('noop', lastLogIndex(disk.log), disk.currentTerm)
+  ctx.note('noop', lastLogIndex(disk), disk.currentTerm)
   broadcastAppendEntries(state, ctx)
   ctx.setTimer('heartbeat', settingsOf(ctx).heartbeatUs)
   ctx.setTimer('quorum', settingsOf(ctx).electionMinUs)
 }
 
-function dropTail({ disk, memory }: State, ctx: RaftCtx): void {
-  const count = lastLogIndex(disk.log) - memory.commitIndex
+function dropTail(state: State, ctx: RaftCtx): void {
+  const { disk, memory } = state
+  const count = lastLogIndex(disk) - memory.commitIndex
   if (count > 0) ctx.note('tidied', memory.commitIndex + 1, count)
-  ctx.truncate('log', memory.commitIndex)
+  truncateAfter(disk, memory.commitIndex, ctx)
+  adoptConfiguration(state, ctx)
 }
 
 // Dissertation §9.6, PreVote, and §4.2.3, disruptive servers.
@@ -258,7 +302,8 @@ function silence(state: State, ctx: RaftCtx): number {
  * leader, it does not update its term or grant its vote". Nor does it answer.
  */
 export function disregards(state: State, from: NodeId, m: RequestVote, ctx: RaftCtx): boolean {
-  if (!isLoyal(ctx) || !asksForMore(state, m) || !hearsLeader(state, ctx)) return false
+  if (m.isTransfer === true || !isLoyal(state, ctx) || !asksForMore(state, m) || !hearsLeader(state, ctx))
+    return false
   ctx.note('voteIgnored', from, m.term, howItHears(state), silence(state, ctx))
   return true
 }
@@ -268,8 +313,13 @@ function asksForMore({ disk }: State, m: RequestVote): boolean {
   return m.term > disk.currentTerm || (m.term === disk.currentTerm && disk.votedFor === null)
 }
 
-/** Do servers stay with a leader that they hear? CheckQuorum asks for it, and a lease stands on nothing else. */
-function isLoyal(ctx: RaftCtx): boolean {
+/**
+ * Do servers stay with a leader that they hear? CheckQuorum asks for it, a lease stands on nothing else, and where members
+ * change it keeps out servers that never heard of their removal.
+ */
+function isLoyal({ memory }: State, ctx: RaftCtx): boolean {
+  if (memory.lastChangeIndex > 0 || ctx.plan.founders !== undefined)
+    return ctx.broken.removedDisturbs !== true
   const { checkQuorum, reads } = settingsOf(ctx)
   return checkQuorum || reads === 'lease'
 }

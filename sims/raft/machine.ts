@@ -1,5 +1,5 @@
 // The replicated state machine: keys with values, and a session for each client (§8). Every server applies the same
-// commands in the same order and so holds the same machine. It is the part a snapshot would save (§7).
+// commands in the same order and so holds the same machine. It is the part a snapshot saves (§7).
 
 import type { Json } from '../../src/engine/json.ts'
 import type { Entry } from './state.ts'
@@ -9,15 +9,60 @@ export interface Session {
   readonly sequenceNum: number
   readonly response: Json
   readonly index: number
+  /** Of a registered session: how long it lasts without a request, and when the last one came. */
+  readonly ttlUs?: number
+  readonly activeUs?: number
 }
 
 export interface Machine {
   values: Record<string, Json>
   sessions: Record<string, Session>
+  /** The latest time that a leader wrote into an entry. */
+  timeUs?: number
 }
 
 export function freshMachine(): Machine {
   return { values: {}, sessions: {} }
+}
+
+export function copyOfMachine(machine: Machine): Machine {
+  return JSON.parse(JSON.stringify(machine))
+}
+
+/** Does it say what a key holds? Other entries are Raft's own. */
+export function isWrite({ op }: Pick<Entry, 'op'>): boolean {
+  return op === 'write' || op === 'cas' || op === 'append'
+}
+
+/** Dissertation §6.3: the index of its entry names a session. No client is called like that. */
+export function sessionName(index: number): string {
+  return `#${index}`
+}
+
+export function isRegistered(clientId: string): boolean {
+  return clientId[0] === '#'
+}
+
+export function register(machine: Machine, entry: Entry, index: number): void {
+  machine.sessions[sessionName(index)] = {
+    sequenceNum: -1,
+    response: null,
+    index,
+    ttlUs: Number(entry.value),
+    activeUs: machine.timeUs!,
+  }
+}
+
+/** Time never goes back, whatever the clock of the next leader says. Gives the sessions that have expired. */
+export function advanceTime(machine: Machine, timeUs: number): readonly string[] {
+  const nowUs = Math.max(machine.timeUs ?? timeUs, timeUs)
+  machine.timeUs = nowUs
+  const expired = Object.keys(machine.sessions).filter((id) => {
+    const { ttlUs, activeUs = 0 } = machine.sessions[id]!
+    return ttlUs !== undefined && nowUs - activeUs > ttlUs
+  })
+  for (const id of expired) delete machine.sessions[id]
+  return expired
 }
 
 /** null stands for "nothing there". */
@@ -37,7 +82,11 @@ export function execute(machine: Machine, entry: Entry, index: number): Json {
   const value = effect(entry, old)
   machine.values[entry.key] = value
   const response = entry.op === 'cas' ? isSame(old, entry.expect) : entry.op === 'append' ? value : null
-  machine.sessions[entry.clientId] = { sequenceNum: entry.sequenceNum, response, index }
+  const session = { sequenceNum: entry.sequenceNum, response, index }
+  machine.sessions[entry.clientId] =
+    entry.timeUs === undefined
+      ? session
+      : { ...machine.sessions[entry.clientId], ...session, activeUs: machine.timeUs! }
   return response
 }
 

@@ -3,7 +3,8 @@
 
 import type { Json } from '../../src/engine/json.ts'
 import type { NodeId } from '../../src/engine/process.ts'
-import type { Entry } from './state.ts'
+import type { Machine } from './machine.ts'
+import type { Configuration, Entry } from './state.ts'
 
 /** §5.2: a candidate asks for a vote. */
 export interface RequestVote {
@@ -11,6 +12,8 @@ export interface RequestVote {
   readonly term: number
   readonly lastLogIndex: number
   readonly lastLogTerm: number
+  /** Dissertation §4.2.3: the leader sent it, so voters answer although they hear that leader. */
+  readonly isTransfer?: true
 }
 
 export interface RequestVoteReply {
@@ -60,12 +63,82 @@ export interface AppendEntriesReply {
   readonly round: number
 }
 
+/** Figure 13: one chunk of a snapshot. Offsets count keys. */
+export interface InstallSnapshot {
+  readonly type: 'InstallSnapshot'
+  readonly term: number
+  readonly lastIncludedIndex: number
+  readonly lastIncludedTerm: number
+  readonly offset: number
+  readonly data: readonly (readonly [key: string, value: Json])[]
+  readonly done: boolean
+  /** With the last chunk: all that is no key. */
+  readonly rest: (Omit<Machine, 'values'> & { readonly configuration: Configuration }) | null
+}
+
+export interface InstallSnapshotReply {
+  readonly type: 'InstallSnapshotReply'
+  readonly term: number
+  readonly lastIncludedIndex: number
+  /** Where the next chunk must begin. */
+  readonly offset: number
+  /** As after AppendEntries, once no more chunks are needed; 0 before. */
+  readonly matchIndex: number
+}
+
+/** Dissertation §3.10: "start an election now". */
+export interface TimeoutNow {
+  readonly type: 'TimeoutNow'
+  readonly term: number
+}
+
+/** Dissertation §6.4: a follower asks how far it must have applied to answer this read of a client. */
+export interface ReadIndex {
+  readonly type: 'ReadIndex'
+  readonly term: number
+  readonly client: NodeId
+  readonly sequenceNum: number
+}
+
+export interface ReadIndexReply extends Omit<ReadIndex, 'type'> {
+  readonly type: 'ReadIndexReply'
+  /** -1: refused. */
+  readonly readIndex: number
+}
+
+/** AddServer and RemoveServer of the dissertation's Figure 4.1, and their like. */
+export interface AdminRequest {
+  readonly type: 'AdminRequest'
+  readonly sequenceNum: number
+  readonly op: 'add' | 'learner' | 'promote' | 'remove' | 'change' | 'transfer'
+  /** One name; for change all new voters, "n1, n4, n5". Text, because a recorded message keeps no lists. */
+  readonly servers: string
+  /** For change: who becomes a learner. */
+  readonly learners: string
+}
+
+export interface AdminReply {
+  readonly type: 'AdminReply'
+  readonly sequenceNum: number
+  /** PENDING: this request is under way. BUSY: another one is. */
+  readonly status:
+    | 'OK'
+    | 'NOT_LEADER'
+    | 'PENDING'
+    | 'BUSY'
+    | 'TIMEOUT'
+    | 'NO_LEARNER'
+    | 'NO_VOTER'
+    | 'LAST_VOTER'
+  readonly leaderHint: NodeId | null
+}
+
 /** §8: a command for the state machine. The serial number stays the same in every retry. */
 export interface ClientRequest {
   readonly type: 'ClientRequest'
   readonly clientId: string
   readonly sequenceNum: number
-  readonly op: 'write' | 'cas' | 'append'
+  readonly op: 'register' | 'write' | 'cas' | 'append'
   readonly key: string
   readonly value: Json
   /** For cas: the value that must be there. */
@@ -82,7 +155,8 @@ export interface ClientQuery {
 export interface ClientReply {
   readonly type: 'ClientReply'
   readonly sequenceNum: number
-  readonly status: 'OK' | 'NOT_LEADER'
+  /** REGISTERED: the response names the new session. */
+  readonly status: 'OK' | 'NOT_LEADER' | 'REGISTERED' | 'SESSION_EXPIRED'
   readonly response: Json
   readonly leaderHint: NodeId | null
 }
@@ -95,5 +169,16 @@ export type ServerMessage =
   | RequestPreVoteReply
   | AppendEntries
   | AppendEntriesReply
+  | InstallSnapshot
+  | InstallSnapshotReply
+  | TimeoutNow
+  | ReadIndex
+  | ReadIndexReply
 
-export type RaftMessage = ServerMessage | ClientRequest | ClientQuery | ClientReply
+export type RaftMessage =
+  | ServerMessage
+  | ClientRequest
+  | ClientQuery
+  | ClientReply
+  | AdminRequest
+  | AdminReply

@@ -2,7 +2,7 @@
 // end. Here in words; the observer checks them after every event.
 
 import type { InvariantSpec } from '../../src/sim/define.ts'
-import { whyMayStall, whyMayStay } from './promiseLimits.ts'
+import { whyMayNotElect, whyMayStall, whyMayStay } from './promiseLimits.ts'
 
 export const invariants: readonly InvariantSpec[] = [
   {
@@ -87,5 +87,61 @@ export const invariants: readonly InvariantSpec[] = [
     paper: 'dissertation §6.2',
     broken: '{0} still leads term {1}, although no majority has answered it for {2} ms',
     unless: whyMayStay,
+  },
+  {
+    id: 'sameState',
+    title: 'Same entries, same state',
+    formal:
+      'Determinism: servers that have applied up to the same entry have the same values and sessions, also after a snapshot.',
+    paper: '§7',
+    broken: '{0} has applied up to entry {1}, but its {2} are not what those entries lead to',
+  },
+  {
+    id: 'leadsAgain',
+    title: 'A majority elects a leader',
+    formal:
+      'Availability: while a server could get the votes of a majority, somebody leads within 20 election timeouts.',
+    paper: '§5.6',
+    broken: 'Nobody has led for {1} ms, although a majority could elect {0}',
+    unless: whyMayNotElect,
+  },
+  {
+    id: 'steadyLeader',
+    title: 'Removed servers depose nobody',
+    formal: 'No disruption: no server outside its configuration makes the latest leader step down.',
+    paper: 'dissertation §4.2.3',
+    broken: '{1} is no member, yet its term {2} made {0} step down',
+  },
+  {
+    id: 'changesInTurn',
+    title: 'One membership change at a time',
+    formal:
+      'Changes in turn: a leader appends a configuration only when the last one and an entry of its own term are committed.',
+    paper: 'dissertation §4.1',
+    broken: '{0} appended the configuration at entry {1} before entry {2} was committed',
+  },
+  {
+    id: 'readyVoters',
+    title: 'New voters have caught up',
+    formal: 'Ready voters: a new voter has every entry that was committed two election timeouts ago.',
+    paper: 'dissertation §4.2.1',
+    broken: '{0} made {1} a voter with {2} of {3} committed entries',
+  },
+  {
+    id: 'leavesJoint',
+    title: 'A joint change is finished',
+    formal:
+      'Joint consensus ends: a leader that knows the joint configuration to be committed appends the new one.',
+    paper: '§6',
+    broken: '{0} stays in the joint configuration of entry {1}, although that is committed',
+  },
+  {
+    id: 'handsOver',
+    title: 'A successor takes over',
+    formal:
+      'Leadership transfer: without faults, the target of TimeoutNow starts an election, and does not lose it for lack of entries.',
+    paper: 'dissertation §3.10',
+    broken: '{0} handed over to {1}, which did not become leader of term {2}',
+    unless: whyMayStall,
   },
 ]

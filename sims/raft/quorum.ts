@@ -1,17 +1,18 @@
 // What a leader knows of its majority: each heartbeat round is numbered, and a round that a majority acknowledged
 // proves that no newer leader was elected before it was sent. Reads, leases and CheckQuorum stand on it.
 
-import { majority, type RaftCtx, type State, settingsOf } from './state.ts'
+import { reachedByQuorum } from './configuration.ts'
+import { type RaftCtx, type State, settingsOf } from './state.ts'
 
 /** A new leader has heard from nobody yet. */
-export function freshRounds(state: State, ctx: RaftCtx): void {
+export function freshRounds(state: State): void {
   const { memory } = state
   memory.round = 0
   memory.quorumRound = 0
   memory.leaseRound = 0
   memory.leaseFromUs = -1
   memory.leaseUntilUs = -1
-  for (const peer of ctx.peers) memory.ackedRound[peer] = 0
+  memory.hasSentTimeoutNow = false
 }
 
 export function beginRound(state: State, ctx: RaftCtx): void {
@@ -24,10 +25,8 @@ export function beginRound(state: State, ctx: RaftCtx): void {
 
 /** Has a majority acknowledged this round, or a later one? */
 export function isAcked(state: State, round: number, ctx: RaftCtx): boolean {
-  const { ackedRound } = state.memory
-  let count = 1
-  for (const peer of ctx.peers) if (ackedRound[peer]! >= round) count++
-  return count >= majority(ctx)
+  const { configuration, ackedRound } = state.memory
+  return reachedByQuorum(configuration, ackedRound, round, ctx) >= round
 }
 
 /** Dissertation §6.4.1: the lease runs from the moment its round was sent. */
@@ -47,6 +46,8 @@ function leaseTermUs(ctx: RaftCtx): number {
 
 /** Where the election timeout has been made shorter since, followers wait no longer than that. */
 export function hasLease({ memory }: State, ctx: RaftCtx): boolean {
+  // Voters do not wait for a successor. TimeoutNow may arrive however late, so there is no more lease in this term.
+  if (memory.hasSentTimeoutNow && ctx.broken.keepsLease !== true) return false
   return ctx.now() < Math.min(memory.leaseUntilUs, memory.leaseFromUs + leaseTermUs(ctx))
 }
 

@@ -20,18 +20,29 @@
 // makes sure that it still leads, by a round of heartbeats, and answers from its state machine (§6.4 of the
 // dissertation). Settings add PreVote and CheckQuorum (§9.6, §6.2), and two quicker, less safe kinds of read.
 //
-// How to read on, with Figure 2 beside you:
-//   messages.ts     the RPCs                      state.ts        the state, and what a log can be asked
-//   roles.ts        Rules for Servers, Figure 4   election.ts     §5.2, §5.4.1, PreVote
-//   replication.ts  §5.3, §5.4.2                  apply.ts        applying, and the state machine in machine.ts
-//   requests.ts     §8, commands                  reads.ts        §8, reads; quorum.ts for rounds and leases
-//   observer/       Figure 3, checked             rules.ts        the rules that can be left out
+// A server may replace the front of its log by a snapshot, which the leader sends to whoever needs entries that are gone
+// (§7). Who votes is itself an entry of the log, so members change while the cluster works (§6).
 //
-// Left for later: snapshots (§7) will let the log begin after index 0, which only the log functions of state.ts
-// know, and will save machine.ts as it stands. Membership change (§6) will make `majority` in state.ts and
-// `ctx.peers` depend on the latest configuration entry in the log.
+// How to read on, with Figure 2 beside you:
+//   messages.ts     the RPCs                      state.ts          the state; log.ts for what a log can be asked
+//   roles.ts        Rules for Servers, Figure 4   election.ts       §5.2, §5.4.1, PreVote
+//   replication.ts  §5.3, §5.4.2, the leader      follower.ts       §5.3, the follower
+//   progress.ts     what each follower is sent    apply.ts          applying, and the state machine in machine.ts
+//   requests.ts     §8, commands                  reads.ts          §8, reads; quorum.ts for rounds and leases
+//   snapshots.ts    §7                            followerReads.ts  reads at followers
+//   membership.ts   §6, changing members          configuration.ts  who they are, and what a majority is
+//   transfer.ts     handing leadership over       operator.ts       the client that asks for these two
+//   observer/       Figure 3, checked             rules.ts          the rules that can be left out
 
 import type { NodeId, Process } from '../../src/engine/process.ts'
+import {
+  adoptConfiguration,
+  decidesAlone,
+  isBarred,
+  isMember,
+  mayStand,
+  ownConfigurationAt,
+} from './configuration.ts'
 import {
   askAgain,
   disregards,
@@ -41,41 +52,64 @@ import {
   onRequestPreVoteReply,
   onRequestVote,
   onRequestVoteReply,
+  onTimeoutNow,
   resign,
 } from './election.ts'
-import type { RaftMessage, ServerMessage } from './messages.ts'
+import { onAppendEntries } from './follower.ts'
+import { advanceFollowerReads, onFollowerQuery, onReadIndexReply } from './followerReads.ts'
+import { lastLogIndex } from './log.ts'
+import { advanceChange, onChangeRequest } from './membership.ts'
+import type { AdminRequest, RaftMessage, ServerMessage } from './messages.ts'
+import { trackMembers } from './progress.ts'
 import { hearsMajority } from './quorum.ts'
-import { advanceReads, onClientQuery } from './reads.ts'
-import { advanceCommitIndex, onAppendEntries, onAppendEntriesReply, onHeartbeatTimer } from './replication.ts'
+import { advanceReads, onClientQuery, onReadIndex } from './reads.ts'
+import {
+  advanceCommitIndex,
+  onAppendEntriesReply,
+  onHeartbeatTimer,
+  onInstallSnapshotReply,
+  onOwnEntriesSynced,
+} from './replication.ts'
 import { onClientRequest } from './requests.ts'
-import { adoptTerm } from './roles.ts'
+import { adoptTerm, answerOperator } from './roles.ts'
+import { compact, loadSnapshot, onInstallSnapshot, saveSnapshotLate } from './snapshots.ts'
 import {
   type Disk,
   freshMemory,
   type Memory,
-  majority,
   type RaftCtx,
   resetElectionTimer,
   type State,
   settingsOf,
 } from './state.ts'
+import { advanceTransfer, onTransferRequest, onTransferTimer } from './transfer.ts'
 
 export const raft: Process<Disk, Memory, RaftMessage> = {
   name: 'server',
 
-  format: () => ({ currentTerm: 0, votedFor: null, log: [] }),
+  format: (isReplacement) => ({
+    currentTerm: 0,
+    votedFor: null,
+    log: [],
+    ...(isReplacement && { isReplacement }),
+  }),
 
   /** §5.2: "when servers start up, they begin as followers". */
   boot(disk, ctx) {
     if (ctx.broken.voteNotPersisted === true) ctx.write('votedFor', null)
     if (ctx.broken.forgetsLog === true) ctx.truncate('log', 0)
     if (disk.currentTerm > 0) ctx.note('restarted', disk.currentTerm, disk.votedFor, disk.log.length)
-    resetElectionTimer(ctx)
-    return freshMemory(ctx.now())
+    if (disk.snapshot !== undefined) ctx.note('snapshotLoaded', disk.snapshot.lastIndex)
+    const state = { disk, memory: freshMemory(ctx.now(), ownConfigurationAt(disk, lastLogIndex(disk), ctx)) }
+    loadSnapshot(state)
+    if (isBarred(disk, ctx)) ctx.note('barred')
+    else if (mayStand(state, ctx)) resetElectionTimer(ctx)
+    return state.memory
   },
 
   onMessage(state, from, message, ctx) {
     receive(state, from, message, ctx)
+    proceed(state, ctx)
     ctx.sync() // whatever was written and not promised to anyone goes to disk as well
   },
 
@@ -84,24 +118,51 @@ export const raft: Process<Disk, Memory, RaftMessage> = {
     if (timer === 'retry') onRetryTimer(state, ctx)
     if (timer === 'heartbeat') onHeartbeatTimer(state, ctx)
     if (timer === 'quorum') onQuorumTimer(state, ctx)
+    if (timer === 'compact') compact(state, ctx)
+    if (timer === 'transfer') onTransferTimer(state, ctx)
+    proceed(state, ctx)
     ctx.sync()
   },
 
   onOrder(state, order, ctx) {
-    if (order.name === 'timeout') onElectionTimeout(state, ctx, 'told')
+    if (isBarred(state.disk, ctx)) ctx.note('barred')
+    else if (order.name === 'compact') compact(state, ctx)
+    else if (order.name === 'timeout') onElectionTimeout(state, ctx, 'told')
     else ctx.note('orderUnknown', order.name)
     ctx.sync()
   },
 
-  /** Where one server decides alone, its own disk is the majority. */
   onSynced(state, ctx) {
-    if (majority(ctx) > 1 || !ctx.isSynced) return
-    onOwnVoteSynced(state, ctx)
-    // Who has just become leader has written again: the entry that opens its term.
-    if (state.memory.role !== 'leader' || !ctx.isSynced) return
-    advanceCommitIndex(state, ctx)
-    advanceReads(state, ctx)
+    const { memory } = state
+    if (memory.isAheadOfDisk) onOwnEntriesSynced(state, ctx)
+    else if (ctx.isSynced && decidesAlone(state, ctx)) decideAlone(state, ctx)
+    if (memory.reads.length > 0 && (memory.isAheadOfDisk || ctx.isSynced)) advanceReads(state, ctx)
+    if (memory.unsavedSnapshot !== null) saveSnapshotLate(state, memory.unsavedSnapshot, ctx)
+    proceed(state, ctx)
   },
+}
+
+/** Where one server decides alone, its own disk is the majority. */
+function decideAlone(state: State, ctx: RaftCtx): void {
+  onOwnVoteSynced(state, ctx)
+  // Who has just become leader has written again: the entry that opens its term.
+  if (state.memory.role === 'leader' && ctx.isSynced) advanceCommitIndex(state, ctx)
+}
+
+/** What waits for a condition and not for one message is looked at after every event. */
+function proceed(state: State, ctx: RaftCtx): void {
+  const { memory } = state
+  if (memory.configuration.index < memory.lastChangeIndex) adoptLate(state, ctx)
+  if (memory.followerReads.length > 0) advanceFollowerReads(state, ctx)
+  if (memory.role !== 'leader') return
+  if (memory.transfer !== null) advanceTransfer(state, ctx)
+  if (memory.change !== null || memory.lastChangeIndex > 0) advanceChange(state, ctx)
+}
+
+/** Only where the rule `adoptsAtCommit` is left out. */
+function adoptLate(state: State, ctx: RaftCtx): void {
+  adoptConfiguration(state, ctx)
+  if (state.memory.role === 'leader') trackMembers(state, lastLogIndex(state.disk), ctx)
 }
 
 function receive(state: State, from: NodeId, message: RaftMessage, ctx: RaftCtx): void {
@@ -109,7 +170,12 @@ function receive(state: State, from: NodeId, message: RaftMessage, ctx: RaftCtx)
     case 'ClientRequest':
       return onClientRequest(state, from, message, ctx)
     case 'ClientQuery':
-      return onClientQuery(state, from, message, ctx)
+      return readsAsFollower(state, ctx)
+        ? onFollowerQuery(state, from, message)
+        : onClientQuery(state, from, message, ctx)
+    case 'AdminRequest':
+      return onAdminRequest(state, from, message, ctx)
+    case 'AdminReply':
     case 'ClientReply':
       return
     default:
@@ -117,10 +183,25 @@ function receive(state: State, from: NodeId, message: RaftMessage, ctx: RaftCtx)
   }
 }
 
+function readsAsFollower({ memory }: State, ctx: RaftCtx): boolean {
+  return memory.role === 'follower' && memory.leader !== null && settingsOf(ctx).reads === 'follower'
+}
+
+function onAdminRequest(state: State, client: NodeId, m: AdminRequest, ctx: RaftCtx): void {
+  if (state.memory.role !== 'leader')
+    answerOperator(state, { client, sequenceNum: m.sequenceNum }, 'NOT_LEADER', ctx)
+  else if (m.op === 'transfer') onTransferRequest(state, client, m, ctx)
+  else onChangeRequest(state, client, m, ctx)
+}
+
 function receiveFromServer(state: State, from: NodeId, message: ServerMessage, ctx: RaftCtx): void {
+  if (state.disk.isReplacement === true && isBarred(state.disk, ctx)) return ctx.note('barred')
   if (message.type === 'RequestVote' && disregards(state, from, message, ctx)) return
   // Rules for Servers, all servers (§5.1).
-  if (message.term > state.disk.currentTerm && isBinding(message)) adoptTerm(state, message.term, from, ctx)
+  if (message.term > state.disk.currentTerm && isBinding(message)) {
+    if (isFromRemoved(state, from, message)) return ctx.note('outsiderIgnored', from, message.term)
+    adoptTerm(state, message.term, from, ctx)
+  }
   switch (message.type) {
     case 'AppendEntries':
       return onAppendEntries(state, from, message, ctx)
@@ -136,6 +217,16 @@ function receiveFromServer(state: State, from: NodeId, message: ServerMessage, c
       return onRequestPreVote(state, from, message, ctx)
     case 'RequestPreVoteReply':
       return onRequestPreVoteReply(state, from, message, ctx)
+    case 'InstallSnapshot':
+      return onInstallSnapshot(state, from, message, ctx)
+    case 'InstallSnapshotReply':
+      return onInstallSnapshotReply(state, from, message, ctx)
+    case 'TimeoutNow':
+      return onTimeoutNow(state, from, message, ctx)
+    case 'ReadIndex':
+      return onReadIndex(state, from, message, ctx)
+    case 'ReadIndexReply':
+      return onReadIndexReply(state, from, message, ctx)
     default:
       return unreachable(message)
   }
@@ -145,6 +236,12 @@ function receiveFromServer(state: State, from: NodeId, message: ServerMessage, c
 function isBinding(message: ServerMessage): boolean {
   if (message.type === 'RequestPreVote') return false
   return message.type !== 'RequestPreVoteReply' || !message.voteGranted
+}
+
+/** A removed server raises its term for ever: its late answers must not depose a leader either. */
+function isFromRemoved({ memory }: State, from: NodeId, { type }: ServerMessage): boolean {
+  const isOfFollower = type.endsWith('Reply') || type === 'ReadIndex'
+  return memory.role === 'leader' && isOfFollower && !isMember(memory.configuration, from)
 }
 
 /** An election that brought nothing yet: asks again those who did not answer (§5.1). */

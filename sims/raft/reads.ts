@@ -3,37 +3,60 @@
 
 import type { NodeId } from '../../src/engine/process.ts'
 import { answer } from './apply.ts'
+import { isMember } from './configuration.ts'
 import { valueAtKey } from './machine.ts'
-import type { ClientQuery } from './messages.ts'
+import type { ClientQuery, ReadIndex } from './messages.ts'
 import { hasLease, isAcked } from './quorum.ts'
-import { broadcastAppendEntries } from './replication.ts'
-import { redirect } from './roles.ts'
-import { type PendingRead, type RaftCtx, type State, settingsOf, termAt } from './state.ts'
+import { broadcastAppendEntries, hasCommittedInTerm } from './replication.ts'
+import { redirect, refuseRead } from './roles.ts'
+import { type PendingRead, type RaftCtx, type State, settingsOf } from './state.ts'
 
 export function onClientQuery(state: State, from: NodeId, m: ClientQuery, ctx: RaftCtx): void {
   const { reads } = settingsOf(ctx)
   if (reads === 'local') return answerUnconfirmed(state, from, m, 'localRead', ctx)
   if (state.memory.role !== 'leader') return redirect(state, from, m.sequenceNum, ctx)
-  const knowsCommits = hasCommittedInTerm(state)
-  if (reads === 'lease' && knowsCommits && hasLease(state, ctx))
+  if (reads === 'lease' && knowsCommits(state, ctx) && hasLease(state, ctx))
     return answerUnconfirmed(state, from, m, 'leaseRead', ctx)
-  if (state.memory.reads.some((read) => read.client === from && read.sequenceNum === m.sequenceNum)) return
-  beginRead(state, from, m, ctx)
-  if (knowsCommits) broadcastAppendEntries(state, ctx)
+  beginRead(state, { client: from, sequenceNum: m.sequenceNum, key: m.key, readIndex: -1, round: 0 }, ctx)
+}
+
+/** A follower's read is confirmed like any other. A server that gets no entries could wait for its index for ever. */
+export function onReadIndex(
+  state: State,
+  via: NodeId,
+  { client, sequenceNum }: ReadIndex,
+  ctx: RaftCtx,
+): void {
+  const { role, configuration } = state.memory
+  const read = { client, sequenceNum, key: '', readIndex: -1, round: 0, via }
+  if (role === 'leader' && isMember(configuration, via)) beginRead(state, read, ctx)
+  else refuseRead(state, read, ctx)
+}
+
+function knowsCommits(state: State, ctx: RaftCtx): boolean {
+  return hasCommittedInTerm(state) || ctx.broken.readsBeforeNoop === true
+}
+
+/** Step 2 of §6.4: remember commitIndex as readIndex. Step 3: a round of heartbeats that begins later must come back. */
+function beginRead(state: State, read: PendingRead, ctx: RaftCtx): void {
+  const { memory } = state
+  const { client, sequenceNum, key, via } = read
+  if (memory.reads.some((one) => one.client === client && one.sequenceNum === sequenceNum && one.via === via))
+    return
+  if (knowsCommits(state, ctx)) read.readIndex = memory.commitIndex
+  read.round = memory.round + 1
+  const isBatched = settingsOf(ctx).batchReads === true && isConfirming(state)
+  const why = read.readIndex < 0 ? 'termUncommitted' : isBatched ? 'nextRound' : 'confirm'
+  memory.reads.push(read)
+  if (via === undefined) ctx.note('readWaits', client, key, why, Math.max(0, read.readIndex))
+  else ctx.note('readIndexWaits', via, client, why)
+  if (why === 'confirm') broadcastAppendEntries(state, ctx)
   advanceReads(state, ctx)
 }
 
-/** Without an entry of its own term committed, a leader does not know which entries are (§8). */
-function hasCommittedInTerm(state: State): boolean {
-  return termAt(state.disk.log, state.memory.commitIndex) === state.disk.currentTerm
-}
-
-/** Step 2 of §6.4: remember commitIndex as readIndex. Step 3: a round of heartbeats must come back. */
-function beginRead(state: State, client: NodeId, { sequenceNum, key }: ClientQuery, ctx: RaftCtx): void {
-  const { memory } = state
-  const readIndex = hasCommittedInTerm(state) ? memory.commitIndex : -1
-  memory.reads.push({ client, sequenceNum, key, readIndex, round: memory.round + 1 })
-  ctx.note('readWaits', client, key, readIndex < 0 ? 'termUncommitted' : 'confirm', Math.max(0, readIndex))
+/** A round is under way for some read. */
+function isConfirming({ memory }: State): boolean {
+  return memory.reads.some(({ readIndex, round }) => readIndex >= 0 && round <= memory.round)
 }
 
 /** Something was committed or acknowledged: which reads can go on? */
@@ -46,6 +69,10 @@ export function advanceReads(state: State, ctx: RaftCtx): void {
     else open.push(read)
   }
   state.memory.reads = open
+  // Those that came during a round share the next one.
+  if (open.length === 0 || open[0]!.readIndex < 0 || isConfirming(state)) return
+  ctx.note('readsBatched', open.length)
+  broadcastAppendEntries(state, ctx)
 }
 
 /** Step 1 of §6.4: reads that came before the no-op was committed take their readIndex now. */
@@ -62,11 +89,16 @@ function startWaitingReads(state: State, ctx: RaftCtx): void {
 
 /** Steps 4 and 5: the state machine is at least as far as readIndex, since what is committed is applied at once. */
 function answerRead(state: State, read: PendingRead, ctx: RaftCtx): void {
-  ctx.note('readConfirmed', read.client, read.key, read.readIndex)
-  answer(read.client, read.sequenceNum, valueAtKey(state.memory.machine.values, read.key), ctx)
+  const { client, sequenceNum, key, readIndex, via } = read
+  if (via === undefined) {
+    ctx.note('readConfirmed', client, key, readIndex)
+    return answer(state, client, sequenceNum, valueAtKey(state.memory.machine.values, key), ctx)
+  }
+  ctx.note('readIndexGiven', via, readIndex)
+  ctx.send(via, { type: 'ReadIndexReply', term: state.disk.currentTerm, client, sequenceNum, readIndex })
 }
 
 function answerUnconfirmed(state: State, from: NodeId, m: ClientQuery, code: string, ctx: RaftCtx): void {
   ctx.note(code, from, m.key, state.memory.lastApplied)
-  answer(from, m.sequenceNum, valueAtKey(state.memory.machine.values, m.key), ctx)
+  answer(state, from, m.sequenceNum, valueAtKey(state.memory.machine.values, m.key), ctx)
 }

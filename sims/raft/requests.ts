@@ -3,19 +3,38 @@
 
 import type { NodeId } from '../../src/engine/process.ts'
 import { answer, scalar } from './apply.ts'
+import { lastIndexThatFits, lastLogIndex } from './log.ts'
+import { isRegistered } from './machine.ts'
 import type { ClientRequest } from './messages.ts'
 import { appendToLog, broadcastAppendEntries } from './replication.ts'
 import { redirect } from './roles.ts'
-import { lastLogIndex, type RaftCtx, type State } from './state.ts'
+import type { RaftCtx, State } from './state.ts'
+import { transferToBest } from './transfer.ts'
 
 export function onClientRequest(state: State, from: NodeId, m: ClientRequest, ctx: RaftCtx): void {
   if (state.memory.role !== 'leader') return redirect(state, from, m.sequenceNum, ctx)
   if (ctx.broken.noDedup !== true && isExecutedBefore(state, from, m, ctx)) return
+  if (isRejected(state, from, m, ctx)) return
   const { op, key, value, expect, clientId, sequenceNum } = m
   awaitAnswer(state, from, m)
-  appendToLog(state, { op, key, value, expect, clientId, sequenceNum }, ctx)
-  ctx.note('proposed', lastLogIndex(state.disk.log), key, scalar(value), from)
+  const command = { op, key, value, expect, clientId, sequenceNum }
+  const isTimed = op === 'register' || isRegistered(clientId)
+  appendToLog(state, isTimed ? { ...command, timeUs: ctx.wallNow() } : command, ctx)
+  if (op === 'register') ctx.note('registerProposed', lastLogIndex(state.disk), from)
+  else ctx.note('proposed', lastLogIndex(state.disk), key, scalar(value), from)
   broadcastAppendEntries(state, ctx)
+}
+
+/** A leader that hands over appends nothing, or its successor would never be up to date. One with a full disk hands over. */
+function isRejected(state: State, from: NodeId, { sequenceNum }: ClientRequest, ctx: RaftCtx): boolean {
+  const { disk, memory } = state
+  const isFull = lastLogIndex(disk) >= lastIndexThatFits(disk, ctx)
+  if (!isFull && (memory.transfer === null || ctx.broken.transfersEarly === true)) return false
+  ctx.note('writeRejected', from, isFull ? 'noRoom' : 'transferring')
+  if (memory.transfer === null) transferToBest(state, ctx)
+  const leaderHint = memory.transfer?.target ?? null
+  ctx.send(from, { type: 'ClientReply', sequenceNum, status: 'NOT_LEADER', response: null, leaderHint })
+  return true
 }
 
 /** §8: "if it receives a command whose serial number has already been executed, it responds immediately". */
@@ -27,7 +46,7 @@ function isExecutedBefore(state: State, from: NodeId, m: ClientRequest, ctx: Raf
   }
   if (session !== undefined && m.sequenceNum === session.sequenceNum) {
     ctx.note('duplicateRequest', from, m.sequenceNum, 'executed')
-    answer(from, m.sequenceNum, session.response, ctx)
+    answer(state, from, m.sequenceNum, session.response, ctx)
     return true
   }
   return false // perhaps it is in the log and not applied yet; then it stands there twice and takes effect once

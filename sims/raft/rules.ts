@@ -1,6 +1,7 @@
 // The rules that can be left out, each with the promise that breaks without it.
 
 import type { RuleSwitch } from '../../src/sim/define.ts'
+import { traps } from './traps.ts'
 
 export const rules: readonly RuleSwitch[] = [
   {
@@ -73,4 +74,5 @@ export const rules: readonly RuleSwitch[] = [
     breaks: 'exactlyOnce',
     paper: '§8',
   },
+  ...traps,
 ]

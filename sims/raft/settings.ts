@@ -10,7 +10,14 @@ export interface RaftSettings {
   readonly heartbeatUs: number
   readonly preVote: boolean
   readonly checkQuorum: boolean
-  readonly reads: 'readIndex' | 'lease' | 'local'
+  readonly reads: 'readIndex' | 'lease' | 'local' | 'follower'
+  readonly batchReads: boolean
+  readonly pipelineDepth: number
+  readonly parallelDisk: boolean
+  readonly snapshotAfter: number
+  readonly trailingEntries: number
+  readonly keysPerChunk: number
+  readonly sessionTtlUs: number
   readonly maxEntriesPerMessage: number
   readonly latencyMinUs: number
   readonly latencyMaxUs: number
@@ -80,6 +87,10 @@ export const settings: readonly SettingSpec[] = [
       { value: 'readIndex', title: 'ReadIndex: the leader first confirms with a majority that it leads' },
       { value: 'lease', title: 'Lease: the leader trusts its clock (unsafe if clocks drift)' },
       { value: 'local', title: 'Local: any server answers from its own copy (stale reads)' },
+      {
+        value: 'follower',
+        title: 'Follower reads: any member answers, after it asked the leader for a read index',
+      },
     ],
     help: 'How servers answer a read without writing it to the log.',
   },
@@ -91,6 +102,65 @@ export const settings: readonly SettingSpec[] = [
     min: 1,
     max: MOST_ENTRIES_PER_MESSAGE,
     help: 'The leader sends missing entries in batches of this size.',
+  },
+  {
+    key: 'batchReads',
+    title: 'Batch reads',
+    type: 'switch',
+    default: false,
+    help: 'Reads that arrive during a heartbeat round share the next one. That saves messages, and each waits a little longer.',
+  },
+  {
+    key: 'pipelineDepth',
+    title: 'Pipelining: messages under way',
+    type: 'count',
+    default: 0,
+    min: 0,
+    max: 64,
+    help: 'The leader sends each entry once, with so many messages unanswered at most. 0: every message repeats what is not acknowledged.',
+  },
+  {
+    key: 'parallelDisk',
+    title: 'Leader writes its disk in parallel',
+    type: 'switch',
+    default: false,
+    help: 'The leader sends entries before they are on its own disk. Its copy counts only when it is durable.',
+  },
+  {
+    key: 'snapshotAfter',
+    title: 'Snapshot after so many entries',
+    type: 'count',
+    default: 0,
+    min: 0,
+    max: 100_000,
+    help: 'Each server saves its state and discards the entries that led to it. 0: never, and logs grow for ever.',
+  },
+  {
+    key: 'trailingEntries',
+    title: 'Entries kept behind a snapshot',
+    type: 'count',
+    default: 0,
+    min: 0,
+    max: 100_000,
+    help: 'A follower that lacks no more than these gets entries, not the whole snapshot.',
+  },
+  {
+    key: 'keysPerChunk',
+    title: 'Keys per snapshot chunk',
+    type: 'count',
+    default: 16,
+    min: 1,
+    max: 1000,
+    help: 'A snapshot is sent in chunks of this size, one after the other.',
+  },
+  {
+    key: 'sessionTtlUs',
+    title: 'Sessions expire after',
+    type: 'time',
+    default: 0,
+    min: 0,
+    max: 600_000 * MS,
+    help: 'Clients register a session, which servers forget after so long without a write. 0: sessions are kept for ever.',
   },
   common('latencyMinUs'),
   common('latencyMaxUs'),

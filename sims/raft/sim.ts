@@ -9,13 +9,14 @@ import { before } from './before.ts'
 import { client } from './client.ts'
 import { deposedLeader } from './faultPlans/deposedLeader.ts'
 import { leaseVotes } from './faultPlans/leaseVotes.ts'
+import { operations } from './faultPlans/operations.ts'
 import { restartedVoters } from './faultPlans/restartedVoters.ts'
 import { observer } from './observer/observer.ts'
 import { own } from './own.ts'
 import { invariants } from './promises.ts'
 import { raft } from './raft.ts'
 import { rules } from './rules.ts'
-import { topology } from './scenarios/cluster.ts'
+import { topology, withSpares } from './scenarios/cluster.ts'
 import { scenarios } from './scenarios/index.ts'
 import { settings } from './settings.ts'
 import { arrival, describe, look } from './view/describe.ts'
@@ -88,7 +89,14 @@ export const sim = defineSim({
     diskSyncUs: [200, 1_000, 30_000],
     electionMaxUs: [200_000, 300_000, 600_000],
     heartbeatUs: [20_000, 50_000],
-    reads: ['readIndex', 'readIndex', 'lease'],
+    reads: ['readIndex', 'follower', 'lease'],
+    batchReads: [false, true],
+    pipelineDepth: [0, 0, 1, 4],
+    parallelDisk: [false, false, true],
+    snapshotAfter: [0, 0, 1, 8, 50],
+    trailingEntries: [0, 0, 3],
+    keysPerChunk: [1, 16],
+    sessionTtlUs: [0, 0, 300_000, 2_000_000],
   },
   corners: [{}, {}, quickFailover],
   chaosTopologies: [
@@ -101,8 +109,14 @@ export const sim = defineSim({
     topology(3, 3),
     topology(4, 2),
     topology(7, 3),
+    topology(9, 2),
+    withSpares(1, 2, 2),
+    withSpares(3, 2, 3),
+    withSpares(4, 2, 2),
+    withSpares(5, 3, 2),
   ],
   faultPlans: [deposedLeader, leaseVotes, restartedVoters],
+  chaosOperations: operations,
   settings,
   rules,
   invariants,

@@ -1,22 +1,23 @@
 // A server's state as in Figure 2: persistent on disk, volatile in memory, and what only candidates and leaders use.
-// The log counts from 1 as in the paper; only this file knows that the array counts from 0, which is also the one
-// place to change for logs that begin after a snapshot (§7).
 
 import type { Json } from '../../src/engine/json.ts'
 import type { Ctx, NodeId, NodeState } from '../../src/engine/process.ts'
 import { freshMachine, type Machine } from './machine.ts'
-import type { RaftMessage } from './messages.ts'
+import type { InstallSnapshot, RaftMessage } from './messages.ts'
 import type { RaftSettings } from './settings.ts'
 
 /** A command for the state machine, and the client's serial number (§8). */
 export interface Command {
-  readonly op: 'noop' | 'write' | 'cas' | 'append'
+  readonly op: 'noop' | 'configure' | 'register' | 'write' | 'cas' | 'append'
   readonly key: string
+  /** For configure: the members. For register: how long the session lasts without a request, µs. */
   readonly value: Json
   /** For cas: the value that must be there. */
   readonly expect: Json
   readonly clientId: string
   readonly sequenceNum: number
+  /** The leader's clock, where sessions expire: all servers go by it (dissertation §6.3). */
+  readonly timeUs?: number
 }
 
 /** §8: what a leader opens its term with. */
@@ -27,13 +28,39 @@ export interface Entry extends Command {
   readonly term: number
 }
 
+/** §6. A type and no interface, since an entry holds it as its value. */
+export type Members = {
+  readonly voters: readonly NodeId[]
+  /** In a joint configuration, the voters of the old one. One that is to become a learner votes while it is here. */
+  readonly outgoing: readonly NodeId[]
+  /** They get the log, and count nowhere. */
+  readonly learners: readonly NodeId[]
+}
+
+/** With the index of its entry; 0 for the founders. */
+export type Configuration = Members & { readonly index: number }
+
+/** §7: what the entries up to an index have led to. Frozen. */
+export interface Snapshot {
+  readonly lastIndex: number
+  readonly lastTerm: number
+  readonly configuration: Configuration
+  readonly machine: Machine
+}
+
 /** Persistent state on all servers, updated on stable storage before answering. */
 export interface Disk {
   /** Latest term this server has seen. */
   readonly currentTerm: number
   /** Whom it voted for in that term. */
   readonly votedFor: NodeId | null
+  /** Read it through log.ts. */
   readonly log: readonly Entry[]
+  readonly snapshot?: Snapshot
+  /** The last entry that is gone from the log: the snapshot's last, or one before it. */
+  readonly compacted?: { readonly index: number; readonly term: number }
+  /** It stands in the place of a lost one, and lacks the record that the founding of a cluster leaves on a disk. */
+  readonly isReplacement?: true
 }
 
 /** Figure 4; preCandidate is the dissertation's §9.6. */
@@ -55,6 +82,54 @@ export interface PendingRead {
   readIndex: number
   /** The heartbeat round that must be acknowledged by a majority. */
   round: number
+  /** The follower that asks for the index, and answers the client itself. */
+  readonly via?: NodeId
+}
+
+export interface FollowerRead extends Omit<PendingRead, 'round' | 'via'> {
+  /** The term whose leader was asked for the index; 0 before. */
+  askedTerm: number
+}
+
+/** See progress.ts. */
+export type Progress =
+  | { readonly mode: 'probe' }
+  /** `inFlight`: the last index of each message that is not answered. */
+  | { readonly mode: 'replicate'; inFlight: number[] }
+  | {
+      readonly mode: 'snapshot'
+      readonly snapshot: Snapshot
+      readonly offset: number
+      readonly sentUs: number
+    }
+
+/** Who waits for the answer to an AdminRequest. */
+export interface Operator {
+  readonly client: NodeId
+  readonly sequenceNum: number
+}
+
+/** A membership change under way. */
+export interface Change extends Operator {
+  readonly goal: Members
+  readonly isJoint: boolean
+  catchUp: {
+    readonly round: number
+    /** The round ends when the newcomers have this entry. */
+    readonly lastIndex: number
+    readonly beganUs: number
+    /** How far they are, and since when. */
+    readonly position: string
+    readonly movedUs: number
+  } | null
+}
+
+export interface Transfer {
+  readonly target: NodeId
+  /** Null where the leader decided it itself. */
+  readonly operator: Operator | null
+  /** TimeoutNow has been sent. */
+  isSent: boolean
 }
 
 export interface Memory {
@@ -69,12 +144,33 @@ export interface Memory {
   commitIndex: number
   lastApplied: number
   machine: Machine
+  /** The one in force, and the index of the latest in the log. Both follow from the disk. */
+  configuration: Configuration
+  lastChangeIndex: number
+  /** From whom it last learnt of a higher term. */
+  termFrom: NodeId | null
+  /** Only where the rule `compactsInTwoSyncs` is left out. */
+  unsavedSnapshot: Snapshot | null
+
+  // Volatile state on followers
+  /** The chunks of a snapshot so far. */
+  incoming: {
+    readonly term: number
+    readonly lastIndex: number
+    readonly data: InstallSnapshot['data']
+  } | null
+  followerReads: FollowerRead[]
 
   // Volatile state on candidates
   /** Answers so far: true granted, false refused. */
   votes: Record<NodeId, boolean>
+  /** It stands because the leader told it to. */
+  isSuccessor: boolean
 
   // Volatile state on leaders, made anew by each election
+  /** Whom it sends to: the other members, and removed ones until their removal is committed. */
+  followers: NodeId[]
+  progress: Record<NodeId, Progress>
   nextIndex: Record<NodeId, number>
   matchIndex: Record<NodeId, number>
   /** Highest entry sent to each follower, so that an answer does not send again what is on its way. */
@@ -93,12 +189,20 @@ export interface Memory {
   /** Requests to be answered when they are applied. */
   waiting: WaitingRequest[]
   reads: PendingRead[]
+  change: Change | null
+  transfer: Transfer | null
+  hasSentTimeoutNow: boolean
+  /** Dissertation §10.2.1: it sends entries before they are on its own disk. */
+  isAheadOfDisk: boolean
+  /** Then: its last durable entry, and the last that the sync under way is known to cover. */
+  syncedIndex: number
+  syncingIndex: number
 }
 
 export type State = NodeState<Disk, Memory>
 export type RaftCtx = Ctx<Disk, RaftMessage>
 
-export function freshMemory(nowUs: number): Memory {
+export function freshMemory(nowUs: number, configuration: Configuration): Memory {
   return {
     role: 'follower',
     leader: null,
@@ -107,7 +211,16 @@ export function freshMemory(nowUs: number): Memory {
     commitIndex: 0,
     lastApplied: 0,
     machine: freshMachine(),
+    configuration,
+    lastChangeIndex: configuration.index,
+    termFrom: null,
+    unsavedSnapshot: null,
+    incoming: null,
+    followerReads: [],
     votes: {},
+    isSuccessor: false,
+    followers: [],
+    progress: {},
     nextIndex: {},
     matchIndex: {},
     sentIndex: {},
@@ -120,41 +233,17 @@ export function freshMemory(nowUs: number): Memory {
     leaseUntilUs: -1,
     waiting: [],
     reads: [],
+    change: null,
+    transfer: null,
+    hasSentTimeoutNow: false,
+    isAheadOfDisk: false,
+    syncedIndex: 0,
+    syncingIndex: 0,
   }
 }
 
-export function settingsOf(ctx: RaftCtx): RaftSettings {
+export function settingsOf(ctx: Pick<RaftCtx, 'settings'>): RaftSettings {
   return ctx.settings as unknown as RaftSettings
-}
-
-export function lastLogIndex(log: readonly Entry[]): number {
-  return log.length
-}
-
-/** Term of the entry at an index; 0 before the first and after the last. */
-export function termAt(log: readonly Entry[], index: number): number {
-  return index < 1 || index > log.length ? 0 : log[index - 1]!.term
-}
-
-export function lastLogTerm(log: readonly Entry[]): number {
-  return log.length === 0 ? 0 : log[log.length - 1]!.term
-}
-
-export function entryAt(log: readonly Entry[], index: number): Entry {
-  return log[index - 1]!
-}
-
-/** Entries from an index on, at most `most` of them. */
-export function entriesFrom(log: readonly Entry[], index: number, most: number): readonly Entry[] {
-  return index > log.length ? NO_ENTRIES : log.slice(index - 1, index - 1 + most)
-}
-
-const NO_ENTRIES: readonly Entry[] = Object.freeze([])
-
-/** A majority of the cluster, oneself included. */
-export function majority(ctx: RaftCtx): number {
-  const needed = Math.floor((ctx.peers.length + 1) / 2) + 1
-  return ctx.broken.quorumTooSmall === true ? Math.max(1, needed - 1) : needed
 }
 
 /**

@@ -2,7 +2,7 @@
 // event: its methods are the same for every node, and so are compiled into the handlers.
 
 import type { DiceVersion } from './dice.ts'
-import { appendItem, truncateLog, writeField } from './disk.ts'
+import { appendItem, discardItems, truncateLog, writeField } from './disk.ts'
 import { farUs } from './distance.ts'
 import { countReading } from './faultImpact.ts'
 import type { Json, Scalar } from './json.ts'
@@ -86,7 +86,11 @@ export class NodeContext implements Ctx {
   }
 
   send(to: NodeId, message: Message): void {
-    send(this.world, this.node, to, message)
+    send(this.world, this.node, to, message, true)
+  }
+
+  sendAtOnce(to: NodeId, message: Message): void {
+    send(this.world, this.node, to, message, false)
   }
 
   setTimer(name: string, delayUs: number): void {
@@ -107,6 +111,10 @@ export class NodeContext implements Ctx {
 
   truncate(key: LogKey<AnyDisk>, length: number): void {
     truncateLog(this.node.diskState, this.node.state.disk, key, length)
+  }
+
+  discard(key: LogKey<AnyDisk>, count: number): void {
+    discardItems(this.node.diskState, this.node.state.disk, key, count)
   }
 
   sync(): void {

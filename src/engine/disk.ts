@@ -10,7 +10,7 @@ type Record_ = Record<string, unknown>
 type Undo =
   | { readonly op: 'write'; readonly key: string; readonly before: unknown }
   | { readonly op: 'append'; readonly key: string }
-  | { readonly op: 'truncate'; readonly key: string; readonly removed: readonly unknown[] }
+  | { readonly op: 'truncate' | 'discard'; readonly key: string; readonly removed: readonly unknown[] }
 
 export interface DiskState {
   /** Writes since the start or the last crash. */
@@ -48,6 +48,13 @@ export function truncateLog(disk: DiskState, record: Record_, key: string, lengt
   disk.writes++
 }
 
+export function discardItems(disk: DiskState, record: Record_, key: string, count: number): void {
+  const removed = (record[key] as unknown[]).splice(0, count)
+  if (removed.length === 0) return
+  disk.journal.push({ op: 'discard', key, removed })
+  disk.writes++
+}
+
 /** What was written up to `writes` is durable: it can no longer be undone. */
 export function markDurable(disk: DiskState, writes: number): void {
   const newer = disk.writes - writes
@@ -66,6 +73,7 @@ function undo(record: Record_, entry: Undo): void {
   if (entry.op === 'write' && entry.before === undefined) delete record[entry.key]
   else if (entry.op === 'write') record[entry.key] = entry.before
   else if (entry.op === 'append') (record[entry.key] as unknown[]).pop()
+  else if (entry.op === 'discard') record[entry.key] = entry.removed.concat(record[entry.key])
   else (record[entry.key] as unknown[]).push(...entry.removed)
 }
 

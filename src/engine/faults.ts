@@ -143,7 +143,7 @@ function crash(world: World, id: string, command: Of<'crash'>, node: Node): void
 }
 
 function wipe(node: Node): void {
-  node.state = { disk: ownRecord(node.code.format()), memory: node.state.memory }
+  node.state = { disk: ownRecord(node.code.format(true)), memory: node.state.memory }
   Object.assign(node.diskState, freshDisk())
 }
 

@@ -48,6 +48,8 @@ export interface WorldView {
   readonly faults: readonly ActiveFault[]
   /** When a fault last began or ended, or something else was changed from outside. */
   readonly disturbedUs: number
+  /** For each log on a node's disk: how many of its leading items a crash would leave. */
+  unsynced(id: NodeId): { readonly syncedLengths: Readonly<Record<string, number>> }
   /** What distance adds to a message at most, one way; nothing when left out. */
   readonly farthestUs?: number
 }

@@ -26,7 +26,7 @@ export interface Order {
 
 /**
  * A node's state. `disk` survives a crash as far as it was synced and is changed only through
- * `ctx.write/append/truncate`; `memory` is destroyed by a crash and may be mutated freely.
+ * `ctx.write/append/truncate/discard`; `memory` is destroyed by a crash and may be mutated freely.
  */
 export interface NodeState<Disk, Memory> {
   readonly disk: Readonly<Disk>
@@ -85,6 +85,8 @@ export interface Ctx<Disk = Record<string, Json>, M extends Message = Message> {
    * nothing is promised to others before it is on disk.
    */
   send(to: NodeId, message: M): void
+  /** Sends a message that promises nothing about this node's disk, and so waits for no sync. */
+  sendAtOnce(to: NodeId, message: M): void
   /** Arms the named timer of this node, `delayUs` on its own clock; one live deadline per name. */
   setTimer(name: string, delayUs: number): void
   clearTimer(name: string): void
@@ -95,6 +97,8 @@ export interface Ctx<Disk = Record<string, Json>, M extends Message = Message> {
   append<K extends LogKey<Disk>>(key: K, item: Item<Disk[K]>): void
   /** Cuts a log on disk to `length` items. */
   truncate(key: LogKey<Disk>, length: number): void
+  /** Removes the first `count` items of a log on disk. */
+  discard(key: LogKey<Disk>, count: number): void
   /** Starts making all writes so far durable. Messages sent from now on wait for it. */
   sync(): void
 
@@ -120,8 +124,8 @@ export interface Process<Disk, Memory, M extends Message = Message> {
    * no waiting. Left out: nothing takes time.
    */
   serviceUs?(message: M, settings: Settings): number
-  /** An empty disk: first start, and after the disk was lost. */
-  format(): Disk
+  /** An empty disk: at the first start, or in the place of one that was lost. */
+  format(isReplacement?: boolean): Disk
   /** Start or restart with what the disk kept: makes the memory anew and arms the first timers. */
   boot(disk: Readonly<Disk>, ctx: Ctx<Disk, M>): Memory
   onMessage(state: NodeState<Disk, Memory>, from: NodeId, message: M, ctx: Ctx<Disk, M>): void

@@ -13,12 +13,13 @@ import type { LossReason } from './trace.ts'
 import type { World } from './world.ts'
 
 /** A process sends: the message leaves now, or when the syncs asked for before it are finished. */
-export function send(world: World, node: Node, to: NodeId, message: Message): void {
+export function send(world: World, node: Node, to: NodeId, message: Message, waitsForDisk: boolean): void {
   const receiver = world.indexOf[to]
   if (receiver === undefined || receiver === node.index) fail(`${node.id} cannot send to ${to}`)
   const sent = world.around ? (JSON.parse(JSON.stringify(message)) as Message) : message
   const { asked, synced } = node.diskState
-  if (asked > synced) node.outbox.push({ to: receiver, message: sent, writes: asked, cause: world.row })
+  if (asked > synced && waitsForDisk)
+    node.outbox.push({ to: receiver, message: sent, writes: asked, cause: world.row })
   else transmit(world, node.index, receiver, sent, world.row)
 }
 

@@ -29,6 +29,8 @@ export interface ChaosOptions {
   readonly chaosCommands?: readonly Command[]
   /** In the place of faults that come by chance. */
   readonly plan?: FaultPlan | null
+  /** Beside faults that come by chance. */
+  readonly operations?: FaultPlan['steps'] | null
   /** What the run begins with, for the plan. */
   readonly settings?: Settings
 }
@@ -95,9 +97,11 @@ const SHAPES = [
 
 /** The interventions of one run of chaos, in order of time. */
 export function chaos(options: ChaosOptions): readonly Intervention[] {
-  const planned = plannedFaults(options)
+  const planned = stepsOf(options.plan?.steps, 'planned', options)
   const list = [
-    ...(planned.length > 0 ? planned : drawFaults(options)),
+    ...(planned.length > 0
+      ? planned
+      : [...drawFaults(options), ...stepsOf(options.operations, 'operator', options)]),
     ...drawCommands(options),
     ...drawRegionFaults(options),
   ]
@@ -136,13 +140,13 @@ export function drawPlan(seed: string, plans: readonly FaultPlan[]): FaultPlan |
   return plans.length > 0 && dice.unit() < 1 / 3 ? dice.pick(plans) : null
 }
 
-function plannedFaults({ plan = null, settings = {}, ...options }: ChaosOptions): Intervention[] {
-  if (plan === null) return []
-  const { seed, servers, everyone, fromUs, untilUs } = options
+function stepsOf(draw: ChaosOptions['operations'], name: string, options: ChaosOptions): Intervention[] {
+  if (!draw) return []
+  const { seed, servers, everyone, settings = {}, fromUs, untilUs } = options
   const clients = everyone.filter((id) => !servers.includes(id))
-  const steps = plan.steps(diceFrom(seed, 'planned faults'), { servers, clients, settings, fromUs, untilUs })
+  const steps = draw(diceFrom(seed, `${name} faults`), { servers, clients, settings, fromUs, untilUs })
   return steps.flatMap(({ atUs, do: command, forUs }, i) => {
-    const id = `planned-${i}`
+    const id = `${name}-${i}`
     const step = { id, atUs, do: command }
     return forUs === undefined ? [step] : [step, healOf(id, atUs + forUs)]
   })

@@ -196,6 +196,8 @@ export interface Sim {
   readonly chaosCommands?: readonly Command[]
   /** Faults at the worst moments: a third of the runs of chaos have one of these plans, and no other faults. */
   readonly faultPlans?: readonly FaultPlan[]
+  /** What operators do in the other runs, where that depends on who is there. */
+  readonly chaosOperations?: FaultPlan['steps']
   readonly actions: readonly ActionSpec[]
   /** What can be done to a node besides what can be done to every one. Nothing when left out. */
   readonly deeds?: (node: NodeView) => readonly Deed[]

@@ -165,7 +165,8 @@ export class Requester<Task extends AnyTask, Memory extends Requesting<Task>, M 
     this.ask(memory, ctx)
   }
 
-  private ask(memory: Memory, ctx: Ctx<ClientDisk, M>): void {
+  /** One more attempt at the operation under way. */
+  ask(memory: Memory, ctx: Ctx<ClientDisk, M>): void {
     memory.attempts++
     memory[this.spec.redirects[0]] = 0
     memory.isBackingOff = false

@@ -3,32 +3,40 @@
 import type { Json } from '../../../src/engine/json.ts'
 import type { NodeView, Report, WorldView } from '../../../src/engine/observer.ts'
 import { scalar } from '../apply.ts'
-import { effect, isSame, valueAtKey } from '../machine.ts'
+import { countOf, majorityOf } from '../configuration.ts'
+import { compactedIndex, entryAt, lastLogIndex } from '../log.ts'
+import { isSame, type Machine, valueAtKey } from '../machine.ts'
 import type { Entry } from '../state.ts'
+import { commit } from './committed.ts'
 import { checkLeadersOfHigherTerms, loseAcked } from './leaderChecks.ts'
-import { at, has, isSameEntry, type Truth } from './truth.ts'
+import { at, has, isSameEntry, type ServerMemo, type Truth } from './truth.ts'
 
 /** A server applied entries: what is applied anywhere is committed. */
 export function onApplied(
   state: Truth,
   world: WorldView,
   view: NodeView,
-  before: number,
+  memo: ServerMemo,
   report: Report,
 ): void {
-  const log: readonly Entry[] = view.disk.log
+  const { disk } = view
+  // What came with a snapshot was not applied entry by entry.
+  const before = Math.max(memo.lastApplied, compactedIndex(disk))
   const { lastApplied } = view.memory
   const known = state.committed.length
+  if (before > known) return report.violate('sameState', view.id, before, 'values')
   for (let index = before + 1; index <= lastApplied; index++) {
-    const entry = log[index - 1]
-    if (entry === undefined) return
-    if (index > state.committed.length) commit(state, entry, view.disk.currentTerm, report)
+    if (index > lastLogIndex(disk)) return
+    const entry = entryAt(disk, index)
+    if (index > state.committed.length) commit(state, entry, disk.currentTerm, world.nowUs, report)
     else checkStateMachineSafety(state, view, entry, index, report)
     checkExactlyOnce(state, view, entry, index, report)
   }
+  if (before > memo.lastApplied) checkValues(state, view, report)
+  if (before > memo.lastApplied || state.timeUs !== null) checkSessions(state, view, report)
   checkMachine(state, view, before, report)
   if (state.committed.length === known) return
-  checkMajority(state, world, view, report)
+  checkMajority(state, world, view, memo, report)
   checkLeadersOfHigherTerms(state, world, view.disk.currentTerm, report)
 }
 
@@ -67,8 +75,31 @@ function checkKey(state: Truth, view: NodeView, index: number, report: Report): 
     report.violate('stateMachineSafety', view.id, index, pair(entry.key, own), pair(entry.key, value))
 }
 
+/** After a snapshot: every key holds what the committed entries up to there have made of it. */
+function checkValues({ latest, committed }: Truth, { id, memory }: NodeView, report: Report): void {
+  for (const key of new Set([...Object.keys(latest), ...Object.keys(memory.machine.values)])) {
+    let index = at(latest, key)
+    while (index > memory.lastApplied) index = committed[index - 1]!.previous
+    if (!isSame(valueAtKey(memory.machine.values, key), committed[index - 1]?.value ?? null))
+      report.violate('sameState', id, memory.lastApplied, 'values')
+  }
+}
+
+function checkSessions({ committed }: Truth, { id, memory }: NodeView, report: Report): void {
+  const { sessions }: Machine = memory.machine
+  const sum = Object.values(sessions).reduce((all, { index }) => all + index, 0)
+  if (sum !== committed[memory.lastApplied - 1]!.sessionSum)
+    report.violate('sameState', id, memory.lastApplied, 'sessions')
+}
+
+const OWN_ENTRIES: Readonly<Record<string, string>> = {
+  noop: 'the empty entry',
+  configure: 'a configuration',
+  register: 'a new session',
+}
+
 function textOf({ op, key, value, term }: Entry): string {
-  return op === 'noop' ? `the empty entry of term ${term}` : `${pair(key, value)} of term ${term}`
+  return `${OWN_ENTRIES[op] ?? pair(key, value)} of term ${term}`
 }
 
 function pair(key: string, value: Json): string {
@@ -76,41 +107,34 @@ function pair(key: string, value: Json): string {
 }
 
 /** §5.3: "committed once the leader that created the entry has replicated it on a majority of the servers". */
-function checkMajority(state: Truth, world: WorldView, view: NodeView, report: Report): void {
+function checkMajority(
+  state: Truth,
+  world: WorldView,
+  view: NodeView,
+  memo: ServerMemo,
+  report: Report,
+): void {
   const index = state.committed.length
   const { entry } = state.committed[index - 1]!
-  let count = 0
-  let copies = 0
-  for (const { process, disk } of world.nodes) {
-    if (process !== 'server') continue
-    count++
-    if (has(disk.log, index, entry)) copies++
+  const isUnsynced =
+    view.memory.isAheadOfDisk &&
+    !memo.wasLiedTo &&
+    index > compactedIndex(view.disk) + world.unsynced(view.id).syncedLengths.log!
+  const hasCopy = (id: string) => {
+    if (id === view.id) return !isUnsynced
+    const { disk } = world.nodes.find((node) => node.id === id)!
+    // No leader can know that a disk was lost after it acknowledged.
+    return has(disk, index, entry) || (disk.isReplacement === true && view.memory.matchIndex[id] >= index)
   }
-  if (2 * copies <= count) report.violate('onMajority', view.id, index, copies, count)
+  for (const voters of [memo.configuration.voters, memo.configuration.outgoing]) {
+    const copies = countOf(voters, hasCopy)
+    if (copies < majorityOf(voters)) report.violate('onMajority', view.id, index, copies, voters.length)
+  }
 }
 
 /** A copy of a request executed before must not be executed: its session still names the first. */
 function checkExactlyOnce(state: Truth, view: NodeView, entry: Entry, index: number, report: Report): void {
-  if (entry.op === 'noop' || state.committed[index - 1]!.isExecuted) return
+  if (!state.committed[index - 1]!.isCopy) return
   if (view.memory.machine.sessions[entry.clientId]?.index === index)
     report.violate('exactlyOnce', view.id, entry.clientId, entry.sequenceNum, index)
-}
-
-/** The entry is committed, whatever happens to it now. */
-function commit(state: Truth, entry: Entry, term: number, report: Report): void {
-  const { committed, executed, latest } = state
-  const index = committed.length + 1
-  const session = executed[entry.clientId]
-  const isExecuted = entry.op !== 'noop' && (session === undefined || entry.sequenceNum > session.sequenceNum)
-  if (!isExecuted) {
-    committed.push(Object.freeze({ entry, term, isExecuted, value: null, previous: 0 }))
-    return
-  }
-  const previous = at(latest, entry.key)
-  const old = previous === 0 ? null : committed[previous - 1]!.value
-  const value = effect(entry, old)
-  committed.push(Object.freeze({ entry, term, isExecuted, value, previous }))
-  executed[entry.clientId] = { sequenceNum: entry.sequenceNum, index }
-  latest[entry.key] = index
-  if (!isSame(old, value)) report.note('truth', entry.key, scalar(value), index)
 }

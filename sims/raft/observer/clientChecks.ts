@@ -40,7 +40,7 @@ function onEnded(
 /** The command must be committed; from now on every client may know of it. */
 function onAcknowledged(state: Truth, operation: Operation, memory: ClientMemory, report: Report): void {
   const { key, value } = operation
-  const session = state.executed[memory.clientId]
+  const session = state.executed[memory.finishedSession]
   if (session === undefined || session.sequenceNum < memory.finishedNum) {
     report.violate('noLostWrite', operation.id, `${key}=${scalar(value)}`, 'the committed log', 0)
     return

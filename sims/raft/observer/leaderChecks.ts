@@ -2,39 +2,38 @@
 
 import type { NodeView, Report, WorldView } from '../../../src/engine/observer.ts'
 import { scalar } from '../apply.ts'
-import type { Entry } from '../state.ts'
 import { has, type ServerMemo, type Truth } from './truth.ts'
 
 /** Figure 3, Leader Append-Only: what stood in its log before this event still stands there. */
-export function checkLeaderAppendOnly(
-  memo: ServerMemo,
-  view: NodeView,
-  log: readonly Entry[],
-  report: Report,
-): void {
-  if (memo.last === null || has(log, memo.length, memo.last)) return
+export function checkLeaderAppendOnly(memo: ServerMemo, view: NodeView, report: Report): void {
+  if (memo.last === null || has(view.disk, memo.length, memo.last)) return
   report.violate('leaderAppendOnly', view.id, view.disk.currentTerm, memo.length)
 }
 
 /** Figure 3, Election Safety and Leader Completeness, at the moment a server becomes leader. */
-export function onElected(state: Truth, view: NodeView, log: readonly Entry[], report: Report): void {
+export function onElected(state: Truth, view: NodeView, report: Report): void {
   const term: number = view.disk.currentTerm
+  state.ledTerm = Math.max(state.ledTerm, term)
   const first = state.leaders[`t${term}`]
   if (first === undefined) state.leaders[`t${term}`] = view.id
   else if (first !== view.id) report.violate('electionSafety', term, first, view.id)
-  checkLeaderCompleteness(state, view, log, report)
+  checkLeaderCompleteness(state, view, report)
 }
 
 /** Entries committed in lower terms are in the leader's log; by Log Matching the last of them will do. */
-function checkLeaderCompleteness(state: Truth, view: NodeView, log: readonly Entry[], report: Report): void {
+function checkLeaderCompleteness(state: Truth, view: NodeView, report: Report): void {
   const term: number = view.disk.currentTerm
   let index = state.committed.length
   while (index > 0 && state.committed[index - 1]!.term >= term) index--
   if (index === 0) return
   const { entry, term: committedIn } = state.committed[index - 1]!
-  if (!has(log, index, entry)) report.violate('leaderCompleteness', view.id, term, index, committedIn)
+  if (!has(view.disk, index, entry)) report.violate('leaderCompleteness', view.id, term, index, committedIn)
   const { ackedIndex } = state
-  if (ackedIndex > 0 && ackedIndex <= index && !has(log, ackedIndex, state.committed[ackedIndex - 1]!.entry))
+  if (
+    ackedIndex > 0 &&
+    ackedIndex <= index &&
+    !has(view.disk, ackedIndex, state.committed[ackedIndex - 1]!.entry)
+  )
     loseAcked(state, view, report)
 }
 
@@ -56,5 +55,5 @@ export function checkLeadersOfHigherTerms(
 ): void {
   for (const view of world.nodes)
     if (view.process === 'server' && view.up && view.disk.currentTerm > term && view.memory.role === 'leader')
-      checkLeaderCompleteness(state, view, view.disk.log, report)
+      checkLeaderCompleteness(state, view, report)
 }

@@ -5,8 +5,10 @@ import type { CommandKind } from '../../../src/engine/intervention.ts'
 import type { NodeView, Report, WorldView } from '../../../src/engine/observer.ts'
 import type { Settings } from '../../../src/engine/process.ts'
 import { atFarthest } from '../../../src/sim/commonSettings.ts'
+import { isMember, reachedByQuorum } from '../configuration.ts'
 import { whyMayStall, whyMayStay } from '../promiseLimits.ts'
 import type { RaftSettings } from '../settings.ts'
+import { lookAtHandover, lookAtJoint, lookAtVacancy, staysOut } from './memberChecks.ts'
 import type { Patience, ServerMemo, Truth } from './truth.ts'
 
 const LOOK_EVERY_US = 50_000
@@ -18,21 +20,31 @@ export function checkLiveness(state: Truth, world: WorldView, report: Report): v
   state.nextLookUs = world.nowUs + LOOK_EVERY_US
   state.patience = longer(state.patience, atFarthest(world).settings)
   const leader = leaderIn(world)
+  // The memos know nothing yet of this event, in which a leader may have stepped down.
+  if (leader === null && !state.servers.some((memo) => memo?.leads)) lookAtVacancy(state, world, report)
+  lookAtHandover(state, world, report)
   for (const [i, memo] of state.servers.entries()) {
     const view = world.nodes[i]!
     if (memo === null || !view.up) continue
     if (leader !== null) lookAtProgress(state, world, view, memo, leader, report)
     lookAtClock(world, view, memo)
-    if (view.memory.role === 'leader') lookAtQuorum(state, world, view, memo, report)
+    if (view.memory.role !== 'leader') continue
+    lookAtQuorum(state, world, view, memo, report)
+    lookAtJoint(view, memo, report)
   }
 }
 
 /** Settings can change while a timer runs that was set by the old ones, so the longest patience so far counts. */
-function longer({ progressUs, quorumUs }: Patience, settings: Settings): Patience {
-  const { electionMinUs, heartbeatUs, latencyMaxUs, diskSyncUs } = settings as unknown as RaftSettings
+function longer({ progressUs, quorumUs, electionUs }: Patience, settings: Settings): Patience {
+  const { electionMinUs, electionMaxUs, heartbeatUs, latencyMaxUs, diskSyncUs } =
+    settings as unknown as RaftSettings
   return {
-    progressUs: Math.max(progressUs, SLACK_US + 3 * heartbeatUs + 20 * (latencyMaxUs + diskSyncUs)),
+    progressUs: Math.max(
+      progressUs,
+      Math.max(SLACK_US, 2 * electionMinUs) + 3 * heartbeatUs + 20 * (latencyMaxUs + diskSyncUs),
+    ),
     quorumUs: Math.max(quorumUs, 2 * electionMinUs),
+    electionUs: Math.max(electionUs, SLACK_US, 20 * Math.max(electionMinUs, electionMaxUs)),
   }
 }
 
@@ -46,7 +58,7 @@ function leaderIn({ nodes }: WorldView): NodeView | null {
   return leader
 }
 
-/** A server gets on if it applies more, or if its leader goes further back to where their logs agree. */
+/** A server gets on if it applies more, gets more of a snapshot, or if its leader goes further back to where their logs agree. */
 function lookAtProgress(
   state: Truth,
   world: WorldView,
@@ -57,10 +69,14 @@ function lookAtProgress(
 ): void {
   const before = memo.progress
   const nextIndex: number = leader.memory.nextIndex[view.id] ?? 0
-  const lacksSome = memo.lastApplied < state.committed.length
-  const isStill = memo.lastApplied === before.lastApplied && nextIndex >= before.nextIndex
+  const received: number = view.memory.incoming?.data.length ?? 0
+  const isServed = isMember(leader.memory.configuration, view.id) && !staysOut(view)
+  const lacksSome = isServed && memo.lastApplied < state.committed.length
+  const isStill =
+    memo.lastApplied === before.lastApplied && nextIndex >= before.nextIndex && received === before.received
   const sinceUs = lacksSome && isStill ? before.sinceUs : world.nowUs
-  memo.progress = { lastApplied: memo.lastApplied, nextIndex, sinceUs }
+  const lowest = sinceUs > state.reignUs && sinceUs < world.nowUs ? before.nextIndex : nextIndex
+  memo.progress = { lastApplied: memo.lastApplied, nextIndex: lowest, received, sinceUs }
   if (world.faults.length > 0 || whyMayStall(world.settings) !== null) return
   if (world.nowUs - Math.max(sinceUs, state.reignUs, world.disturbedUs) > state.patience.progressUs)
     report.violate('catchesUp', view.id, memo.lastApplied, state.committed.length)
@@ -85,14 +101,13 @@ function lookAtQuorum(
 }
 
 /** The latest heartbeat round that a majority acknowledged, the leader included. One server alone acknowledges each. */
-function roundOnMajority({ memory }: NodeView): number {
-  const rounds: number[] = Object.values(memory.ackedRound)
-  const needed = Math.floor((rounds.length + 1) / 2)
-  return needed === 0 ? memory.round : rounds.sort((a, b) => b - a)[needed - 1]!
+function roundOnMajority({ id, memory }: NodeView): number {
+  return reachedByQuorum(memory.configuration, memory.ackedRound, memory.round, { id, broken: {} })
 }
 
 /** A timer that was set on a slow node, or by a clock that drifts, may run out late, also when the fault is over. */
 export function lookAtClock({ faults }: WorldView, { id }: NodeView, memo: ServerMemo): void {
   if (faults.some(({ command }) => UNTIMELY.has(command.kind) && 'node' in command && command.node === id))
     memo.keepsTime = false
+  memo.wasLiedTo ||= faults.some(({ command }) => command.kind === 'lyingDisk' && command.node === id)
 }

@@ -2,17 +2,21 @@
 // Each check is sound: it compares what happened with what was seen, never with what is likely.
 
 import type { NodeView, Observer, Report, WorldView } from '../../../src/engine/observer.ts'
+import { compactedIndex, entryAt, lastLogIndex, termAt } from '../log.ts'
 import { MOST_ENTRIES_PER_MESSAGE } from '../settings.ts'
-import { type Entry, termAt } from '../state.ts'
+import type { Disk } from '../state.ts'
 import { onApplied } from './appliedChecks.ts'
 import { watchClient } from './clientChecks.ts'
 import { checkLeaderAppendOnly, onElected } from './leaderChecks.ts'
 import { checkLiveness, lookAtClock } from './liveness.ts'
+import { checkChange, checkDeposed, configurationOf, watchTransfer } from './memberChecks.ts'
 import { freshServerMemo, isSameEntry, type ServerMemo, type Truth } from './truth.ts'
 
 export const observer: Observer<Truth> = {
   start: (nodes) => ({
-    servers: nodes.map((node) => (node.process === 'server' ? freshServerMemo() : null)),
+    servers: nodes.map((node) =>
+      node.process === 'server' ? freshServerMemo(configurationOf(node, nodes)) : null,
+    ),
     clients: nodes.map((node) =>
       node.process === 'client' ? { finished: -1, operation: -1, floor: 0 } : null,
     ),
@@ -22,12 +26,17 @@ export const observer: Observer<Truth> = {
     latest: {},
     told: {},
     executed: {},
+    sessions: {},
+    timeUs: null,
+    sessionSum: 0,
+    ledTerm: 0,
+    handover: null,
     ackedIndex: 0,
     ackedOperation: -1,
     wrong: [],
     reignUs: 0,
     nextLookUs: 0,
-    patience: { progressUs: 0, quorumUs: 0 },
+    patience: { progressUs: 0, quorumUs: 0, electionUs: 0 },
   }),
 
   after(state, world, node, report) {
@@ -37,6 +46,7 @@ export const observer: Observer<Truth> = {
     const memo = state.servers[node]
     if (memo) {
       if (hasChanged(memo, view)) watchServer(state, world, view, memo, report)
+      if (memo.leads && view.memory.transfer !== null) watchTransfer(state, world, view)
       return
     }
     const clientMemo = state.clients[node]
@@ -46,47 +56,61 @@ export const observer: Observer<Truth> = {
 
 function hasChanged(memo: ServerMemo, view: NodeView): boolean {
   const { disk, memory } = view
-  const log: readonly Entry[] = disk.log
-  if (log.length !== memo.length || disk.currentTerm !== memo.term || view.up !== memo.up) return true
+  const { log }: Disk = disk
+  if (log.length !== memo.length - memo.compacted || disk.currentTerm !== memo.term || view.up !== memo.up)
+    return true
   if (memory === null) return false
   if (memory.lastApplied !== memo.lastApplied || (memory.role === 'leader') !== memo.leads) return true
   return log.length > 0 && log[log.length - 1]!.term !== memo.last!.term
 }
 
 function watchServer(state: Truth, world: WorldView, view: NodeView, memo: ServerMemo, report: Report): void {
-  const log: readonly Entry[] = view.disk.log
+  const disk: Disk = view.disk
   const leads = view.up && view.memory.role === 'leader'
   const lastApplied: number = view.up ? view.memory.lastApplied : 0
-  const changedFrom = view.up === memo.up ? firstChange(state, memo, log) : 1
-  if (leads && memo.up) checkLeaderAppendOnly(memo, view, log, report)
-  checkLogMatching(state, view, log, changedFrom, report)
-  const isElected = leads && !(memo.leads && memo.term === view.disk.currentTerm)
+  const isAnew = view.up !== memo.up || compactedIndex(disk) !== memo.compacted
+  const changedFrom = isAnew ? compactedIndex(disk) + 1 : firstChange(state, memo, disk)
+  if (leads && memo.up) checkLeaderAppendOnly(memo, view, report)
+  checkLogMatching(state, view, changedFrom, report)
+  const isElected = leads && !(memo.leads && memo.term === disk.currentTerm)
   if (isElected) {
-    onElected(state, view, log, report)
+    onElected(state, view, report)
     memo.keepsTime = true
     lookAtClock(world, view, memo)
   }
+  if (memo.leads && !leads && view.up) checkDeposed(state, view, memo, report)
   if (isElected || leads !== memo.leads) state.reignUs = world.nowUs
-  if (lastApplied > memo.lastApplied) onApplied(state, world, view, memo.lastApplied, report)
+  // A leader commits by the configuration that it had, and may then append the next one.
+  if (lastApplied > memo.lastApplied) onApplied(state, world, view, memo, report)
+  if (isAnew || isReconfigured(memo, disk, changedFrom)) {
+    const configuration = configurationOf(view, world.nodes)
+    if (leads && configuration.index > memo.length)
+      checkChange(state, world, view, memo.configuration, configuration, report)
+    memo.configuration = configuration
+  }
   remember(memo, view, leads, lastApplied, changedFrom)
 }
 
+function isReconfigured(memo: ServerMemo, disk: Disk, changedFrom: number): boolean {
+  for (let index = lastLogIndex(disk); index >= changedFrom; index--)
+    if (entryAt(disk, index).op === 'configure') return true
+  return memo.configuration.index >= changedFrom
+}
+
 /** First index whose entry is new. One event changes no more than the end of a log that one message can carry. */
-function firstChange(state: Truth, memo: ServerMemo, log: readonly Entry[]): number {
-  let index = Math.max(1, log.length - MOST_ENTRIES_PER_MESSAGE)
-  while (
-    index <= log.length &&
-    index <= memo.length &&
-    log[index - 1]!.term === knownTerm(state, memo, index)
-  )
-    index++
+function firstChange(state: Truth, memo: ServerMemo, disk: Disk): number {
+  const last = Math.min(lastLogIndex(disk), memo.length)
+  // The very same entry at the old end: the log has only grown.
+  if (last === memo.length && last > memo.compacted && entryAt(disk, last) === memo.last) return last + 1
+  let index = Math.max(memo.compacted + 1, lastLogIndex(disk) - MOST_ENTRIES_PER_MESSAGE)
+  while (index <= last && termAt(disk, index) === knownTerm(state, memo, index)) index++
   return index
 }
 
-function knownTerm(state: Truth, memo: ServerMemo, index: number): number {
+function knownTerm(state: Truth, memo: ServerMemo, index: number): number | undefined {
   return index <= memo.lastApplied
-    ? state.committed[index - 1]!.entry.term
-    : memo.tail[index - memo.lastApplied - 1]!
+    ? state.committed[index - 1]?.entry.term
+    : memo.tail[index - memo.lastApplied - 1]
 }
 
 function remember(
@@ -96,33 +120,29 @@ function remember(
   lastApplied: number,
   changedFrom: number,
 ): void {
-  const log: readonly Entry[] = view.disk.log
-  const isExtended = lastApplied === memo.lastApplied && changedFrom > memo.length && log.length > memo.length
+  const disk: Disk = view.disk
+  const length = lastLogIndex(disk)
+  const isExtended = lastApplied === memo.lastApplied && changedFrom > memo.length && length > memo.length
   const from = isExtended ? memo.length : lastApplied
-  if (!isExtended) memo.tail.length = 0
-  for (let index = from + 1; index <= log.length; index++) memo.tail.push(log[index - 1]!.term)
+  if (!isExtended) memo.tail = []
+  for (let index = from + 1; index <= length; index++) memo.tail.push(termAt(disk, index) ?? 0)
   memo.up = view.up
   memo.leads = leads
-  memo.term = view.disk.currentTerm
+  memo.term = disk.currentTerm
   memo.lastApplied = lastApplied
-  memo.length = log.length
-  memo.last = log[log.length - 1] ?? null
+  memo.compacted = compactedIndex(disk)
+  memo.length = length
+  memo.last = disk.log.at(-1) ?? null
 }
 
 /**
  * Figure 3, Log Matching, by induction: if an index and a term always come with the same command and the same term
  * before it, then two logs that agree on one entry agree on all before it.
  */
-function checkLogMatching(
-  state: Truth,
-  view: NodeView,
-  log: readonly Entry[],
-  from: number,
-  report: Report,
-): void {
-  for (let index = from; index <= log.length; index++) {
-    const entry = log[index - 1]!
-    const prevTerm = termAt(log, index - 1)
+function checkLogMatching(state: Truth, view: NodeView, from: number, report: Report): void {
+  for (let index = from; index <= lastLogIndex(view.disk); index++) {
+    const entry = entryAt(view.disk, index)
+    const prevTerm = termAt(view.disk, index - 1)!
     const first = state.seen[index - 1] ?? null
     let seen = first
     while (seen !== null && seen.entry.term !== entry.term) seen = seen.other

@@ -3,8 +3,9 @@
 
 import type { Json } from '../../../src/engine/json.ts'
 import type { NodeId } from '../../../src/engine/process.ts'
+import { compactedIndex, entryAt, type Log, lastLogIndex } from '../log.ts'
 import { isSame } from '../machine.ts'
-import type { Entry } from '../state.ts'
+import type { Configuration, Entry } from '../state.ts'
 
 /** An entry that some log held, and the term of the entry before it. Frozen; others of that index follow. */
 export interface Seen {
@@ -18,8 +19,12 @@ export interface Committed {
   readonly entry: Entry
   /** Term of the leader that committed it. */
   readonly term: number
-  /** False for no-ops and for copies of requests executed before. */
+  /** False for Raft's own entries, for requests without a session, and for copies of requests executed before. */
   readonly isExecuted: boolean
+  readonly isCopy: boolean
+  readonly atUs: number
+  /** `Truth.sessionSum` after it. */
+  readonly sessionSum: number
   /** What its key holds from then on, and the index of the command before it on that key; 0 for none. */
   readonly value: Json
   readonly previous: number
@@ -30,12 +35,23 @@ export interface ServerMemo {
   leads: boolean
   term: number
   lastApplied: number
+  /** Where its log began and ended. */
+  compacted: number
   length: number
   last: Entry | null
+  /** The latest on its disk, whatever the server makes of it. */
+  configuration: Configuration
+  /** Its disk has lied, so it cannot know what is durable. */
+  wasLiedTo: boolean
   /** Terms of its entries after lastApplied; those before are the committed ones. */
   tail: number[]
-  /** How far it was, and what its leader would send it next, when it was last seen to get on. */
-  progress: { readonly lastApplied: number; readonly nextIndex: number; readonly sinceUs: number }
+  /** How far it was, the farthest that its leader had gone back, and how much of a snapshot it had, when it was last seen to get on. */
+  progress: {
+    readonly lastApplied: number
+    readonly nextIndex: number
+    readonly received: number
+    readonly sinceUs: number
+  }
   /** While it leads: the latest round that a majority acknowledged, and when that was first seen. */
   quorum: { readonly term: number; readonly round: number; readonly sinceUs: number }
   /** Since it began to lead, was it neither paused nor slow, and its clock right? */
@@ -69,6 +85,21 @@ export interface Truth {
   told: Record<string, number>
   /** By client: the latest request executed. */
   executed: Record<string, { readonly sequenceNum: number; readonly index: number }>
+  /** Registered sessions that have not expired, and the time by the log. */
+  sessions: Record<string, { readonly ttlUs: number; readonly activeUs: number }>
+  timeUs: number | null
+  /** The indexes of the latest entries of all sessions, added up: a checksum of them. */
+  sessionSum: number
+  /** The highest term that had a leader. */
+  ledTerm: number
+  /** The latest TimeoutNow, until it is judged. `isBehind`: the target lacked entries of the leader. */
+  handover: {
+    readonly from: NodeId
+    readonly to: NodeId
+    readonly term: number
+    readonly sentUs: number
+    isBehind: boolean
+  } | null
   /** The acknowledged command that is highest in the log, and its operation. */
   ackedIndex: number
   ackedOperation: number
@@ -76,7 +107,7 @@ export interface Truth {
   wrong: Wrong[]
   /** When a server last began to lead, or ceased to. */
   reignUs: number
-  /** When calm.ts is to look again, and how long it waits for what must come about. */
+  /** When liveness.ts is to look again, and how long it waits for what must come about. */
   nextLookUs: number
   patience: Patience
 }
@@ -86,18 +117,23 @@ export interface Patience {
   readonly progressUs: number
   /** For a leader without a majority to step down. */
   readonly quorumUs: number
+  /** For a leader to be elected. */
+  readonly electionUs: number
 }
 
-export function freshServerMemo(): ServerMemo {
+export function freshServerMemo(configuration: Configuration): ServerMemo {
   return {
     up: false,
     leads: false,
     term: 0,
     lastApplied: 0,
+    compacted: 0,
+    configuration,
+    wasLiedTo: false,
     length: 0,
     last: null,
     tail: [],
-    progress: { lastApplied: 0, nextIndex: 0, sinceUs: 0 },
+    progress: { lastApplied: 0, nextIndex: 0, received: 0, sinceUs: 0 },
     quorum: { term: 0, round: 0, sinceUs: 0 },
     keepsTime: true,
   }
@@ -121,6 +157,9 @@ export function isSameEntry(a: Entry, b: Entry): boolean {
   )
 }
 
-export function has(log: readonly Entry[], index: number, entry: Entry): boolean {
-  return index <= log.length && isSameEntry(log[index - 1]!, entry)
+/** In its log, or in its snapshot: `sameState` sees to it that a snapshot is of the committed entries. */
+export function has(disk: Log, index: number, entry: Entry): boolean {
+  return (
+    index <= compactedIndex(disk) || (index <= lastLogIndex(disk) && isSameEntry(entryAt(disk, index), entry))
+  )
 }

@@ -21,6 +21,14 @@ export function topology(serverCount: number, clientCount: number): ScenarioNode
   ]
 }
 
+/** The same with more servers, which run but are no members yet. */
+export function withSpares(founderCount: number, spareCount: number, clientCount: number): ScenarioNode[] {
+  const plan = { founders: servers(founderCount) }
+  return topology(founderCount + spareCount, clientCount).map((node) =>
+    node.process === 'server' ? { ...node, plan } : node,
+  )
+}
+
 /** An entry from before the story began, by a client that is long gone. */
 export function entry(term: number, key: string, value: Json, sequenceNum: number): Json {
   return { term, op: 'write', key, value, expect: null, clientId: 'c0', sequenceNum }

@@ -21,7 +21,7 @@ function details(m: RaftMessage): string {
   switch (m.type) {
     case 'RequestVote':
     case 'RequestPreVote':
-      return `term=${m.term} last=${m.lastLogIndex}/${m.lastLogTerm}`
+      return `term=${m.term} last=${m.lastLogIndex}/${m.lastLogTerm}${'isTransfer' in m ? ' transfer' : ''}`
     case 'RequestVoteReply':
     case 'RequestPreVoteReply':
       return `term=${m.term} granted=${m.voteGranted}`
@@ -30,11 +30,25 @@ function details(m: RaftMessage): string {
     case 'AppendEntriesReply':
       return `term=${m.term} ${m.success ? `match=${m.matchIndex}` : refusalDetails(m)}`
     case 'ClientRequest':
-      return `#${m.sequenceNum} ${m.op} ${m.key}=${shown(m.value)}`
+      return `#${m.sequenceNum} ${m.op}${m.op === 'register' ? '' : ` ${m.key}=${shown(m.value)}`}`
     case 'ClientQuery':
       return `#${m.sequenceNum} read ${m.key}`
     case 'ClientReply':
       return replyDetails(m)
+    case 'InstallSnapshot':
+      return `term=${m.term} last=${m.lastIncludedIndex}/${m.lastIncludedTerm} offset=${m.offset} +${m.data.length}${m.done ? ' done' : ''}`
+    case 'InstallSnapshotReply':
+      return `term=${m.term} ${m.matchIndex > 0 ? `match=${m.matchIndex}` : `offset=${m.offset}`}`
+    case 'TimeoutNow':
+      return `term=${m.term}`
+    case 'ReadIndex':
+      return `term=${m.term} ${m.client}#${m.sequenceNum}`
+    case 'ReadIndexReply':
+      return `term=${m.term} ${m.client}#${m.sequenceNum} ${m.readIndex < 0 ? 'refused' : `index=${m.readIndex}`}`
+    case 'AdminRequest':
+      return `${m.op} ${m.servers}${m.learners === '' ? '' : ` learners=${m.learners}`}`
+    case 'AdminReply':
+      return m.status === 'NOT_LEADER' ? `NOT_LEADER leader=${m.leaderHint ?? '?'}` : m.status
   }
 }
 
@@ -50,7 +64,7 @@ function refusalDetails(m: AppendEntriesReply): string {
 
 function replyDetails(m: ClientReply): string {
   if (m.status === 'NOT_LEADER') return `#${m.sequenceNum} NOT_LEADER leader=${m.leaderHint ?? '?'}`
-  return `#${m.sequenceNum} OK ${shown(m.response)}`
+  return `#${m.sequenceNum} ${m.status} ${shown(m.response)}`
 }
 
 /** A recorded list has lost its items. */
@@ -107,6 +121,18 @@ export function arrival(message: Message, from: NodeId, to: NodeId): string {
       return `${from} asks ${to} for ${m.key} again. ${to} is already working on it`
     case 'ClientReply':
       return `${from} answers ${to}`
+    case 'InstallSnapshot':
+      return `${from} sends ${to} its snapshot up to entry ${m.lastIncludedIndex}`
+    case 'TimeoutNow':
+      return `${from} tells ${to} to start an election`
+    case 'ReadIndex':
+      return `${from} asks ${to} for a read index again. ${to} is already working on it`
+    case 'AdminRequest':
+      return `${from} asks ${to} for a change of the cluster`
+    case 'InstallSnapshotReply':
+    case 'ReadIndexReply':
+    case 'AdminReply':
+      return `${from} answers ${to}, which no longer waits for that`
   }
 }
 

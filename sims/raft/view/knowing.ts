@@ -5,8 +5,10 @@ import type { PictureView } from '../../../src/sim/define.ts'
 import type { Claim, DrawnNode, Heard, Knowing, OwnPast } from '../../../src/sim/knowledge.ts'
 import { hueOf, type OperationPicture, type TablePicture } from '../../../src/sim/picture.ts'
 import { milliseconds } from '../../../src/sim/words.ts'
+import { configurationAt, foundersOf } from '../configuration.ts'
+import { termAt } from '../log.ts'
 import type { ClientQuery, ClientReply, ClientRequest, RaftMessage } from '../messages.ts'
-import { type Disk, type Entry, freshMemory, type Memory, termAt } from '../state.ts'
+import { type Disk, type Entry, freshMemory, type Memory } from '../state.ts'
 import { requestLabel } from './describe.ts'
 import { answer, label, logTable, server, type View } from './picture.ts'
 
@@ -85,6 +87,8 @@ function claim(message: Heard['message']): Claim | null {
     case 'ClientRequest':
     case 'ClientQuery':
       return part('client', 'c', 'follows', `asked: ${requested(m)}`, 0)
+    default:
+      return null
   }
 }
 
@@ -133,7 +137,7 @@ function believed(past: OwnPast, id: string, heard: Heard | null): View {
     up: true,
     paused: false,
     disk: { currentTerm: 0, votedFor: null, log: own.log.slice(0, length) },
-    memory: { ...freshMemory(0), commitIndex },
+    memory: { ...freshMemory(0, configurationAt(own, length, foundersOf(past.self.plan, []))), commitIndex },
     unsyncedWrites: 0,
     syncedLengths: { log: length },
     timers: {},
@@ -159,7 +163,7 @@ function sameUpTo(m: RaftMessage, { log, currentTerm }: Disk): number {
 
 /** Log Matching (§5.3). */
 function agrees(log: readonly Entry[], index: number, term: number): boolean {
-  return index === 0 || (index <= log.length && termAt(log, index) === term)
+  return index === 0 || (index <= log.length && termAt({ log }, index) === term)
 }
 
 // Requests.

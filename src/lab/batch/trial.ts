@@ -137,6 +137,7 @@ function chaosFor(
     chaosOrders: sim.chaosOrders,
     chaosCommands: sim.chaosCommands ?? [],
     plan,
+    operations: sim.chaosOperations ?? null,
     settings,
   })
   // The commands of a system name the nodes of its stories.

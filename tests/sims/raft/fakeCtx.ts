@@ -68,12 +68,14 @@ export function lone(id: string, options: LoneOptions = {}): Lone {
     dice: LATEST_DICE,
     farthestUs: 0,
     nearest: (process) => ctx.group(process),
-    group: () => ['c1'],
+    group: (process) => (process === 'server' ? [id, ...ctx.peers] : ['c1']),
     now: () => self.nowUs,
     wallNow: () => self.nowUs,
     random: () => 0.5,
     randomInteger: (_purpose, min, max) => min + ((draws++ * 37_337) % (max - min + 1)),
     send: (to, message) => void sent.push({ to, message: JSON.parse(JSON.stringify(message)) }),
+    sendAtOnce: (to, message) => ctx.send(to, message),
+    discard: (_key, count) => void log.splice(0, count),
     setTimer: (name, delayUs) => {
       timers[name] = delayUs
     },

@@ -4,9 +4,9 @@
 import type { Message } from '../../../../src/engine/process.ts'
 import { haltOf, isApart, isCut, isOnTheWay, listed } from '../../../../src/sim/obstacles.ts'
 import type { Fact, WhyNotQuestion } from '../../../../src/sim/question.ts'
+import { lastLogTerm, termAt } from '../../log.ts'
 import type { AppendEntries, AppendEntriesReply } from '../../messages.ts'
 import { isSameEntry } from '../../observer/truth.ts'
-import { lastLogTerm, termAt } from '../../state.ts'
 import { hasEntry, type Leader, type Scene, type Server } from './scene.ts'
 
 /** Of a long list of open entries the oldest come first: the later ones wait for them. */
@@ -27,7 +27,7 @@ export function commitQuestions(scene: Scene): readonly WhyNotQuestion[] {
 /** Without a leader: the log that the next one may have. */
 function latestLog(servers: readonly Server[]): Server | null {
   const isLater = (a: Server, b: Server) => {
-    const [x, y] = [lastLogTerm(a.disk.log), lastLogTerm(b.disk.log)]
+    const [x, y] = [lastLogTerm(a.disk), lastLogTerm(b.disk)]
     return x > y || (x === y && a.disk.log.length > b.disk.log.length)
   }
   return servers.reduce<Server | null>(
@@ -37,7 +37,7 @@ function latestLog(servers: readonly Server[]): Server | null {
 }
 
 function openEntry(scene: Scene, holder: Server, index: number): WhyNotQuestion {
-  const term = termAt(holder.disk.log, index)
+  const term = termAt(holder.disk, index)!
   const { leader } = scene
   return {
     id: `commit ${index}/${term}`,
@@ -177,7 +177,7 @@ function rivalEntry(scene: Scene, server: Server): readonly WhyNotQuestion[] {
   const { leader, committed } = scene
   if (leader === null || leader.id === server.id) return []
   const { log } = server.disk
-  const index = log.findIndex((entry, i) => termAt(leader.disk.log, i + 1) !== entry.term) + 1
+  const index = log.findIndex((entry, i) => termAt(leader.disk, i + 1) !== entry.term) + 1
   const entry = log[index - 1]
   const other = committed[index - 1]
   if (entry === undefined || (other !== undefined && isSameEntry(other.entry, entry))) return []
@@ -205,7 +205,7 @@ function rivalFacts(
   term: number,
 ): readonly Fact[] {
   const count = copies(scene, index, term).length
-  const theirs = termAt(leader.disk.log, index)
+  const theirs = termAt(leader.disk, index)
   const { length } = leader.disk.log
   const halt = haltOf(scene.view, server.id)
   return [

@@ -3,7 +3,8 @@
 
 import { haltOf, isApart, isOnTheWay, listed, timerIn } from '../../../../src/sim/obstacles.ts'
 import type { Fact, WhyNotQuestion } from '../../../../src/sim/question.ts'
-import { lastLogTerm, type Memory } from '../../state.ts'
+import { lastLogTerm } from '../../log.ts'
+import type { Memory } from '../../state.ts'
 import type { Scene, Server } from './scene.ts'
 
 type Up = Server & { readonly memory: Memory }
@@ -167,7 +168,7 @@ function refusal({ id, disk, memory }: Up, voter: Server): string {
   if (memory.role === 'preCandidate' && voter.memory?.leader) return `: it follows ${voter.memory.leader}`
   const isGiven = memory.role === 'candidate' && currentTerm === disk.currentTerm && votedFor !== null
   if (isGiven && votedFor !== id) return `: it voted for ${votedFor}`
-  const [theirs, ours] = [lastLogTerm(log), lastLogTerm(disk.log)]
+  const [theirs, ours] = [lastLogTerm({ log }), lastLogTerm(disk)]
   if (theirs > ours) return `: its log ends in term ${theirs}, the log of ${id} in term ${ours}`
   if (theirs === ours && log.length > disk.log.length)
     return `: its log has ${log.length} entries, the log of ${id} ${disk.log.length}`

@@ -3,8 +3,9 @@
 
 import type { NodeId } from '../../../../src/engine/process.ts'
 import type { PictureView } from '../../../../src/sim/define.ts'
+import { termAt } from '../../log.ts'
 import type { Truth } from '../../observer/truth.ts'
-import { type Disk, type Memory, termAt } from '../../state.ts'
+import type { Disk, Memory } from '../../state.ts'
 
 export interface Server {
   readonly id: NodeId
@@ -56,5 +57,5 @@ function leaderOf(servers: readonly Server[]): Leader | null {
 
 /** An entry is known by its index and its term. */
 export function hasEntry({ disk }: Server, index: number, term: number): boolean {
-  return termAt(disk.log, index) === term
+  return termAt(disk, index) === term
 }

@@ -1,0 +1,47 @@
+// What operators do while chaos goes on: they add, remove and replace servers and move the leadership, without knowing who
+// leads or who is a member. Now and then a server crashes in the same moment, or its links are slow in one direction.
+
+import type { Order } from '../../../src/engine/process.ts'
+import type { Dice } from '../../../src/sim/draw.ts'
+import type { Step, Target } from '../../../src/sim/faultPlan.ts'
+import { oneWay } from '../../../src/sim/shapes.ts'
+import { roundTripUs } from './leaders.ts'
+
+export function operations(dice: Dice, target: Target): readonly Step[] {
+  const { servers, clients, fromUs, untilUs } = target
+  if (clients.length === 0 || servers.length < 2) return []
+  const names = dice.pick([
+    ['transfer'],
+    ['add', 'remove'],
+    ['change'],
+    ['add', 'learner', 'promote', 'remove', 'replace', 'change', 'transfer'],
+  ])
+  return Array.from({ length: dice.pick([0, 3, 12, 40]) }, () => {
+    const atUs = dice.integer(fromUs, untilUs)
+    const order = orderOf(dice.pick(names), dice, target)
+    const told: Step = { atUs, do: { kind: 'tell', node: dice.pick(clients), order } }
+    return [told, ...mishaps(atUs, dice, target).filter((step) => step.atUs + step.forUs! < untilUs)]
+  }).flat()
+}
+
+function orderOf(name: string, dice: Dice, { servers }: Target): Order {
+  const some = (share: number) => servers.filter(() => dice.unit() < share)
+  if (name === 'change') return { name, voters: some(0.6), learners: some(0.2) }
+  const server = dice.pick(servers)
+  return name === 'replace'
+    ? { name, server, by: dice.pick(servers.filter((id) => id !== server)) }
+    : { name, server }
+}
+
+function mishaps(atUs: number, dice: Dice, target: Target): readonly Step[] {
+  const node = dice.pick(target.servers)
+  const others = target.servers.filter((id) => id !== node)
+  const when = { atUs: atUs + dice.integer(0, 3 * roundTripUs(target)), forUs: dice.integer(2_000, 600_000) }
+  const latency = { kind: 'constant', us: dice.integer(20_000, 200_000) } as const
+  return dice.pick<readonly Step[]>([
+    [],
+    [],
+    [{ ...when, do: { kind: 'crash', node } }],
+    [{ ...when, do: { kind: 'latency', links: oneWay(others, [node]), latency } }],
+  ])
+}

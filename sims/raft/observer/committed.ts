@@ -1,0 +1,48 @@
+// What the committed entries come to, worked out apart from any server: values, and sessions with their expiry.
+
+import type { Report } from '../../../src/engine/observer.ts'
+import { scalar } from '../apply.ts'
+import { effect, isSame, isWrite, sessionName } from '../machine.ts'
+import type { Entry } from '../state.ts'
+import { at, type Truth } from './truth.ts'
+
+/** The entry is committed, whatever happens to it now. */
+export function commit(state: Truth, entry: Entry, term: number, atUs: number, report: Report): void {
+  const { committed, executed, latest } = state
+  const index = committed.length + 1
+  if (entry.timeUs !== undefined) expire(state, entry.timeUs)
+  if (entry.op === 'register') {
+    state.sessions[sessionName(index)] = { ttlUs: Number(entry.value), activeUs: 0 }
+    touch(state, sessionName(index), -1, index)
+  }
+  const isCopy = isWrite(entry) && entry.sequenceNum <= (executed[entry.clientId]?.sequenceNum ?? -1)
+  const isExecuted =
+    isWrite(entry) && !isCopy && (entry.timeUs === undefined || entry.clientId in state.sessions)
+  const previous = isExecuted ? at(latest, entry.key) : 0
+  const old = previous === 0 ? null : committed[previous - 1]!.value
+  const value = isExecuted ? effect(entry, old) : null
+  if (isExecuted) {
+    touch(state, entry.clientId, entry.sequenceNum, index)
+    latest[entry.key] = index
+  }
+  committed.push(
+    Object.freeze({ entry, term, isExecuted, isCopy, atUs, sessionSum: state.sessionSum, value, previous }),
+  )
+  if (!isSame(old, value)) report.note('truth', entry.key, scalar(value), index)
+}
+
+function touch(state: Truth, id: string, sequenceNum: number, index: number): void {
+  state.sessionSum += index - (state.executed[id]?.index ?? 0)
+  state.executed[id] = { sequenceNum, index }
+  const session = state.sessions[id]
+  if (session !== undefined) state.sessions[id] = { ttlUs: session.ttlUs, activeUs: state.timeUs! }
+}
+
+function expire(state: Truth, timeUs: number): void {
+  state.timeUs = Math.max(state.timeUs ?? timeUs, timeUs)
+  for (const [id, { ttlUs, activeUs }] of Object.entries(state.sessions)) {
+    if (activeUs + ttlUs >= state.timeUs) continue
+    delete state.sessions[id]
+    state.sessionSum -= state.executed[id]!.index
+  }
+}

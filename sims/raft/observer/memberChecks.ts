@@ -1,0 +1,114 @@
+// What is promised of membership changes and of leadership transfer. Configurations are read from the disks, not from what
+// a server believes.
+
+import type { NodeView, Report, WorldView } from '../../../src/engine/observer.ts'
+import { atFarthest } from '../../../src/sim/commonSettings.ts'
+import {
+  configurationAt,
+  foundersOf,
+  isBarred,
+  isJoint,
+  isMember,
+  isQuorum,
+  isVoter,
+} from '../configuration.ts'
+import { lastLogIndex, lastLogTerm, termAt } from '../log.ts'
+import { whyMayNotElect, whyMayStall } from '../promiseLimits.ts'
+import type { Configuration, Memory } from '../state.ts'
+import type { ServerMemo, Truth } from './truth.ts'
+
+export function configurationOf({ disk, plan }: NodeView, nodes: readonly NodeView[]): Configuration {
+  const servers = nodes.filter(({ process }) => process === 'server').map(({ id }) => id)
+  return configurationAt(disk, lastLogIndex(disk), foundersOf(plan, servers))
+}
+
+/** A leader has appended `next`. */
+export function checkChange(
+  state: Truth,
+  world: WorldView,
+  { id, disk, memory }: NodeView,
+  last: Configuration,
+  next: Configuration,
+  report: Report,
+): void {
+  const { commitIndex, matchIndex }: Memory = memory
+  let firstOfTerm = next.index
+  while (termAt(disk, firstOfTerm - 1) === disk.currentTerm) firstOfTerm--
+  const awaited = Math.max(last.index, firstOfTerm)
+  if (awaited > commitIndex) report.violate('changesInTurn', id, next.index, awaited)
+  for (const voter of next.voters.filter((one) => one !== id && !isVoter(last, one))) {
+    const stored = matchIndex[voter] ?? 0
+    const lacked = stored < commitIndex ? state.committed[stored] : undefined
+    if (lacked !== undefined && world.nowUs - lacked.atUs > state.patience.quorumUs)
+      report.violate('readyVoters', id, voter, stored, commitIndex)
+  }
+}
+
+/** A leader has stepped down. It may have been replaced already, or have asked for it. */
+export function checkDeposed(
+  state: Truth,
+  { id, disk, memory }: NodeView,
+  memo: ServerMemo,
+  report: Report,
+): void {
+  const { termFrom, hasSentTimeoutNow }: Memory = memory
+  if (disk.currentTerm === memo.term || state.ledTerm > memo.term || hasSentTimeoutNow) return
+  if (termFrom !== null && !isMember(memo.configuration, termFrom))
+    report.violate('steadyLeader', id, termFrom, disk.currentTerm)
+}
+
+/** Nothing but a transfer holds the last step up, so there is no time to allow for. */
+export function lookAtJoint(
+  { id, disk, memory }: NodeView,
+  { configuration }: ServerMemo,
+  report: Report,
+): void {
+  if (!isJoint(configuration) || memory.lastChangeIndex > configuration.index || memory.transfer !== null)
+    return
+  if (memory.commitIndex >= configuration.index && termAt(disk, memory.commitIndex) === disk.currentTerm)
+    report.violate('leavesJoint', id, configuration.index)
+}
+
+export function watchTransfer(state: Truth, world: WorldView, { id, disk, memory }: NodeView): void {
+  const { transfer, matchIndex }: Memory = memory
+  if (transfer?.isSent !== true) return
+  const term: number = disk.currentTerm
+  if (state.handover?.term !== term)
+    state.handover = { from: id, to: transfer.target, term, sentUs: world.nowUs, isBehind: false }
+  state.handover.isBehind ||= matchIndex[transfer.target]! < lastLogIndex(disk)
+}
+
+/** A rival whose timer runs out just then may win the term: that is no fault of the transfer. */
+export function lookAtHandover(state: Truth, world: WorldView, report: Report): void {
+  if (state.handover === null || world.nowUs - state.handover.sentUs < state.patience.progressUs) return
+  const { from, to, term, sentUs, isBehind } = state.handover
+  state.handover = null
+  if (world.faults.length > 0 || world.disturbedUs >= sentUs || whyMayStall(world.settings) !== null) return
+  const { disk } = world.nodes.find(({ id }) => id === to)!
+  if (state.leaders[`t${term + 1}`] !== to && (isBehind || disk.currentTerm === term))
+    report.violate('handsOver', from, to, term + 1)
+}
+
+/** Nobody leads. Crashed servers do not excuse that, if those that are up could elect one of them. */
+export function lookAtVacancy(state: Truth, world: WorldView, report: Report): void {
+  const vacantUs = world.nowUs - Math.max(state.reignUs, world.disturbedUs)
+  if (vacantUs <= state.patience.electionUs || world.faults.some(({ command }) => command.kind !== 'crash'))
+    return
+  if (whyMayNotElect(atFarthest(world).settings) !== null) return
+  const present = world.nodes.filter((node) => node.process === 'server' && node.up && !staysOut(node))
+  const electable = present.find((node) => {
+    const { configuration } = state.servers[world.nodes.indexOf(node)]!
+    const wouldVote = (id: string) => present.some((voter) => voter.id === id && !isAhead(voter, node))
+    return isVoter(configuration, node.id) && isQuorum(configuration, wouldVote)
+  })
+  if (electable !== undefined) report.violate('leadsAgain', electable.id, Math.floor(vacantUs / 1000))
+}
+
+/** It has lost its disk, and nothing is expected of it. */
+export function staysOut({ disk, plan }: NodeView): boolean {
+  return isBarred(disk, { plan, broken: {} })
+}
+
+function isAhead({ disk: a }: NodeView, { disk: b }: NodeView): boolean {
+  return (lastLogTerm(a) - lastLogTerm(b) || lastLogIndex(a) - lastLogIndex(b)) > 0
+}
