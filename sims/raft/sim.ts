@@ -154,4 +154,5 @@ export const sim = defineSim({
   judged: { before },
   operation: (operation) => ({ label: label(operation), answer: answer(operation) }),
   ...withOwn(scenarios, own),
+  moreScenarios: () => import('./scenarios/more.ts').then(({ moreScenarios }) => moreScenarios),
 })

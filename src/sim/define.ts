@@ -287,6 +287,8 @@ export interface Sim {
   /** Tasks on the runs of its stories; fetched when somebody first wants to practise. */
   readonly practice?: () => Promise<readonly Practice[]>
   readonly scenarios: readonly Scenario[]
+  /** Further stories. The registry adds them to `scenarios` when a link or file names one, or all are asked for. */
+  readonly moreScenarios?: () => Promise<readonly Scenario[]>
 }
 
 export interface Judged {
