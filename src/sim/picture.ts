@@ -147,6 +147,8 @@ export interface CellPicture {
   readonly isOnDisk: boolean
   /** The leader knows this node has it (matchIndex). */
   readonly isMatched: boolean
+  /** Of an entry that changes the members: who they are from here on. */
+  readonly members?: string
 }
 
 export interface TableRowPicture {
@@ -154,6 +156,8 @@ export interface TableRowPicture {
   readonly isUp: boolean
   /** One per column; null where the node has nothing. */
   readonly cells: readonly (CellPicture | null)[]
+  /** The last index that its snapshot covers, and the last that is gone from its log. */
+  readonly snapshot?: { readonly lastIndex: number; readonly goneIndex: number }
   /** A bar stands after this column's index (the commit index); 0 for none. */
   readonly barAfter: number
   /** Printed at the end of the row, under `endTitle`. */

@@ -1,5 +1,6 @@
 // English from codes. A template names its parameters in braces; `{0}` to `{3}` are a note's parameters,
 // `{node}` the node it happened on, `{0:number}` one with a thousands comma, `{time}` a duration in ms made from a µs value: `{0:ms}`.
+// `{3?; learners }` is these words and then the parameter, or nothing where that is empty.
 
 import type { Scalar } from '../engine/json.ts'
 
@@ -21,7 +22,10 @@ export function fill(
   node: string,
   reasons: Words['reasons'],
 ): string {
-  return template.replace(/\{(\w+)(?::(\w+))?\}/g, (whole, name: string, format?: string) => {
+  const chosen = template.replace(/\{(\d)\?([^}]*)\}/g, (_, i: string, before: string) =>
+    params[Number(i)] === '' ? '' : `${before}{${i}}`,
+  )
+  return chosen.replace(/\{(\w+)(?::(\w+))?\}/g, (whole, name: string, format?: string) => {
     const value = name === 'node' ? node : params[Number(name)]
     if (value === undefined) return whole
     return format === undefined ? String(value) : formatted(value, format, node, params, reasons)

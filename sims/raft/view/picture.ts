@@ -12,6 +12,7 @@ import {
 } from '../../../src/sim/picture.ts'
 import { scalar } from '../apply.ts'
 import type { ClientMemory } from '../client.ts'
+import { compactedIndex, entriesFrom, entryAt, lastLogIndex, termAt } from '../log.ts'
 import type { Truth } from '../observer/truth.ts'
 import type { Disk, Entry, Memory, Role } from '../state.ts'
 import { chartOf } from './roleChart.ts'
@@ -159,7 +160,7 @@ export function logTable(view: PictureView, servers: readonly View[]): TablePict
   const longest = Math.max(
     0,
     removed.from - 1 + removed.entries.length,
-    ...servers.map(({ disk }) => disk.log.length),
+    ...servers.map(({ disk }) => lastLogIndex(disk)),
   )
   const hidden = Math.max(0, longest - MOST_COLUMNS)
   const leader = leaderOf(servers)
@@ -186,10 +187,12 @@ const NOTHING: Overwritten = { from: 1, entries: [] }
 /** Entries that this event removed: they are shown struck for as long as the playhead stands here. */
 function overwrittenBy({ before, nodes }: PictureView): Overwritten {
   if (before === null || before.process !== 'server') return NOTHING
-  const was: readonly Entry[] = (before.disk as Disk).log
-  const is: readonly Entry[] = nodes.find(({ id }) => id === before.id)!.disk.log
-  const same = was.findIndex((entry, i) => is[i] === undefined || is[i].term !== entry.term)
-  return same < 0 ? NOTHING : { from: same + 1, entries: was.slice(same) }
+  const was: Disk = before.disk
+  const is: Disk = nodes.find(({ id }) => id === before.id)!.disk
+  for (let from = Math.max(compactedIndex(was), compactedIndex(is)) + 1; from <= lastLogIndex(was); from++)
+    if (termAt(was, from) !== termAt(is, from))
+      return { from, entries: entriesFrom(was, from, was.log.length) }
+  return NOTHING
 }
 
 /** The leader of the highest term is the one whose bookkeeping counts. */
@@ -221,14 +224,14 @@ function row(
 }
 
 function cell(node: View, index: number, leader: View | null, removed: Overwritten): CellPicture | null {
-  const entry: Entry | undefined = node.disk.log[index - 1]
+  const entry: Entry | undefined = entryAt(node.disk, index)
   const struck = removed.entries[index - removed.from]
   if (struck !== undefined && index >= removed.from && entry === undefined)
     return drawn(struck, 'overwritten', false, true, false)
   if (entry === undefined) return null
   const memory: Memory | null = node.memory
   const isCommitted = memory !== null && index <= memory.commitIndex
-  const isOnDisk = index <= (node.syncedLengths.log ?? 0)
+  const isOnDisk = index <= compactedIndex(node.disk) + (node.syncedLengths.log ?? 0)
   const isMatched =
     leader !== null && leader.id !== node.id && ((leader.memory as Memory).matchIndex[node.id] ?? 0) >= index
   return drawn(
@@ -261,5 +264,7 @@ function drawn(
 
 export function entryText({ op, key, value, expect }: Entry): string {
   if (op === 'noop') return 'nop'
+  if (op === 'configure') return 'cfg'
+  if (op === 'register') return 'reg'
   return label({ f: op, key, value: op === 'cas' ? [expect, value] : value })
 }

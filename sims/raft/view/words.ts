@@ -1,6 +1,7 @@
 // English for what servers, clients and the observer note. Each decision says why, and so does each refusal.
 
 import type { Words } from '../../../src/sim/words.ts'
+import { operationWords } from './operationWords.ts'
 
 const notes: Words['notes'] = {
   // Elections
@@ -178,4 +179,9 @@ const timers: Words['timers'] = {
   retry: 'All servers have answered {node}, so it repeats no vote request',
 }
 
-export const words: Words = { notes, reasons, rules, timers }
+export const words: Words = {
+  notes: { ...notes, ...operationWords.notes },
+  reasons: { ...reasons, ...operationWords.reasons },
+  rules: { ...rules, ...operationWords.rules },
+  timers,
+}
