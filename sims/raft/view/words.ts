@@ -40,10 +40,10 @@ const notes: Words['notes'] = {
     'Entry {0} of {node} is from term {1}, the leader’s from term {2}. The rule is off, so {node} keeps its own',
   appendRefused: '{node} rejects the entries of {0}: {1:reason}',
   backsUp: 'The log of {0} does not match there, so {node} goes back and sends from entry {1} on',
-  matched: '{0} has all entries up to {1}. Entry {1} is now on {2} servers, and {3} are needed',
-  committed: 'Entry {0}, from term {1}, is on {2} of {3} servers, so {node} commits it',
+  matched: '{0} has all entries up to {1}. Entry {1} is now on {2} of the voters, and needs {3}',
+  committed: 'Entry {0}, from term {1}, is on {2} of {3} voters, so {node} commits it',
   notCommitted:
-    'Entry {0} is on {3} servers but not committed: it is from term {1}, and {node} leads term {2}',
+    'Entry {0} is on {3} voters but not committed: it is from term {1}, and {node} leads term {2}',
   commitLearned: '{node} learns from {1} that all entries up to {0} are committed',
   applied: '{node} applies entry {0}: {3:reason}',
   appliedMany: '{node} applies entries {0} to {1}',
@@ -92,7 +92,7 @@ const reasons: Words['reasons'] = {
   oldTerm: '{0} is in term {2}, {node} in term {3}',
   alreadyVoted: 'it already voted for {2} in term {3}',
   logTermBehind: 'its own log ends in term {3}, the candidate’s in term {2}',
-  logShorter: 'both logs end in the same term, but its own has {3:entries} and the candidate’s {2}',
+  logShorter: 'both logs end in the same term, but its own at entry {3} and the candidate’s at {2}',
   preVoteOldTerm: 'term {2} would not be new, because {node} is in term {3}',
   leads: 'it is the leader itself',
   heardLeader: 'it heard from its leader {3:ms} ago',
@@ -104,7 +104,7 @@ const reasons: Words['reasons'] = {
   quorumLost: 'No majority has answered for one election timeout',
 
   appendOldTerm: '{0} leads term {2}, and {node} is in term {3}',
-  missing: 'it has no entry {2}, because its log has {3:entries}',
+  missing: 'it has no entry {2}, because its log ends at index {3}',
   otherTerm: 'its own entry {2} is from term {3}, the leader’s from another',
 
   executed: 'it was executed, so {node} only repeats the answer',

@@ -31,7 +31,7 @@ describe('sentences', () => {
       'n3 refuses to vote for n2: its own log ends in term 3, the candidate’s in term 2',
     )
     expect(say('notCommitted', 'n1', 4, 2, 4, 3)).toBe(
-      'Entry 4 is on 3 servers but not committed: it is from term 2, and n1 leads term 4',
+      'Entry 4 is on 3 voters but not committed: it is from term 2, and n1 leads term 4',
     )
     expect(say('candidate', 'n2', 4, 'silence', 184_000)).toBe(
       'n2 has heard no leader for 184 ms, so it becomes a candidate in term 4',
