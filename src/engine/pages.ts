@@ -75,12 +75,12 @@ export class Pages<Page extends object> {
   }
 }
 
-/** A single column of numbers of any size. */
+/** A single column of whole numbers of 32 bits. */
 export class Numbers {
   length = 0
-  private pages = new Pages(() => ({ values: new Float64Array(PAGE_ROWS) }))
+  private pages = new Pages(() => ({ values: new Int32Array(PAGE_ROWS) }))
   /** The page that the next value goes to, unless that one begins a page. */
-  private tail = new Float64Array(0)
+  private tail = new Int32Array(0)
 
   push(value: number): void {
     const at = this.length++ & IN_PAGE

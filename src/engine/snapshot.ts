@@ -11,6 +11,7 @@ import type { Operation, Violation } from './observer.ts'
 import { planUnder } from './plan.ts'
 import type { Plan, Settings } from './process.ts'
 import { createStreams } from './random.ts'
+import { load, save } from './saved.ts'
 import type { StreamState } from './seeding.ts'
 import { eachLink, sentOnLinks } from './transport.ts'
 import type { World } from './world.ts'
@@ -69,8 +70,9 @@ export interface Snapshot {
   readonly disturbedUs: number
   readonly faultImpacts: Readonly<Record<string, FaultImpact>>
   readonly events: readonly SavedEvent[]
+  /** State is in the form of saved.ts: read it through `nodeIn`. */
   readonly nodes: readonly SavedNode[]
-  readonly history: readonly Operation[]
+  readonly history: unknown
   readonly violations: readonly Violation[]
   readonly truth: unknown
 }
@@ -97,9 +99,9 @@ export function snapshotWorld(world: World): Snapshot {
     faultImpacts: clone(world.faultImpacts),
     events: saveEvents(world),
     nodes: world.nodes.map(saveNode),
-    history: clone(world.history),
+    history: save(world.history),
     violations: world.violations.slice(),
-    truth: clone(world.truth),
+    truth: save(world.truth),
   }
 }
 
@@ -117,9 +119,9 @@ export function restoreWorld(world: World, saved: Snapshot): void {
   world.faults = saved.faults.slice()
   world.disturbedUs = saved.disturbedUs
   world.faultImpacts = clone(saved.faultImpacts) as Record<string, FaultImpact>
-  world.history = clone(saved.history) as Operation[]
+  world.history = load(saved.history) as Operation[]
   world.violations = saved.violations.slice()
-  world.truth = clone(saved.truth)
+  world.truth = load(saved.truth)
   world.held = []
   for (const [i, savedNode] of saved.nodes.entries()) {
     const node = world.nodes[i]!
@@ -131,11 +133,17 @@ export function restoreWorld(world: World, saved: Snapshot): void {
   world.isHolding = world.held.length > 0 || saved.faults.some(({ command }) => command.kind === 'hold')
 }
 
+/** A node of a snapshot, to be looked at. */
+export function nodeIn({ nodes }: Snapshot, index: number): SavedNode | undefined {
+  const node = nodes[index]
+  return node && { ...node, disk: load(node.disk), memory: load(node.memory) }
+}
+
 function saveNode(node: Node): SavedNode {
   return {
     ownPlan: node.ownPlan,
-    disk: clone(node.state.disk),
-    memory: clone(node.state.memory),
+    disk: save(node.state.disk),
+    memory: save(node.state.memory),
     diskState: saveDisk(node.diskState),
     timers: node.timers.map((timer) => ({ ...timer })),
     outbox: node.outbox.slice(),
@@ -153,7 +161,7 @@ function saveNode(node: Node): SavedNode {
 function restoreNode(node: Node, saved: SavedNode): void {
   const { disk, memory, timers, outbox, clock, diskState, ...rest } = saved
   Object.assign(node, rest)
-  node.state = { disk: clone(disk) as object, memory: clone(memory) }
+  node.state = { disk: load(disk) as object, memory: load(memory) }
   node.diskState = saveDisk(diskState)
   node.setTimers(timers)
   node.outbox = outbox.slice()

@@ -5,9 +5,10 @@ import { fail } from './assert.ts'
 import { firstWhere } from './firstWhere.ts'
 import type { MessageRef } from './intervention.ts'
 import type { Scalar } from './json.ts'
-import { PackedMessages, Texts } from './packed.ts'
-import { IN_PAGE, Numbers, PAGE_ROWS, Pages } from './pages.ts'
+import { Shapes } from './packed.ts'
+import { IN_PAGE, PAGE_ROWS, Pages } from './pages.ts'
 import type { Message, NodeId } from './process.ts'
+import { Scalars, Texts } from './scalars.ts'
 
 export const ROW_KINDS = ['boot', 'deliver', 'lost', 'timer', 'synced', 'intervention'] as const
 export type RowKind = (typeof ROW_KINDS)[number]
@@ -58,8 +59,8 @@ const rowPage = () => ({
   kind: new Uint8Array(PAGE_ROWS),
   node: new Uint16Array(PAGE_ROWS),
   cause: new Int32Array(PAGE_ROWS),
-  message: new Int32Array(PAGE_ROWS),
-  label: new Int32Array(PAGE_ROWS),
+  /** The message that is delivered or lost; for other kinds the label. */
+  what: new Int32Array(PAGE_ROWS),
   /** Its first note. */
   note: new Int32Array(PAGE_ROWS),
 })
@@ -67,17 +68,17 @@ const rowPage = () => ({
 const messagePage = () => ({
   from: new Uint16Array(PAGE_ROWS),
   to: new Uint16Array(PAGE_ROWS),
-  nth: new Int32Array(PAGE_ROWS),
   sentRow: new Int32Array(PAGE_ROWS),
-  sentBy: new Int32Array(PAGE_ROWS),
-  dueUs: new Float64Array(PAGE_ROWS),
   endRow: new Int32Array(PAGE_ROWS),
   fate: new Uint8Array(PAGE_ROWS),
   fault: new Int32Array(PAGE_ROWS),
   shape: new Uint16Array(PAGE_ROWS),
-  /** Where its fields begin. */
+  /** Where its values begin: the three below, and then its own fields. */
   fields: new Int32Array(PAGE_ROWS),
 })
+
+/** Places among the values of a message: rows it waited for the disk, µs under way, its number on its link. */
+const [WAITED, LATENCY, NTH, FIELDS] = [0, 1, 2, 3]
 
 const notePage = () => ({
   node: new Uint16Array(PAGE_ROWS),
@@ -94,10 +95,11 @@ export class Trace {
   private rowPages = new Pages(rowPage)
   private messagePages = new Pages(messagePage)
   private notePages = new Pages(notePage)
-  private packed = new PackedMessages(this.texts)
-  private noteParams = new Numbers()
-  /** Changed times of arrival, which truncating takes back. */
-  private reschedules: { readonly row: number; readonly id: number; readonly beforeUs: number }[] = []
+  private shapes = new Shapes()
+  private values = new Scalars(this.texts)
+  private noteParams = new Scalars(this.texts)
+  /** Changed times of arrival by message, which truncating takes back. */
+  private reschedules = new Map<number, readonly { readonly row: number; readonly dueUs: number }[]>()
 
   readonly nodeIds: readonly NodeId[]
 
@@ -114,9 +116,7 @@ export class Trace {
     page.kind[i] = kind
     page.node[i] = node
     page.cause[i] = cause
-    page.message[i] = kind === ROW_DELIVER || kind === ROW_LOST ? which : -1
-    // A delivery is labelled by its message.
-    page.label[i] = kind === ROW_DELIVER ? -1 : this.texts.idOf(label)
+    page.what[i] = isOfMessage(kind) ? which : this.texts.idOf(label)
     page.note[i] = this.noteCount
   }
 
@@ -127,10 +127,10 @@ export class Trace {
     page.node[i] = node < 0 ? NO_NODE : node
     page.code[i] = texts.idOf(code)
     page.params[i] = noteParams.length
-    if (a !== undefined) noteParams.push(texts.encode(a))
-    if (b !== undefined) noteParams.push(texts.encode(b))
-    if (c !== undefined) noteParams.push(texts.encode(c))
-    if (d !== undefined) noteParams.push(texts.encode(d))
+    if (a !== undefined) noteParams.push(a)
+    if (b !== undefined) noteParams.push(b)
+    if (c !== undefined) noteParams.push(c)
+    if (d !== undefined) noteParams.push(d)
   }
 
   /** A message leaves in `row`; `by` is the row that sent it, which a disk may have kept waiting. */
@@ -145,19 +145,20 @@ export class Trace {
     message: Message,
   ): void {
     if (id !== this.messages) fail(`message ${id} recorded as number ${this.messages}`)
+    const { values } = this
     const page = this.messagePages.of(id)
     const i = this.messages++ & IN_PAGE
     page.from[i] = from
     page.to[i] = to
-    page.nth[i] = nth
     page.sentRow[i] = row
-    page.sentBy[i] = by
-    page.dueUs[i] = dueUs
     page.endRow[i] = -1
     page.fate[i] = FLYING
     page.fault[i] = -1
-    page.fields[i] = this.packed.length
-    page.shape[i] = this.packed.pack(message)
+    page.fields[i] = values.length
+    values.pushNumber(row - by)
+    values.pushNumber(dueUs - this.atUs(row))
+    values.pushNumber(nth)
+    page.shape[i] = this.shapes.pack(message, values)
   }
 
   delivered(id: number, row: number): void {
@@ -175,9 +176,7 @@ export class Trace {
 
   /** A held or hand-delivered message arrives at another time than it was sent for. */
   rescheduled(id: number, dueUs: number): void {
-    const { dueUs: column } = this.messagePages.own(id)
-    this.reschedules.push({ row: this.rows - 1, id, beforeUs: column[id & IN_PAGE]! })
-    column[id & IN_PAGE] = dueUs
+    this.reschedules.set(id, [...(this.reschedules.get(id) ?? []), { row: this.rows - 1, dueUs }])
   }
 
   // Reading.
@@ -201,13 +200,18 @@ export class Trace {
 
   /** Number of the message delivered or lost; -1 for other kinds. */
   message(row: number): number {
-    return this.rowPages.of(row).message[row & IN_PAGE]!
+    const { kind, what } = this.rowPages.of(row)
+    return isOfMessage(kind[row & IN_PAGE]!) ? what[row & IN_PAGE]! : -1
   }
 
   /** Type of the message delivered, timer name, intervention id or loss reason. */
   label(row: number): string {
-    const label = this.rowPages.of(row).label[row & IN_PAGE]!
-    return label < 0 ? this.typeOf(this.message(row)) : this.texts.textOf(label)
+    const id = this.message(row)
+    if (id < 0) return this.texts.textOf(this.rowPages.of(row).what[row & IN_PAGE]!)
+    const { fate, shape } = this.messagePages.of(id)
+    return this.isLost(id)
+      ? LOSS_REASONS[fate[id & IN_PAGE]! - LOST]!
+      : this.shapes.of(shape[id & IN_PAGE]!).type
   }
 
   /** Index of the row's first note; the next row's first note ends them. */
@@ -219,7 +223,8 @@ export class Trace {
     const node = this.notePages.of(i).node[i & IN_PAGE]!
     const to = this.paramsFrom(i + 1)
     const params: Scalar[] = []
-    for (let p = this.paramsFrom(i); p < to; p++) params.push(this.texts.decode(this.noteParams.get(p)))
+    const values = this.noteParams.seek(this.paramsFrom(i))
+    while (values.cursor < to) params.push(values.read() as Scalar)
     return { node: node === NO_NODE ? '' : this.nodeIds[node]!, code: this.noteCodeAt(i), params }
   }
 
@@ -249,13 +254,13 @@ export class Trace {
     const fault = page.fault[i]!
     const sentRow = page.sentRow[i]!
     return {
-      ref: { from, to, nth: page.nth[i]! },
+      ref: { from, to, nth: this.numberAt(id, NTH) },
       from,
       to,
-      message: this.packed.unpack(page.shape[i]!, page.fields[i]!),
+      message: this.shapes.unpack(page.shape[i]!, this.values.seek(page.fields[i]!, FIELDS)),
       sentRow,
       sentUs: this.atUs(sentRow),
-      arrivesUs: page.dueUs[i]!,
+      arrivesUs: this.dueUs(id),
       endRow: page.endRow[i]!,
       fate: fate === FLYING ? 'flying' : fate === DELIVERED ? 'delivered' : 'lost',
       reason: LOSS_REASONS[fate - LOST] ?? null,
@@ -280,7 +285,7 @@ export class Trace {
 
   /** Row of the event that sent it; it left later if it had to wait for the disk. */
   sentBy(id: number): number {
-    return this.messagePages.of(id).sentBy[id & IN_PAGE]!
+    return this.sentRow(id) - this.numberAt(id, WAITED)
   }
 
   /** Row in which it was delivered or lost; -1 while in flight. */
@@ -294,14 +299,13 @@ export class Trace {
 
   /** When it was to arrive. */
   dueUs(id: number): number {
-    return this.messagePages.of(id).dueUs[id & IN_PAGE]!
+    return this.reschedules.get(id)?.at(-1)?.dueUs ?? this.atUs(this.sentRow(id)) + this.numberAt(id, LATENCY)
   }
 
   /** A field of it that holds a number; NaN where there is none of that name. */
   numberIn(id: number, key: string): number {
-    const page = this.messagePages.of(id)
-    const i = id & IN_PAGE
-    return this.packed.numberOf(page.shape[i]!, page.fields[i]!, key)
+    const place = this.shapes.of(this.messagePages.of(id).shape[id & IN_PAGE]!).keys.indexOf(key)
+    return place < 0 ? Number.NaN : this.numberAt(id, FIELDS + place)
   }
 
   /** Number of the first message that left in this row or later. */
@@ -321,9 +325,10 @@ export class Trace {
     fork.rowPages = this.rowPages.fork(this.rows)
     fork.messagePages = this.messagePages.fork(this.messages)
     fork.notePages = this.notePages.fork(this.noteCount)
-    fork.packed = this.packed.fork()
+    fork.shapes = this.shapes
+    fork.values = this.values.fork()
     fork.noteParams = this.noteParams.fork()
-    fork.reschedules = this.reschedules.slice()
+    fork.reschedules = new Map(this.reschedules)
     fork.rows = this.rows
     fork.messages = this.messages
     fork.noteCount = this.noteCount
@@ -346,7 +351,7 @@ export class Trace {
 
   /** Bytes held by the columns; of pages in `seen`, which other traces hold as well, only once. */
   bytes(seen: Set<object> = new Set()): number {
-    const tables = [this.rowPages, this.messagePages, this.notePages, this.packed, this.noteParams]
+    const tables = [this.rowPages, this.messagePages, this.notePages, this.values, this.noteParams]
     return tables.reduce((sum, table) => sum + table.bytes(seen), 0)
   }
 
@@ -355,28 +360,30 @@ export class Trace {
     return note < this.noteCount ? this.notePages.of(note).params[note & IN_PAGE]! : this.noteParams.length
   }
 
-  private typeOf(id: number): string {
-    return this.packed.typeOf(this.messagePages.of(id).shape[id & IN_PAGE]!)
+  private numberAt(id: number, place: number): number {
+    const value = this.values.seek(this.messagePages.of(id).fields[id & IN_PAGE]!, place).read()
+    return typeof value === 'number' ? value : Number.NaN
   }
 
   private unschedule(rows: number): void {
-    const { reschedules } = this
-    while (reschedules.length > 0 && reschedules[reschedules.length - 1]!.row >= rows) {
-      const { id, beforeUs } = reschedules.pop()!
-      this.messagePages.own(id).dueUs[id & IN_PAGE] = beforeUs
-    }
+    const isKept = ({ row }: { readonly row: number }) => row < rows
+    for (const [id, changes] of this.reschedules) this.reschedules.set(id, changes.filter(isKept))
   }
 
   private truncateMessages(rows: number): void {
     let count = this.messages
     while (count > 0 && this.messagePages.of(count - 1).sentRow[(count - 1) & IN_PAGE]! >= rows) count--
-    if (count < this.messages) this.packed.truncate(this.messagePages.of(count).fields[count & IN_PAGE]!)
+    if (count < this.messages) this.values.truncate(this.messagePages.of(count).fields[count & IN_PAGE]!)
     this.messages = count
     this.messagePages.truncate(count)
     for (let id = 0; id < count; id++) {
       if (this.endRow(id) >= rows) fly(this.messagePages.own(id), id & IN_PAGE)
     }
   }
+}
+
+function isOfMessage(kind: number): boolean {
+  return kind === ROW_DELIVER || kind === ROW_LOST
 }
 
 function fly(page: ReturnType<typeof messagePage>, i: number): void {

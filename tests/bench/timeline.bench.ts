@@ -14,8 +14,9 @@ export function measure(): readonly Figure[] {
   return [...seeking(), ...tracing(), ...memory()]
 }
 
-function record(events: number): Timeline {
-  const timeline = new Timeline(raftSpec({ invariants: true }))
+function record(events: number, snapshotAfter = 0): Timeline {
+  const spec = raftSpec({ invariants: true })
+  const timeline = new Timeline({ ...spec, settings: { ...spec.settings, snapshotAfter } })
   for (let us = 0; timeline.rows < events; us += 1_000_000) timeline.extendTo(us)
   return timeline
 }
@@ -52,10 +53,17 @@ function tracing(): readonly Figure[] {
 }
 
 function memory(): readonly Figure[] {
-  const before = usedMb()
-  const timeline = record(RECORDED)
-  const mb = usedMb() - before
-  const traceMb = timeline.trace.bytes() / 1e6
+  const { mb, traceMb } = held(0)
   const name = `A recorded run of ${RECORDED.toLocaleString('en')} events, checkpoints included`
-  return [below(name, mb, 200, 'MB'), told('… of which the trace', `${traceMb.toFixed(1)} MB`)]
+  return [
+    below(name, mb, 90, 'MB'),
+    told('… of which the trace', `${traceMb.toFixed(1)} MB`),
+    below('The same with a snapshot every 100 entries', held(100).mb, Number(mb.toFixed(1)), 'MB'),
+  ]
+}
+
+function held(snapshotAfter: number): { readonly mb: number; readonly traceMb: number } {
+  const before = usedMb()
+  const timeline = record(RECORDED, snapshotAfter)
+  return { mb: usedMb() - before, traceMb: timeline.trace.bytes() / 1e6 }
 }

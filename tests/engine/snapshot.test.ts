@@ -61,7 +61,7 @@ describe('shared and not shared', () => {
     for (const [i, entry] of saved.disk.log.entries()) expect(entry).toBe(node!.disk.log[i])
     expect(saved.memory.recent[0]).toBe(node!.disk.log[17])
     expect(saved.memory.count).not.toBe(node!.memory.count)
-    expect(snapshot.history[0]).toBe(world.history[0])
+    expect((snapshot.history as unknown[])[0]).toBe(world.history[0])
     expect(snapshot.history).not.toBe(world.history)
     expect(snapshot.truth).not.toBe(world.truth)
   })

@@ -216,7 +216,7 @@ test('a column grows over many pages, and truncated and pushed again holds the n
   expect([column.length, column.get(19_999), column.get(20_000), column.get(39_999)]).toEqual([
     40_000, 19_999, -20_000, -39_999,
   ])
-  expect(column.bytes()).toBe(10 * 4096 * 8)
+  expect(column.bytes()).toBe(10 * 4096 * 4)
 })
 
 test('the trace costs less than a hundred bytes an event', () => {

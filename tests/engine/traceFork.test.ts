@@ -128,10 +128,10 @@ test.each([0, 1, PAGE_ROWS - 1, PAGE_ROWS, PAGE_ROWS + 1, 3 * PAGE_ROWS])(
     const fork = column.fork()
     for (let i = 0; i < PAGE_ROWS + 7; i++) {
       column.push(1000 + i)
-      fork.push(-i)
+      fork.push(-1 - i)
     }
     for (let i = 0; i < length; i++) expect([column.get(i), fork.get(i)]).toEqual([i, i])
     for (let i = 0; i < PAGE_ROWS + 7; i++)
-      expect([column.get(length + i), fork.get(length + i)]).toEqual([1000 + i, -i])
+      expect([column.get(length + i), fork.get(length + i)]).toEqual([1000 + i, -1 - i])
   },
 )

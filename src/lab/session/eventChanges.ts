@@ -2,7 +2,7 @@
 // remembered.
 
 import { planUnder } from '../../engine/plan.ts'
-import type { Snapshot } from '../../engine/snapshot.ts'
+import { nodeIn, type Snapshot } from '../../engine/snapshot.ts'
 import type { Sim } from '../../sim/define.ts'
 import type { NodeView } from '../../sim/engineTypes.ts'
 import { Microscope } from '../frame/inspect.ts'
@@ -52,7 +52,7 @@ export class EventChanges {
 }
 
 function nodeBefore(spec: Timeline['spec'], snapshot: Snapshot, index: number): NodeView | null {
-  const [node, saved] = [spec.nodes[index], snapshot.nodes[index]]
+  const [node, saved] = [spec.nodes[index], nodeIn(snapshot, index)]
   if (node === undefined || saved === undefined) return null
   const { up, paused, ownPlan, disk, memory } = saved
   const plan = planUnder({ id: node.id, ownPlan }, snapshot.faults)

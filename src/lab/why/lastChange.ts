@@ -3,6 +3,7 @@
 
 import { clone } from '../../engine/clone.ts'
 import type { NodeView } from '../../engine/observer.ts'
+import { nodeIn } from '../../engine/snapshot.ts'
 import { createWorld, type World } from '../../engine/world.ts'
 import { isSameJson } from '../../sim/sameJson.ts'
 import type { Checkpoint, Timeline } from '../timeline/timeline.ts'
@@ -42,7 +43,7 @@ export function lastChange(timeline: Timeline, row: number, node: number, field:
 
 /** The latest stretch up to this one that ends with another value than it begins with; -1 for none. */
 function lastThatDiffers(marks: readonly Checkpoint[], from: number, node: number, field: Field): number {
-  const valueAt = (mark: number) => field(marks[mark]!.snapshot.nodes[node]!)
+  const valueAt = (mark: number) => field(nodeIn(marks[mark]!.snapshot, node)!)
   let index = from
   while (index >= 0 && isSameJson(valueAt(index), valueAt(index + 1))) index--
   return index
