@@ -19,8 +19,14 @@ export function applyCommitted(state: State, ctx: RaftCtx): void {
     const entry = entryAt(disk, memory.lastApplied)
     if (entry.timeUs !== undefined) applyInSession(state, entry, memory.lastApplied, isTold, ctx)
     else if (isWrite(entry)) applyEntry(state, entry, memory.lastApplied, isTold, ctx)
+    else if (entry.op === 'configure' && entry.clientId !== '')
+      memory.machine.changes = { ...memory.machine.changes, [entry.clientId]: entry.sequenceNum }
   }
-  // In an event of its own, so that it can be seen, and a fault put before it.
+  compactIfDue(state, ctx)
+}
+
+/** In an event of its own, so that it can be seen, and a fault put before it. A full disk asks too: it applies nothing more. */
+export function compactIfDue({ disk, memory }: State, ctx: RaftCtx): void {
   const { snapshotAfter } = settingsOf(ctx)
   if (snapshotAfter > 0 && memory.lastApplied - (disk.snapshot?.lastIndex ?? 0) >= snapshotAfter)
     ctx.setTimer('compact', 1)

@@ -15,6 +15,7 @@ import {
   onOperatorOrder,
   onOperatorTimer,
 } from './operator.ts'
+import { onRegisterOrder, onRegisterReply, onRegisterTimer, registerRequest } from './register.ts'
 import { settingsOf } from './state.ts'
 
 /** What it was told to do. */
@@ -29,6 +30,8 @@ export interface ClientMemory extends Requesting<Task> {
   redirects: number
   /** The name that its commands carry: its own, or that of a registered session; null while it must register first. */
   session: string | null
+  /** It was told to register, and has no operation under way. */
+  isRegistering: boolean
   /** The session of the latest command that was answered. */
   finishedSession: string
   /** Where followers answer reads: whom it asks first for each. */
@@ -66,6 +69,7 @@ export const client: Process<ClientDisk, ClientMemory, RaftMessage> = {
       ...requesting,
       redirects: 0,
       session,
+      isRegistering: false,
       finishedSession: session,
       reader: first,
       writer: first,
@@ -80,7 +84,8 @@ export const client: Process<ClientDisk, ClientMemory, RaftMessage> = {
   },
 
   onTimer({ memory }, timer, ctx) {
-    if (timer === 'retry') requester.onRetry(memory, ctx)
+    if (timer === 'retry' && memory.isRegistering) onRegisterTimer(memory, ctx)
+    else if (timer === 'retry') requester.onRetry(memory, ctx)
     if (timer === 'operator') onOperatorTimer(memory.operating!, ctx)
     if (timer === 'workload') requester.onWorkload(memory, ctx)
   },
@@ -90,6 +95,7 @@ export const client: Process<ClientDisk, ClientMemory, RaftMessage> = {
       memory.operating ??= freshOperating(memory.server, ctx)
       return onOperatorOrder(memory.operating, order, ctx)
     }
+    if (order.name === 'register') return onRegisterOrder(memory, ctx)
     const task = taskOf(order)
     if (task === null) return ctx.note('orderUnknown', order.name)
     if (ctx.group('server').some((server) => server === order.to)) prefer(memory, task, String(order.to))
@@ -112,6 +118,7 @@ function prefer(memory: ClientMemory, { op }: Task, server: NodeId): void {
 /** A command keeps its session through all retries, whatever becomes of the settings meanwhile. */
 function begin(memory: ClientMemory, task: Task, ctx: ClientCtx): Request {
   const { reads, sessionTtlUs } = settingsOf(ctx)
+  memory.isRegistering = false
   if (reads === 'follower') memory.server = task.op === 'read' ? memory.reader : memory.writer
   if (sessionTtlUs === 0) memory.session = memory.clientId
   else if (memory.session === memory.clientId) memory.session = null
@@ -123,21 +130,19 @@ function historyValue({ op, value, expect }: Task): Json {
   return op === 'cas' ? [expect, value] : value
 }
 
-function messageFor(
-  { clientId, session, sequenceNum }: ClientMemory,
-  task: Task,
-  ctx: ClientCtx,
-): RaftMessage {
+function messageFor(memory: ClientMemory, task: Task, ctx: ClientCtx): RaftMessage {
+  const { session, sequenceNum } = memory
   const { op, key, value, expect } = task
   if (op === 'read') return { type: 'ClientQuery', sequenceNum, key }
   if (session !== null)
     return { type: 'ClientRequest', clientId: session, sequenceNum, op, key, value, expect }
-  const ttlUs = settingsOf(ctx).sessionTtlUs
-  return { type: 'ClientRequest', clientId, sequenceNum, op: 'register', key: '', value: ttlUs, expect: null }
+  return registerRequest(memory, ctx)
 }
 
 function onReply({ memory }: State, from: NodeId, m: ClientReply, ctx: ClientCtx): void {
   const { task } = memory
+  if (memory.isRegistering && m.sequenceNum === memory.sequenceNum)
+    return onRegisterReply(memory, from, m, ctx)
   if (!requester.isAwaited(memory, from, m.sequenceNum, ctx) || task === null) return
   if (m.status === 'NOT_LEADER') {
     requester.onRedirect(memory, from, m.leaderHint === from ? null : m.leaderHint, ctx)

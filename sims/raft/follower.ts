@@ -1,7 +1,7 @@
 // Log replication, the follower's side: the receiver of AppendEntries in Figure 2 (§5.3).
 
 import type { NodeId } from '../../src/engine/process.ts'
-import { applyCommitted } from './apply.ts'
+import { applyCommitted, compactIfDue } from './apply.ts'
 import { adoptConfiguration } from './configuration.ts'
 import { compactedIndex, type Log, lastIndexThatFits, lastLogIndex, termAt, truncateAfter } from './log.ts'
 import type { AppendEntries } from './messages.ts'
@@ -56,7 +56,10 @@ function adoptEntries(state: State, from: NodeId, m: AppendEntries, ctx: RaftCtx
     isReconfigured ||= entries[i]!.op === 'configure'
   }
   if (stored > before) ctx.note('appended', before + 1, stored - before, from)
-  if (stored < lastIndex) ctx.note('diskFull', stored + 1, disk.log.length)
+  if (stored < lastIndex) {
+    ctx.note('diskFull', stored + 1, disk.log.length)
+    compactIfDue(state, ctx)
+  }
   if (isReconfigured) adoptConfiguration(state, ctx)
   return stored
 }

@@ -19,6 +19,8 @@ export interface Machine {
   sessions: Record<string, Session>
   /** The latest time that a leader wrote into an entry. */
   timeUs?: number
+  /** By operator: the serial number of its latest request that changed the members. */
+  changes?: Readonly<Record<string, number>>
 }
 
 export function freshMachine(): Machine {

@@ -16,7 +16,15 @@ import type { AdminReply, AdminRequest } from './messages.ts'
 import { trackMembers, untrack } from './progress.ts'
 import { appendToLog, broadcastAppendEntries, hasCommittedInTerm } from './replication.ts'
 import { answerOperator, becomeFollower } from './roles.ts'
-import { type Change, type Members, NOOP, type RaftCtx, type State, settingsOf } from './state.ts'
+import {
+  type Change,
+  type Members,
+  NOOP,
+  type Operator,
+  type RaftCtx,
+  type State,
+  settingsOf,
+} from './state.ts'
 
 /** §4.2.1: "a fixed number of rounds (such as 10)". */
 const MOST_ROUNDS = 10
@@ -74,6 +82,10 @@ export function advanceChange(state: State, ctx: RaftCtx): void {
   const { change, configuration } = memory
   if (change === null || isSameMembers(change.goal, configuration) || reasonToWait(state, ctx) !== null)
     return
+  if (wasMade(state, change)) {
+    ctx.note('changeRepeated', change.client)
+    return endChange(state, change, 'OK', ctx)
+  }
   const newcomers =
     ctx.broken.addsUnprepared === true
       ? []
@@ -88,8 +100,13 @@ export function advanceChange(state: State, ctx: RaftCtx): void {
     )
   else if (newcomers.length > 0 && !haveCaughtUp(state, change, newcomers, ctx)) return
   else if (change.isJoint)
-    appendConfiguration(state, { ...change.goal, outgoing: configuration.voters }, 'entersJoint', ctx)
-  else appendConfiguration(state, change.goal, 'oneServer', ctx)
+    appendConfiguration(state, { ...change.goal, outgoing: configuration.voters }, 'entersJoint', ctx, change)
+  else appendConfiguration(state, change.goal, 'oneServer', ctx, change)
+}
+
+/** A late copy of a request must not undo what was changed since. Asked when every earlier change is applied. */
+function wasMade({ memory }: State, { client, sequenceNum }: Operator): boolean {
+  return sequenceNum <= (memory.machine.changes?.[client] ?? -1)
 }
 
 /** §4.3: whichever leader finds the joint configuration committed finishes the change. */
@@ -100,8 +117,10 @@ function leaveJoint(state: State, ctx: RaftCtx): void {
   appendConfiguration(state, { ...memory.configuration, outgoing: [] }, 'leavesJoint', ctx)
 }
 
-function appendConfiguration(state: State, members: Members, why: string, ctx: RaftCtx): void {
-  appendToLog(state, { ...NOOP, op: 'configure', value: copyOfMembers(members) }, ctx)
+/** The entry that decides a change names the request, so that later leaders know it too. */
+function appendConfiguration(state: State, members: Members, why: string, ctx: RaftCtx, by?: Operator): void {
+  const request = by && { clientId: by.client, sequenceNum: by.sequenceNum }
+  appendToLog(state, { ...NOOP, ...request, op: 'configure', value: copyOfMembers(members) }, ctx)
   ctx.note('configurationProposed', lastLogIndex(state.disk), why)
   adoptConfiguration(state, ctx)
   trackMembers(state, lastLogIndex(state.disk), ctx)

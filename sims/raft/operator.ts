@@ -48,7 +48,8 @@ export function onOperatorOrder(operating: Operating, order: Order, ctx: ClientC
   const isReplace = order.name === 'replace'
   const named = order.name === 'change' ? listOf(order.voters) : [String(isReplace ? order.by : order.server)]
   const learners = listOf(order.learners)
-  const replaces = isReplace ? String(order.server) : null
+  // A server that is to replace itself stays.
+  const replaces = isReplace && order.server !== order.by ? String(order.server) : null
   const stranger = [...named, ...learners, ...listOf(replaces)].find((id) => !servers.includes(id))
   if (stranger !== undefined) return ctx.note('serverUnknown', order.name, stranger)
   const op = (isReplace ? 'add' : order.name) as Job['op']

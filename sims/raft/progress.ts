@@ -42,6 +42,9 @@ export function sendTo(state: State, to: NodeId, ctx: RaftCtx): void {
   const progress = memory.progress[to]!
   const nextIndex = memory.nextIndex[to]!
   if (progress.mode === 'snapshot') return awaitInstall(state, to, progress, ctx)
+  // Pipelining has been turned off meanwhile.
+  if (progress.mode === 'replicate' && settingsOf(ctx).pipelineDepth === 0)
+    return probeFrom(state, to, memory.matchIndex[to]! + 1, ctx)
   if (nextIndex <= compactedIndex(disk)) return beginInstall(state, to, ctx)
   // With a full window the message is empty. If all before it are lost, its refusal says so.
   const isFull = progress.mode === 'replicate' && !hasRoom(progress, ctx)
@@ -55,9 +58,7 @@ export function sendTo(state: State, to: NodeId, ctx: RaftCtx): void {
 }
 
 function hasRoom(progress: Progress, ctx: RaftCtx): boolean {
-  return (
-    progress.mode === 'replicate' && progress.inFlight.length < Math.max(1, settingsOf(ctx).pipelineDepth)
-  )
+  return progress.mode === 'replicate' && progress.inFlight.length < settingsOf(ctx).pipelineDepth
 }
 
 function sendEntries(

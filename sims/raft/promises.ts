@@ -46,7 +46,7 @@ export const invariants: readonly InvariantSpec[] = [
   {
     id: 'onMajority',
     title: 'A majority stores every committed entry',
-    formal: 'Commitment: when an entry is committed, it is in the logs of a majority of all servers.',
+    formal: 'Commitment: when an entry is committed, it is in the logs of a majority of the voters.',
     paper: '§5.3',
     broken: '{0} committed entry {1}, although only {2} of {3} servers have it',
   },

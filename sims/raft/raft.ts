@@ -65,6 +65,7 @@ import { hearsMajority } from './quorum.ts'
 import { advanceReads, onClientQuery, onReadIndex } from './reads.ts'
 import {
   advanceCommitIndex,
+  countsItselfRemoved,
   onAppendEntriesReply,
   onHeartbeatTimer,
   onInstallSnapshotReply,
@@ -136,6 +137,7 @@ export const raft: Process<Disk, Memory, RaftMessage> = {
     const { memory } = state
     if (memory.isAheadOfDisk) onOwnEntriesSynced(state, ctx)
     else if (ctx.isSynced && decidesAlone(state, ctx)) decideAlone(state, ctx)
+    else if (ctx.isSynced && countsItselfRemoved(state, ctx)) advanceCommitIndex(state, ctx)
     if (memory.reads.length > 0 && (memory.isAheadOfDisk || ctx.isSynced)) advanceReads(state, ctx)
     if (memory.unsavedSnapshot !== null) saveSnapshotLate(state, memory.unsavedSnapshot, ctx)
     proceed(state, ctx)
@@ -188,6 +190,9 @@ function readsAsFollower({ memory }: State, ctx: RaftCtx): boolean {
 }
 
 function onAdminRequest(state: State, client: NodeId, m: AdminRequest, ctx: RaftCtx): void {
+  const { operators } = state.memory
+  if (m.sequenceNum < (operators[client] ?? 0)) return ctx.note('operatorOutdated', client)
+  operators[client] = m.sequenceNum
   if (state.memory.role !== 'leader')
     answerOperator(state, { client, sequenceNum: m.sequenceNum }, 'NOT_LEADER', ctx)
   else if (m.op === 'transfer') onTransferRequest(state, client, m, ctx)

@@ -2,7 +2,7 @@
 
 import type { NodeId } from '../../src/engine/process.ts'
 import { applyCommitted } from './apply.ts'
-import { countOf, isJoint, isVoter, majorityOf, reachedByQuorum } from './configuration.ts'
+import { countOf, decidesAlone, isJoint, isVoter, majorityOf, reachedByQuorum } from './configuration.ts'
 import { type Log, lastLogIndex, termAt } from './log.ts'
 import type { AppendEntriesReply, InstallSnapshotReply } from './messages.ts'
 import { onChunkStored, probeFrom, sendAfter, sendTo } from './progress.ts'
@@ -132,17 +132,29 @@ export function hasCommittedInTerm({ disk, memory }: State): boolean {
 }
 
 /** Dissertation §4.2.2: a leader that removes itself "does not count itself in majorities". */
-function countedMembers({ memory: { configuration, matchIndex } }: State, ctx: RaftCtx): Members {
-  if (ctx.broken.removedCountsItself !== true || isVoter(configuration, ctx.id)) return configuration
+export function countsItselfRemoved({ memory }: State, ctx: RaftCtx): boolean {
+  return (
+    ctx.broken.removedCountsItself === true &&
+    memory.role === 'leader' &&
+    !isVoter(memory.configuration, ctx.id)
+  )
+}
+
+/** Where that rule is left out, its own copy stands for that of the slowest voter. */
+function countedMembers(state: State, ctx: RaftCtx): Members {
+  const { configuration, matchIndex } = state.memory
+  if (!countsItselfRemoved(state, ctx)) return configuration
   const ahead = [...configuration.voters].sort((a, b) => matchIndex[a]! - matchIndex[b]!).slice(1)
   return { ...configuration, voters: [...ahead, ctx.id] }
 }
 
 /** Up to where its own copy counts. If messages wait for its disk, whatever a follower has is durable here. */
-function ownIndex({ disk, memory }: State, ctx: RaftCtx): number {
+function ownIndex(state: State, ctx: RaftCtx): number {
+  const { disk, memory } = state
   if (memory.isAheadOfDisk)
     return ctx.broken.countsUnsynced === true ? lastLogIndex(disk) : memory.syncedIndex
-  return memory.configuration.voters.length > 1 || ctx.isSynced ? lastLogIndex(disk) : memory.commitIndex
+  const isAlone = memory.configuration.voters.length === 1 && decidesAlone(state, ctx)
+  return isAlone && !ctx.isSynced ? memory.commitIndex : lastLogIndex(disk)
 }
 
 function copiesOf(state: State, half: 'voters' | 'outgoing', index: number, ctx: RaftCtx): number {

@@ -2,7 +2,7 @@
 // numbers make them take effect exactly once, however often they are sent.
 
 import type { NodeId } from '../../src/engine/process.ts'
-import { answer, scalar } from './apply.ts'
+import { answer, compactIfDue, scalar } from './apply.ts'
 import { lastIndexThatFits, lastLogIndex } from './log.ts'
 import { isRegistered } from './machine.ts'
 import type { ClientRequest } from './messages.ts'
@@ -31,6 +31,7 @@ function isRejected(state: State, from: NodeId, { sequenceNum }: ClientRequest, 
   const isFull = lastLogIndex(disk) >= lastIndexThatFits(disk, ctx)
   if (!isFull && (memory.transfer === null || ctx.broken.transfersEarly === true)) return false
   ctx.note('writeRejected', from, isFull ? 'noRoom' : 'transferring')
+  if (isFull) compactIfDue(state, ctx)
   if (memory.transfer === null) transferToBest(state, ctx)
   const leaderHint = memory.transfer?.target ?? null
   ctx.send(from, { type: 'ClientReply', sequenceNum, status: 'NOT_LEADER', response: null, leaderHint })

@@ -149,6 +149,8 @@ export interface Memory {
   lastChangeIndex: number
   /** From whom it last learnt of a higher term. */
   termFrom: NodeId | null
+  /** By operator: the highest serial number that it has seen. */
+  operators: Record<NodeId, number>
   /** Only where the rule `compactsInTwoSyncs` is left out. */
   unsavedSnapshot: Snapshot | null
 
@@ -214,6 +216,7 @@ export function freshMemory(nowUs: number, configuration: Configuration): Memory
     configuration,
     lastChangeIndex: configuration.index,
     termFrom: null,
+    operators: {},
     unsavedSnapshot: null,
     incoming: null,
     followerReads: [],

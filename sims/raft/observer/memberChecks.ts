@@ -17,9 +17,13 @@ import { whyMayNotElect, whyMayStall } from '../promiseLimits.ts'
 import type { Configuration, Memory } from '../state.ts'
 import type { ServerMemo, Truth } from './truth.ts'
 
-export function configurationOf({ disk, plan }: NodeView, nodes: readonly NodeView[]): Configuration {
+export function configurationOf(
+  { disk, plan }: NodeView,
+  nodes: readonly NodeView[],
+  upTo = lastLogIndex(disk),
+): Configuration {
   const servers = nodes.filter(({ process }) => process === 'server').map(({ id }) => id)
-  return configurationAt(disk, lastLogIndex(disk), foundersOf(plan, servers))
+  return configurationAt(disk, upTo, foundersOf(plan, servers))
 }
 
 /** A leader has appended `next`. */
@@ -71,17 +75,20 @@ export function lookAtJoint(
 
 export function watchTransfer(state: Truth, world: WorldView, { id, disk, memory }: NodeView): void {
   const { transfer, matchIndex }: Memory = memory
-  if (transfer?.isSent !== true) return
+  // One that began badly is judged, also if the operator has tried again since.
+  if (transfer?.isSent !== true || state.handover?.isBehind === true) return
   const term: number = disk.currentTerm
   if (state.handover?.term !== term)
     state.handover = { from: id, to: transfer.target, term, sentUs: world.nowUs, isBehind: false }
-  state.handover.isBehind ||= matchIndex[transfer.target]! < lastLogIndex(disk)
+  state.handover.isBehind = matchIndex[transfer.target]! < lastLogIndex(disk)
 }
 
 /** A rival whose timer runs out just then may win the term: that is no fault of the transfer. */
 export function lookAtHandover(state: Truth, world: WorldView, report: Report): void {
-  if (state.handover === null || world.nowUs - state.handover.sentUs < state.patience.progressUs) return
+  if (state.handover === null) return
   const { from, to, term, sentUs, isBehind } = state.handover
+  const isDecided = isBehind && state.ledTerm > term
+  if (!isDecided && world.nowUs - sentUs < state.patience.progressUs) return
   state.handover = null
   if (world.faults.length > 0 || world.disturbedUs >= sentUs || whyMayStall(world.settings) !== null) return
   const { disk } = world.nodes.find(({ id }) => id === to)!
@@ -99,7 +106,9 @@ export function lookAtVacancy(state: Truth, world: WorldView, report: Report): v
   const electable = present.find((node) => {
     const { configuration } = state.servers[world.nodes.indexOf(node)]!
     const wouldVote = (id: string) => present.some((voter) => voter.id === id && !isAhead(voter, node))
-    return isVoter(configuration, node.id) && isQuorum(configuration, wouldVote)
+    // A voter that is being removed may be the only one that can win.
+    const before = configurationOf(node, world.nodes, configuration.index - 1)
+    return (isVoter(configuration, node.id) || isVoter(before, node.id)) && isQuorum(configuration, wouldVote)
   })
   if (electable !== undefined) report.violate('leadsAgain', electable.id, Math.floor(vacantUs / 1000))
 }

@@ -14,6 +14,8 @@ import { evenNetwork, steadyDisk } from '../../../src/sim/commonSettings.ts'
 export interface Options {
   readonly seed?: string
   readonly servers?: number
+  /** More servers, which are no members. */
+  readonly spares?: number
   readonly clients?: number
   readonly settings?: Partial<RaftSettings>
   readonly broken?: readonly string[]
@@ -25,13 +27,16 @@ export interface Options {
 }
 
 export function cluster(options: Options = {}): World {
-  const { servers = 3, clients = 1, disks = {}, server = raft } = options
+  const { servers = 3, spares = 0, clients = 1, disks = {}, server = raft } = options
   const names = (letter: string, count: number) =>
     Array.from({ length: count }, (_, i) => `${letter}${i + 1}`)
   const place = (id: string, process: typeof raft | typeof client) =>
     disks[id] === undefined ? { id, process } : { id, process, disk: disks[id] }
   const nodes = [
-    ...names('n', servers).map((id) => place(id, server)),
+    ...names('n', servers + spares).map((id) => ({
+      ...place(id, server),
+      ...(spares > 0 && { plan: { founders: names('n', servers) } }),
+    })),
     ...names('c', clients).map((id) => place(id, client)),
   ]
   return createWorld(

@@ -10,27 +10,31 @@
 //   crash n2              restart n2
 //   run 40ms              stabilize                      for a time; until no message is on its way
 //   state [n1]            log [n1]                       check: the promises
+//   members [n1]          values [n1]                    the configuration in force; the state machine
+//   progress n1           answers                        what a leader knows of each; what clients were told
+//   init … spare=2        compact n1                     more servers that are no members; a snapshot now
+//   learner n4   promote n4   add n4   remove n1   transfer n2   change n1,n4,n5 [learners=n3]
+//        c1 as operator asks the latest leader, unless by=c2 or to=n1 says otherwise
+//   register c1           append c1 x=1 [n2]             a new session; a command that shows if it is executed twice
+//   hold n1 n2 [type]     release n1 n2                  a message waits, and arrives      duplicate n1 n2 [type]
+//   stabilize n1 n2 c1    only what these send to each other arrives, and no time passes
+//   crash n2 loseDisk     slowdisk n1 200ms              room n1 4: its disk holds 4 entries
+//   drift n2 5%           latency n2 n1 140ms            set pipelineDepth=0
+//   repeat 20 read c$ x   with 1 to 20 for $
 //   quiet                 loud                           what is done in between is not told
 //
 // A message is a line; what is noted at it stands under it, and what a node then sends. While many are delivered,
 // what is sent is left out, and so are messages at which nobody notes anything.
 
-import { invariants } from '../../../sims/raft/promises.ts'
 import { sim } from '../../../sims/raft/sim.ts'
-import type { Entry } from '../../../sims/raft/state.ts'
-import { entryText } from '../../../sims/raft/view/picture.ts'
-import { roleOf } from '../../../sims/raft/view/roleChart.ts'
 import { applyIntervention } from '../../../src/engine/faults.ts'
-import type { Command } from '../../../src/engine/intervention.ts'
+import type { Command, MessageAct } from '../../../src/engine/intervention.ts'
 import type { Json } from '../../../src/engine/json.ts'
-import type { NodeView } from '../../../src/engine/observer.ts'
-import type { Trace, TraceMessage } from '../../../src/engine/trace.ts'
 import type { World } from '../../../src/engine/world.ts'
-import { lossReason, sentence } from '../../../src/lab/words/narrate.ts'
 import { readSetting, readTimeUs } from '../../../src/sim/build.ts'
 import { between, oneWay } from '../../../src/sim/shapes.ts'
-import { fill } from '../../../src/sim/words.ts'
-import { cluster, crash, restart, servers, tell } from './cluster.ts'
+import { cluster, leaderOf, restart, servers, tell } from './cluster.ts'
+import { lineOf, REPORTS, rowLines, sentLines } from './textLines.ts'
 
 const SECOND = 1_000_000
 
@@ -47,45 +51,98 @@ const STILL = {
 /** More than any text needs to come to rest. */
 const MOST_EVENTS = 2_000
 
+/** Told also when all else is quiet: the schedule is not what its text says. */
+const NOTHING = 'nothing is on its way'
+const DONE = { drop: 'dropped', hold: 'held', duplicate: 'duplicated' }
+
+type Flight = ReturnType<World['inFlight']>[number]
 type Verb = (world: TextWorld, args: readonly string[]) => readonly string[]
+
+function writing(name: string): Verb {
+  return (text, [client = '', what = '', to]) => {
+    const [key = '', value = ''] = what.split('=')
+    return text.do(tell(client, name, { key, value: Number(value), ...(to && { to }) }))
+  }
+}
+
+function operation(name: string): Verb {
+  return (text, [named = '', ...args]) => {
+    const { by = 'c1', to = leaderOf(text.world)?.id ?? 'n1', ...others } = pairs(args)
+    return text.do(tell(by, name, { [name === 'change' ? 'voters' : 'server']: named, to, ...others }))
+  }
+}
 
 const VERBS: Readonly<Record<string, Verb>> = {
   init: (text, args) => text.init(args),
   timeout: (text, [node = '']) => text.do(tell(node, 'timeout')),
   fire: (text, [node = '', timer = '']) => text.do(fire(node, timer)),
-  write: (text, [client = '', what = '', to]) => {
-    const [key = '', value = ''] = what.split('=')
-    return text.do(tell(client, 'write', { key, value: Number(value), ...(to && { to }) }))
-  },
+  write: writing('write'),
+  append: writing('append'),
+  ...Object.fromEntries(
+    ['learner', 'promote', 'add', 'remove', 'change', 'transfer'].map((name) => [name, operation(name)]),
+  ),
+  compact: (text, [node = '']) => text.do(tell(node, 'compact')),
+  register: (text, [client = '']) => text.do(tell(client, 'register')),
   read: (text, [client = '', key = '', to]) => text.do(tell(client, 'read', { key, ...(to && { to }) })),
   deliver: (text, args) => text.touch('deliver', args),
   drop: (text, args) => text.touch('drop', args),
+  hold: (text, args) => text.touch('hold', args),
+  release: (text, args) => text.touch('deliver', args, true),
+  duplicate: (text, args) => text.touch('duplicate', args),
+  slowdisk: (text, [node = '', time = '']) =>
+    text.do({ kind: 'slowDisk', node, syncUs: readTimeUs(time, 'ms')! }),
+  room: (text, [node = '', count]) =>
+    text.do({ kind: 'degrade', name: 'small disk', node, plan: { logLimit: Number(count) } }),
+  drift: (text, [node = '', percent = '']) =>
+    text.do({ kind: 'clock', node, offsetUs: 0, driftPpm: 10_000 * Number.parseFloat(percent) }),
+  latency: (text, [from = '', to = '', time = '']) =>
+    text.do({
+      kind: 'latency',
+      links: [[from, to]],
+      latency: { kind: 'constant', us: readTimeUs(time, 'ms')! },
+    }),
+  set: (text, args) =>
+    Object.entries(pairs(args)).flatMap(([key, value]) =>
+      text.do({ kind: 'set', key, value: setting(key, value) }),
+    ),
+  repeat: (text, [count, ...words]) =>
+    Array.from({ length: Number(count) }, (_, i) =>
+      text.run(words.join(' ').replaceAll('$', `${i + 1}`)),
+    ).flat(),
   cut: (text, args) => text.do(cutOf(args)),
   heal: (text) => text.heal(),
-  crash: (text, [node = '']) => text.do(crash(node)),
+  crash: (text, [node = '', how]) =>
+    text.do({ kind: 'crash', node, ...(how === 'loseDisk' && { loseDisk: true }) }),
   restart: (text, [node = '']) => text.do(restart(node)),
   run: (text, [time = '']) => text.runFor(readTimeUs(time, 'ms')!),
-  stabilize: (text) => text.stabilize(),
-  state: (text, nodes) => text.state(nodes),
-  log: (text, nodes) => text.logs(nodes),
-  check: (text) => text.check(),
+  stabilize: (text, nodes) => (nodes.length === 0 ? text.stabilize() : text.stabilizeAmong(nodes)),
   quiet: (text) => text.hush(true),
   loud: (text) => text.hush(false),
 }
 
-const TOLD_ANYHOW = new Set(['state', 'log', 'check'])
-
 export class TextWorld {
-  private world: World = cluster()
+  world: World = cluster()
   private deeds = 0
   private isQuiet = false
+  private readonly held = new Set<number>()
+  private readonly broken: readonly string[]
+
+  constructor(broken: readonly string[] = []) {
+    this.broken = broken
+  }
 
   run(command: string): readonly string[] {
     const [verb = '', ...args] = command.split(/\s+/)
+    const report = REPORTS[verb]
+    if (report !== undefined)
+      return report(
+        this.world,
+        servers(this.world).filter(({ id }) => args.length === 0 || args.includes(id)),
+      )
     const act = VERBS[verb]
     if (act === undefined) throw new Error(`unknown command: ${command}`)
     const lines = act(this, args)
-    return this.isQuiet && !TOLD_ANYHOW.has(verb) ? [] : lines
+    return this.isQuiet ? lines.filter((line) => line.startsWith(NOTHING)) : lines
   }
 
   hush(isQuiet: boolean): readonly string[] {
@@ -94,20 +151,21 @@ export class TextWorld {
   }
 
   init(args: readonly string[]): readonly string[] {
-    const { nodes = '3', clients = '1', leader, broken, ...others } = pairs(args)
+    const { nodes = '3', spare = '0', clients = '1', leader, broken, ...others } = pairs(args)
     const isDisk = (key: string) => /^n\d$/.test(key)
     const settings = Object.entries(others).filter(([key]) => !isDisk(key))
     const disks = Object.entries(others).filter(([key]) => isDisk(key))
     this.world = cluster({
       servers: Number(nodes),
+      spares: Number(spare),
       clients: Number(clients),
       settings: { ...STILL, ...Object.fromEntries(settings.map(([key, text]) => [key, setting(key, text)])) },
-      broken: broken === undefined ? [] : [broken],
+      broken: broken === undefined ? this.broken : [broken],
       disks: Object.fromEntries(disks.map(([id, text]) => [id, diskOf(text)])),
       isTraced: true,
     })
     // Servers that have only just started take themselves for such as have just heard a leader.
-    this.world.advanceTo(STILL.electionMinUs)
+    this.world.advanceTo(Number(this.world.settings.electionMinUs))
     if (leader === undefined) return []
     for (const command of [tell(leader, 'timeout'), fire(leader, 'heartbeat')]) {
       this.do(command)
@@ -126,22 +184,15 @@ export class TextWorld {
     })
   }
 
-  touch(act: 'deliver' | 'drop', [from, to, type]: readonly string[]): readonly string[] {
-    const { world } = this
-    const flight = world
-      .inFlight()
-      .find((one) => one.from === from && one.to === to && (type === undefined || one.message.type === type))
-    if (flight === undefined) return [`nothing is on its way from ${from} to ${to}`]
-    const command: Command = { kind: 'message', act, message: flight.ref }
-    if (act === 'drop') {
-      this.do(command)
-      return [`${lineOf(world.trace!.messageAt(flight.id))} is dropped`]
-    }
-    return this.told(() => {
-      applyIntervention(world, { id: `d${++this.deeds}`, atUs: world.nowUs, do: command })
-      while (world.trace!.messageAt(flight.id).fate === 'flying') world.step()
-      this.settle()
-    })
+  touch(act: MessageAct, [from, to, type]: readonly string[], isHeld = false): readonly string[] {
+    const flight = this.flights(isHeld).find(
+      (one) => one.from === from && one.to === to && (type === undefined || one.message.type === type),
+    )
+    if (flight === undefined) return [`${NOTHING} from ${from} to ${to}`]
+    if (act === 'deliver') return this.told(() => this.deliver(flight))
+    if (act === 'hold') this.held.add(flight.id)
+    this.do({ kind: 'message', act, message: flight.ref })
+    return [`${lineOf(this.world.trace!.messageAt(flight.id))} is ${DONE[act]}`]
   }
 
   heal(): readonly string[] {
@@ -159,58 +210,36 @@ export class TextWorld {
     }, true)
   }
 
-  state(only: readonly string[]): readonly string[] {
-    const rows = this.chosen(only).map((node) => {
-      const { memory, disk } = node
-      const counts = memory === null ? ['-', '-'] : [String(memory.commitIndex), String(memory.lastApplied)]
-      return [
-        node.id,
-        roleOf(node),
-        String(disk.currentTerm),
-        disk.votedFor ?? '-',
-        ...counts,
-        this.terms(node),
-      ]
-    })
-    return aligned([['', 'role', 'term', 'vote', 'commit', 'applied', 'log'], ...rows])
+  stabilizeAmong(nodes: readonly string[]): readonly string[] {
+    const next = () =>
+      this.flights().find(({ from, to, doom }) => !doom && nodes.includes(from) && nodes.includes(to))
+    return this.told(() => {
+      for (let n = 0; next() !== undefined && n < MOST_EVENTS; n++) this.deliver(next()!)
+    }, true)
   }
 
-  logs(only: readonly string[]): readonly string[] {
-    return aligned(
-      this.chosen(only).map(({ id, disk }) => [
-        id,
-        ...disk.log.map((entry: Entry, i: number) => `${i + 1}/${entry.term} ${entryText(entry)}`),
-      ]),
-    )
+  private flights(isHeld = false): readonly Flight[] {
+    return this.world.inFlight().filter(({ id }) => this.held.has(id) === isHeld)
   }
 
-  check(): readonly string[] {
-    const { violations } = this.world
-    if (violations.length === 0) return ['every promise holds']
-    return violations.map(({ invariant, params }) => {
-      const { title, broken } = invariants.find(({ id }) => id === invariant)!
-      return `broken: ${title}. ${fill(broken, params, '', {})}`
-    })
-  }
-
-  private chosen(only: readonly string[]): readonly NodeView[] {
-    return servers(this.world).filter(({ id }) => only.length === 0 || only.includes(id))
-  }
-
-  /** Its log as terms; what a crash would destroy in brackets. */
-  private terms({ id, disk }: NodeView): string {
-    const terms = disk.log.map((entry: Entry) => entry.term)
-    const safe = this.world.unsynced(id).syncedLengths.log ?? 0
-    const lost = safe < terms.length ? `(${terms.slice(safe).join(' ')})` : ''
-    return [...terms.slice(0, safe), lost].join(' ').trim() || '-'
+  private deliver({ id, ref }: Flight): void {
+    const { world } = this
+    const command: Command = { kind: 'message', act: 'deliver', message: ref }
+    applyIntervention(world, { id: `d${++this.deeds}`, atUs: world.nowUs, do: command })
+    while (world.trace!.messageAt(id).endRow < 0) world.step()
+    this.settle()
   }
 
   private isStill(): boolean {
-    return this.world.inFlight().length === 0 && !this.isSyncing()
+    return this.flights().length === 0 && !this.isSyncing()
   }
 
+  /** Nobody waits for a disk that was made slow. */
   private isSyncing(): boolean {
-    return this.world.nodes.some((node) => node.up && node.diskState.syncing > 0)
+    const { nodes, faults } = this.world
+    const isSlow = (id: string) =>
+      faults.some(({ command }) => command.kind === 'slowDisk' && command.node === id)
+    return nodes.some((node) => node.up && node.diskState.syncing > 0 && !isSlow(node.id))
   }
 
   private settle(): void {
@@ -265,60 +294,4 @@ function cutOf(args: readonly string[]): Command {
   const [a, b] = [args.slice(0, middle), args.slice(middle + 1)]
   const links = args[middle] === '>' ? oneWay(a, b) : between(a, b)
   return { kind: 'cut', name: args.join(' '), links }
-}
-
-// Writing.
-
-function lineOf({ from, to, message }: TraceMessage): string {
-  return `${from}→${to} ${sim.describe(message)}`
-}
-
-function rowLines(trace: Trace, row: number, isMany: boolean): readonly string[] {
-  // What only the observer knows is left to `check`.
-  const notes = trace.notes(row).filter(({ node, code }) => node !== '' && !(isMany && code === 'heartbeats'))
-  const said = notes.map((note) => `  ${sentence(sim, note)}`)
-  if (trace.kind(row) === 'timer' && said.length === 0 && !isMany) return [`  ${timerLine(trace, row)}`]
-  const id = trace.message(row)
-  if (id < 0 || (isMany && said.length === 0 && isHeartbeat(trace.messageAt(id)))) return said
-  const message = trace.messageAt(id)
-  const fate = message.fate === 'lost' ? `: ${lossReason(message.reason!, message.to, null)}` : ''
-  return [`${lineOf(message)}${fate}`, ...said]
-}
-
-/** What it means that a timer ran out and nothing was noted. */
-function timerLine(trace: Trace, row: number): string {
-  return fill(sim.words.timers![trace.label(row)]!, [], trace.nodeIds[trace.node(row)]!, {})
-}
-
-/** A heartbeat, or the answer to one. */
-function isHeartbeat({ message }: TraceMessage): boolean {
-  const { type } = message
-  if (type === 'AppendEntries') return (message as unknown as { entries: unknown[] }).entries.length === 0
-  return type === 'AppendEntriesReply' && (message as unknown as { success: boolean }).success
-}
-
-/** What was sent since, the same to several nodes in one line. */
-function sentLines(trace: Trace, from: number): readonly string[] {
-  const receivers = new Map<string, string[]>()
-  for (let id = from; id < trace.messages; id++) {
-    const { from: sender, to, message } = trace.messageAt(id)
-    const line = `${sender} ${sim.describe(message)}`
-    receivers.set(line, [...(receivers.get(line) ?? []), to])
-  }
-  return [...receivers].map(([line, to]) => `  sends ${line.replace(' ', `→${to.join(',')} `)}`)
-}
-
-function aligned(rows: readonly (readonly string[])[]): readonly string[] {
-  const widths = rows.reduce<number[]>((most, row) => {
-    row.forEach((cell, i) => {
-      most[i] = Math.max(most[i] ?? 0, cell.length)
-    })
-    return most
-  }, [])
-  return rows.map((row) =>
-    row
-      .map((cell, i) => cell.padEnd(widths[i]!))
-      .join('  ')
-      .trimEnd(),
-  )
 }
