@@ -4,6 +4,7 @@ import { broken, type Practice, until } from '../../src/sim/practice.ts'
 import type { Story, StoryNote } from '../../src/sim/scenario.ts'
 import { invariants } from './promises.ts'
 import { isServer, leads, MS, termsOf } from './scenarios/cluster.ts'
+import { operationPractice } from './scenarios/operations/practice.ts'
 
 /** A server is elected while another one still leads. */
 function secondLeader(story: Story): StoryNote | null {
@@ -217,4 +218,5 @@ export const practice: readonly Practice[] = [
       'PreVote makes a server ask before it becomes a candidate.',
     ],
   },
+  ...operationPractice,
 ]

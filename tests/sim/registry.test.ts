@@ -1,13 +1,13 @@
 // A text is read with the one system it names; a text that names an unknown one is told of all there are.
 import { expect, test } from 'vitest'
 import type { Sim } from '../../src/sim/define.ts'
-import { registryOf } from '../../src/sim/registry.ts'
+import { registryOf, registryWith } from '../../src/sim/registry.ts'
 
 function registry() {
   const fetched: string[] = []
   const loader = (id: string) => async () => {
     fetched.push(id)
-    return { id } as Sim
+    return { id, scenarios: [] } as unknown as Sim
   }
   return { fetched, registry: registryOf({ raft: loader('raft'), quorum: loader('quorum') }) }
 }
@@ -28,4 +28,30 @@ test.each([
   const { fetched, registry: here } = registry()
   expect((await here.of(text)).map(({ id }) => id)).toEqual(needed)
   expect(fetched).toEqual(needed)
+})
+
+const AT_HAND = ['raft/first', 'raft/own']
+const ALL = ['raft/first', 'raft/later', 'raft/own']
+const inTwoParts = registryWith([
+  {
+    id: 'raft',
+    scenarios: [{ id: 'raft/first' }, { id: 'raft/own', isOwn: true }],
+    moreScenarios: async () => [{ id: 'raft/later' }],
+  } as unknown as Sim,
+])
+
+test.each([
+  ['', AT_HAND],
+  ['#/raft', AT_HAND],
+  ['#/Raft/First?seed=7', AT_HAND],
+  ['#/raft/later?seed=7', ALL],
+  ['{"scenario": "raft/later"}', ALL],
+  ['#/raft/misspelt', ALL],
+])('%j is read with the stories %j', async (text, ids) => {
+  const [sim] = await inTwoParts.of(text)
+  expect(sim?.scenarios.map(({ id }) => id)).toEqual(ids)
+})
+
+test('all systems come with all their stories, as the same object each time', async () => {
+  expect((await inTwoParts.all())[0]).toBe((await inTwoParts.of('raft/later'))[0])
 })

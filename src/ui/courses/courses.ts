@@ -21,6 +21,17 @@ export const COURSES: readonly Course[] = [
     ],
   },
   {
+    id: 'running-raft',
+    title: 'Running Raft',
+    says: 'Snapshots, planned restarts, and servers that join and leave.',
+    parts: [
+      part('Snapshots', 'raft', 'disk-full install-snapshot'),
+      part('Hand-over and follower reads', 'raft', 'hand-over follower-reads'),
+      part('Adding and replacing servers', 'raft', 'three-become-five wrong-address replace-server'),
+      part('Membership gone wrong', 'raft', 'removed-server new-disk published-bug'),
+    ],
+  },
+  {
     id: 'replication',
     title: 'Replication and CAP',
     says: 'What an acknowledged write is worth, and what a partition costs.',

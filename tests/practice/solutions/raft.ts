@@ -7,6 +7,8 @@ import { alone } from '../../../src/sim/shapes.ts'
 const SERVERS = ['n1', 'n2', 'n3', 'n4', 'n5']
 const cutN1 = { id: 'u1', atUs: 300 * MS, do: { kind: 'cut', ...alone('n1', SERVERS) } } as const
 const timeout = (node: string, atMs: number) => tell(`u-${node}`, atMs, node, { name: 'timeout' })
+const operate = (name: string, server: string, atMs: number) =>
+  tell(`u-${server}`, atMs, 'c1', { name, server })
 
 export const RAFT: Readonly<Record<string, Change>> = {
   'raft/survive-failover': { add: [crash('u1', 418, 'n1')] },
@@ -19,4 +21,14 @@ export const RAFT: Readonly<Record<string, Change>> = {
   'raft/newest-log-wins': { add: [timeout('n5', 20)] },
   'raft/committed-in-time': { add: [timeout('n1', 20)] },
   'raft/keep-the-leader': { settings: { preVote: true } },
+  'raft/make-room': { add: [tell('u1', 700, 'n2', { name: 'compact' })] },
+  'raft/catch-up-quickly': { add: [tell('u1', 190, 'n1', { name: 'compact' })] },
+  'raft/restart-unnoticed': { add: [operate('transfer', 'n3', 700)] },
+  'raft/fresh-from-follower': { settings: { reads: 'follower' } },
+  'raft/survive-two': { add: [operate('add', 'n4', 590), operate('add', 'n5', 590)] },
+  'raft/join-safely': { add: [operate('learner', 'n2', 590)] },
+  'raft/replace-in-order': { add: [operate('add', 'n4', 560), operate('remove', 'n3', 700)] },
+  'raft/silence-the-removed': { add: [crash('u1', 700, 'n4')] },
+  'raft/third-copy': { add: [restart('u1', 900, 'n1'), operate('add', 'n4', 1_500)] },
+  'raft/as-first-published': { rules: ['changesTooEarly'], add: [timeout('n1', 1_000)] },
 }

@@ -3,23 +3,29 @@
 import type { Hue } from '../../../sim/picture.ts'
 import type { Still, StillNode } from './specs.ts'
 
-const follower = (x: number, y: number, hue: Hue): StillNode => ({
+export const follower = (x: number, y: number, hue: Hue): StillNode => ({
   x,
   y,
   glyph: 'follower',
   letter: 'F',
   hue,
 })
-const leader = (x: number, y: number, hue: Hue): StillNode => ({ x, y, glyph: 'leader', letter: 'L', hue })
-const candidate = (x: number, y: number, hue: Hue): StillNode => ({
+export const leader = (x: number, y: number, hue: Hue): StillNode => ({
+  x,
+  y,
+  glyph: 'leader',
+  letter: 'L',
+  hue,
+})
+export const candidate = (x: number, y: number, hue: Hue): StillNode => ({
   x,
   y,
   glyph: 'candidate',
   letter: 'C',
   hue,
 })
-const crashed = (x: number, y: number): StillNode => ({ ...follower(x, y, null), status: 'crashed' })
-const client = (x: number, y: number): StillNode => ({ x, y, glyph: 'client', letter: 'c', hue: null })
+export const crashed = (x: number, y: number): StillNode => ({ ...follower(x, y, null), status: 'crashed' })
+export const client = (x: number, y: number): StillNode => ({ x, y, glyph: 'client', letter: 'c', hue: null })
 
 export const healthy: Still = {
   kind: 'cluster',

@@ -27,6 +27,7 @@ import {
   takenAway,
   twoBelieve,
 } from './leases.ts'
+import { OPERATION_STILLS } from './operations.ts'
 import { lostEitherWay, noSuchCharge, providerCannotVote, takenForFailed, writesFirst } from './payments.ts'
 import { mended, overlap, standIn, twoClocks, twoSides } from './quorums.ts'
 import { behindTheLog, crashBetween, twoModels } from './readModels.ts'
@@ -147,6 +148,7 @@ export interface LaneStill {
 }
 
 const STILLS: Readonly<Record<string, Still>> = {
+  ...OPERATION_STILLS,
   'first-election': firstElection,
   'leader-dies': leaderDies,
   'split-vote': splitVote,

@@ -58,6 +58,37 @@ export const TOPICS: readonly Topic[] = [
         stories: 'raft: deaf-follower, stuck-leader',
       },
       {
+        names: 'log compaction, InstallSnapshot',
+        says: 'A server saves its state as a snapshot, and discards the entries that led to it. A follower that needs those entries gets the snapshot.',
+        also: 'snapshot, Raft snapshot, disk full, log growth, catch up',
+        stories: 'raft: disk-full, install-snapshot',
+      },
+      {
+        names: 'membership change',
+        says: 'Adding or removing servers while the cluster works. Each configuration is a log entry, and decides what a majority is.',
+        also: 'reconfiguration, configuration change, single-server change, AddServer, RemoveServer, replace a server, removed server, lost disk, amnesia',
+        stories:
+          'raft: three-become-five, replace-server, wrong-address, removed-server, new-disk, published-bug',
+      },
+      {
+        names: 'learner',
+        says: 'A member that gets the log, but counts for no majority. It becomes a voter once it has caught up.',
+        also: 'non-voting member, non-voter, voter',
+        stories: 'raft: three-become-five, wrong-address',
+      },
+      {
+        names: 'leadership transfer, TimeoutNow',
+        says: 'The leader brings a follower up to date, and tells it to start an election at once. Nobody waits for an election timeout.',
+        also: 'hand-over, move leader, rolling restart, graceful shutdown, planned maintenance',
+        stories: 'raft: hand-over',
+      },
+      {
+        names: 'read index, follower read',
+        says: 'The leader confirms that it still leads, and says how far the log is committed. Any server that has applied that much can answer the read.',
+        also: 'ReadIndex, batched reads, read batching',
+        stories: 'raft: follower-reads, two-leaders',
+      },
+      {
         names: 'consensus',
         says: 'Nodes agree on one value, although some of them fail or cannot be reached.',
         also: 'Raft, Paxos, etcd, ZooKeeper, ZAB, Consul',

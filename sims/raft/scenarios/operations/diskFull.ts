@@ -1,0 +1,150 @@
+// The disks of two followers fill up, one after the other. Clients notice only the second, and a snapshot makes room.
+
+import { tell } from '../../../../src/sim/deeds.ts'
+import { type Story, type StoryNote, scenario, type ToldMoment } from '../../../../src/sim/scenario.ts'
+import { lastLogIndex } from '../../log.ts'
+import { isServer, MS, n1Stands, nodeNamed, promisesHold, topology, write } from '../cluster.ts'
+import {
+  acknowledged,
+  commitsNothing,
+  countsByTheBook,
+  n1LeadsAt,
+  noted,
+  provided,
+  valuesOf,
+} from './moments.ts'
+
+const OPENS_MS = 190
+const COMPACT_MS = 950
+const ROOM: Readonly<Record<string, number>> = { n2: 5, n3: 3 }
+
+const n3Full = (story: Story) => noted(story, 'n3', 'diskFull')
+
+/** A commit of the entry that n3 had no room for. */
+function commitWithoutN3(story: Story): StoryNote | null {
+  const full = n3Full(story)
+  if (full === null || !countsByTheBook(story)) return null
+  const commit = story.first('committed', ({ params }) => params[0] === full.params[0])
+  return provided(
+    commit,
+    ({ row, params }) => row > full.row && lastLogIndex(story.node('n3', row).disk) < Number(params[0]),
+  )
+}
+
+/** n2 is full as well, and nothing is committed until the snapshot is due. */
+function bothFull(story: Story): StoryNote | null {
+  return provided(
+    noted(story, 'n2', 'diskFull'),
+    ({ row, atUs }) =>
+      story.count('elected') === 1 &&
+      (n3Full(story)?.row ?? row) < row &&
+      countsByTheBook(story) &&
+      commitsNothing(story, atUs, COMPACT_MS * MS),
+  )
+}
+
+const snapshot = (story: Story) =>
+  provided(noted(story, 'n2', 'compacted'), ({ params }) => Number(params[1]) > 0)
+
+function answerAfterSnapshot(story: Story): ToldMoment | null {
+  return provided(
+    acknowledged(story, 5),
+    ({ row }) => bothFull(story) !== null && (snapshot(story)?.row ?? row) < row,
+  )
+}
+
+export const diskFull = scenario({
+  id: 'raft/disk-full',
+  sim: 'raft',
+  title: 'If the log fills the disks, when do writes stop?',
+  blurb: 'One key, written again and again. The data stays small, and the log grows.',
+  question: 'What can a server discard without losing data?',
+  learnt:
+    'A log grows with every write, and writes stop when no majority has room. A snapshot keeps the data and discards the history.',
+  minutes: 4,
+  seed: '1',
+  topology: topology(3, 1).map((node) =>
+    node.id in ROOM ? { ...node, plan: { logLimit: ROOM[node.id]! } } : node,
+  ),
+  settings: { clientTimeoutUs: 1_000 * MS },
+  rules: [],
+  interventions: [
+    n1Stands,
+    ...[1, 2, 3, 4, 5].map((value) => write(`x${value}`, 100 + 100 * value, 'c1', 'x', value)),
+    tell('compact', COMPACT_MS, 'n2', { name: 'compact' }),
+  ],
+  durationUs: 1_300 * MS,
+  opensAt: (story) => story.at(OPENS_MS * MS),
+  press: { label: 'Keep writing', does: 'next' },
+  beats: [
+    {
+      at: (story) => n1LeadsAt(story, OPENS_MS),
+      say: 'n1 leads. The disk of n3 has room for three log entries, the disk of n2 for five.',
+    },
+    { at: n3Full, say: 'The disk of n3 is full: n3 cannot store entry {0}.' },
+    {
+      at: commitWithoutN3,
+      say: '{node} commits entry {0} without n3. Two of three are a majority, so clients notice nothing.',
+    },
+    { at: bothFull, say: 'The disk of n2 is full too. No majority can store entry {0}, so writes stop.' },
+    {
+      at: snapshot,
+      say: 'n2 takes a snapshot: it saves its current state, and discards {1:entries} of its log.',
+    },
+    {
+      at: answerAfterSnapshot,
+      say: 'n2 had room again, and x=5 is committed. {node} has waited {0:ms} for its OK.',
+    },
+  ],
+  predict: {
+    at: n3Full,
+    question: 'n3 has no room for entry {0}. What happens to that write?',
+    options: [
+      {
+        text: 'It waits until n3 has room',
+        feedback: 'A leader waits for a majority, not for every follower.',
+      },
+      {
+        text: 'It is committed without n3',
+        feedback: 'One full disk is hidden like one crash. That is why it is easy to miss.',
+      },
+      {
+        text: 'n3 overwrites its oldest entry',
+        feedback: 'Without a snapshot, a server needs every entry to rebuild its state after a restart.',
+      },
+    ],
+    answer: (story) => (commitWithoutN3(story) === null ? null : 1),
+  },
+  contrast: {
+    say: 'The same, but every server takes a snapshot after two entries',
+    change: { settings: { snapshotAfter: 2 }, without: ['compact'] },
+    claims: [
+      promisesHold,
+      {
+        text: 'No disk fills up, and no log ends with more than two entries',
+        holds: (story) =>
+          story.count('diskFull') === 0 &&
+          story.nodes.filter(isServer).every(({ disk }) => disk.log.length <= 2),
+      },
+      {
+        text: 'x=5 is answered within 100 ms',
+        holds: (story) => Number(acknowledged(story, 5)?.params?.[0]) < 100 * MS,
+      },
+    ],
+  },
+  claims: [
+    promisesHold,
+    {
+      text: 'With one full disk, x=4 is answered within 100 ms',
+      holds: (story) => Number(acknowledged(story, 4)?.params?.[0]) < 100 * MS,
+    },
+    {
+      text: 'With two full disks, x=5 waits for the snapshot',
+      holds: (story) => answerAfterSnapshot(story) !== null,
+    },
+    {
+      text: 'n2 ends with x=5 and a log of one entry',
+      holds: (story) => valuesOf(story, 'n2')?.x === 5 && nodeNamed(story, 'n2').disk.log.length === 1,
+    },
+  ],
+})

@@ -1,0 +1,157 @@
+// A follower that missed a write is asked for its value, and returns the new one. Then four reads share two heartbeat rounds.
+
+import { type Story, type StoryNote, scenario } from '../../../../src/sim/scenario.ts'
+import { deaf } from '../../../../src/sim/shapes.ts'
+import {
+  breaks,
+  isCommitted,
+  MS,
+  n1Stands,
+  promisesHold,
+  read,
+  servers,
+  topology,
+  write,
+} from '../cluster.ts'
+import { acknowledged, cut, heal, n1LeadsAt, noted, provided, readAs } from './moments.ts'
+
+const OPENS_MS = 290
+const BURST_MS = 600
+const READERS = ['c1', 'c2', 'c3', 'c4']
+
+/** Of the single read, before the burst. */
+const early = (note: StoryNote | null) => provided(note, ({ atUs }) => atUs < BURST_MS * MS)
+
+/** n3 gets the read when its own copy is outdated. */
+function asksBehind(story: Story): StoryNote | null {
+  return provided(
+    early(noted(story, 'n3', 'asksReadIndex')),
+    ({ row }) =>
+      (acknowledged(story, 2)?.row ?? row) < row && story.node('n3', row).memory.machine.values.x === 1,
+  )
+}
+
+export function freshFromN3(story: Story): StoryNote | null {
+  return provided(early(readAs(story, 2)), ({ node, params }) => node === 'c2' && params[3] === 'n3')
+}
+
+const batch = (story: Story) => story.first('readsBatched', ({ params }) => Number(params[0]) > 1)
+
+/** The last of the five reads is answered, and followers have answered them all with x=2. */
+function allAnswered(story: Story): StoryNote | null {
+  const reads = story.history.filter(({ f }) => f === 'read')
+  const areFresh = reads.length === 5 && reads.every(({ result }) => result === 2)
+  return areFresh && story.count('followerRead') >= 5 && story.count('readConfirmed') === 0
+    ? story.last('completed')
+    : null
+}
+
+export const followerReads = scenario({
+  id: 'raft/follower-reads',
+  sim: 'raft',
+  title: 'Can a follower answer with the latest value?',
+  blurb: 'A client reads at a follower that missed the last write. Then four clients read at once.',
+  question: 'What does a follower need from the leader to answer a read?',
+  learnt:
+    'A follower read is linearizable if the follower first applies up to the leader’s read index. One heartbeat round can confirm many reads.',
+  minutes: 5,
+  after: 'raft/two-leaders',
+  seed: '1',
+  topology: topology(3, 4),
+  settings: {
+    reads: 'follower',
+    batchReads: true,
+    latencyMinUs: 8 * MS,
+    latencyMaxUs: 12 * MS,
+    electionMinUs: 400 * MS,
+    electionMaxUs: 600 * MS,
+  },
+  rules: [],
+  interventions: [
+    n1Stands,
+    write('x1', 100, 'c1', 'x', 1),
+    cut('cut', 300, deaf('n3', servers(3))),
+    write('x2', 305, 'c1', 'x', 2),
+    read('read', 385, 'c2', 'x', 'n3'),
+    heal('heal', 400, 'cut'),
+    ...READERS.map((client, i) => read(`read-${client}`, BURST_MS, client, 'x', i % 2 === 0 ? 'n2' : 'n3')),
+  ],
+  durationUs: 850 * MS,
+  opensAt: (story) => story.at(OPENS_MS * MS),
+  press: { label: 'Write x=2', does: 'next' },
+  beats: [
+    {
+      at: (story) =>
+        provided(n1LeadsAt(story, OPENS_MS), (row) => isCommitted(story.node('n3', row), 'x', 1)),
+      say: 'n1 leads, and the follower n3 has x=1.',
+    },
+    {
+      at: (story) => provided(acknowledged(story, 2), ({ row }) => row < (story.intervention('heal') ?? row)),
+      say: '{node} gets its OK for x=2. n3 hears no other server for a moment, and has missed that write.',
+    },
+    {
+      at: asksBehind,
+      say: '{0} reads x at n3, which still has x=1. n3 asks the leader for a read index: how far the log is committed.',
+    },
+    {
+      at: (story) => early(story.first('readIndexGiven')),
+      say: 'A heartbeat round has confirmed that {node} still leads. It sends {0} the read index {1}: one number, and no value.',
+    },
+    {
+      at: (story) => early(noted(story, 'n3', 'followerRead')),
+      say: 'n3 has now applied its log up to entry {2}, so it answers from its own copy.',
+    },
+    { at: freshFromN3, say: 'c2 gets x=2 from n3: the latest value.' },
+    { at: (story) => story.intervention('read-c4'), say: 'Now four clients read at the same time.' },
+    {
+      at: batch,
+      say: '{0} reads reached {node} while a heartbeat round was under way. They share the next round: batching.',
+    },
+    {
+      at: allAnswered,
+      say: 'All five reads have returned x=2. Followers answered them, and the leader sent only read indexes.',
+    },
+  ],
+  predict: {
+    at: asksBehind,
+    question: 'x=2 is committed, but n3 has x=1. What does c2 get?',
+    options: [
+      {
+        text: 'x=1, from n3',
+        feedback: 'A local read would return that. With a read index, a follower knows that it is behind.',
+      },
+      {
+        text: 'x=2, from n3',
+        feedback:
+          'The follower waits until it has applied everything that was committed when the read began.',
+      },
+      {
+        text: 'x=2, from the leader',
+        feedback:
+          'The leader sends only an index. Looking up the value and sending it is the follower’s work.',
+      },
+    ],
+    answer: (story) => (freshFromN3(story) === null ? null : 1),
+  },
+  contrast: {
+    say: 'The same, but followers answer without asking the leader',
+    change: { settings: { reads: 'local' } },
+    claims: [
+      { text: 'c2 gets the outdated x=1 from n3', holds: (story) => readAs(story, 1)?.params[3] === 'n3' },
+      breaks('freshReads', 'No stale reads'),
+    ],
+  },
+  claims: [
+    promisesHold,
+    {
+      text: 'n3 is behind when it is asked, and returns the latest value',
+      holds: (story) => asksBehind(story) !== null && freshFromN3(story) !== null,
+    },
+    { text: 'The leader answers none of the five reads', holds: (story) => allAnswered(story) !== null },
+    {
+      text: 'Several reads share one heartbeat round',
+      holds: (story) => batch(story) !== null,
+      isUsual: true,
+    },
+  ],
+})

@@ -1,0 +1,148 @@
+// A follower returns when the 500 entries that it missed are compacted. It gets their result in one message.
+
+import { tell } from '../../../../src/sim/deeds.ts'
+import { isSameJson } from '../../../../src/sim/sameJson.ts'
+import { type Claim, type Story, type StoryNote, scenario } from '../../../../src/sim/scenario.ts'
+import { lastLogIndex } from '../../log.ts'
+import { crash, entry, MS, n1Stands, promisesHold, restart, topology } from '../cluster.ts'
+import { n1LeadsAt, noted, provided, valuesOf } from './moments.ts'
+
+const OPENS_MS = 190
+const KEPT = 3
+/** With the empty entry of the new leader. */
+const LAST_INDEX = KEPT + 500
+const history = Array.from({ length: LAST_INDEX - 1 }, (_, i) => entry(1, 'xyz'[i % 3]!, i + 1, i + 1))
+const diskOf = (id: string) => ({
+  currentTerm: 1,
+  votedFor: null,
+  log: id === 'n3' ? history.slice(0, KEPT) : history,
+})
+
+const installed = (story: Story) =>
+  provided(noted(story, 'n3', 'snapshotInstalled'), ({ params }) => Number(params[1]) >= LAST_INDEX)
+const compacted = (story: Story) =>
+  provided(noted(story, 'n1', 'compacted'), ({ params }) => Number(params[1]) > KEPT)
+
+/** n3 stores the last entry that it missed. `{0}` is the number of messages that brought them. */
+function caughtUpByEntries(story: Story): StoryNote | null {
+  const last = story.first(
+    'appended',
+    ({ node, params }) => node === 'n3' && Number(params[0]) + Number(params[1]) > LAST_INDEX,
+  )
+  if (last === null || installed(story) !== null) return null
+  return { ...last, params: [story.count('appended', ({ node, row }) => node === 'n3' && row <= last.row)] }
+}
+
+export function caughtUp(story: Story): StoryNote | null {
+  return installed(story) ?? caughtUpByEntries(story)
+}
+
+const sameValues: Claim = {
+  text: 'n3 ends with the same values as n1',
+  holds: (story) =>
+    valuesOf(story, 'n3')?.x !== undefined && isSameJson(valuesOf(story, 'n3'), valuesOf(story, 'n1')),
+}
+
+export const installSnapshot = scenario({
+  id: 'raft/install-snapshot',
+  sim: 'raft',
+  title: 'How does a follower catch up on 500 entries that no longer exist?',
+  blurb: 'A server was down for long. Meanwhile the leader compacts its log.',
+  question: 'What does a leader send when the entries are gone?',
+  learnt:
+    'A follower that needs discarded entries gets the leader’s snapshot. Its cost depends on the size of the data, not of the history.',
+  minutes: 3,
+  after: 'raft/disk-full',
+  seed: '1',
+  topology: topology(3, 1).map((node) =>
+    node.process === 'server' ? { ...node, disk: diskOf(node.id) } : node,
+  ),
+  settings: {},
+  rules: [],
+  interventions: [
+    crash('away', 1, 'n3'),
+    n1Stands,
+    tell('compact', 200, 'n1', { name: 'compact' }),
+    restart('back', 300, 'n3'),
+  ],
+  durationUs: 1_300 * MS,
+  opensAt: (story) => story.at(OPENS_MS * MS),
+  press: { label: 'Take a snapshot', does: 'next', when: (story) => story.intervention('compact') !== null },
+  beats: [
+    {
+      at: (story) =>
+        provided(
+          n1LeadsAt(story, OPENS_MS),
+          (row) => lastLogIndex(story.node('n1', row).disk) === LAST_INDEX,
+        ),
+      say: 'n1 leads. n3 is down, and has missed 500 entries. They change only three keys.',
+    },
+    {
+      at: compacted,
+      say: 'n1 saves its current values as a snapshot, and discards {1:entries}: log compaction.',
+    },
+    {
+      at: (story) => provided(noted(story, 'n3', 'restarted', 300), ({ params }) => params[2] === KEPT),
+      say: 'n3 restarts. Its log ends at entry 3.',
+    },
+    {
+      at: (story) =>
+        provided(
+          story.last('sendsSnapshot', ({ params }) => params[0] === 'n3'),
+          ({ atUs, params }) => atUs > 300 * MS && Number(params[1]) >= LAST_INDEX,
+        ),
+      say: '{node} no longer has the entries that n3 needs. It sends its snapshot instead: InstallSnapshot.',
+    },
+    {
+      at: installed,
+      say: 'n3 replaces its log and its state with the snapshot. It is at entry {1}, and needed only three values for that.',
+    },
+    {
+      at: caughtUpByEntries,
+      say: 'n3 has stored all the entries that it missed. They came in {0} messages.',
+      isForChangedRuns: true,
+    },
+  ],
+  predict: {
+    at: (story) => provided(story.intervention('back'), (row) => (compacted(story)?.row ?? row) < row),
+    question: 'n3 needs entry 4, and n1 has discarded it. How does n3 catch up?',
+    options: [
+      {
+        text: 'It fetches the entries from another follower',
+        feedback: 'In Raft, entries go only from the leader to its followers.',
+      },
+      {
+        text: 'It gets the current values, without the entries',
+        feedback: 'A snapshot holds the result of all the entries that it replaces.',
+      },
+      {
+        text: 'It cannot, and must be replaced',
+        feedback: 'A new server would lack the same entries. Neither needs the history, only its result.',
+      },
+    ],
+    answer: (story) => (installed(story) === null ? null : 1),
+  },
+  contrast: {
+    say: 'The same, but n1 keeps its whole log',
+    change: { without: ['compact'] },
+    claims: [
+      promisesHold,
+      {
+        text: 'Catching up takes more than 30 round trips',
+        holds: (story) => Number(caughtUpByEntries(story)?.params[0]) > 30,
+      },
+      sameValues,
+    ],
+  },
+  claims: [
+    promisesHold,
+    {
+      text: 'n3 catches up by one message, and stores no entry',
+      holds: (story) =>
+        story.count('snapshotInstalled') === 1 &&
+        story.count('chunkStored') === 0 &&
+        noted(story, 'n3', 'appended') === null,
+    },
+    sameValues,
+  ],
+})

@@ -1,0 +1,88 @@
+// What the stories about running a cluster ask of their runs: who votes, which write is answered, how long nothing was committed.
+
+import type { Intervention } from '../../../../src/engine/intervention.ts'
+import type { Json } from '../../../../src/engine/json.ts'
+import type { Row, Story, StoryNote, ToldMoment } from '../../../../src/sim/scenario.ts'
+import type { Shape } from '../../../../src/sim/shapes.ts'
+import { leads, MS, nodeNamed, servers, timeout } from '../cluster.ts'
+
+/** Where members can change, a server grants no vote for 150 ms after its start. Then n1 is first, in every seed. */
+export function n1LeadsFounders(count: number): Intervention[] {
+  const later = { kind: 'align', timer: 'election', nodes: servers(count), inUs: 300 * MS } as const
+  return [{ id: 'others-wait', atUs: MS, do: later }, timeout('n1-stands', 150, 'n1')]
+}
+
+export function cut(id: string, atMs: number, shape: Shape): Intervention {
+  return { id, atUs: atMs * MS, do: { kind: 'cut', ...shape } }
+}
+
+export function heal(id: string, atMs: number, fault: string): Intervention {
+  return { id, atUs: atMs * MS, do: { kind: 'heal', fault } }
+}
+
+/** The moment, if there is one and this is so of it. */
+export function provided<T>(moment: T | null, isSo: (moment: T) => boolean): T | null {
+  return moment !== null && isSo(moment) ? moment : null
+}
+
+export function noted(story: Story, node: string, code: string, fromMs = 0): StoryNote | null {
+  return story.first(code, (note) => note.node === node, fromMs * MS)
+}
+
+export function n1LeadsAt(story: Story, atMs: number): Row | null {
+  return provided(story.at(atMs * MS), (row) => leads(story.node('n1', row)))
+}
+
+/** Sentences that count a majority are true only while these rules are in force. */
+export function countsByTheBook(story: Story): boolean {
+  return story.follows('quorumTooSmall') && story.follows('adoptsAtCommit')
+}
+
+/** A leader appends the configuration with these members, written as "n1, n2". */
+export function configured(story: Story, voters: string, learners = ''): StoryNote | null {
+  if (!countsByTheBook(story)) return null
+  return story.first('configurationAdopted', ({ params }) => params[1] === voters && params[3] === learners)
+}
+
+/** A leader commits the first configuration whose voters are as wanted. */
+export function committedBy(
+  story: Story,
+  areWanted: (voters: readonly string[]) => boolean,
+): StoryNote | null {
+  const adopted = story.first('configurationAdopted', ({ params }) =>
+    areWanted(String(params[1]).split(', ')),
+  )
+  if (adopted === null) return null
+  const isCovered = ({ node, params }: StoryNote) =>
+    node === adopted.node && Number(params[0]) >= Number(adopted.params[0])
+  return story.first('committed', isCovered, adopted.atUs)
+}
+
+/** A leader appends the write of this value to x. */
+export function proposed(story: Story, value: number): StoryNote | null {
+  return story.first('proposed', ({ params }) => params[1] === 'x' && params[2] === value)
+}
+
+/** A client gets its OK for writing this value to x. `{0}` is how long it has waited. */
+export function acknowledged(story: Story, value: number): ToldMoment | null {
+  const write = story.history.find((one) => one.f === 'write' && one.key === 'x' && one.value === value)
+  if (write?.outcome !== 'ok') return null
+  return { row: write.completedRow!, node: write.client, params: [write.completedUs! - write.invokedUs] }
+}
+
+/** A client reads this value of x. `{3}` is the server that answered. */
+export function readAs(story: Story, value: number): StoryNote | null {
+  return story.first(
+    'completed',
+    ({ params }) => params[0] === 'readDone' && params[1] === 'x' && params[2] === value,
+  )
+}
+
+export function commitsNothing(story: Story, fromUs: number, toUs = story.endUs): boolean {
+  return story.first('committed', ({ atUs }) => atUs <= toUs, fromUs) === null
+}
+
+/** What a server has applied by the end of the run; null if it is down. */
+export function valuesOf(story: Story, server: string): Readonly<Record<string, Json>> | null {
+  return nodeNamed(story, server).memory?.machine.values ?? null
+}

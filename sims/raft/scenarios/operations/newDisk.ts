@@ -1,0 +1,160 @@
+// A write is on two of three disks, and one of them is lost. If that server votes again under its name, a majority can
+// elect a leader without the write. So it stays out, and is replaced under a new name.
+
+import { tell } from '../../../../src/sim/deeds.ts'
+import { type Story, type StoryNote, scenario } from '../../../../src/sim/scenario.ts'
+import { alone } from '../../../../src/sim/shapes.ts'
+import {
+  breaks,
+  crash,
+  MS,
+  promisesHold,
+  read,
+  restart,
+  servers,
+  stores,
+  withSpares,
+  write,
+} from '../cluster.ts'
+import {
+  acknowledged,
+  committedBy,
+  cut,
+  heal,
+  n1LeadsAt,
+  n1LeadsFounders,
+  noted,
+  provided,
+  readAs,
+  valuesOf,
+} from './moments.ts'
+
+const OPENS_MS = 290
+const EMPTY_MS = 440
+const BACK_MS = 1_000
+
+/** x=1 is acknowledged before the disk is lost. */
+const onTwoDisks = (story: Story) =>
+  provided(
+    acknowledged(story, 1),
+    ({ row }) =>
+      row < (story.intervention('disk') ?? row) &&
+      ['n1', 'n2'].every((id) => stores(story.node(id, row), 'x', 1)) &&
+      !stores(story.node('n3', row), 'x', 1),
+  )
+
+const electedMeanwhile = (story: Story) =>
+  story.first('elected', ({ atUs }) => atUs < BACK_MS * MS, EMPTY_MS * MS)
+
+/** n2 takes no notice of an election of n3, and nobody is elected without it. */
+function staysOut(story: Story): StoryNote | null {
+  const candidate = noted(story, 'n3', 'candidate', EMPTY_MS)
+  if (candidate === null || electedMeanwhile(story) !== null) return null
+  return story.first('barred', ({ atUs }) => atUs < BACK_MS * MS, candidate.atUs)
+}
+
+const replaced = (story: Story) =>
+  committedBy(story, (voters) => voters.includes('n4') && !voters.includes('n2'))
+
+export const newDisk = scenario({
+  id: 'raft/new-disk',
+  sim: 'raft',
+  title: 'New disk, same name: may the server vote again?',
+  blurb: 'A server loses its disk, and restarts empty. It had acknowledged a write.',
+  question: 'What does a cluster lose with the disk of one server?',
+  learnt:
+    'Votes and acknowledgements are promises kept on disk. A server that lost its disk must be removed, and join under a new name.',
+  minutes: 5,
+  after: 'raft/replace-server',
+  seed: '1',
+  topology: withSpares(3, 1, 1),
+  settings: {},
+  rules: [],
+  interventions: [
+    ...n1LeadsFounders(3),
+    cut('cut', 300, alone('n3', servers(3))),
+    write('x1', 305, 'c1', 'x', 1),
+    { id: 'disk', atUs: 390 * MS, do: { kind: 'crash', node: 'n2', loseDisk: true } },
+    crash('crash', 410, 'n1'),
+    heal('heal', 430, 'cut'),
+    restart('empty', EMPTY_MS, 'n2'),
+    restart('back', BACK_MS, 'n1'),
+    tell('replace', 1_700, 'c1', { name: 'replace', server: 'n2', by: 'n4' }),
+    read('read', 2_100, 'c1', 'x'),
+  ],
+  durationUs: 2_600 * MS,
+  opensAt: (story) => story.at(OPENS_MS * MS),
+  press: { label: 'Write x=1', does: 'next' },
+  beats: [
+    { at: (story) => n1LeadsAt(story, OPENS_MS), say: 'n1 leads three voters. n4 is a spare server.' },
+    { at: onTwoDisks, say: '{node} gets its OK for x=1. n3 is cut off, so only n1 and n2 have the write.' },
+    { at: (story) => story.intervention('disk'), say: 'n2 crashes, and loses its disk.' },
+    {
+      at: (story) => onTwoDisks(story) && story.intervention('crash'),
+      say: 'n1 crashes too. Its disk holds the only copy of x=1.',
+    },
+    {
+      at: (story) => story.intervention('empty'),
+      say: 'n2 restarts with an empty disk, and n3 can reach it again.',
+    },
+    {
+      at: staysOut,
+      say: 'n3 asks for a vote, and n2 does not answer: it no longer knows what it has acknowledged. Nobody is elected.',
+    },
+    {
+      at: (story) => onTwoDisks(story) && electedMeanwhile(story),
+      say: '{node} is elected, although its log lacks x=1.',
+      isForChangedRuns: true,
+    },
+    {
+      at: (story) =>
+        provided(noted(story, 'n1', 'elected', BACK_MS), ({ row }) => stores(story.node('n1', row), 'x', 1)),
+      say: 'n1 has restarted with x=1 on its disk, and is elected.',
+    },
+    {
+      at: replaced,
+      say: '{node} has added n4 and removed n2. Under a new name, an empty server breaks no earlier promise.',
+    },
+    { at: (story) => readAs(story, 1), say: '{node} reads x=1. The write has survived.' },
+    {
+      at: (story) =>
+        onTwoDisks(story) && story.first('foundNothing', ({ params }) => params[0] === 'x', BACK_MS * MS),
+      say: '{node} reads x and finds nothing, although x=1 was acknowledged.',
+      isForChangedRuns: true,
+    },
+  ],
+  predict: {
+    at: (story) => onTwoDisks(story) && story.intervention('empty'),
+    question: 'n2 and n3 are up: two of three. Is it safe for them to elect a leader?',
+    options: [
+      {
+        text: 'Yes: any majority has every committed entry',
+        feedback: 'Two majorities share a server. That helps only if this server still has its disk.',
+      },
+      {
+        text: 'Yes: n1 can add x=1 later',
+        feedback:
+          'A returning server follows the new leader, and drops the entries that conflict with the leader’s log.',
+      },
+      {
+        text: 'No: x=1 would be lost',
+        feedback: 'Neither has x=1. With its old disk, n2 would have refused to vote for n3.',
+      },
+    ],
+    answer: (story) => (story.follows('ignoresUpToDate') ? 2 : null),
+  },
+  contrast: {
+    say: 'The same, but n2 votes under its old name',
+    change: { rules: ['sameNameNewDisk'] },
+    claims: [breaks('noLostWrite', 'No acknowledged write is lost')],
+  },
+  claims: [
+    promisesHold,
+    { text: 'Nobody is elected until n1 is back', holds: (story) => staysOut(story) !== null },
+    {
+      text: 'n4 replaces n2, and has x=1',
+      holds: (story) => replaced(story) !== null && valuesOf(story, 'n4')?.x === 1,
+      isUsual: true,
+    },
+  ],
+})

@@ -1,0 +1,207 @@
+// The bug in single-server changes that Ongaro reported in 2015. Two leaders each change one server of the same four, and
+// their majorities no longer overlap. It needs exact timing: latency is fixed, and elections start when they are ordered.
+
+import { by } from '../../../../src/sim/claims.ts'
+import { tell } from '../../../../src/sim/deeds.ts'
+import { type Row, type Story, type StoryNote, scenario } from '../../../../src/sim/scenario.ts'
+import { split } from '../../../../src/sim/shapes.ts'
+import { breaks, MS, promisesHold, read, servers, stores, timeout, withSpares, write } from '../cluster.ts'
+import {
+  acknowledged,
+  configured,
+  countsByTheBook,
+  cut,
+  heal,
+  n1LeadsAt,
+  n1LeadsFounders,
+  noted,
+  proposed,
+  provided,
+} from './moments.ts'
+
+const OPENS_MS = 290
+const ALL = servers(5)
+
+const n5Promoted = (story: Story) =>
+  provided(configured(story, 'n1, n2, n3, n4, n5'), ({ node, atUs }) => node === 'n1' && atUs < 500 * MS)
+const n2Elected = (story: Story) =>
+  provided(noted(story, 'n2', 'elected', 500), ({ params }) => params[1] === 3 && n5Promoted(story) !== null)
+const n1Elected = (story: Story) =>
+  provided(
+    noted(story, 'n1', 'elected', 700),
+    ({ params, atUs }) => params[1] === 3 && n5Promoted(story) !== null && atUs < 1_100 * MS,
+  )
+const waits = (story: Story) =>
+  provided(
+    noted(story, 'n2', 'changeWaits'),
+    ({ params }) => params[0] === 'noopUncommitted' && countsByTheBook(story),
+  )
+
+/** n2 drops x=1 from its log, after its client got an OK or before. */
+function overwritten(story: Story, isAcknowledged: boolean): StoryNote | null {
+  return provided(
+    noted(story, 'n2', 'truncated'),
+    ({ row }) =>
+      (acknowledged(story, 1)?.row ?? row) < row === isAcknowledged &&
+      stores(story.node('n2', row - 1), 'x', 1) &&
+      !stores(story.node('n2', row), 'x', 1),
+  )
+}
+
+function n4MissesNoop(story: Story): Row | null {
+  return provided(
+    story.intervention('second-cut'),
+    (row) =>
+      (n2Elected(story)?.row ?? row) < row &&
+      story.first('appended', ({ node, params }) => node === 'n4' && params[2] === 'n2') === null,
+  )
+}
+
+export const publishedBug = scenario({
+  id: 'raft/published-bug',
+  sim: 'raft',
+  title: 'Single-server changes were published with a bug. Can you see it?',
+  blurb: 'Two leaders each change one server. Watch the corrected rule, then the rule as first published.',
+  question: 'Why must a new leader commit an empty entry before it changes the members?',
+  learnt:
+    'A new leader must commit an entry of its own term before changing members. Otherwise two configurations can have majorities that do not overlap.',
+  minutes: 7,
+  after: 'raft/replace-server',
+  seed: '1',
+  topology: withSpares(4, 1, 2),
+  settings: {
+    latencyMinUs: 10 * MS,
+    latencyMaxUs: 10 * MS,
+    electionMaxUs: 60_000 * MS,
+    clientTimeoutUs: 2_000 * MS,
+  },
+  rules: [],
+  interventions: [
+    ...n1LeadsFounders(4),
+    tell('learner', 200, 'c1', { name: 'learner', server: 'n5' }),
+    cut('first-cut', 300, split(['n1', 'n5'], ALL)),
+    tell('promote', 310, 'c1', { name: 'promote', server: 'n5' }),
+    timeout('n2-stands', 500, 'n2'),
+    cut('second-cut', 524, split(['n2', 'n3'], ALL)),
+    tell('remove', 560, 'c2', { name: 'remove', server: 'n1', to: 'n2' }),
+    write('x1', 620, 'c2', 'x', 1, 'n2'),
+    heal('first-heal', 700, 'first-cut'),
+    timeout('n1-again', 1_000, 'n1'),
+    heal('second-heal', 1_100, 'second-cut'),
+    read('read', 1_200, 'c1', 'x', 'n1'),
+  ],
+  durationUs: 1_350 * MS,
+  opensAt: (story) => story.at(OPENS_MS * MS),
+  press: { label: 'Cut the network', does: 'next' },
+  beats: [
+    {
+      at: (story) =>
+        provided(n1LeadsAt(story, OPENS_MS), (row) =>
+          story.node('n1', row).memory.configuration.learners.includes('n5'),
+        ),
+      say: 'n1 leads four voters. n5 is a learner.',
+    },
+    {
+      at: (story) => story.intervention('first-cut'),
+      say: 'A partition separates n1 and n5 from the other servers.',
+    },
+    {
+      at: n5Promoted,
+      say: 'n1 promotes n5, and now counts five voters. n2, n3 and n4 know nothing of that entry.',
+    },
+    {
+      at: n2Elected,
+      say: 'n2 wins term {0} with three of the four voters that it knows. It appends an empty entry, as every new leader does.',
+    },
+    { at: n4MissesNoop, say: 'n4 is cut off before the empty entry arrives. n2 now reaches only n3.' },
+    {
+      at: waits,
+      say: 'c2 asks n2 to remove n1. n2 waits until its empty entry is committed: this is the rule that was added in 2015.',
+    },
+    {
+      at: (story) => provided(configured(story, 'n2, n3, n4', 'n5'), by('n2')),
+      say: 'n2 removes n1, and now counts three voters. So n2 and n3 are a majority.',
+      isForChangedRuns: true,
+    },
+    {
+      at: (story) =>
+        provided(
+          proposed(story, 1),
+          ({ node }) => node === 'n2' && waits(story) !== null && noted(story, 'n2', 'committed') === null,
+        ),
+      say: 'n2 appends x=1, but cannot commit it: n2 and n3 are only two of four voters.',
+    },
+    {
+      at: (story) => provided(acknowledged(story, 1), ({ row }) => row < story.at(1_000 * MS)),
+      say: 'x=1 is committed, and {node} gets its OK.',
+      isForChangedRuns: true,
+    },
+    {
+      at: (story) => story.intervention('first-heal'),
+      say: 'n1 and n5 reach n4 again. n2 and n3 remain cut off.',
+    },
+    {
+      at: (story) => provided(n1Elected(story), ({ row }) => !stores(story.node('n1', row), 'x', 1)),
+      say: 'n1 wins term {0} with n4 and n5: three of its five voters. Its log lacks x=1.',
+    },
+    {
+      at: (story) => overwritten(story, false),
+      say: 'The partition has healed, and n2 drops x=1 from its log. No client got an OK for it, so nothing is lost.',
+    },
+    {
+      at: (story) => overwritten(story, true),
+      say: 'The partition has healed, and n2 drops x=1 from its log. An acknowledged write disappears.',
+      isForChangedRuns: true,
+    },
+    {
+      at: (story) => (overwritten(story, true) === null ? null : noted(story, 'c1', 'foundNothing')),
+      say: 'c1 reads x, and finds nothing.',
+      isForChangedRuns: true,
+    },
+  ],
+  predict: {
+    at: n4MissesNoop,
+    question: 'Without n1 as a voter, n2 and n3 would be two of three. May n2 remove n1 now?',
+    options: [
+      {
+        text: 'Yes: it changes only one server',
+        feedback:
+          'That was the published rule. But an earlier leader may have begun another change, and the two differ by two servers.',
+      },
+      {
+        text: 'Not before its empty entry is committed',
+        feedback:
+          'Once a majority has that entry, no server with an unfinished older change can win an election.',
+      },
+      {
+        text: 'Not without the consent of n1',
+        feedback:
+          'A removal needs a majority, not the removed server. Otherwise no dead server could be removed.',
+      },
+    ],
+    answer: (story) => (waits(story) === null ? null : 1),
+  },
+  contrast: {
+    say: 'The same, with single-server changes as first published',
+    change: { rules: ['changesTooEarly'] },
+    claims: [
+      breaks('leaderCompleteness', 'A leader has every committed entry'),
+      {
+        text: 'The two majorities had no server in common',
+        holds: (story) => noted(story, 'n2', 'committed') !== null && n1Elected(story) !== null,
+      },
+      {
+        text: 'x=1 is lost for good',
+        holds: (story) => overwritten(story, true) !== null && noted(story, 'c1', 'foundNothing') !== null,
+      },
+    ],
+  },
+  claims: [
+    promisesHold,
+    { text: 'n2 waits with the removal', holds: (story) => waits(story) !== null },
+    {
+      text: 'x=1 is overwritten before any client got an OK for it',
+      holds: (story) => overwritten(story, false) !== null,
+    },
+  ],
+})

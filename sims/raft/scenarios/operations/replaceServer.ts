@@ -1,0 +1,126 @@
+// n4 is to replace n3, and n2 crashes between the two steps. Whether the cluster survives that depends on their order.
+
+import { tell } from '../../../../src/sim/deeds.ts'
+import { type Story, type StoryNote, scenario } from '../../../../src/sim/scenario.ts'
+import { crash, MS, promisesHold, withSpares, write } from '../cluster.ts'
+import {
+  acknowledged,
+  commitsNothing,
+  committedBy,
+  configured,
+  countsByTheBook,
+  n1LeadsAt,
+  n1LeadsFounders,
+  proposed,
+} from './moments.ts'
+
+const OPENS_MS = 290
+const CRASH_MS = 550
+const ADD = { name: 'add', server: 'n4' }
+const REMOVE = { name: 'remove', server: 'n3' }
+
+/** Two voters are left when n2 crashes, and nothing is committed after that. */
+function isStuck(story: Story): boolean {
+  const removal = committedBy(story, (voters) => voters.join() === 'n1,n2')
+  return (
+    removal !== null &&
+    countsByTheBook(story) &&
+    story.intervention('crash') !== null &&
+    commitsNothing(story, CRASH_MS * MS)
+  )
+}
+
+export function replaced(story: Story): StoryNote | null {
+  return committedBy(story, (voters) => voters.includes('n4') && !voters.includes('n3'))
+}
+
+export const replaceServer = scenario({
+  id: 'raft/replace-server',
+  sim: 'raft',
+  title: 'Replace a server: remove the old one first, or add the new one first?',
+  blurb: 'A replacement takes two steps. Another server crashes between them.',
+  question: 'Which order survives one crash?',
+  learnt:
+    'Two voters tolerate no crash, four tolerate one. To replace a server that still works, add the new one first.',
+  minutes: 4,
+  after: 'raft/three-become-five',
+  seed: '1',
+  topology: withSpares(3, 1, 1),
+  settings: { clientTimeoutUs: 1_000 * MS },
+  rules: [],
+  interventions: [
+    ...n1LeadsFounders(3),
+    tell('remove', 300, 'c1', REMOVE),
+    crash('crash', CRASH_MS, 'n2'),
+    tell('add', 600, 'c1', ADD),
+    write('x1', 750, 'c1', 'x', 1),
+  ],
+  durationUs: 1_300 * MS,
+  opensAt: (story) => story.at(OPENS_MS * MS),
+  press: { label: 'Remove n3', does: 'next', when: (story) => story.intervention('remove') !== null },
+  beats: [
+    {
+      at: (story) => n1LeadsAt(story, OPENS_MS),
+      say: 'n1, n2 and n3 are the voters, and n1 leads. The spare server n4 is meant to replace n3.',
+    },
+    {
+      at: (story) => configured(story, 'n1, n2'),
+      say: '{node} removes n3. Two voters are left, and a majority of two is both.',
+    },
+    {
+      at: (story) => configured(story, 'n1, n2, n3, n4'),
+      say: 'n4 becomes the fourth voter. A majority is three, so one server may fail.',
+      isForChangedRuns: true,
+    },
+    { at: (story) => story.intervention('crash'), say: 'n2 crashes.' },
+    {
+      at: (story) => (isStuck(story) ? configured(story, 'n1, n2', 'n4') : null),
+      say: '{node} appends the entry that adds n4 as a learner. Without n2 it cannot be committed, so n4 cannot become a voter.',
+    },
+    {
+      at: (story) => (isStuck(story) ? proposed(story, 1) : null),
+      say: 'x=1 cannot be committed either. Three servers are up, but only n1 is a voter.',
+    },
+    {
+      at: (story) => acknowledged(story, 1),
+      say: '{node} gets its OK for x=1 after {0:ms}.',
+      isForChangedRuns: true,
+    },
+  ],
+  predict: {
+    at: (story) => story.intervention('crash'),
+    question: 'n3 is removed, and n2 is down. Can n1 repair the cluster by adding n4?',
+    options: [
+      {
+        text: 'Yes: n1 and n4 are two of three',
+        feedback: 'n4 must first become a learner, and that entry needs both voters.',
+      },
+      {
+        text: 'Yes: n3 still runs, and can help',
+        feedback: 'A removed server counts for no majority, even if it still runs.',
+      },
+      {
+        text: 'No: that change needs n2 as well',
+        feedback: 'A membership change is a log entry. It needs a majority like any write.',
+      },
+    ],
+    answer: (story) => (isStuck(story) && story.follows('addsUnprepared') ? 2 : null),
+  },
+  contrast: {
+    say: 'The same crash, but n4 is added first',
+    change: {
+      without: ['remove', 'add'],
+      add: [tell('add-first', 300, 'c1', ADD), tell('remove-last', 600, 'c1', REMOVE)],
+    },
+    claims: [
+      promisesHold,
+      { text: 'n4 has replaced n3', holds: (story) => replaced(story) !== null },
+      { text: 'Writes continue', holds: (story) => acknowledged(story, 1) !== null },
+    ],
+  },
+  claims: [
+    promisesHold,
+    { text: 'After the crash nothing is committed', holds: isStuck },
+    { text: 'The write is not answered', holds: (story) => acknowledged(story, 1) === null },
+  ],
+})

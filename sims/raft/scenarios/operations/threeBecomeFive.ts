@@ -1,0 +1,127 @@
+// Two empty servers join a busy cluster, and an old one crashes meanwhile. As a learner, a newcomer counts for no majority
+// until it has the log; as a voter from the start, it is as good as a second crashed server.
+
+import { tell } from '../../../../src/sim/deeds.ts'
+import { type Row, type Story, type StoryNote, scenario } from '../../../../src/sim/scenario.ts'
+import { breaks, crash, diskWith, MS, promisesHold, withSpares } from '../cluster.ts'
+import { committedBy, configured, n1LeadsAt, n1LeadsFounders, provided } from './moments.ts'
+
+const OPENS_MS = 590
+const NOTICEABLE_US = 250 * MS
+const disk = diskWith(1, Array(160).fill(1))
+
+/** From the opening to the end of the run. */
+function longestPauseUs(story: Story): number {
+  const commits = story.notes.filter(({ code, atUs }) => code === 'committed' && atUs > OPENS_MS * MS)
+  const times = [OPENS_MS * MS, ...commits.map(({ atUs }) => atUs), story.endUs]
+  return times.reduce((most, atUs, i) => Math.max(most, atUs - (times[i - 1] ?? atUs)), 0)
+}
+
+const n4Learns = (story: Story) => configured(story, 'n1, n2, n3', 'n4')
+const n4Votes = (story: Story) => configured(story, 'n1, n2, n3, n4')
+
+/** n3 crashes while n4 is a learner. */
+function crashMeanwhile(story: Story): Row | null {
+  return provided(
+    story.intervention('crash'),
+    (row) => (n4Learns(story)?.row ?? row) < row && row < (n4Votes(story)?.row ?? row),
+  )
+}
+
+function commitOfTwo(story: Story): StoryNote | null {
+  const crashed = crashMeanwhile(story)
+  if (crashed === null) return null
+  return story.first('committed', ({ row, params }) => row > crashed && params[2] === 2 && params[3] === 3)
+}
+
+export const threeBecomeFive = scenario({
+  id: 'raft/three-become-five',
+  sim: 'raft',
+  title: 'Membership change: do writes stop if a server crashes while others join?',
+  blurb: 'Three servers become five under load. One of the three crashes in between.',
+  question: 'When may a new server count for the majority?',
+  learnt:
+    'An empty voter is as useless as a crashed one. So a new server joins as a learner, and votes once it has caught up.',
+  minutes: 5,
+  after: 'raft/quorum-lost',
+  seed: '1',
+  topology: withSpares(3, 2, 1).map((node, i) => (i < 3 ? { ...node, disk } : node)),
+  settings: { maxEntriesPerMessage: 8, workloadEveryUs: 30 * MS, workloadReads: 0 },
+  rules: [],
+  interventions: [
+    ...n1LeadsFounders(3),
+    tell('add-n4', 600, 'c1', { name: 'add', server: 'n4' }),
+    crash('crash', 680, 'n3'),
+    tell('add-n5', 900, 'c1', { name: 'add', server: 'n5' }),
+  ],
+  durationUs: 2_200 * MS,
+  opensAt: (story) => story.at(OPENS_MS * MS),
+  press: { label: 'Add n4', does: 'next' },
+  beats: [
+    {
+      at: (story) => n1LeadsAt(story, OPENS_MS),
+      say: 'n1 leads a cluster of three with a long history. n4 and n5 are empty, and no members yet.',
+    },
+    { at: n4Learns, say: '{node} adds n4 as a learner: n4 gets the log, but counts for no majority.' },
+    {
+      at: (story) => (n4Learns(story) === null ? n4Votes(story) : null),
+      say: '{node} makes the empty n4 a voter at once. A majority is now three of four.',
+      isForChangedRuns: true,
+    },
+    { at: (story) => story.intervention('crash'), say: 'n3 crashes.' },
+    {
+      at: commitOfTwo,
+      say: '{node} commits entry {0} without waiting for n4. Two of the three voters are a majority.',
+    },
+    {
+      at: (story) => (crashMeanwhile(story) === null ? null : n4Votes(story)),
+      say: 'n4 has caught up, and becomes a voter. A majority of four is three: with n3 down, no other voter may fail.',
+    },
+    {
+      at: (story) => n4Learns(story) && configured(story, 'n1, n2, n3, n4, n5'),
+      say: 'n5 becomes a voter too. A majority of five is still three, so the cluster now tolerates two crashed servers.',
+    },
+    {
+      at: (story) => ({ row: story.at(story.endUs), params: [longestPauseUs(story)] }),
+      say: 'The longest time without a commit was {0:ms}.',
+    },
+  ],
+  predict: {
+    at: crashMeanwhile,
+    question: 'n3 is down, and n4 is still a learner. Can n1 and n2 commit a write?',
+    options: [
+      {
+        text: 'Yes: they are two of three voters',
+        feedback: 'A learner does not change what a majority is.',
+      },
+      {
+        text: 'No: they are only two of four servers',
+        feedback: 'A majority is counted over the voters, and a learner is no voter.',
+      },
+      {
+        text: 'No: writes wait during a membership change',
+        feedback: 'A configuration is one more entry in the log. Writes continue around it.',
+      },
+    ],
+    answer: (story) => (commitOfTwo(story) === null ? null : 0),
+  },
+  contrast: {
+    say: 'The same, but new servers vote before they have caught up',
+    change: { rules: ['addsUnprepared'] },
+    claims: [
+      breaks('readyVoters', 'New voters have caught up'),
+      {
+        text: 'Nothing is committed for more than 250 ms',
+        holds: (story) => longestPauseUs(story) > NOTICEABLE_US,
+      },
+    ],
+  },
+  claims: [
+    promisesHold,
+    { text: 'Commits never pause for 250 ms', holds: (story) => longestPauseUs(story) < NOTICEABLE_US },
+    {
+      text: 'A configuration of five voters is committed',
+      holds: (story) => committedBy(story, (voters) => voters.length === 5) !== null,
+    },
+  ],
+})

@@ -1,0 +1,119 @@
+// A cluster of one adds a voter that nobody can reach. From then on every decision needs both, even the decision to undo it.
+
+import { tell } from '../../../../src/sim/deeds.ts'
+import { type Story, type StoryNote, scenario } from '../../../../src/sim/scenario.ts'
+import { alone } from '../../../../src/sim/shapes.ts'
+import { breaks, MS, n1Stands, promisesHold, servers, withSpares, write } from '../cluster.ts'
+import {
+  acknowledged,
+  commitsNothing,
+  configured,
+  cut,
+  n1LeadsAt,
+  noted,
+  proposed,
+  provided,
+} from './moments.ts'
+
+const OPENS_MS = 590
+
+const n2Votes = (story: Story) => configured(story, 'n1, n2')
+
+function isStuck(story: Story): boolean {
+  return provided(n2Votes(story), ({ atUs }) => commitsNothing(story, atUs)) !== null
+}
+
+function removalRefused(story: Story): StoryNote | null {
+  return isStuck(story)
+    ? story.first('operatorAnswered', ({ params }) => params[0] === 'c2' && params[1] === 'BUSY')
+    : null
+}
+
+export const wrongAddress = scenario({
+  id: 'raft/wrong-address',
+  sim: 'raft',
+  title: 'Can adding one server stop a healthy cluster?',
+  blurb: 'One member becomes two, without a learner phase. The address of the second has a typo.',
+  question: 'Why can the mistake not simply be undone?',
+  learnt:
+    'A configuration counts as soon as it is stored. An unreachable voter can block even its own removal; an unreachable learner blocks nothing.',
+  minutes: 3,
+  after: 'raft/three-become-five',
+  seed: '1',
+  topology: withSpares(1, 1, 2),
+  settings: { clientTimeoutUs: 1_000 * MS },
+  rules: [],
+  interventions: [
+    n1Stands,
+    write('x1', 100, 'c1', 'x', 1),
+    cut('typo', 500, alone('n2', servers(2))),
+    { id: 'no-learners', atUs: 550 * MS, do: { kind: 'rule', rule: 'addsUnprepared', broken: true } },
+    tell('add', 600, 'c1', { name: 'add', server: 'n2' }),
+    write('x2', 700, 'c1', 'x', 2),
+    tell('remove', 1_050, 'c2', { name: 'remove', server: 'n2', to: 'n1' }),
+  ],
+  durationUs: 1_300 * MS,
+  opensAt: (story) => story.at(OPENS_MS * MS),
+  press: { label: 'Add n2', does: 'next' },
+  beats: [
+    {
+      at: (story) => n1LeadsAt(story, OPENS_MS),
+      say: 'n1 is the only member, and commits alone. It has a wrong address for n2: no message gets there.',
+    },
+    {
+      at: n2Votes,
+      say: 'n1 makes n2 a voter at once. The new configuration counts as soon as n1 stores it: a majority is now both servers.',
+    },
+    {
+      at: (story) => configured(story, 'n1', 'n2'),
+      say: 'n1 adds n2 as a learner, and remains the only voter.',
+      isForChangedRuns: true,
+    },
+    {
+      at: (story) => (isStuck(story) ? proposed(story, 2) : null),
+      say: 'n1 appends x=2. The entry gets no second copy, so it cannot be committed.',
+    },
+    {
+      at: removalRefused,
+      say: 'c2 asks to remove n2 again, and n1 refuses. The change before must be committed first, and that needs n2.',
+    },
+    {
+      at: (story) => story.first('operatorAnswered', ({ params }) => params[1] === 'TIMEOUT'),
+      say: 'n2 makes no progress, so n1 does not promote it and reports an error.',
+      isForChangedRuns: true,
+    },
+  ],
+  predict: {
+    at: (story) => proposed(story, 2),
+    question: 'Writes have stopped. Does it help to remove n2 again?',
+    options: [
+      {
+        text: 'Yes: the leader decides who is a member',
+        feedback: 'A leader only proposes a configuration. A majority has to commit it.',
+      },
+      {
+        text: 'No need: the addition expires by itself',
+        feedback: 'A leader never takes an entry out of its own log.',
+      },
+      {
+        text: 'No: the removal needs n2 too',
+        feedback: 'Changes go one at a time, and the addition still waits for its copy on n2.',
+      },
+    ],
+    answer: (story) => (removalRefused(story) === null ? null : 2),
+  },
+  contrast: {
+    say: 'The same typo, but n2 joins as a learner',
+    change: { without: ['no-learners'] },
+    claims: [
+      promisesHold,
+      { text: 'x=2 is committed, and c1 gets its OK', holds: (story) => acknowledged(story, 2) !== null },
+      { text: 'n2 is removed again', holds: (story) => noted(story, 'c2', 'operatorDone') !== null },
+    ],
+  },
+  claims: [
+    breaks('readyVoters', 'New voters have caught up'),
+    { text: 'The entry that adds n2 is never committed', holds: isStuck },
+    { text: 'The removal is refused', holds: (story) => removalRefused(story) !== null },
+  ],
+})
