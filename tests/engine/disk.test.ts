@@ -4,6 +4,7 @@ import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import {
   appendItem,
+  discardItems,
   durableLengths,
   freshDisk,
   losePower,
@@ -15,7 +16,7 @@ import {
 import { does, type Planned, play, type ScriptDisk, type Step } from './scripted.ts'
 
 type Op =
-  | readonly ['write' | 'append' | 'truncate', number]
+  | readonly ['write' | 'append' | 'truncate' | 'discard', number]
   | readonly ['overwrite']
   | readonly ['sync', number]
   | readonly ['crash']
@@ -25,6 +26,7 @@ const op: fc.Arbitrary<Op> = fc.oneof(
   { weight: 2, arbitrary: fc.tuple(fc.constant('write' as const), fc.nat(99)) },
   { weight: 2, arbitrary: fc.tuple(fc.constant('truncate' as const), fc.nat(6)) },
   { weight: 2, arbitrary: fc.tuple(fc.constant('sync' as const), fc.nat(5)) },
+  { weight: 2, arbitrary: fc.tuple(fc.constant('discard' as const), fc.nat(3)) },
   { weight: 1, arbitrary: fc.constant(['crash'] as const) },
 )
 const ops = fc.array(op, { maxLength: 40 })
@@ -41,12 +43,16 @@ class Both {
   copies: string[] = [JSON.stringify(this.record)]
   /** Writes before copies[0]. */
   durable = 0
+  /** Tells equal items apart. */
+  private appended = 0
 
   perform(op: Op): void {
     const before = this.disk.writes
     if (op[0] === 'write') writeField(this.disk, this.record, 'field', op[1])
-    else if (op[0] === 'append') appendItem(this.disk, this.record, 'log', { item: op[1] })
+    else if (op[0] === 'append')
+      appendItem(this.disk, this.record, 'log', { item: op[1], nth: this.appended++ })
     else if (op[0] === 'truncate') truncateLog(this.disk, this.record, 'log', op[1])
+    else if (op[0] === 'discard') discardItems(this.disk, this.record, 'log', op[1])
     else if (op[0] === 'overwrite') writeField(this.disk, this.record, 'log', [{ item: 1 }, { item: 2 }])
     else if (op[0] === 'sync') this.sync(op[1])
     else this.crash()
@@ -86,8 +92,10 @@ test('the durable length of a log is what a crash and everything before it would
     fc.property(ops, (list) => {
       const both = new Both()
       for (const each of list) both.perform(each)
-      const lengths = both.copies.map((copy) => (JSON.parse(copy) as { log: unknown[] }).log.length)
-      expect(durableLengths(both.disk, both.record)).toEqual({ log: Math.min(...lengths) })
+      const kept = (both.record.log as unknown[]).filter((item) =>
+        both.copies[0]!.includes(JSON.stringify(item)),
+      )
+      expect(durableLengths(both.disk, both.record)).toEqual({ log: kept.length })
     }),
     { numRuns: 1000 },
   )
@@ -127,6 +135,30 @@ test('what is appended is frozen, so that checkpoints may share it', () => {
 })
 
 describe('in a world', () => {
+  test.each([
+    [1050, [1, 2, 3]],
+    [1150, [3, 4]],
+  ])('a crash at %i µs takes back a discard only if it is not synced', (crashUs, log) => {
+    const { disk } = play([
+      [10, does('n1', ['append', 1], ['append', 2], ['append', 3], ['sync'])],
+      [1000, does('n1', ['discard', 2], ['append', 4], ['sync'])],
+      [crashUs, { kind: 'crash', node: 'n1' }],
+    ])
+    expect(disk('n1').log).toEqual(log)
+  })
+
+  test('what is sent at once overtakes what waits for a sync, and outlives a crash', () => {
+    const sent: Planned = [
+      10,
+      does('n1', ['append', 1], ['sync'], ['send', 'n2', 'after'], ['sendAtOnce', 'n2', 'before']),
+    ]
+    expect(play([sent]).memory('n2').heard).toEqual([
+      [1010, 'n1', 'before'],
+      [1110, 'n1', 'after'],
+    ])
+    expect(play([sent, [50, { kind: 'crash', node: 'n1' }]]).texts('n2')).toEqual(['before'])
+  })
+
   const step: fc.Arbitrary<Step> = fc.oneof(
     fc.tuple(fc.constant('append' as const), fc.nat(99)),
     fc.tuple(fc.constant('write' as const), fc.nat(99)),

@@ -7,12 +7,12 @@ import { Trace } from '../../src/engine/trace.ts'
 import { createWorld, type World, type WorldSpec } from '../../src/engine/world.ts'
 
 export type Step =
-  | readonly ['send', string, string]
+  | readonly ['send' | 'sendAtOnce', string, string]
   | readonly ['timer', string, number]
   | readonly ['clear', string]
   | readonly ['write', number]
   | readonly ['append', number]
-  | readonly ['truncate', number]
+  | readonly ['truncate' | 'discard', number]
   | readonly ['sync']
   | readonly ['look']
 
@@ -57,6 +57,8 @@ function perform(step: Step, memory: ScriptMemory, ctx: ScriptCtx): void {
   switch (step[0]) {
     case 'send':
       return ctx.send(step[1], { type: 'Say', text: step[2] })
+    case 'sendAtOnce':
+      return ctx.sendAtOnce(step[1], { type: 'Say', text: step[2] })
     case 'timer':
       return ctx.setTimer(step[1], step[2])
     case 'clear':
@@ -67,6 +69,8 @@ function perform(step: Step, memory: ScriptMemory, ctx: ScriptCtx): void {
       return ctx.append('log', step[1])
     case 'truncate':
       return ctx.truncate('log', step[1])
+    case 'discard':
+      return ctx.discard('log', step[1])
     case 'sync':
       return ctx.sync()
     case 'look':

@@ -64,3 +64,18 @@ test('onMajority: a leader takes two of five for one', () => {
   expect(broken({ interventions: lonely, broken: ['quorumTooSmall'] })).toContain('onMajority')
   expect(broken({ interventions: lonely })).toEqual([])
 })
+
+test.each([
+  ['changesOverlap', 300],
+  ['changesTooEarly', 45],
+])('changesInTurn: %s, at a leader that is cut off at %i ms', (rule, cutMs) => {
+  const interventions = plan(
+    [20, tell('n1', 'timeout')],
+    [cutMs, isolate('n1', SERVERS.slice(1))],
+    [cutMs + 1, tell('c1', 'remove', { server: 'n5', to: 'n1' })],
+    [cutMs + 2, tell('c2', 'remove', { server: 'n4', to: 'n1' })],
+  )
+  const options = { clients: 2, interventions, settings: { latencyMinUs: 10_000, latencyMaxUs: 10_000 } }
+  expect(broken({ ...options, broken: [rule] })).toEqual(['changesInTurn'])
+  expect(broken(options)).toEqual([])
+})

@@ -4,6 +4,7 @@ import { describe, expect, test } from 'vitest'
 import { invariants } from '../../../sims/raft/promises.ts'
 import { rules } from '../../../sims/raft/rules.ts'
 import type { RaftSettings } from '../../../sims/raft/settings.ts'
+import { traps } from '../../../sims/raft/traps.ts'
 import { runChaos } from './chaos.ts'
 import type { Options } from './cluster.ts'
 
@@ -40,15 +41,19 @@ describe('a rule left out breaks the promise it names', () => {
     voteNotPersisted: [32, 63, 101],
   }
 
-  test.each(rules.map((rule) => [rule.id, rule.breaks]))('%s: %s', (id, breaks) => {
-    const seeds = SEEDS[id] ?? [1, 2, 3, 4, 5, 6]
-    const caught = seeds.filter((seed) =>
-      runChaos(String(seed), FOR_MS, { broken: [id] }, breaks).violations.some(
-        (one) => one.invariant === breaks,
-      ),
-    )
-    expect(caught).not.toEqual([])
-  })
+  // Traps need snapshots or operators, which this trouble lacks: each has a text in testdata/traps.
+  test.each(rules.filter((rule) => !traps.includes(rule)).map((rule) => [rule.id, rule.breaks]))(
+    '%s: %s',
+    (id, breaks) => {
+      const seeds = SEEDS[id] ?? [1, 2, 3, 4, 5, 6]
+      const caught = seeds.filter((seed) =>
+        runChaos(String(seed), FOR_MS, { broken: [id] }, breaks).violations.some(
+          (one) => one.invariant === breaks,
+        ),
+      )
+      expect(caught).not.toEqual([])
+    },
+  )
 
   test('local reads are stale sooner or later', () => {
     const world = runChaos('3', FOR_MS, { settings: { reads: 'local' } }, 'freshReads')
