@@ -40,6 +40,10 @@ export interface ScenarioCard {
   readonly minutes: number
   readonly after: string | null
   readonly contrast: string | null
+  /** Rule switches that it throws, itself or as its contrast. */
+  readonly switches?: readonly string[]
+  /** No full story, but a short run that shows what this rule switch breaks. */
+  readonly showsRule?: string
   /** What a system to be designed could grow by, how it could be broken, and what could be asked. */
   readonly design: Design | null
   /** The run with the contrast, as one to put beside the stock run; null if more than the start is changed. */

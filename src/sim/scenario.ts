@@ -119,6 +119,8 @@ export interface Scenario {
   readonly sim: string
   /** Another story has taken its place. Links still open it, but nobody is led to it. */
   readonly isRetired?: true
+  /** No full story, but a short run that shows what this rule switch breaks. */
+  readonly showsRule?: string
   /** A question a person would ask. */
   readonly title: string
   /** Under the title in the gallery: one or two short sentences. */

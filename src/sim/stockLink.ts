@@ -9,6 +9,11 @@ export function stockLink(scenario: string, seed: string | null = null, dice: Di
   return `#/${scenario}?${seeded}dice=${dice}`
 }
 
+/** The same with a rule switch thrown from the start. */
+export function switchLink(scenario: string, rule: string): string {
+  return `${stockLink(scenario)}&off=${rule}`
+}
+
 /** The link to a system of one’s own, as a line of text. */
 export function ownLink(sim: string, line: string): string {
   return `#/${sim}/own?line=${encodeURIComponent(line)}&dice=${LATEST_DICE}&v=4`

@@ -2,8 +2,10 @@
 
 import { readFileSync } from 'node:fs'
 import { OPTIONS, type OptionSpec } from '../../sims/load/text/options.ts'
+import { switchesOf } from '../../src/lab/frame/cards.ts'
 import type { Sim } from '../../src/sim/define.ts'
 import { writePhrase } from '../../src/sim/phrase.ts'
+import { switchLink } from '../../src/sim/stockLink.ts'
 
 export function scenariosPage(sims: readonly Sim[]): string {
   const sections = sims.map(({ title, id, scenarios }) => {
@@ -77,19 +79,24 @@ export function ruleSwitchesPage(sims: readonly Sim[]): string {
     const found = firstSeeds(sim.id)
     const rows = sim.rules.map(
       ({ id, title, breaks }) =>
-        `| \`${id}\` | ${title} | ${promise(sim, breaks)} | ${found.get(id) ?? ''} |`,
+        `| \`${id}\` | ${title} | ${promise(sim, breaks)} | ${found.get(id) ?? ''} | ${runOf(sim, id)} |`,
     )
     const head = [
-      '| switch | what it leaves out | guarantee that breaks | first seen by |',
-      '|---|---|---|---|',
+      '| switch | what it leaves out | guarantee that breaks | first seen by | run that shows it |',
+      '|---|---|---|---|---|',
     ]
     return section(`${sim.title} (\`${sim.id}\`)`, [...head, ...rows])
   })
   return page(
     'Rule switches',
-    'Each switch leaves one rule of a protocol out, and breaks the guarantee that stands on it. With every rule in force, sweeps such as `npm run -s netsplit -- sweep raft --seeds 1..1000 --chaos` break none.',
+    'Each switch leaves one rule of a protocol out, and breaks the guarantee that stands on it. With every rule in force, sweeps such as `npm run -s netsplit -- sweep raft --seeds 1..1000 --chaos` break none. To watch a switch break its guarantee, press **See it break** beside it under **Rules**, or put the link of the last column after the address of the page.',
     sections,
   )
+}
+
+function runOf({ scenarios }: Sim, rule: string): string {
+  const run = scenarios.find((one) => one.isRetired !== true && switchesOf(one).includes(rule))
+  return run === undefined ? '' : `\`${switchLink(run.id, rule)}\``
 }
 
 /** The page with the code that it shows taken anew from the sources: "// sims/skeleton/register.ts: onWrite" and what follows. */

@@ -5,8 +5,10 @@
 import { readFileSync, writeFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
 import { SIMS } from '../../src/app/registry.ts'
+import { switchesOf } from '../../src/lab/frame/cards.ts'
 import { ruleSwitchesPage } from '../docs/pages.ts'
 import { EVERY_SIM } from './everySim.ts'
+import { told } from './running.ts'
 import { isCaughtAs, killTable } from './switches.ts'
 
 const MOST_SEEDS = 300
@@ -26,6 +28,16 @@ test.each(EVERY_SIM.map((sim) => [sim.id, sim] as const))(
   },
   300_000,
 )
+
+test.each(SIMS)('$id: where a switch links to a run, its promise breaks in that run', (sim) => {
+  const harmless = sim.rules.filter(({ id, breaks }) => {
+    const run = sim.scenarios.find((one) => one.isRetired !== true && switchesOf(one).includes(id))
+    if (run === undefined) return false
+    const { violations } = told(sim, run, run.seed, { rules: [id] }).story
+    return !violations.some(({ invariant }) => invariant === breaks)
+  })
+  expect(harmless.map(({ id }) => id)).toEqual([])
+})
 
 // Here, as it is made from the tables above.
 test('docs/rule-switches.md lists every rule switch, and what first shows it', async () => {

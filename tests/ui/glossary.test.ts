@@ -15,7 +15,11 @@ const SHELVES: readonly GallerySection[] = SIMS.map((sim) => ({
   sim: simCard(sim),
   scenarios: sim.scenarios.filter(({ isRetired }) => isRetired !== true).map(scenarioCard),
 }))
-const STORIES = new Set(SHELVES.flatMap(({ scenarios }) => scenarios.map(({ id }) => id)))
+const STORIES = new Set(
+  SHELVES.flatMap(({ scenarios }) =>
+    scenarios.filter(({ showsRule }) => showsRule === undefined).map(({ id }) => id),
+  ),
+)
 
 function termsFor(sought: string): readonly string[] {
   return lookUp(sought).terms.map(({ id }) => id)

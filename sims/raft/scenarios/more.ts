@@ -2,5 +2,6 @@
 
 import type { Scenario } from '../../../src/sim/scenario.ts'
 import { operationScenarios } from './operations/index.ts'
+import { trapScenarios } from './traps/index.ts'
 
-export const moreScenarios: readonly Scenario[] = [...operationScenarios]
+export const moreScenarios: readonly Scenario[] = [...operationScenarios, ...trapScenarios]

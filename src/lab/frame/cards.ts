@@ -10,7 +10,7 @@ import type { Against } from '../session/comparison.ts'
 import { marksOf } from '../until/marks.ts'
 
 export function scenarioCard(scenario: Scenario): ScenarioCard {
-  const { id, sim, title, blurb, question, minutes } = scenario
+  const { id, sim, title, blurb, question, minutes, showsRule } = scenario
   return {
     id,
     sim,
@@ -20,10 +20,18 @@ export function scenarioCard(scenario: Scenario): ScenarioCard {
     minutes,
     after: scenario.after ?? null,
     contrast: scenario.contrast?.say ?? null,
+    switches: switchesOf(scenario),
+    ...(showsRule !== undefined && { showsRule }),
     design: scenario.design ?? null,
     beside: besideOf(scenario),
     line: null,
   }
+}
+
+/** A contrast that changes more than rules does not show what a switch alone does. */
+export function switchesOf({ rules, contrast }: Scenario): readonly string[] {
+  const { rules: contrasted = [], ...more } = contrast?.change ?? {}
+  return Object.keys(more).length === 0 ? [...rules, ...contrasted] : rules
 }
 
 /** What the scenario contrasts itself with, where that differs from the start and in nothing that is done later. */

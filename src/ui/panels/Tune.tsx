@@ -2,11 +2,13 @@
 // person did. A change now is an intervention; a change at the start makes another run.
 
 import { Group, Input, Label, NumberField, Switch } from 'react-aria-components'
-import type { SettingSpec } from '../../sim/define.ts'
+import type { RuleSwitch, SettingSpec } from '../../sim/define.ts'
+import { switchLink } from '../../sim/stockLink.ts'
 import { milliseconds } from '../../sim/words.ts'
 import { compareRule, compareSetting } from '../commands/compare.ts'
 import { uncapitalised } from '../commands/contrast.ts'
 import { inject } from '../commands/faults.ts'
+import { useStore } from '../hooks/store.ts'
 import { useLab, useWorkspace } from '../hooks/workspace.ts'
 import { CompareButton } from './CompareButton.tsx'
 import { ContrastButton } from './ContrastButton.tsx'
@@ -63,11 +65,25 @@ function Rules() {
           </Switch>
           <CompareButton title={rule.title} actions={() => [compareRule(workspace, rule)]} />
           <p className="quiet">
-            {rule.help} {rule.paper}
+            {rule.help} {rule.paper} <RunLink rule={rule} />
           </p>
         </div>
       ))}
     </section>
+  )
+}
+
+/** Most switches do harm only under a schedule that is made for them. */
+function RunLink({ rule }: { rule: RuleSwitch }) {
+  const { sim, task, isHanded } = useLab()
+  const { list } = useStore(useWorkspace().shelves)
+  const cards = list.find((shelf) => shelf.sim.id === sim.id)?.scenarios
+  const card = cards?.find(({ switches }) => switches?.includes(rule.id))
+  if (card === undefined || task !== null || isHanded) return null
+  return (
+    <a href={switchLink(card.id, rule.id)} title={card.title} aria-label={`See it break: ${rule.title}`}>
+      See&nbsp;it&nbsp;break
+    </a>
   )
 }
 

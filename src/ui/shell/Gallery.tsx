@@ -21,6 +21,7 @@ import { YourOwn } from '../shelf/YourOwn.tsx'
 import { PageBar } from './Bar.tsx'
 import { type Answer, type Answers, answersTo, withoutBoards } from './galleryFilter.ts'
 import { Notice } from './LabPage.tsx'
+import { ShortRuns } from './ShortRuns.tsx'
 import './gallery.css'
 
 /** `system`: the one to begin at, or the course to open; null for the top. */
@@ -187,6 +188,7 @@ function First({ card }: { card: ScenarioCard }) {
 }
 
 function Group({ shelf: { sim, scenarios }, titles }: { shelf: GallerySection; titles: Titles }) {
+  const stories = scenarios.filter(({ showsRule }) => showsRule === undefined)
   return (
     <section className="group" aria-labelledby={`group-${sim.id}`}>
       <header>
@@ -200,7 +202,10 @@ function Group({ shelf: { sim, scenarios }, titles }: { shelf: GallerySection; t
           </a>
         )}
       </header>
-      <Cards cards={scenarios} titles={titles} />
+      <div>
+        {stories.length > 0 && <Cards cards={stories} titles={titles} />}
+        <ShortRuns sim={sim} scenarios={scenarios} />
+      </div>
     </section>
   )
 }

@@ -50,7 +50,8 @@ export function matching(
   const words = wordsOf(sought).map(stem)
   if (words.length === 0) return shelves
   return only(shelves, ({ sim }, card) => {
-    const own = wordsOf([card.id, card.title, card.blurb, card.question, sim.title].join(' ')).map(stem)
+    const { id, title, blurb, question, switches = [] } = card
+    const own = wordsOf([id, title, blurb, question, ...switches, sim.title].join(' ')).map(stem)
     return words.every((word) => own.some((each) => (isWhole ? each === word : each.startsWith(word))))
   })
 }

@@ -4,7 +4,9 @@ import { SIMS } from '../../../src/app/registry.ts'
 import type { Lab } from '../../../src/lab/lab.ts'
 import { createLocalLab } from '../../../src/lab/remote/local.ts'
 
-const contrasted = SIMS.flatMap((sim) => sim.scenarios).filter(({ contrast }) => contrast !== undefined)
+const contrasted = SIMS.flatMap((sim) => sim.scenarios).filter(
+  ({ contrast, showsRule }) => contrast !== undefined && showsRule === undefined,
+)
 
 async function opened(id: string) {
   const lab = createLocalLab(SIMS)

@@ -1,0 +1,106 @@
+// Traps of a leader that writes to its disk in parallel, and of sessions that expire.
+
+import { MS, topology } from '../cluster.ts'
+import { append, at, crash, cut, cutOneWay, during, restart, timeout, write } from './schedule.ts'
+import { on, type Trap, upon } from './trap.ts'
+
+const LOSES_ENTRY = [
+  upon('crash-320', 'n1 crashes.'),
+  upon('crash-325', 'n2 crashes too.'),
+  on('n1', ['noop', 2], 'n1 has restarted without x=1, and is elected again.'),
+]
+
+export const diskAndSessionTraps: readonly Trap[] = [
+  {
+    rule: 'countsUnsynced',
+    title: 'When does the leader’s own copy count?',
+    learnt:
+      'A leader may send an entry before its own disk has it. Its copy counts for the majority only after the sync.',
+    settings: { parallelDisk: true },
+    schedule: [
+      during(245, 330, { kind: 'slowDisk', node: 'n1', syncUs: 200 * MS }),
+      during(248, 335, cut(['n1'], ['n3'])),
+      at(250, write(1)),
+      at(320, crash('n1')),
+      at(325, crash('n2')),
+      at(340, restart('n1')),
+      at(350, timeout('n1')),
+    ],
+    durationMs: 1_100,
+    before: [
+      upon('slowDisk-245', 'The disk of n1 becomes slow: a sync takes 200 ms.'),
+      upon('cut-248', 'The link between n1 and n3 fails.'),
+      on('n2', ['appended', 2], 'n2 stores x=1.'),
+    ],
+    right: [
+      on(
+        'n1',
+        ['matched', 'n2', 2, 1],
+        'n1 counts one copy, because its own is not on disk yet. c1 must wait.',
+      ),
+      ...LOSES_ENTRY,
+      on('c1', ['completed', 'writeDone'], 'c1 has retried, and only now gets its OK.'),
+    ],
+    wrong: [
+      on('n1', ['committed', 2, 1], 'n1 commits x=1, although its own copy is not on disk yet.'),
+      on('c1', ['completed', 'writeDone'], 'c1 gets its OK.'),
+      ...LOSES_ENTRY,
+    ],
+    outcome: 'The write is not acknowledged while only one disk has it',
+  },
+  {
+    rule: 'expiredIsNew',
+    title: 'What if a retry comes after its session has expired?',
+    learnt:
+      'Without its session, a retry looks like a new request. Servers reject it, and the client cannot know the outcome.',
+    topology: topology(3, 2),
+    settings: { sessionTtlUs: 200 * MS },
+    schedule: [at(250, append(1)), during(300, 400, cutOneWay('n1', 'c1')), at(505, write(1, 'c2'))],
+    durationMs: 800,
+    before: [
+      on('c1', ['registered', '#2'], 'c1 has opened a session.'),
+      upon('cut-300', 'For a while the answers of n1 do not reach c1.'),
+      on('n1', ['applied', 3, 'list'], 'n1 executes the request of c1: it appends {2} to a list.'),
+      on(
+        'n1',
+        ['sessionExpired', '#2'],
+        'The session of c1 expires, and with it the record of that request.',
+      ),
+      on('c1', ['retries'], 'c1 has no answer, and retries.'),
+    ],
+    right: [
+      on('n1', ['noSession', '#2'], 'n1 finds no session, and does not execute the request.'),
+      on('c1', ['sessionLost'], 'c1 is told that its session has expired.'),
+    ],
+    wrong: [
+      on('n1', ['applied', 6, 'list'], 'n1 finds no session, opens one, and executes the request again.'),
+      on('c1', ['completed', 'appendDone'], 'c1 gets its answer: the list is {2}.'),
+    ],
+    outcome: 'The retry is not executed, and c1 is told that its session has expired',
+  },
+  {
+    rule: 'expiresByOwnClock',
+    title: 'Whose clock expires a session?',
+    learnt:
+      'The leader writes its time into each entry. Sessions expire by that time, so all servers expire them at the same entry.',
+    settings: { sessionTtlUs: 1_200 * MS },
+    schedule: [
+      at(245, { kind: 'clock', node: 'n2', offsetUs: 0, driftPpm: 50_000 }),
+      at(250, write(1)),
+      at(1_450, write(2)),
+    ],
+    durationMs: 1_700,
+    before: [
+      upon('clock-245', 'The clock of n2 begins to run 5% fast.'),
+      on('c1', ['registered'], 'c1 has opened a session, which expires if it is not used.'),
+      on(
+        'n1',
+        ['applied', 4],
+        'After a long pause c1 writes {1}={2}. Its session has not expired yet, and n1 executes the write.',
+      ),
+    ],
+    right: [on('n2', ['applied', 4], 'n2 goes by the time in the entry, and executes the write too.')],
+    wrong: [on('n2', ['noSession'], 'By the clock of n2 the session has expired, so n2 skips the write.')],
+    outcome: 'n2 executes the write as its leader does',
+  },
+]

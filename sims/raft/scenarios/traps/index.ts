@@ -1,0 +1,15 @@
+// A short run for each trap that has no story of its own.
+
+import type { Scenario } from '../../../../src/sim/scenario.ts'
+import { diskAndSessionTraps } from './diskAndSessions.ts'
+import { memberTraps } from './members.ts'
+import { snapshotTraps } from './snapshots.ts'
+import { transferTraps } from './transfer.ts'
+import { scenarioOf } from './trap.ts'
+
+export const trapScenarios: readonly Scenario[] = [
+  ...snapshotTraps,
+  ...memberTraps,
+  ...transferTraps,
+  ...diskAndSessionTraps,
+].map(scenarioOf)

@@ -1,0 +1,184 @@
+// Traps of membership change.
+
+import { MS, withSpares } from '../cluster.ts'
+import { at, crash, cut, during, operate, tell, timeout, write } from './schedule.ts'
+import { on, type Trap, upon } from './trap.ts'
+
+/** Two voters promote a learner, and the leader crashes as soon as that is committed. */
+const PROMOTION = {
+  topology: withSpares(2, 1, 1),
+  // A cluster may be without a leader for twenty of the longest timeouts.
+  settings: { electionMaxUs: 200 * MS },
+  schedule: [
+    at(175, operate('learner', 'n3')),
+    at(270, operate('promote', 'n3')),
+    at(305, crash('n1')),
+    at(430, timeout('n2')),
+  ],
+  durationMs: 4_500,
+  before: [
+    on(
+      'n1',
+      ['configurationProposed', 3],
+      'n1 and n2 are the voters. n1 appends entry 3, which promotes the learner n3.',
+    ),
+    on('n1', ['committed', 3], 'n1 commits the promotion. Nobody else knows yet that it is committed.'),
+    upon('crash-305', 'n1 crashes.'),
+  ],
+}
+const N2_WINS = on('n2', ['elected'], 'n2 is elected by two of the three voters.')
+
+export const memberTraps: readonly Trap[] = [
+  {
+    rule: 'changesOverlap',
+    title: 'Can two membership changes run at once?',
+    learnt:
+      'Majorities are sure to overlap only if configurations differ by one server. So each change waits until the last is committed.',
+    topology: withSpares(3, 2, 2),
+    schedule: [
+      at(175, operate('learner', 'n4')),
+      at(220, operate('learner', 'n5')),
+      at(340, cut(['n1', 'n4', 'n5'], ['n2', 'n3'])),
+      at(345, operate('promote', 'n4')),
+      at(385, operate('promote', 'n5', 'c2')),
+      at(425, write(1)),
+      at(460, timeout('n2')),
+    ],
+    durationMs: 900,
+    before: [
+      upon('cut-340', 'A partition separates n1 and the learners n4 and n5 from the voters n2 and n3.'),
+      on('n1', ['configurationProposed', 4], 'n1 promotes n4. That entry needs three of the four voters.'),
+    ],
+    right: [
+      on(
+        'n1',
+        ['operatorAnswered', 'c2', 'BUSY'],
+        'c2 asks to promote n5 too. n1 refuses: the first change is not committed.',
+      ),
+      on('n1', ['proposed'], 'n1 appends {1}={2}.'),
+      on('n2', ['elected'], 'n2 is elected by two of the three old voters.'),
+      on(
+        'c1',
+        ['completed', 'writeDone', 'x', 1, 'n2'],
+        'n1 never answered. c1 has retried, and n2 acknowledges x=1.',
+      ),
+    ],
+    wrong: [
+      on(
+        'n1',
+        ['configurationProposed', 5],
+        'n1 promotes n5 without waiting. Now n1, n4 and n5 are three of five voters.',
+      ),
+      on('c1', ['completed', 'writeDone', 'x', 1, 'n1'], 'They commit x=1, and c1 gets its OK.'),
+      on('n2', ['elected'], 'n2 is elected by two of the three old voters, without x=1.'),
+    ],
+    outcome: 'The second change waits, and only n2 acknowledges the write',
+  },
+  {
+    ...PROMOTION,
+    rule: 'adoptsAtCommit',
+    title: 'From when does a configuration count?',
+    learnt:
+      'A server uses the latest configuration in its log, committed or not. It may never be told of the commit.',
+    right: [
+      on('n2', ['candidate'], 'n2 starts an election. It has stored the promotion, so it asks n3 too.'),
+      N2_WINS,
+    ],
+    wrong: [
+      on(
+        'n2',
+        ['candidate'],
+        'n2 starts an election. It still counts two voters, so it needs the vote of n1.',
+      ),
+    ],
+    outcome: 'n2 and n3 elect a leader',
+  },
+  {
+    ...PROMOTION,
+    rule: 'learnersRefuse',
+    title: 'Should a learner vote when it is asked?',
+    learnt:
+      'A server votes without checking its own configuration. It may have been promoted without knowing.',
+    schedule: [...PROMOTION.schedule, during(275, 310, cut(['n1'], ['n3']))],
+    before: [upon('cut-275', 'The link between n1 and n3 fails.'), ...PROMOTION.before],
+    right: [
+      on('n3', ['voteGranted', 'n2'], 'n3 has missed its promotion. It votes for n2 all the same.'),
+      N2_WINS,
+    ],
+    wrong: [
+      on(
+        'n3',
+        ['voteRefused', 'n2', 'believesLearner'],
+        'n3 has missed its promotion, and refuses the vote that n2 needs.',
+      ),
+    ],
+    outcome: 'n3 votes although it believes itself a learner, and n2 is elected',
+  },
+  {
+    rule: 'removedCountsItself',
+    title: 'Does a leader that removes itself still count?',
+    learnt:
+      'A leader that removes itself leads until the change is committed, but does not count its own copy.',
+    topology: withSpares(2, 0, 1),
+    settings: { parallelDisk: true },
+    schedule: [during(245, 340, cut(['n1'], ['n2'])), at(250, operate('remove', 'n1'))],
+    durationMs: 900,
+    before: [
+      upon('cut-245', 'The link between n1 and n2 fails.'),
+      on('n1', ['configurationProposed', 2], 'n1 appends its own removal. That leaves n2 as the only voter.'),
+    ],
+    right: [
+      upon('heal-340', 'The link works again.'),
+      on('n2', ['appended', 2], 'n2 stores the entry.'),
+      on('n1', ['steppedDown', 'removed'], 'Only now is it committed, and n1 steps down.'),
+      on('n2', ['elected'], 'n2 elects itself.'),
+    ],
+    wrong: [
+      on('n1', ['steppedDown', 'removed'], 'n1 commits the entry with its own copy alone, and steps down.'),
+      on(
+        'n1',
+        ['voteRefused', 'n2', 'logShorter'],
+        'n2 lacks the entry, so it still needs the vote of n1. n1 refuses: its own log is longer.',
+      ),
+    ],
+    outcome: 'n1 leads until n2 has the entry, and then n2 takes over',
+  },
+  {
+    rule: 'staysJoint',
+    title: 'Who finishes a joint change after a crash?',
+    learnt: 'A leader that finds a joint configuration in its log finishes the change, whoever began it.',
+    topology: withSpares(3, 2, 1),
+    schedule: [
+      at(250, tell('c1', { name: 'change', voters: 'n1, n4, n5' })),
+      at(320, crash('n1')),
+      at(460, timeout('n4')),
+    ],
+    durationMs: 800,
+    before: [
+      upon('change-250', 'c1 asks to replace n2 and n3 by n4 and n5.'),
+      on(
+        'n1',
+        ['configurationProposed', 3, 'entersJoint'],
+        'n1 appends the joint configuration. Decisions now need a majority of the old voters and one of the new.',
+      ),
+      upon('crash-320', 'n1 crashes.'),
+      on('n4', ['noop', 4], 'n4 is elected by both majorities.'),
+    ],
+    right: [
+      on(
+        'n4',
+        ['configurationProposed', 5, 'leavesJoint'],
+        'n4 commits an entry of its own term, and appends the new configuration.',
+      ),
+      on('n4', ['committed', 5], 'That is committed. n2 and n3 are no longer needed.'),
+    ],
+    wrong: [
+      on(
+        'n4',
+        ['committed', 4],
+        'n4 commits an entry of its own term, but leaves the joint configuration in force.',
+      ),
+    ],
+    outcome: 'The next leader finishes the change',
+  },
+]

@@ -1,0 +1,249 @@
+// Traps of snapshots and log compaction.
+
+import { diskWith, MS, topology } from '../cluster.ts'
+import { append, at, compact, crash, cut, cutOneWay, during, restart, timeout, write } from './schedule.ts'
+import { on, type Trap, upon } from './trap.ts'
+
+/** n3 misses the write at 250, so the heartbeat at 311 brings it a snapshot. */
+const N3_LAGS = [...during(245, 305, cut(['n1'], ['n3'])), at(300, compact('n1'))]
+const SENDS_SNAPSHOT = on(
+  'n1',
+  ['sendsSnapshot', 'n3'],
+  'n3 needs entry {2}, which n1 has compacted. So n1 sends its snapshot.',
+)
+const SENDS_AGAIN = on(
+  'n1',
+  ['snapshotUnanswered', 'n3'],
+  'After {1:ms} without an answer, n1 sends the snapshot again.',
+)
+const INSTALLS = on('n3', ['snapshotInstalled'], 'n3 installs the snapshot, which ends at entry {1}.')
+
+export const snapshotTraps: readonly Trap[] = [
+  {
+    rule: 'oldSnapshotWins',
+    title: 'What if a snapshot arrives late?',
+    learnt:
+      'A follower ignores a snapshot that its log already covers. It may have acknowledged the entries that follow.',
+    schedule: [
+      N3_LAGS,
+      at(250, write(1)),
+      during(310, 315, {
+        kind: 'latency',
+        links: [['n1', 'n3']],
+        latency: { kind: 'constant', us: 400 * MS },
+      }),
+      at(625, cut(['n1'], ['n2'])),
+      at(630, write(2)),
+      at(700, crash('n1')),
+      at(730, timeout('n3')),
+    ],
+    durationMs: 900,
+    before: [
+      SENDS_SNAPSHOT,
+      SENDS_AGAIN,
+      INSTALLS,
+      upon('cut-625', 'The link between n1 and n2 fails.'),
+      on('n1', ['committed', 3, 1, 2], 'n1 commits entry 3, x=2, with two copies.'),
+      upon('crash-700', 'n1 crashes.'),
+    ],
+    right: [
+      on(
+        'n3',
+        ['snapshotOld'],
+        'The first copy of the snapshot arrives at last. n3 ignores it and keeps entry 3.',
+      ),
+      on('n3', ['noop', 4], 'n3 is elected, with x=2 in its log.'),
+    ],
+    wrong: [
+      on(
+        'n3',
+        ['snapshotInstalled', 'n1', 2],
+        'The first copy of the snapshot arrives at last. n3 installs it and deletes entry 3.',
+      ),
+      on('n3', ['noop', 3], 'n3 is elected without x=2.'),
+    ],
+    outcome: 'n3 keeps x=2 and wins the election',
+  },
+  {
+    rule: 'keepsRivalTail',
+    title: 'What if a snapshot conflicts with the log?',
+    learnt:
+      'If a follower’s log conflicts with the last entry of a snapshot, the follower deletes its whole log.',
+    topology: topology(3, 1).map((node) => {
+      const disk = node.id === 'n3' ? diskWith(2, [1, 1, 1, 2, 2, 2, 2]) : diskWith(3, [1, 1, 1, 3, 3, 3])
+      return node.process === 'server' ? { ...node, disk } : node
+    }),
+    schedule: [at(100, crash('n3')), at(280, compact('n1')), at(300, restart('n3')), at(340, write(1))],
+    durationMs: 2_000,
+    before: [
+      on(
+        'n3',
+        ['restarted', 2],
+        'n3 restarts. Its log ends with entries of term 2 that were never committed.',
+      ),
+      SENDS_SNAPSHOT,
+    ],
+    right: [
+      on(
+        'n3',
+        ['snapshotInstalled', 'n1', 7, 7],
+        'Its own entry 7 has another term, so n3 deletes its whole log and installs the snapshot.',
+      ),
+      on('n3', ['applied', 8], 'n3 applies the next write, {1}={2}.'),
+    ],
+    wrong: [
+      on(
+        'n3',
+        ['rivalTailKept'],
+        'The snapshot says that entry {1} has term {3}. n3 loads it, but keeps term {2} for that entry.',
+      ),
+      on('n3', ['appendRefused', 'n1', 'otherTerm'], 'So n3 rejects what follows entry {2}.'),
+      on('n1', ['sendsSnapshot', 'n3'], 'n1 sends the same snapshot again, which changes nothing.'),
+    ],
+    outcome: 'n3 deletes its whole log and catches up',
+  },
+  {
+    rule: 'refusesCovered',
+    title: 'What if a follower has compacted what it is sent?',
+    learnt:
+      'Entries in a snapshot are committed, so they match those of every leader. A follower acknowledges them without comparing.',
+    schedule: [
+      during(245, 350, cutOneWay('n2', 'n1')),
+      at(250, write(1)),
+      at(330, compact('n2')),
+      at(400, write(2)),
+    ],
+    durationMs: 2_000,
+    before: [
+      upon('cut-245', 'From now on the answers of n2 do not reach n1.'),
+      on('n2', ['appended', 2], 'n2 stores entry 2.'),
+      on(
+        'n2',
+        ['compacted', 2],
+        'n2 has learned that entry 2 is committed, and compacts its log up to there.',
+      ),
+      upon('heal-350', 'The link works again.'),
+    ],
+    right: [
+      on('n1', ['matched', 'n2', 2], 'n1 has sent entry 2 again, and n2 answers that it has it.'),
+      on('n2', ['applied', 3], 'n2 applies the next write, {1}={2}.'),
+    ],
+    wrong: [
+      on(
+        'n2',
+        ['appendRefused', 'n1', 'covered'],
+        'n1 sends entry 2 again. n2 cannot find the entry before it, and rejects it.',
+      ),
+      on('n1', ['committed', 3], 'n1 commits entry 3 without n2.'),
+    ],
+    outcome: 'n2 acknowledges the compacted entry and catches up',
+  },
+  {
+    rule: 'commitsUnmatched',
+    title: 'How far may a follower commit?',
+    learnt:
+      'A follower commits only entries that it has compared with the leader’s log, however high the leader’s commit index is.',
+    schedule: [
+      during(245, 375, cut(['n1'], ['n2', 'n3'])),
+      at(250, write(1)),
+      at(270, timeout('n2')),
+      at(320, compact('n2')),
+    ],
+    durationMs: 800,
+    before: [
+      upon('cut-245', 'n1 is cut off from the other servers.'),
+      on('n1', ['proposed', 2], 'n1 appends {1}={2} as entry 2.'),
+      on('n2', ['committed', 2, 2], 'n2 leads term 2, and commits another entry 2.'),
+      on(
+        'n2',
+        ['sendsSnapshot', 'n1'],
+        'n2 has compacted its log and sends n1 the snapshot. Until that is answered, heartbeats to n1 carry no entries.',
+      ),
+      on('n1', ['follows', 'n2'], 'n1 hears from n2, whose commit index is 2.'),
+    ],
+    right: [
+      on('n1', ['snapshotInstalled'], 'n1 has not applied its own entry 2. Now the snapshot replaces it.'),
+    ],
+    wrong: [on('n1', ['applied', 2], 'It applies its own entry 2, {1}={2}.')],
+    outcome: 'n1 never applies its own entry 2',
+  },
+  {
+    rule: 'forgetsSessions',
+    title: 'Is a retry recognised after a snapshot?',
+    learnt:
+      'Sessions are part of the state machine. A snapshot saves them with the data, so a retry is still recognised.',
+    schedule: [
+      N3_LAGS,
+      at(248, cutOneWay('n1', 'c1')),
+      at(250, append(1)),
+      at(350, crash('n1')),
+      at(370, timeout('n3')),
+    ],
+    durationMs: 800,
+    before: [
+      upon('cut-248', 'From now on the answers of n1 do not reach c1.'),
+      on('n1', ['applied', 2, 'list'], 'n1 executes the request of c1: it appends {2} to a list.'),
+      INSTALLS,
+      upon('crash-350', 'n1 crashes.'),
+      on('n3', ['elected'], 'n3 is elected.'),
+      on('c1', ['retries'], 'c1 has no answer, and retries.'),
+    ],
+    right: [
+      on(
+        'n3',
+        ['duplicateRequest', 'c1'],
+        'n3 knows the request from the sessions in the snapshot, and only repeats the answer.',
+      ),
+      on('c1', ['completed', 'appendDone', 'list', '[1]'], 'c1 gets its answer: the list is {2}.'),
+    ],
+    wrong: [
+      on('n3', ['applied', 4, 'list'], 'The snapshot had no sessions, so n3 executes the request again.'),
+      on('c1', ['completed', 'appendDone'], 'c1 gets its answer: the list is {2}.'),
+    ],
+    outcome: 'n3 recognises the retry, and the list has one element',
+  },
+  {
+    rule: 'compactsInTwoSyncs',
+    title: 'What if a server crashes while it compacts?',
+    learnt: 'A server may discard entries only when the snapshot that covers them is on disk.',
+    schedule: [
+      at(250, write(1)),
+      during(330, 380, { kind: 'slowDisk', node: 'n2', syncUs: 20 * MS }),
+      at(340, compact('n2')),
+      at(370, crash('n2')),
+      at(400, restart('n2')),
+    ],
+    durationMs: 600,
+    before: [on('n2', ['applied', 2], 'n2 applies {1}={2}.')],
+    right: [
+      on('n2', ['compacted'], 'n2 saves a snapshot and discards {1} entries, both in one sync.'),
+      upon('crash-370', 'n2 crashes.'),
+      on('n2', ['snapshotLoaded', 2], 'n2 restarts from its snapshot, with all that it had applied.'),
+    ],
+    wrong: [
+      on('n2', ['discardedFirst'], 'n2 compacts its log. First it discards {1} entries.'),
+      on('n2', ['snapshotSavedLate'], 'That is on disk. Only now does n2 begin to save the snapshot.'),
+      upon('crash-370', 'n2 crashes.'),
+      on('n2', ['restarted'], 'n2 restarts with neither the entries nor the snapshot.'),
+    ],
+    outcome: 'n2 restarts with all that it had applied',
+  },
+  {
+    rule: 'waitsForInstall',
+    title: 'What if a snapshot never arrives?',
+    learnt:
+      'A snapshot can be lost like any message. The leader sends it again when an election timeout passes without an answer.',
+    schedule: [N3_LAGS, at(250, write(1)), at(315, crash('n3')), at(340, restart('n3'))],
+    durationMs: 2_000,
+    before: [SENDS_SNAPSHOT, upon('crash-315', 'n3 crashes.'), on('n3', ['restarted'], 'n3 restarts.')],
+    right: [SENDS_AGAIN, INSTALLS],
+    wrong: [
+      on(
+        'n3',
+        ['follows', 'n1'],
+        'n3 gets only empty heartbeats: n1 still waits for the answer to its snapshot.',
+      ),
+    ],
+    outcome: 'n1 sends the snapshot again, and n3 installs it',
+  },
+]

@@ -1,0 +1,133 @@
+// Makes a short run from the data of a trap: a schedule under which one rule matters. The run follows the rule, and its contrast
+// throws the switch. Each sentence waits for an event, and is told only if the events of all before it have happened, in order.
+
+import type { Intervention } from '../../../../src/engine/intervention.ts'
+import type { Scalar } from '../../../../src/engine/json.ts'
+import type { NodeId, Settings } from '../../../../src/engine/process.ts'
+import { breaks, promisesHold } from '../../../../src/sim/claims.ts'
+import { MS } from '../../../../src/sim/deeds.ts'
+import type { Beat, Row, Scenario, ScenarioNode, Story, ToldMoment } from '../../../../src/sim/scenario.ts'
+import { invariants } from '../../promises.ts'
+import { traps } from '../../traps.ts'
+import { leads, topology } from '../cluster.ts'
+import { at, STEADY_NETWORK, timeout } from './schedule.ts'
+
+export interface Sentence {
+  readonly find: (story: Story, fromRow: Row) => ToldMoment | null
+  readonly say: string
+}
+
+export interface Trap {
+  readonly rule: string
+  readonly title: string
+  /** The rule, said at the end. */
+  readonly learnt: string
+  /** Three servers and a client when left out. */
+  readonly topology?: readonly ScenarioNode[]
+  readonly settings?: Settings
+  readonly schedule: readonly (Intervention | readonly Intervention[])[]
+  /** Long enough for the guarantee to break: some allow seconds. */
+  readonly durationMs: number
+  /** What happens either way, */
+  readonly before: readonly Sentence[]
+  /** then with the rule, */
+  readonly right: readonly Sentence[]
+  /** or without it. */
+  readonly wrong: readonly Sentence[]
+  /** What the events of `right` prove. */
+  readonly outcome: string
+}
+
+const OPENS_US = 240 * MS
+/** Its requests arrive at 150 ms: no timeout has expired before, and nobody waits any longer for an earlier leader. */
+const N1_STANDS = at(139, timeout('n1'))
+
+/** Told at the next note of this node that has this code, and whose parameters begin with these. */
+export function on(node: NodeId, [code, ...params]: readonly [string, ...Scalar[]], say: string): Sentence {
+  const find: Sentence['find'] = ({ notes }, fromRow) =>
+    notes.find(
+      (note) =>
+        note.row >= fromRow &&
+        note.node === node &&
+        note.code === code &&
+        params.every((param, i) => note.params[i] === param),
+    ) ?? null
+  return { find, say }
+}
+
+/** Told at an intervention of the schedule. */
+export function upon(id: string, say: string): Sentence {
+  const find: Sentence['find'] = (story, fromRow) => {
+    const row = story.intervention(id)
+    return row === null || row < fromRow ? null : { row }
+  }
+  return { find, say }
+}
+
+export function scenarioOf(trap: Trap): Scenario {
+  const rule = traps.find(({ id }) => id === trap.rule)!
+  const guarantee = invariants.find(({ id }) => id === rule.breaks)!
+  const broken = breaks(guarantee.id, `“${guarantee.title}”`)
+  const { before, right } = trap
+  return {
+    id: `raft/trap-${rule.id.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)}`,
+    sim: 'raft',
+    showsRule: rule.id,
+    title: trap.title,
+    blurb: `${rule.title}. ${rule.help}`,
+    question: `Which rule protects the guarantee “${guarantee.title}” here?`,
+    learnt: trap.learnt,
+    minutes: 2,
+    seed: '1',
+    topology: trap.topology ?? topology(3, 1),
+    settings: { ...STEADY_NETWORK, ...trap.settings },
+    rules: [],
+    interventions: [N1_STANDS, ...trap.schedule.flat()].sort((a, b) => a.atUs - b.atUs),
+    durationUs: trap.durationMs * MS,
+    opensAt: (story) => story.at(OPENS_US),
+    press: { label: 'Next', does: 'next' },
+    beats: beatsOf(trap, broken.holds),
+    contrast: {
+      say: `The same run with the switch “${rule.title}”`,
+      change: { rules: [rule.id] },
+      claims: [broken],
+    },
+    claims: [
+      promisesHold,
+      { text: trap.outcome, holds: (story) => lastOf([...before, ...right], story) !== null },
+    ],
+  }
+}
+
+const OPENING: Beat = {
+  at: (story) => (leads(story.node('n1', story.at(OPENS_US))) ? story.at(OPENS_US) : null),
+  say: 'n1 is the leader.',
+}
+
+function beatsOf({ rule, before, right, wrong }: Trap, isBroken: (story: Story) => boolean): Beat[] {
+  const without = chain(before, wrong, (story) => !story.follows(rule) && isBroken(story))
+  return [
+    OPENING,
+    ...chain([], before, () => true),
+    ...chain(before, right, (story) => story.follows(rule) && promisesHold.holds(story)),
+    ...without.map((beat): Beat => ({ ...beat, isForChangedRuns: true })),
+  ]
+}
+
+function chain(
+  earlier: readonly Sentence[],
+  sentences: readonly Sentence[],
+  isTold: (story: Story) => boolean,
+): Beat[] {
+  return sentences.map(({ say }, i) => ({
+    at: (story) => (isTold(story) ? lastOf([...earlier, ...sentences.slice(0, i + 1)], story) : null),
+    say,
+  }))
+}
+
+/** The moment of the last sentence, if all come true in this order. */
+function lastOf(sentences: readonly Sentence[], story: Story): ToldMoment | null {
+  let moment: ToldMoment | null = { row: story.at(OPENS_US) }
+  for (const { find } of sentences) moment = moment && find(story, moment.row)
+  return moment
+}

@@ -1,0 +1,74 @@
+// The short run of each trap: with its rule all holds, without it the named guarantee breaks, and both are told in full.
+
+import { describe, expect, test } from 'vitest'
+import { trapScenarios } from '../../../sims/raft/scenarios/traps/index.ts'
+import { sim } from '../../../sims/raft/sim.ts'
+import { createLocalLab } from '../../../src/lab/remote/local.ts'
+import type { Beat, Story } from '../../../src/sim/scenario.ts'
+import { switchLink } from '../../../src/sim/stockLink.ts'
+import { told } from '../running.ts'
+
+const SEEDS = Array.from({ length: Number(process.env.SEEDS ?? 4) }, (_, i) => String(i + 1))
+const MOST_WORDS = 25
+
+function saidOf(beats: readonly Beat[], story: Story): readonly Beat[] {
+  return beats.filter(({ at }) => at(story) !== null)
+}
+
+describe.each(trapScenarios)('$showsRule', (scenario) => {
+  const { beats, claims, interventions } = scenario
+  const rule = sim.rules.find(({ id }) => id === scenario.showsRule)!
+  const right = beats.filter(({ isForChangedRuns }) => isForChangedRuns !== true)
+  const wrong = beats.filter(({ isForChangedRuns }) => isForChangedRuns === true)
+
+  test('with the rule, its claims hold and the right outcome is told', () => {
+    for (const seed of SEEDS) {
+      const { story } = told(sim, scenario, seed)
+      expect(
+        claims.filter(({ holds }) => !holds(story)),
+        seed,
+      ).toEqual([])
+      expect(saidOf(beats, story), seed).toEqual(right)
+    }
+  })
+
+  test('without it, no claim holds, the guarantee breaks, and it is told how', () => {
+    for (const seed of SEEDS) {
+      const { story } = told(sim, scenario, seed, scenario.contrast!.change)
+      expect(
+        claims.filter(({ holds }) => holds(story)),
+        seed,
+      ).toEqual([])
+      expect(
+        story.violations.map(({ invariant }) => invariant),
+        seed,
+      ).toContain(rule.breaks)
+      expect(saidOf(wrong, story), seed).toEqual(wrong)
+    }
+  })
+
+  test('without its schedule, only the opening is told', () => {
+    const without = interventions.map(({ id }) => id).filter((id) => id !== 'timeout-139')
+    expect(saidOf(beats, told(sim, scenario, scenario.seed, { without }).story)).toEqual([beats[0]])
+  })
+
+  test('the link of its switch has a step where the guarantee breaks, and all steps can be read and drawn', async () => {
+    const lab = createLocalLab([{ ...sim, scenarios: [scenario] }])
+    const { isContrast, run } = await lab.open(switchLink(scenario.id, rule.id))
+    const { violations } = told(sim, scenario, scenario.seed, { rules: [rule.id] }).story
+    expect(isContrast).toBe(true)
+    expect(run.beats.find(({ say }) => say.includes('It breaks a guarantee'))?.row).toBe(
+      violations.find(({ invariant }) => invariant === rule.breaks)!.row,
+    )
+    for (const isBroken of [true, false]) {
+      const state = isBroken ? lab.getState() : await lab.contrast(false)
+      for (const { row, say } of state.run.beats) {
+        const { frame, trouble } = await lab.seek({ row })
+        expect([trouble, frame.row]).toEqual([null, row])
+        expect(say).not.toContain('{')
+        expect(say + JSON.stringify(frame)).not.toMatch(/undefined|NaN|\[object/)
+        expect(say.split(/[.?:] /).filter((one) => one.split(' ').length > MOST_WORDS)).toEqual([])
+      }
+    }
+  })
+})
