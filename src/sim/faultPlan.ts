@@ -4,6 +4,7 @@
 import type { Command } from '../engine/intervention.ts'
 import type { NodeId, Settings } from '../engine/process.ts'
 import type { Dice } from './draw.ts'
+import type { ScenarioNode } from './scenario.ts'
 
 /** What a plan is made for: who is there, with which settings, and the time it may take. */
 export interface Target {
@@ -24,6 +25,8 @@ export interface Step {
 export interface FaultPlan {
   /** Settings under which the plan can do harm: a run of it has one of these, over what it drew singly. */
   readonly settings: readonly Settings[]
+  /** Can it do harm to such a cluster? If not, another is drawn for its run. */
+  readonly suits?: (topology: readonly ScenarioNode[]) => boolean
   /** In any order; none where there are too few nodes for the plan. */
   readonly steps: (dice: Dice, target: Target) => readonly Step[]
 }

@@ -8,6 +8,7 @@ import type { FaultPlan, Step, Target } from '../../../src/sim/faultPlan.ts'
 import { alone, between, mute, oneWay } from '../../../src/sim/shapes.ts'
 import {
   forEachLeader,
+  hasNoSpares,
   type Leadership,
   QUIET,
   read,
@@ -28,6 +29,7 @@ export const deposedLeader: FaultPlan = {
     { ...QUIET, heartbeatUs: 100_000, reads: 'readIndex', preVote: false, checkQuorum: false },
     { ...QUIET, reads: 'lease', preVote: false },
   ],
+  suits: hasNoSpares,
   steps: (dice, target) =>
     forEachLeader(dice, target, (leadership) => {
       const { electionMinUs, electionMaxUs } = settingsOf(target)

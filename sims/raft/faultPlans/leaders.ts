@@ -4,6 +4,7 @@
 import type { NodeId, Order } from '../../../src/engine/process.ts'
 import type { Dice } from '../../../src/sim/draw.ts'
 import type { Step, Target } from '../../../src/sim/faultPlan.ts'
+import type { ScenarioNode } from '../../../src/sim/scenario.ts'
 import type { RaftSettings } from '../settings.ts'
 
 /** A quick network, and few requests besides those of the plan: each makes a leader ask its followers. */
@@ -13,6 +14,11 @@ export const QUIET = {
   diskSyncUs: 200,
   electionMaxUs: 200_000,
   workloadEveryUs: 1_000_000,
+}
+
+/** The plans force elections. A spare starts none, and where there are spares, voters stay with a leader that they hear. */
+export function hasNoSpares(topology: readonly ScenarioNode[]): boolean {
+  return topology.every(({ plan }) => plan?.founders === undefined)
 }
 
 /** Above all that clients write by themselves, so that every value is written once. */

@@ -8,6 +8,7 @@ import type { FaultPlan, Step, Target } from '../../../src/sim/faultPlan.ts'
 import { alone, mute } from '../../../src/sim/shapes.ts'
 import {
   forEachLeader,
+  hasNoSpares,
   type Leadership,
   QUIET,
   read,
@@ -19,6 +20,7 @@ import {
 
 export const leaseVotes: FaultPlan = {
   settings: [{ ...QUIET, heartbeatUs: 20_000, reads: 'lease', preVote: true }],
+  suits: hasNoSpares,
   steps: (dice, target) => forEachLeader(dice, target, (leadership) => silence(dice, target, leadership)),
 }
 

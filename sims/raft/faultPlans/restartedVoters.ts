@@ -4,10 +4,11 @@
 import type { Dice } from '../../../src/sim/draw.ts'
 import type { FaultPlan, Step, Target } from '../../../src/sim/faultPlan.ts'
 import { alone, mute } from '../../../src/sim/shapes.ts'
-import { QUIET, roundTripUs, settingsOf, timeout } from './leaders.ts'
+import { hasNoSpares, QUIET, roundTripUs, settingsOf, timeout } from './leaders.ts'
 
 export const restartedVoters: FaultPlan = {
   settings: [{ ...QUIET, heartbeatUs: 20_000, reads: 'readIndex', preVote: false, checkQuorum: false }],
+  suits: hasNoSpares,
   steps(dice, target) {
     const { servers, fromUs, untilUs } = target
     if (servers.length < 3) return []

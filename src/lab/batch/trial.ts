@@ -86,7 +86,7 @@ export function trialSpec(
   // A system is swept as it is, not as its first story needs it.
   const own = isScenario ? scenario : { ...scenario, settings: {} }
   const settings = startSettings(sim, own, { ...traffic, ...drawn, ...chosen })
-  const ground = isDrawn ? drawTopology(sim, scenario, seed) : scenario.topology
+  const ground = isDrawn ? drawTopology(sim, scenario, plan, seed) : scenario.topology
   const topology = isScenario ? ground : [...ground, ...(sim.chaosNodes?.(settings) ?? [])]
   const faults = isChaotic ? chaosFor(sim, topology, settings, plan, seed, healUsOf(endUs)) : []
   const rules = [...new Set([...(isScenario ? scenario.rules : []), ...broken])]
@@ -107,9 +107,12 @@ function drawAll({ swarm, corners = [] }: Sim, plan: FaultPlan | null, seed: str
 function drawTopology(
   { chaosTopologies = [] }: Sim,
   { topology }: Scenario,
+  plan: FaultPlan | null,
   seed: string,
 ): Scenario['topology'] {
-  return drawOne(seed, 'swarm ground', chaosTopologies) ?? topology
+  const suits = (one: Scenario['topology'] | null) => plan?.suits?.(one ?? topology) ?? true
+  const drawn = drawOne(seed, 'swarm ground', chaosTopologies) ?? topology
+  return suits(drawn) ? drawn : (drawOne(seed, 'planned ground', chaosTopologies.filter(suits)) ?? topology)
 }
 
 function healUsOf(endUs: number): number {
