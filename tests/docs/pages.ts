@@ -89,7 +89,7 @@ export function ruleSwitchesPage(sims: readonly Sim[]): string {
   })
   return page(
     'Rule switches',
-    'Each switch leaves one rule of a protocol out, and breaks the guarantee that stands on it. With every rule in force, sweeps such as `npm run -s netsplit -- sweep raft --seeds 1..1000 --chaos` break none. To watch a switch break its guarantee, press **See it break** beside it under **Rules**, or put the link of the last column after the address of the page.',
+    'Each switch leaves one rule of a protocol out, and breaks the guarantee that stands on it. With every rule in force, sweeps such as `npm run -s netsplit -- sweep raft --seeds 1..1000 --chaos` break none. To watch the harm that a switch does, press **See it break** beside it under **Rules**, or put the link of the last column after the address of the page.',
     sections,
   )
 }

@@ -1,6 +1,6 @@
 // The gallery: its contents lead to each system, by an address that can be shared, and stories are found by what people call them.
 
-import { expect, test } from './page.ts'
+import { expect, sentence, test } from './page.ts'
 
 test('contents lead to a system, and the address says so', async ({ page }) => {
   await page.goto('/#/gallery')
@@ -42,4 +42,13 @@ test('a term is answered with what it means and the stories that show it', async
 test('a system that there is not shows the gallery from its top', async ({ page }) => {
   await page.goto('/#/gallery/nothing')
   await expect(page.getByRole('heading', { level: 1 })).toBeInViewport()
+})
+
+test('a short run is found by its switch, and a switch leads to the run that it breaks', async ({ page }) => {
+  await page.goto('/#/gallery')
+  await page.getByRole('searchbox', { name: 'Search the stories' }).fill('keepsLease')
+  await page.locator('.short-runs').getByRole('link').click()
+  await page.getByRole('tab', { name: 'Rules' }).click()
+  await page.getByRole('link', { name: 'See it break: Never sends a snapshot again' }).click()
+  await expect(sentence(page)).toContainText('Never sends a snapshot again')
 })

@@ -76,7 +76,8 @@ export function tellContrast(telling: Telling, scenario: Scenario, changed: Chan
   const { whole, run, partsAt } = changed
   const lastRow = telling.beats.at(-1)?.row ?? -1
   const end = Math.max(whole.violations[0]?.row ?? whole.at(whole.endUs), partsAt ?? -1, openingRow, lastRow)
-  const from = Math.max(openingRow, partsAt ?? -1)
+  // The very event that parts the runs may be the one that shows it.
+  const from = Math.max(openingRow, (partsAt ?? 0) - 1)
   // Only what holds is said.
   const shown = (scenario.contrast?.claims ?? [])
     .filter(({ holds }) => holds(whole))

@@ -2,6 +2,7 @@
 
 import { describe, expect, test } from 'vitest'
 import { trapScenarios } from '../../../sims/raft/scenarios/traps/index.ts'
+import { at } from '../../../sims/raft/scenarios/traps/schedule.ts'
 import { sim } from '../../../sims/raft/sim.ts'
 import { createLocalLab } from '../../../src/lab/remote/local.ts'
 import type { Beat, Story } from '../../../src/sim/scenario.ts'
@@ -45,6 +46,12 @@ describe.each(trapScenarios)('$showsRule', (scenario) => {
       ).toContain(rule.breaks)
       expect(saidOf(wrong, story), seed).toEqual(wrong)
     }
+  })
+
+  test('the guarantee also breaks if the switch is thrown where the run opens', () => {
+    const add = [at(240, { kind: 'rule', rule: rule.id, broken: true })]
+    const { violations } = told(sim, scenario, scenario.seed, { add }).story
+    expect(violations.map(({ invariant }) => invariant)).toContain(rule.breaks)
   })
 
   test('without its schedule, only the opening is told', () => {

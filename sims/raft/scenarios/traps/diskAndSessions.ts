@@ -50,7 +50,7 @@ export const diskAndSessionTraps: readonly Trap[] = [
   },
   {
     rule: 'expiredIsNew',
-    title: 'What if a retry comes after its session has expired?',
+    title: 'What if a session expires before the retry?',
     learnt:
       'Without its session, a retry looks like a new request. Servers reject it, and the client cannot know the outcome.',
     topology: topology(3, 2),

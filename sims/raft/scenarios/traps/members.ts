@@ -120,7 +120,6 @@ export const memberTraps: readonly Trap[] = [
     learnt:
       'A leader that removes itself leads until the change is committed, but does not count its own copy.',
     topology: withSpares(2, 0, 1),
-    settings: { parallelDisk: true },
     schedule: [during(245, 340, cut(['n1'], ['n2'])), at(250, operate('remove', 'n1'))],
     durationMs: 900,
     before: [
