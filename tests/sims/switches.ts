@@ -31,9 +31,7 @@ function howCaught(sim: Sim, rule: RuleSwitch, mostSeeds: number): string {
   const inChaos = (most: number) => firstSeed(sim, sim.scenarios[0]!, rule, true, most)
   const soon = inChaos(mostSeeds)
   if (soon !== null) return `sweep ${sim.id} --chaos, seed ${soon}`
-  const about = sim.scenarios.find(({ contrast, rules }) =>
-    (contrast?.change.rules ?? rules).includes(rule.id),
-  )
+  const about = sim.scenarios.find(({ contrast }) => contrast?.change.rules?.includes(rule.id))
   const inScenario = about === undefined ? null : firstSeed(sim, about, rule, false, mostSeeds)
   if (inScenario !== null) return `sweep ${about!.id}, seed ${inScenario}`
   // Some harm takes a rare coincidence, and no scenario is about it.

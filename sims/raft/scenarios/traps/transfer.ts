@@ -61,7 +61,7 @@ export const transferTraps: readonly Trap[] = [
       at(250, write(1)),
       at(275, operate('transfer', 'n2')),
     ],
-    durationMs: 1_900,
+    durationMs: 900,
     before: [
       on('n3', ['appended', 2], 'n3 stores entry 2.'),
       on(
