@@ -1,9 +1,12 @@
 // The short run of each trap: with its rule all holds, without it the named guarantee breaks, and both are told in full.
 
 import { describe, expect, test } from 'vitest'
+import { moreScenarios } from '../../../sims/raft/scenarios/more.ts'
 import { trapScenarios } from '../../../sims/raft/scenarios/traps/index.ts'
 import { at } from '../../../sims/raft/scenarios/traps/schedule.ts'
 import { sim } from '../../../sims/raft/sim.ts'
+import { traps } from '../../../sims/raft/traps.ts'
+import { switchesOf } from '../../../src/lab/frame/cards.ts'
 import { createLocalLab } from '../../../src/lab/remote/local.ts'
 import type { Beat, Story } from '../../../src/sim/scenario.ts'
 import { switchLink } from '../../../src/sim/stockLink.ts'
@@ -15,6 +18,11 @@ const MOST_WORDS = 25
 function saidOf(beats: readonly Beat[], story: Story): readonly Beat[] {
   return beats.filter(({ at }) => at(story) !== null)
 }
+
+test('every trap has a short run or a story that throws its switch', () => {
+  const shown = moreScenarios.flatMap(switchesOf)
+  expect(traps.filter(({ id }) => !shown.includes(id))).toEqual([])
+})
 
 describe.each(trapScenarios)('$showsRule', (scenario) => {
   const { beats, claims, interventions } = scenario
