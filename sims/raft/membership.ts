@@ -68,8 +68,10 @@ function namesIn(list: string): NodeId[] {
  * two leaders can each be one server away from the same configuration, and have majorities that do not overlap.
  */
 function reasonToWait(state: State, ctx: RaftCtx): string | null {
-  const { lastChangeIndex, commitIndex, transfer } = state.memory
-  if (lastChangeIndex > commitIndex && ctx.broken.changesOverlap !== true) return 'changeUncommitted'
+  const { lastChangeIndex, commitIndex, configuration, transfer } = state.memory
+  // With `adoptsAtCommit` as well, it would not see its own entry, and append it again at every event.
+  const mayOverlap = ctx.broken.changesOverlap === true && configuration.index === lastChangeIndex
+  if (lastChangeIndex > commitIndex && !mayOverlap) return 'changeUncommitted'
   if (!hasCommittedInTerm(state) && ctx.broken.changesTooEarly !== true) return 'noopUncommitted'
   return transfer === null ? null : 'transferring'
 }

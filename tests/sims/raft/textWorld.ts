@@ -1,7 +1,7 @@
 // The verbs of Raft's scenario texts, on a world of the engine. Latency is constant, syncs take a moment, and no timer
 // runs out by itself for a long time, so that a text is about the protocol: messages arrive when it says so.
 //
-//   init nodes=3 [clients=1] [leader=n1] [n1=1,1,2 | n1=1,1,2@4] [broken=rule] [setting=value …]
+//   init nodes=3 [clients=1] [leader=n1] [n1=1,1,2 | n1=1,1,2@4] [broken=rule,…] [setting=value …]
 //        a log is written as its terms, with the current term after @; leader: elected, and all is still again
 //   timeout n1            it times out                   fire n1 heartbeat     a timer of a node runs out now
 //   write c1 x=1 [n2]     read c1 x [n2]                 a client asks, the named server first
@@ -160,7 +160,7 @@ export class TextWorld {
       spares: Number(spare),
       clients: Number(clients),
       settings: { ...STILL, ...Object.fromEntries(settings.map(([key, text]) => [key, setting(key, text)])) },
-      broken: broken === undefined ? this.broken : [broken],
+      broken: broken === undefined ? this.broken : broken.split(','),
       disks: Object.fromEntries(disks.map(([id, text]) => [id, diskOf(text)])),
       isTraced: true,
     })
