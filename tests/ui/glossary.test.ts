@@ -27,7 +27,8 @@ function termsFor(sought: string): readonly string[] {
 
 test('every story that a term names exists, and every story is named by one', () => {
   const named = new Set(TERMS.flatMap(({ stories }) => stories))
-  expect([...named].filter((id) => !STORIES.has(id))).toEqual([])
+  const runs = new Set(SHELVES.flatMap(({ scenarios }) => scenarios.map(({ id }) => id)))
+  expect([...named].filter((id) => !runs.has(id))).toEqual([])
   expect([...STORIES].filter((id) => !named.has(id) && !id.endsWith('/own'))).toEqual([])
 })
 

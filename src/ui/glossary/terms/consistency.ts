@@ -71,6 +71,12 @@ export const TOPICS: readonly Topic[] = [
           'raft: three-become-five, replace-server, wrong-address, removed-server, new-disk, published-bug',
       },
       {
+        names: 'joint consensus',
+        says: 'Changes several servers at once. In between, every decision needs a majority of the old voters and a majority of the new ones.',
+        also: 'joint configuration',
+        stories: 'raft: trap-stays-joint',
+      },
+      {
         names: 'learner',
         says: 'A member that gets the log, but counts for no majority. It becomes a voter once it has caught up.',
         also: 'non-voting member, non-voter, voter',
