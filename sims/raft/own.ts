@@ -1,17 +1,24 @@
 // What people build a Raft cluster from.
 
+import type { ClusterNode } from '../../src/sim/cluster/cluster.ts'
+import { ofKind, optionOf } from '../../src/sim/cluster/nodes.ts'
 import { CLIENT, nodeKind, type OwnCluster } from '../../src/sim/cluster/own.ts'
 
 export const own: OwnCluster = {
   title: 'Build a Raft cluster and break it',
   kit: {
-    kinds: [nodeKind('server', 'Server', 'n'), CLIENT],
+    kinds: [nodeKind('server', 'Server', 'n', { options: ['spare'] }), CLIENT],
     presets: [
       { title: 'Three servers', line: 'n1 + n2 + n3 + c1' },
       { title: 'Five servers', line: 'n*5 + c1' },
       { title: 'Seven servers', line: 'n*7 + c1' },
+      { title: 'Three servers and two spares', line: 'n*3 + n4(spare) + n5(spare) + c1' },
     ],
   },
+  objection: (nodes) =>
+    foundersIn(nodes).length === 0 ? { error: 'The cluster needs at least 1 server that is no spare' } : null,
+  equip: ({ kind }, nodes) =>
+    kind === 'server' && nodes.some(isSpare) ? { plan: { founders: foundersIn(nodes) } } : {},
   settings: {
     electionMinUs: 500_000,
     electionMaxUs: 1_000_000,
@@ -19,4 +26,14 @@ export const own: OwnCluster = {
     clientTimeoutUs: 700_000,
     workloadEveryUs: 300_000,
   },
+}
+
+function isSpare(node: ClusterNode): boolean {
+  return optionOf(node, 'spare') !== null
+}
+
+function foundersIn(nodes: readonly ClusterNode[]): string[] {
+  return ofKind(nodes, 'server')
+    .filter((node) => !isSpare(node))
+    .map(({ id }) => id)
 }

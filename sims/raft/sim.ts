@@ -3,10 +3,11 @@
 import type { NodeView } from '../../src/engine/observer.ts'
 import { forClients, READ, WRITE } from '../../src/sim/clientActions.ts'
 import { withOwn } from '../../src/sim/cluster/own.ts'
-import { type ActionSpec, defineSim } from '../../src/sim/define.ts'
+import { type ActionSpec, defineSim, type Electorate } from '../../src/sim/define.ts'
 import { hueOf } from '../../src/sim/picture.ts'
 import { before } from './before.ts'
 import { client } from './client.ts'
+import { foundersOf, isVoter } from './configuration.ts'
 import { deposedLeader } from './faultPlans/deposedLeader.ts'
 import { leaseVotes } from './faultPlans/leaseVotes.ts'
 import { operations } from './faultPlans/operations.ts'
@@ -19,8 +20,10 @@ import { rules } from './rules.ts'
 import { topology, withSpares } from './scenarios/cluster.ts'
 import { scenarios } from './scenarios/index.ts'
 import { settings } from './settings.ts'
+import { deeds } from './view/deeds.ts'
 import { arrival, describe, look } from './view/describe.ts'
 import { knowing } from './view/knowing.ts'
+import { COUNTED_NOTES, metrics } from './view/metrics.ts'
 import { answer, label, picture } from './view/picture.ts'
 import { words } from './view/words.ts'
 
@@ -39,7 +42,8 @@ const actions: readonly ActionSpec[] = [
   {
     id: 'timeout',
     title: 'Trigger an election timeout',
-    appliesTo: (node) => isServer(node) && node.memory.role !== 'leader',
+    appliesTo: (node) =>
+      isServer(node) && node.memory.role !== 'leader' && isVoter(node.memory.configuration, node.id),
     order: () => ({ name: 'timeout' }),
   },
   ...forClients([WRITE, READ]),
@@ -50,6 +54,15 @@ function leader(nodes: readonly NodeView[]): string | null {
   const leaders = nodes.filter((node) => isServer(node) && node.memory.role === 'leader')
   leaders.sort((a, b) => b.disk.currentTerm - a.disk.currentTerm)
   return leaders[0]?.id ?? null
+}
+
+const ELECTORATE_NOTES = ['configurationAdopted', 'configurationReverted', 'barred']
+const electorate: Electorate = {
+  first: foundersOf,
+  after({ code, params }) {
+    if (!ELECTORATE_NOTES.includes(code)) return null
+    return params.slice(1, 3).flatMap((names) => (names ? [String(names).split(', ')] : []))
+  },
 }
 
 export const sim = defineSim({
@@ -63,7 +76,10 @@ export const sim = defineSim({
       'Log replication with conflict repair, the commit rule of §5.4.2, and an empty entry at the start of a term (§5.3, §8)',
       'Terms, votes and logs on disk, with syncs that take time: messages that depend on a write leave when it is durable',
       'Clients that retry with the same idempotency key, and sessions that execute each request once (§8)',
-      'Reads by ReadIndex, by lease, or from the local copy of any server',
+      'Reads by ReadIndex, also in batches and at followers, by lease, or from the local copy of any server',
+      'Snapshots, log compaction, and InstallSnapshot in chunks (§7)',
+      'Membership change, one server at a time or by joint consensus, with learners that catch up first (§6; dissertation chapter 4)',
+      'Leadership transfer, sessions that expire, pipelining, and a leader that writes its disk in parallel (dissertation §3.10, §6.3, §10.2)',
       'A network that delays, loses, duplicates and reorders messages; partitions, also in one direction; clocks that drift',
     ],
     simplified: [
@@ -71,9 +87,10 @@ export const sim = defineSim({
       'A link fails in its middle: messages already past that point still arrive',
       'A running timer does not change when its clock begins to drift',
       'Disks keep a write as a whole or lose it; there are no torn writes',
+      'A snapshot takes one disk sync whatever its size; a full disk limits only the entries of the log',
+      'Spare servers run from the start, and clients know all servers',
     ],
     absent: [
-      'Snapshots (§7) and membership change (§6)',
       'Nodes that send false messages (Byzantine faults)',
       'Data corruption on disk or in the network',
     ],
@@ -123,8 +140,21 @@ export const sim = defineSim({
   observer,
   chaosOrders: [{ name: 'timeout' }],
   actions,
+  deeds,
+  metrics,
+  keptNotes: [...ELECTORATE_NOTES, ...COUNTED_NOTES],
   words,
-  landmarks: { elected: 'election', candidate: 'election', committed: 'commit', gaveUp: 'client error' },
+  landmarks: {
+    elected: 'election',
+    candidate: 'election',
+    committed: 'commit',
+    gaveUp: 'client error',
+    sessionLost: 'client error',
+    operatorFailed: 'client error',
+    configurationProposed: 'change',
+    snapshotInstalled: 'change',
+    timeoutNowSent: 'change',
+  },
   alignable: { timer: 'election', process: 'server', title: 'Force a split vote: align the election timers' },
   leader,
   describe,
@@ -133,15 +163,23 @@ export const sim = defineSim({
   glyphs: ['leader', 'follower', 'candidate', 'client'],
   symbols: {
     says: 'The servers keep copies of the same data, and one of them leads. Clients such as c1 use them.',
-    letters: { L: 'leader', F: 'follower', C: 'candidate', P: 'pre-candidate', c: 'client' },
+    letters: {
+      L: 'leader',
+      F: 'follower',
+      C: 'candidate',
+      P: 'pre-candidate',
+      N: 'learner (non-voter)',
+      '–': 'takes no part',
+      c: 'client',
+    },
     arc: 'election timeout',
   },
   picture,
   knowing,
   whyNot: () => import('./view/whyNot/whyNot.ts').then(({ whyNot }) => whyNot),
   practice: () => import('./practice.ts').then(({ practice }) => practice),
-  waits: ['election', 'retry'],
-  leadership: { without: 'no working leader', isByMajority: true },
+  waits: ['election', 'retry', 'operator', 'transfer'],
+  leadership: { without: 'no working leader', isByMajority: true, electorate },
   lane(code, params) {
     const term = Number(params[0] ?? 0)
     if (code === 'elected') return { style: 'leads', hue: hueOf(term) }

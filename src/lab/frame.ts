@@ -1,6 +1,7 @@
 // One moment of a run, ready to draw: what the worker sends the page after every seek. Everything in it was
 // computed at this moment, so no view depends on having played up to it.
 
+import type { NodeChoice } from '../sim/define.ts'
 import type { Command, FaultImpact, Intervention, Json } from '../sim/engineTypes.ts'
 import type { FlowPicture } from '../sim/flowPicture.ts'
 import type { Metric } from '../sim/metric.ts'
@@ -44,7 +45,7 @@ export interface FeedLine {
 export interface Landmark {
   readonly row: number
   readonly atUs: number
-  readonly kind: 'election' | 'commit' | 'fault' | 'heal' | 'client error' | 'violation' | 'beat'
+  readonly kind: 'election' | 'commit' | 'change' | 'fault' | 'heal' | 'client error' | 'violation' | 'beat'
   readonly hue: Hue
 }
 
@@ -125,6 +126,7 @@ export interface MenuItem {
   readonly title: string
   readonly key: string | null
   readonly command: Command
+  readonly choice?: NodeChoice
 }
 
 /** One line of the list of what is done to a run. */

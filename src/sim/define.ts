@@ -5,7 +5,7 @@ import type { Distribution } from '../engine/distribution.ts'
 import type { ActiveFault, Command } from '../engine/intervention.ts'
 import type { Json, Scalar } from '../engine/json.ts'
 import type { NodeView, Observer, Operation, Violation } from '../engine/observer.ts'
-import type { AnyProcess, Message, NodeId, Order, Settings } from '../engine/process.ts'
+import type { AnyProcess, Message, NodeId, Order, Plan, Settings } from '../engine/process.ts'
 import type { IsAnswer } from './answers.ts'
 import type { ClusterKit } from './cluster/cluster.ts'
 import { evenNetwork, steadyDisk } from './commonSettings.ts'
@@ -95,6 +95,35 @@ export interface Deed {
   /** "Make it five times slower" */
   readonly title: string
   readonly command: Command
+  readonly choice?: NodeChoice
+}
+
+/** Before an order is given, a person chooses the nodes that one of its fields lists. */
+export interface NodeChoice {
+  readonly field: string
+  readonly label: string
+  readonly help: string
+  readonly among: readonly NodeId[]
+}
+
+export type DeedsView = Pick<PictureView, 'history' | 'settings' | 'broken'> & {
+  readonly nodes: readonly NodeView[]
+}
+
+/** A note whose code is among a system's `keptNotes`. */
+export interface KeptNote {
+  readonly row: number
+  readonly atUs: number
+  readonly node: NodeId
+  readonly code: string
+  readonly params: readonly Scalar[]
+}
+
+/** Of whom a server needs a majority, where that is not always all servers. */
+export interface Electorate {
+  readonly first: (plan: Plan, servers: readonly NodeId[]) => readonly NodeId[]
+  /** From this note on, of each of these groups. Without a group it takes no part; null if the note changes nothing. */
+  readonly after: (note: KeptNote) => readonly (readonly NodeId[])[] | null
 }
 
 /** What a picture may be made from. */
@@ -200,18 +229,21 @@ export interface Sim {
   readonly chaosOperations?: FaultPlan['steps']
   readonly actions: readonly ActionSpec[]
   /** What can be done to a node besides what can be done to every one. Nothing when left out. */
-  readonly deeds?: (node: NodeView) => readonly Deed[]
+  readonly deeds?: (node: NodeView, view: DeedsView) => readonly Deed[]
   readonly words: Words
   /** Notes worth stopping at. */
-  readonly landmarks: Readonly<Record<string, 'election' | 'commit' | 'client error'>>
+  readonly landmarks: Readonly<Record<string, 'election' | 'commit' | 'change' | 'client error'>>
+  /** Codes of the notes that `metrics` and `electorate` read. None when left out. */
+  readonly keptNotes?: readonly string[]
   /** Name of the timer that `align` lines up, if there is one. */
   readonly alignable: { readonly timer: string; readonly process: string; readonly title: string } | null
   /** Where servers have a leader that another can take over from. Left out: there is nobody to be without. */
   readonly leadership?: {
     /** What the time without one is called: "no primary". */
     readonly without: string
-    /** It leads only while it reaches most of all servers. */
+    /** It leads only while it reaches most of all servers, or of its electorate. */
     readonly isByMajority: boolean
+    readonly electorate?: Electorate
   }
   /** The one that leads now, for "leader alone" and for the first thing to press. */
   readonly leader: (nodes: readonly NodeView[]) => NodeId | null
@@ -254,7 +286,7 @@ export interface Sim {
   /** Requests one by one, where they can be followed. Fetched when somebody first asks. */
   readonly requests?: () => Promise<Requests>
   /** What this system is measured by, besides what every system is. */
-  readonly metrics?: (view: PictureView) => readonly Metric[]
+  readonly metrics?: (view: PictureView, notes?: readonly KeptNote[]) => readonly Metric[]
   /** Fetched when somebody first asks. */
   readonly whyNot: () => Promise<WhyNot>
   /** Timers that run out because something did not come: their cause is what kept it from coming. */

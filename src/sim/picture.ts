@@ -22,7 +22,15 @@ export type Glyph =
   | 'client'
 
 /** How a message is drawn: the mark says what it is, the hue whose. */
-export type Mark = 'request' | 'reply' | 'vote' | 'granted' | 'refusal' | 'heartbeat'
+export type Mark =
+  | 'request'
+  | 'reply'
+  | 'vote'
+  | 'granted'
+  | 'refusal'
+  | 'heartbeat'
+  | 'snapshot'
+  | 'handover'
 
 export interface NodePicture {
   readonly id: string
@@ -40,6 +48,10 @@ export interface NodePicture {
   readonly silence: { readonly fromUs: number; readonly untilUs: number } | null
   /** One dot per vote needed for a majority; refusals follow. */
   readonly votes: readonly ('has' | 'way' | 'open' | 'refused')[] | null
+  /** Lines below the detail, such as the votes of a second majority. */
+  readonly more?: readonly NodeDetail[]
+  /** It runs, but is no member: drawn pale. */
+  readonly isOutside?: true
   /** Short words for what is wrong with it besides its status: "slow", "slow disk", "clock +500 ms". */
   readonly badges: readonly string[]
   /** Writes not yet synced: in the page cache, gone in a crash. */
@@ -53,6 +65,8 @@ export interface NodePicture {
   /** Drawn from what another node was told: as of then, and perhaps no longer so. */
   readonly isHearsay?: true
 }
+
+export type NodeDetail = Pick<NodePicture, 'detail' | 'votes'>
 
 /** A node as its system draws it. What all nodes have, the lab adds. */
 export type DrawnNode = Omit<NodePicture, 'id' | 'status' | 'badges' | 'unsyncedWrites'>

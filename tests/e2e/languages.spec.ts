@@ -15,6 +15,10 @@ type OfLoad = 'knee' | 'estimate'
 /** How each dialog is opened where a node has crashed. One that is added without its way does not compile. */
 const DIALOGS: Readonly<Record<Exclude<OpenDialog['kind'], OfLoad>, (page: Page) => Promise<void>>> = {
   palette: (page) => page.keyboard.press('Control+k'),
+  choice: async (page) => {
+    await node(page, 'n2').click({ button: 'right' })
+    await page.getByRole('menuitem', { name: 'Change several voters…' }).click()
+  },
   compare: (page) => page.keyboard.press('c'),
   keys: (page) => page.keyboard.press('?'),
   share: (page) => page.keyboard.press('y'),

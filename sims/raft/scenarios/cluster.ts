@@ -25,7 +25,9 @@ export function topology(serverCount: number, clientCount: number): ScenarioNode
 export function withSpares(founderCount: number, spareCount: number, clientCount: number): ScenarioNode[] {
   const plan = { founders: servers(founderCount) }
   return topology(founderCount + spareCount, clientCount).map((node) =>
-    node.process === 'server' ? { ...node, plan } : node,
+    node.process === 'server'
+      ? { ...node, plan, written: { options: plan.founders.includes(node.id) ? [] : ['spare'] } }
+      : node,
   )
 }
 

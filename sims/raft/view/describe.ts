@@ -91,7 +91,16 @@ function markOf(m: RaftMessage): Mark {
     case 'AppendEntriesReply':
       return m.success ? 'reply' : 'refusal'
     case 'ClientReply':
-      return m.status === 'OK' ? 'reply' : 'refusal'
+    case 'AdminReply':
+      return m.status === 'OK' || m.status === 'REGISTERED' || m.status === 'PENDING' ? 'reply' : 'refusal'
+    case 'InstallSnapshot':
+      return 'snapshot'
+    case 'InstallSnapshotReply':
+      return 'reply'
+    case 'TimeoutNow':
+      return 'handover'
+    case 'ReadIndexReply':
+      return m.readIndex < 0 ? 'refusal' : 'reply'
     default:
       return 'request'
   }
@@ -116,7 +125,7 @@ export function arrival(message: Message, from: NodeId, to: NodeId): string {
     case 'AppendEntriesReply':
       return arrivalOfReply(m, from, to)
     case 'ClientRequest':
-      return `${from} asks ${to} for ${m.key}=${shown(m.value)}`
+      return `${from} asks ${to} for ${m.op === 'register' ? 'a session' : `${m.key}=${shown(m.value)}`}`
     case 'ClientQuery':
       return `${from} asks ${to} for ${m.key} again. ${to} is already working on it`
     case 'ClientReply':
@@ -130,6 +139,7 @@ export function arrival(message: Message, from: NodeId, to: NodeId): string {
     case 'AdminRequest':
       return `${from} asks ${to} for a change of the cluster`
     case 'InstallSnapshotReply':
+      return `${from} answers a snapshot chunk, and ${to} learns nothing new`
     case 'ReadIndexReply':
     case 'AdminReply':
       return `${from} answers ${to}, which no longer waits for that`
@@ -138,11 +148,13 @@ export function arrival(message: Message, from: NodeId, to: NodeId): string {
 
 function arrivalOfReply(m: AppendEntriesReply, from: NodeId, to: NodeId): string {
   if (!m.success) return `${from} rejected the entries of ${to}, which already knows that`
+  if (m.matchIndex === 0) return `${from} confirms to ${to} that it follows in term ${m.term}`
   return `${from} confirms to ${to} that it follows in term ${m.term} and has all entries up to ${m.matchIndex}`
 }
 
 /** How a request of a client reads in a history. */
 export function requestLabel(op: ClientRequest['op'] | 'read', key: string, value: unknown): string {
+  if (op === 'register') return 'new session'
   if (op === 'read') return `read ${key}`
   return op === 'write' ? `${key}=${shown(value)}` : `${op} ${key}`
 }

@@ -6,23 +6,19 @@ import type { Claim, DrawnNode, Heard, Knowing, OwnPast } from '../../../src/sim
 import { hueOf, type OperationPicture, type TablePicture } from '../../../src/sim/picture.ts'
 import { milliseconds } from '../../../src/sim/words.ts'
 import { configurationAt, foundersOf } from '../configuration.ts'
-import { termAt } from '../log.ts'
+import { compactedIndex, lastLogIndex, termAt } from '../log.ts'
 import type { ClientQuery, ClientReply, ClientRequest, RaftMessage } from '../messages.ts'
-import { type Disk, type Entry, freshMemory, type Memory } from '../state.ts'
+import { type Disk, freshMemory, type Memory } from '../state.ts'
 import { requestLabel } from './describe.ts'
-import { answer, label, logTable, server, type View } from './picture.ts'
+import { answer, label, logTable } from './picture.ts'
+import { server, type View } from './server.ts'
 
 export const knowing: Knowing = { self, claim, table, operations }
 
 // Itself.
 
 function self(past: OwnPast): DrawnNode {
-  return past.self.process === 'server' ? drawnServer(past) : drawnClient(past)
-}
-
-function drawnServer(past: OwnPast): DrawnNode {
-  const servers = past.nodes.filter(({ process }) => process === 'server')
-  return server(past.self, viewFrom(past), servers.length)
+  return past.self.process === 'server' ? server(past.self, viewFrom(past)) : drawnClient(past)
 }
 
 /** What pictures are made from, with nothing in it but the node's own. */
@@ -51,10 +47,12 @@ function drawnClient({ operations: asked, nowUs }: OwnPast): DrawnNode {
 
 // Others.
 
-function claim(message: Heard['message']): Claim | null {
+function claim(message: Heard['message'], settings: OwnPast['settings']): Claim | null {
   const m = message as RaftMessage
   switch (m.type) {
     case 'AppendEntries':
+    case 'InstallSnapshot':
+    case 'TimeoutNow':
       return part('leader', 'L', 'leads', `leader, term ${m.term}`, m.term)
     case 'RequestVote':
       return part('candidate', 'C', 'stands', `candidate, term ${m.term}`, m.term)
@@ -80,10 +78,22 @@ function claim(message: Heard['message']): Claim | null {
         m.voteGranted ? 'would vote' : `in term ${m.term}`,
         m.voteGranted ? 0 : m.term,
       )
+    case 'ReadIndex':
+      return part('follower', 'F', 'follows', `follower, term ${m.term}`, m.term)
+    case 'ReadIndexReply':
+    case 'InstallSnapshotReply':
+      return 'readIndex' in m && m.readIndex >= 0
+        ? part('leader', 'L', 'leads', `leader, term ${m.term}`, m.term)
+        : part('follower', '·', 'follows', `in term ${m.term}`, m.term)
     case 'ClientReply':
-      return m.status === 'OK'
-        ? part('leader', 'L', 'leads', 'leader', 0)
-        : part('follower', 'F', 'follows', 'not the leader', 0)
+    case 'AdminReply':
+      if (m.status === 'NOT_LEADER') return part('follower', 'F', 'follows', 'not the leader', 0)
+      // Where followers answer reads, an answer does not show who leads.
+      return m.type === 'ClientReply' && (settings.reads === 'follower' || settings.reads === 'local')
+        ? part('follower', '·', 'follows', 'answered', 0)
+        : part('leader', 'L', 'leads', 'leader', 0)
+    case 'AdminRequest':
+      return part('client', 'c', 'follows', `asked: ${m.op} ${m.servers}`, 0)
     case 'ClientRequest':
     case 'ClientQuery':
       return part('client', 'c', 'follows', `asked: ${requested(m)}`, 0)
@@ -130,40 +140,41 @@ function believed(past: OwnPast, id: string, heard: Heard | null): View {
   const m = heard === null ? null : (heard.message as RaftMessage)
   const counted = memory.role === 'leader' ? (memory.matchIndex[id] ?? 0) : 0
   const length = Math.max(counted, m === null ? 0 : sameUpTo(m, own))
+  const log = own.log.slice(0, Math.max(0, length - compactedIndex(own)))
   const commitIndex = m?.type === 'AppendEntries' ? Math.min(m.leaderCommit, length) : 0
   return {
     ...past.self,
     id,
     up: true,
     paused: false,
-    disk: { currentTerm: 0, votedFor: null, log: own.log.slice(0, length) },
+    disk: { currentTerm: 0, votedFor: null, log, compacted: { index: length - log.length, term: 0 } },
     memory: { ...freshMemory(0, configurationAt(own, length, foundersOf(past.self.plan, []))), commitIndex },
     unsyncedWrites: 0,
-    syncedLengths: { log: length },
+    syncedLengths: { log: log.length },
     timers: {},
   }
 }
 
 /** The sender's log and its own are the same up to here. */
-function sameUpTo(m: RaftMessage, { log, currentTerm }: Disk): number {
+function sameUpTo(m: RaftMessage, own: Disk): number {
   switch (m.type) {
     case 'AppendEntries':
-      return agrees(log, m.prevLogIndex, m.prevLogTerm)
-        ? Math.min(log.length, m.prevLogIndex + m.entries.length)
+      return agrees(own, m.prevLogIndex, m.prevLogTerm)
+        ? Math.min(lastLogIndex(own), m.prevLogIndex + m.entries.length)
         : 0
     case 'RequestVote':
     case 'RequestPreVote':
-      return agrees(log, m.lastLogIndex, m.lastLogTerm) ? m.lastLogIndex : 0
+      return agrees(own, m.lastLogIndex, m.lastLogTerm) ? m.lastLogIndex : 0
     case 'AppendEntriesReply':
-      return m.success && m.term === currentTerm ? Math.min(log.length, m.matchIndex) : 0
+      return m.success && m.term === own.currentTerm ? Math.min(lastLogIndex(own), m.matchIndex) : 0
     default:
       return 0
   }
 }
 
 /** Log Matching (§5.3). */
-function agrees(log: readonly Entry[], index: number, term: number): boolean {
-  return index === 0 || (index <= log.length && termAt({ log }, index) === term)
+function agrees(own: Disk, index: number, term: number): boolean {
+  return index === 0 || (index <= lastLogIndex(own) && termAt(own, index) === term)
 }
 
 // Requests.
@@ -175,7 +186,7 @@ function operations({ heard, sent }: OwnPast): readonly OperationPicture[] {
     const m = message as RaftMessage
     if (m.type !== 'ClientRequest' && m.type !== 'ClientQuery') continue
     const key = `${from} ${m.sequenceNum}`
-    if (asked.has(key)) continue
+    if (asked.has(key) || ('op' in m && m.op === 'register')) continue
     const fresh = {
       invokedUs: atUs,
       completedUs: null,
@@ -188,7 +199,7 @@ function operations({ heard, sent }: OwnPast): readonly OperationPicture[] {
   for (const { to, message, atUs } of sent) {
     const m = message as RaftMessage
     const operation = m.type === 'ClientReply' ? asked.get(`${to} ${m.sequenceNum}`) : undefined
-    if (operation === undefined || m.type !== 'ClientReply') continue
+    if (operation === undefined || m.type !== 'ClientReply' || m.status === 'REGISTERED') continue
     asked.set(`${to} ${m.sequenceNum}`, { ...operation, completedUs: atUs, ...replied(m) })
   }
   return [...asked.values()]
@@ -196,5 +207,6 @@ function operations({ heard, sent }: OwnPast): readonly OperationPicture[] {
 
 function replied({ status, response }: ClientReply): Pick<OperationPicture, 'outcome' | 'answer'> {
   if (status === 'NOT_LEADER') return { outcome: 'fail', answer: 'not the leader' }
+  if (status === 'SESSION_EXPIRED') return { outcome: 'unknown', answer: 'session expired' }
   return { outcome: 'ok', answer: typeof response === 'object' ? 'OK' : String(response) }
 }

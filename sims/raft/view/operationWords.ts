@@ -38,6 +38,8 @@ const BY_RULE: Readonly<Record<string, Words['notes']>> = {
   },
   'dissertation §4.1': {
     changeAccepted: '{node} accepts the membership change of {0}: {1:reason} {2}',
+    changeRepeated: 'This change of {0} was made before, so {node} does not make it again',
+    operatorOutdated: '{0} has sent a later request since, so {node} ignores this one',
     changeWaits: '{node} cannot change the members yet: {0:reason}',
     configurationProposed: '{node} appends a configuration as entry {0}: {1:reason}',
     configurationAdopted: `The configuration of entry {0} is now in force on {node}: ${MEMBERS}`,
@@ -95,6 +97,9 @@ const BY_RULE: Readonly<Record<string, Words['notes']>> = {
       '{node} starts one heartbeat round for all reads that arrived during the last one: {0} in this batch',
   },
   'dissertation §6.3': {
+    registers: '{node} asks {0} for a new session',
+    registerNeedless: '{node} registers no session now: {0:reason}',
+    registerFailed: '{node} gives up on a new session after it asked {0:times}',
     registerProposed: '{1} asks for a session, so {node} appends that to its log as entry {0}',
     sessionOpened: '{node} opens session {0} for {1}',
     registered: '{1} gives {node} session {0}, so {node} now sends its write',
@@ -133,6 +138,9 @@ const reasons: Words['reasons'] = {
   oneServer: 'it changes one server, so every new majority overlaps every old one',
   entersJoint: 'it is joint, so decisions need a majority of both the old and the new voters',
   leavesJoint: 'the joint one is committed, so the new voters now decide alone',
+
+  sessionsKept: 'sessions never expire',
+  clientBusy: 'it still waits for an answer',
 
   isLearner: 'is a learner',
   isNoMember: 'is not a member',

@@ -2,7 +2,7 @@
 
 import type { Operation } from '../../../src/engine/observer.ts'
 import type { PictureView } from '../../../src/sim/define.ts'
-import { CLIENT, PLAIN, told, waiting } from '../../../src/sim/drawn.ts'
+import { CLIENT, told, waiting } from '../../../src/sim/drawn.ts'
 import {
   type CellPicture,
   type DrawnNode,
@@ -13,127 +13,33 @@ import {
 import { scalar } from '../apply.ts'
 import type { ClientMemory } from '../client.ts'
 import { compactedIndex, entriesFrom, entryAt, lastLogIndex, termAt } from '../log.ts'
-import type { Truth } from '../observer/truth.ts'
-import type { Disk, Entry, Memory, Role } from '../state.ts'
+import type { Disk, Entry, Members, Memory } from '../state.ts'
+import { membersText, serversIn } from './members.ts'
 import { chartOf } from './roleChart.ts'
-
-export type View = PictureView['nodes'][number]
+import { server, type View } from './server.ts'
 
 /** Columns of the log that a table shows; earlier entries are counted. */
 const MOST_COLUMNS = 40
 
 export function picture(view: PictureView) {
-  const servers = view.nodes.filter((node) => node.process === 'server')
+  const servers = serversIn(view.nodes)
   return {
-    nodes: view.nodes.map((node) =>
-      node.process === 'server' ? server(node, view, servers.length) : client(node, view),
-    ),
+    nodes: view.nodes.map((node) => (node.process === 'server' ? server(node, view) : client(node, view))),
     table: logTable(view, servers),
     charts: [chartOf(servers, view.before, view.settings)],
   }
-}
-
-// Servers.
-
-const ROLES: Readonly<Record<Role, { glyph: DrawnNode['glyph']; letter: string; word: string }>> = {
-  follower: { glyph: 'follower', letter: 'F', word: 'follower' },
-  preCandidate: { glyph: 'candidate', letter: 'P', word: 'pre-candidate' },
-  candidate: { glyph: 'candidate', letter: 'C', word: 'candidate' },
-  leader: { glyph: 'leader', letter: 'L', word: 'leader' },
-}
-
-export function server(node: View, view: PictureView, count: number): DrawnNode {
-  const disk: Disk = node.disk
-  const memory: Memory | null = node.memory
-  const hue = hueOf(disk.currentTerm)
-  if (memory === null)
-    return {
-      ...bare,
-      glyph: 'follower',
-      letter: 'F',
-      hue,
-      caption: 'crashed',
-      detail: `term ${disk.currentTerm} on disk`,
-    }
-  const { glyph, letter, word } = ROLES[memory.role]
-  return {
-    ...bare,
-    glyph,
-    letter,
-    hue,
-    caption: `${word}, term ${disk.currentTerm}`,
-    detail: memory.role === 'leader' ? null : votesDetail(node, view, count),
-    silence: silenceOf(node, memory),
-    votes: stands(memory) ? voteDots(node, memory, view, count) : null,
-  }
-}
-
-const bare: DrawnNode = { ...PLAIN, glyph: 'follower', letter: 'F' }
-
-function stands({ role }: Memory): boolean {
-  return role === 'candidate' || role === 'preCandidate'
-}
-
-/** Leaders hear nobody and need not; everyone else stands when the arc closes. */
-function silenceOf(node: View, memory: Memory): DrawnNode['silence'] {
-  const timer = node.timers.election
-  return timer === undefined || memory.role === 'leader'
-    ? null
-    : { fromUs: timer.setUs, untilUs: timer.dueUs }
-}
-
-function votesDetail(node: View, view: PictureView, count: number): string | null {
-  const disk: Disk = node.disk
-  const memory: Memory = node.memory
-  if (stands(memory)) return `${granted(memory)} of ${needed(count)} votes${refusals(memory)}`
-  return disk.votedFor === null || disk.votedFor === memory.leader || isOld(node, view)
-    ? null
-    : `voted for ${disk.votedFor}`
-}
-
-/** A vote is news only while nobody leads its term. */
-function isOld(node: View, view: PictureView): boolean {
-  const truth: Truth = view.truth
-  return truth.leaders[`t${node.disk.currentTerm}`] !== undefined
-}
-
-function needed(count: number): number {
-  return Math.floor(count / 2) + 1
-}
-
-function granted({ votes }: Memory): number {
-  return Object.values(votes).filter((vote) => vote).length
-}
-
-function refusals({ votes }: Memory): string {
-  const refused = Object.values(votes).filter((vote) => !vote).length
-  return refused === 0 ? '' : `, ${refused} refused`
-}
-
-/** One dot per vote needed: those it has, those on their way to it, those missing; refusals follow. */
-function voteDots(node: View, memory: Memory, view: PictureView, count: number): DrawnNode['votes'] {
-  const has = granted(memory)
-  const onTheWay = view.inFlight.filter(({ to, message }) => to === node.id && grants(message)).length
-  const dots = Array.from({ length: needed(count) }, (_, i) =>
-    i < has ? ('has' as const) : i < has + onTheWay ? ('way' as const) : ('open' as const),
-  )
-  const refused = Object.values(memory.votes).filter((vote) => !vote)
-  return [...dots, ...refused.map(() => 'refused' as const)]
-}
-
-function grants(message: { readonly type: string }): boolean {
-  const isVote = message.type === 'RequestVoteReply' || message.type === 'RequestPreVoteReply'
-  return isVote && (message as unknown as { voteGranted: boolean }).voteGranted
 }
 
 // Clients.
 
 function client({ memory }: View, view: PictureView): DrawnNode {
   if (memory === null) return CLIENT
-  const { task, operation, finished, queue }: ClientMemory = memory
-  if (task === null) return { ...CLIENT, ...told(finished, view, label, answer) }
+  const { task, operation, finished, queue, operating }: ClientMemory = memory
+  const job = operating?.jobs[0]
+  const asks = job && { more: [{ detail: `asks: ${job.op} ${job.servers}`, votes: null }] }
+  if (task === null) return { ...CLIENT, ...asks, ...told(finished, view, label, answer) }
   const what = task.op === 'read' ? `read ${task.key}` : `${task.key}=${scalar(task.value)}`
-  return { ...CLIENT, caption: waiting(what, operation, queue.length, view) }
+  return { ...CLIENT, ...asks, caption: waiting(what, operation, queue.length, view) }
 }
 
 /** "x=7", "read x" */
@@ -162,7 +68,9 @@ export function logTable(view: PictureView, servers: readonly View[]): TablePict
     removed.from - 1 + removed.entries.length,
     ...servers.map(({ disk }) => lastLogIndex(disk)),
   )
-  const hidden = Math.max(0, longest - MOST_COLUMNS)
+  const begun = servers.filter(({ disk }) => disk.log.length > 0).map(({ disk }) => compactedIndex(disk))
+  const firstStruck = removed === NOTHING ? longest : removed.from - 1
+  const hidden = Math.max(longest - MOST_COLUMNS, Math.min(firstStruck, ...begun))
   const leader = leaderOf(servers)
   return {
     title: 'log',
@@ -213,11 +121,18 @@ function row(
 ): TableRowPicture {
   const cells: (CellPicture | null)[] = []
   for (let index = hidden + 1; index <= longest; index++) cells.push(cell(node, index, leader, removed))
+  const { snapshot }: Disk = node.disk
   const commitIndex: number = node.memory?.commitIndex ?? 0
   return {
     node: node.id,
     isUp: node.up,
     cells,
+    ...(snapshot !== undefined && {
+      snapshot: {
+        lastIndex: snapshot.lastIndex,
+        goneIndex: Math.min(snapshot.lastIndex, compactedIndex(node.disk)),
+      },
+    }),
     barAfter: commitIndex,
     end: node.memory === null ? 'down' : String(commitIndex),
   }
@@ -259,6 +174,7 @@ function drawn(
     isApplied,
     isOnDisk,
     isMatched,
+    ...(entry.op === 'configure' && { members: membersText(entry.value as Members, {}) }),
   }
 }
 

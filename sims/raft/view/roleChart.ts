@@ -4,19 +4,24 @@
 import type { NodeView } from '../../../src/engine/observer.ts'
 import type { Settings } from '../../../src/engine/process.ts'
 import type { ChartPicture } from '../../../src/sim/picture.ts'
+import { isVoter } from '../configuration.ts'
 import type { Role } from '../state.ts'
+import { membersChange } from './members.ts'
 
 /** Down is no role of the paper's; it is where a crashed server waits to start up as a follower. */
 export type ChartRole = Role | 'down'
 
-export interface Move {
-  readonly from: ChartRole
-  readonly to: ChartRole
+/** To the protocol, a learner or a spare is a follower that starts no election. The chart shows them apart. */
+type Place = ChartRole | 'nonVoter'
+
+export interface Move<End = ChartRole> {
+  readonly from: End
+  readonly to: End
   readonly event: string
   /** null: it happens and is not drawn, because an arrow from everywhere says nothing. */
   readonly label: string | null
-  /** Drawn only if the settings are so. */
-  readonly only?: 'noPreVote' | 'checkQuorum'
+  /** Drawn only where it is in use. */
+  readonly only?: 'noPreVote' | 'checkQuorum' | 'transfer'
 }
 
 export const MOVES: readonly Move[] = [
@@ -42,6 +47,7 @@ export const MOVES: readonly Move[] = [
   { from: 'candidate', to: 'preCandidate', event: 'ASK_AGAIN', label: 'times out, asks for PreVotes' },
   { from: 'leader', to: 'follower', event: 'DEPOSED', label: 'discovers higher term' },
   { from: 'leader', to: 'follower', event: 'RESIGN', label: 'hears no majority', only: 'checkQuorum' },
+  { from: 'follower', to: 'candidate', event: 'SUCCEED', label: 'gets TimeoutNow', only: 'transfer' },
   { from: 'down', to: 'follower', event: 'START', label: 'starts up' },
   { from: 'follower', to: 'down', event: 'CRASH', label: null },
   { from: 'preCandidate', to: 'down', event: 'CRASH', label: null },
@@ -53,7 +59,19 @@ export function roleOf(node: NodeView): ChartRole {
   return node.memory === null ? 'down' : node.memory.role
 }
 
-const TITLES: Readonly<Record<ChartRole, string>> = {
+const MEMBER_MOVES: readonly Move<Place>[] = [
+  { from: 'nonVoter', to: 'follower', event: 'PROMOTE', label: 'becomes a voter' },
+  { from: 'follower', to: 'nonVoter', event: 'REMOVE', label: 'is no longer a voter' },
+  { from: 'leader', to: 'nonVoter', event: 'LEAVE', label: 'commits its own removal' },
+]
+
+function placeOf(node: NodeView): Place {
+  const role = roleOf(node)
+  return role === 'follower' && !isVoter(node.memory.configuration, node.id) ? 'nonVoter' : role
+}
+
+const TITLES: Readonly<Record<Place, string>> = {
+  nonVoter: 'Non-voter',
   down: 'Down',
   follower: 'Follower',
   preCandidate: 'Pre-candidate',
@@ -68,8 +86,9 @@ export function chartOf(
   settings: Settings,
 ): ChartPicture {
   const isSeen = (role: ChartRole) => servers.some((node) => roleOf(node) === role)
-  const roles: ChartRole[] = ['follower', 'candidate', 'leader']
+  const roles: Place[] = ['follower', 'candidate', 'leader']
   if (settings.preVote === true || isSeen('preCandidate')) roles.splice(1, 0, 'preCandidate')
+  if (membersChange(servers)) roles.unshift('nonVoter')
   if (isSeen('down')) roles.push('down')
   const now = before === null ? undefined : servers.find(({ id }) => id === before.id)
   const last = before === null || now === undefined ? null : moveMade(before, now)
@@ -78,9 +97,9 @@ export function chartOf(
     states: roles.map((role) => ({
       id: role,
       title: TITLES[role],
-      nodes: servers.filter((node) => roleOf(node) === role).map(({ id }) => id),
+      nodes: servers.filter((node) => placeOf(node) === role).map(({ id }) => id),
     })),
-    arrows: arrowsBetween(roles, settings).map((arrow) => ({
+    arrows: arrowsBetween(roles, servers, settings).map((arrow) => ({
       ...arrow,
       isLast: last?.from === arrow.from && last.to === arrow.to,
     })),
@@ -91,17 +110,21 @@ export function chartOf(
 export function moveMade(
   before: NodeView,
   after: NodeView,
-): { readonly from: ChartRole; readonly to: ChartRole } | null {
-  const [from, to] = [roleOf(before), roleOf(after)]
+): { readonly from: Place; readonly to: Place } | null {
+  const [from, to] = [placeOf(before), placeOf(after)]
   const standsAgain = from === 'candidate' && to === from && after.disk.currentTerm > before.disk.currentTerm
   return from === to && !standsAgain ? null : { from, to }
 }
 
 /** Moves with the same ends share one arrow. */
-function arrowsBetween(roles: readonly ChartRole[], settings: Settings) {
-  const isOn = { noPreVote: settings.preVote !== true, checkQuorum: settings.checkQuorum === true }
-  const arrows: { from: ChartRole; to: ChartRole; label: string }[] = []
-  for (const { from, to, label, only } of MOVES) {
+function arrowsBetween(roles: readonly Place[], servers: readonly NodeView[], settings: Settings) {
+  const isOn = {
+    noPreVote: settings.preVote !== true,
+    checkQuorum: settings.checkQuorum === true,
+    transfer: servers.some(({ memory }) => memory?.isSuccessor || memory?.transfer),
+  }
+  const arrows: { from: Place; to: Place; label: string }[] = []
+  for (const { from, to, label, only } of [...MOVES, ...MEMBER_MOVES]) {
     const isDrawn = only === undefined || isOn[only]
     if (label === null || !isDrawn || !roles.includes(from) || !roles.includes(to)) continue
     const same = arrows.find((arrow) => arrow.from === from && arrow.to === to)

@@ -7,7 +7,6 @@ import type { Sim } from '../../sim/define.ts'
 import { type RunDocument, scenarioOf, specOfRun } from '../../sim/document.ts'
 import type { Intervention } from '../../sim/engineTypes.ts'
 import { placeHere } from '../document/checks.ts'
-import { serversOf } from '../frame/clusterOf.ts'
 import { Chronicle } from '../timeline/chronicle.ts'
 import { leaderAt, leaderlessUs, reignsIn } from '../timeline/reigns.ts'
 import { type Future, otherDice } from './futures.ts'
@@ -83,7 +82,7 @@ export class Odds {
   ): Pick<Future, 'leader' | 'leaderlessUs'> {
     const chronicle = this.chronicle.fork(trace, interventions, this.trace.rows)
     chronicle.catchUp()
-    const reigns = reignsIn(this.sim, chronicle, interventions, serversOf(this.sim, world))
+    const reigns = reignsIn(this.sim, chronicle, interventions, world.nodes)
     if (reigns === null) return { leader: null, leaderlessUs: null }
     return {
       leader: leaderAt(reigns, this.untilUs),

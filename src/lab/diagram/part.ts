@@ -12,7 +12,16 @@ export const DEED = 5
 export const NO_LANE = 255
 
 /** In `messages.mark` a message has its place in this list; heartbeats and the answers to them are all heartbeats. */
-export const MARKS: readonly Mark[] = ['request', 'reply', 'vote', 'granted', 'refusal', 'heartbeat']
+export const MARKS: readonly Mark[] = [
+  'request',
+  'reply',
+  'vote',
+  'granted',
+  'refusal',
+  'heartbeat',
+  'snapshot',
+  'handover',
+]
 export const HEARTBEAT = MARKS.indexOf('heartbeat')
 
 /** In `messages.fate`; hues are 0 for nobody's, then 1 to 4. */

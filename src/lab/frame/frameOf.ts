@@ -88,14 +88,15 @@ export function frameOf(source: FrameSource): Frame {
 }
 
 function metricsAt(
-  { sim, world, reigns, origins, row }: FrameSource,
+  { sim, world, reigns, origins, row, chronicle }: FrameSource,
   view: PictureView,
   wrong: ReturnType<Sim['wrong']>,
 ): Frame['metrics'] {
   const { history, nowUs } = world
+  const notes = chronicle.notes.filter((note) => note.row <= row)
   const outcome = { history, wrong, reigns, caused: origins.causedBy(row), nowUs }
   return [
-    ...metricsOf(generalMetrics(sim, outcome), sim.metrics?.(view) ?? []),
+    ...metricsOf(generalMetrics(sim, outcome), sim.metrics?.(view, notes) ?? []),
     ...serviceMetrics(sim, outcome),
   ]
 }

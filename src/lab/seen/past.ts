@@ -35,7 +35,7 @@ function laneOfOther(heard: readonly Heard[], id: string, sim: Interpreter): rea
   const lanes: { -readonly [K in keyof LanePicture]: LanePicture[K] }[] = []
   for (const { from, message, atUs } of heard) {
     if (from !== id) continue
-    const { lane: style, hue } = claimOf(sim, message)
+    const { lane: style, hue } = claimOf(sim, message, past)
     const last = lanes.at(-1)
     if (last !== undefined) last.untilUs = atUs
     if (last?.style === style && last.hue === hue) continue

@@ -11,7 +11,7 @@ import { Editions } from '../diagram/editions.ts'
 import type { Horizon, KnownRun } from '../diagram/known.ts'
 import { listOf } from '../document/listed.ts'
 import type { Recorded } from '../export/recorded.ts'
-import { pictureView, serversOf } from '../frame/clusterOf.ts'
+import { pictureView } from '../frame/clusterOf.ts'
 import { frameOf } from '../frame/frameOf.ts'
 import type { FeedLine, Frame, Landmark, RunInfo } from '../frame.ts'
 import type { Target } from '../lab.ts'
@@ -265,7 +265,7 @@ export class Recording {
   private reigns(): readonly Reign[] | null {
     const { place, chronicle, interventions, timeline } = this
     if (this.knownReigns === undefined)
-      this.knownReigns = reignsIn(place.sim, chronicle, interventions, serversOf(place.sim, timeline.end))
+      this.knownReigns = reignsIn(place.sim, chronicle, interventions, timeline.end.nodes)
     return this.knownReigns
   }
 

@@ -5,7 +5,7 @@
 import { faultsAfter, isOn } from '../../engine/faultsInForce.ts'
 import { PERSISTENT } from '../../engine/intervention.ts'
 import type { Trace } from '../../engine/trace.ts'
-import type { Sim } from '../../sim/define.ts'
+import type { KeptNote, Sim } from '../../sim/define.ts'
 import type { ActiveFault, Intervention, Violation } from '../../sim/engineTypes.ts'
 import type { Hue, LanePicture, TruthPicture } from '../../sim/picture.ts'
 import type { Landmark } from '../frame.ts'
@@ -35,6 +35,7 @@ interface Mark {
   readonly lanes: number
   readonly truths: number
   readonly marks: number
+  readonly notes: number
   readonly deeds: number
   readonly faults: readonly ActiveFault[]
   /** Each with the place of its open stretch among the lanes, -1 without one. */
@@ -48,6 +49,7 @@ export class Chronicle {
   readonly lanes: Stretch[] = []
   readonly truths: (TruthPicture & { readonly row: number })[] = []
   readonly marks: Landmark[] = []
+  readonly notes: KeptNote[] = []
   /** Row of each intervention. */
   readonly deeds = new Map<string, number>()
   private rows = 0
@@ -90,6 +92,7 @@ export class Chronicle {
       lanes: lanes.length,
       truths: truths.length,
       marks: marks.length,
+      notes: this.notes.length,
       deeds: deeds.size,
       faults,
       nodes,
@@ -104,6 +107,7 @@ export class Chronicle {
     for (const lane of other.lanes.slice(0, mark.lanes)) this.lanes.push(lane)
     for (const truth of other.truths.slice(0, mark.truths)) this.truths.push(truth)
     for (const each of other.marks.slice(0, mark.marks)) this.marks.push(each)
+    for (const note of other.notes.slice(0, mark.notes)) this.notes.push(note)
     for (const [id, row] of [...other.deeds].slice(0, mark.deeds)) this.deeds.set(id, row)
     for (const { id, openAt, ...now } of mark.nodes) {
       const lane = this.lanes[openAt]
@@ -125,6 +129,8 @@ export class Chronicle {
       if (lane !== null) this.changeLane(note.node, row, (now) => Object.assign(now, lane))
       const truth = this.sim.truth(code, params)
       if (truth !== null) this.truths.push({ ...truth, fromUs: trace.atUs(row), row })
+      if (this.sim.keptNotes?.includes(code))
+        this.notes.push({ row, atUs: trace.atUs(row), node: note.node, code, params })
       const mark = this.sim.landmarks[code]
       if (mark !== undefined) this.mark(row, mark, lane?.hue ?? this.nodes.get(note.node)?.hue ?? null)
     }

@@ -1,8 +1,8 @@
 // Who led when, read off the run: who took itself for the leader, who was down, and what was cut. Where it takes a majority
 // to lead, a leader that is cut off from it leads nobody, whatever it believes.
 
-import type { Sim } from '../../sim/define.ts'
-import type { ActiveFault, Intervention } from '../../sim/engineTypes.ts'
+import type { Electorate, Sim } from '../../sim/define.ts'
+import type { ActiveFault, Intervention, NodeView } from '../../sim/engineTypes.ts'
 import { isApart } from '../../sim/obstacles.ts'
 import type { LanePicture } from '../../sim/picture.ts'
 import type { Chronicle } from './chronicle.ts'
@@ -19,6 +19,8 @@ export interface Reign {
 interface ClusterState {
   readonly styles: Map<string, LanePicture['style']>
   readonly faults: Pick<ActiveFault, 'command'>[]
+  /** By server, the groups of which it needs a majority each. */
+  readonly groups: Map<string, readonly (readonly string[])[]>
 }
 
 interface Change {
@@ -28,15 +30,20 @@ interface Change {
 
 /** In order, the first from the start; null for systems in which nobody ever leads. */
 export function reignsIn(
-  { leadership }: Pick<Sim, 'leadership'>,
-  { lanes }: Pick<Chronicle, 'lanes'>,
+  { leadership, servers: processes }: Pick<Sim, 'leadership' | 'servers'>,
+  { lanes, notes }: Pick<Chronicle, 'lanes' | 'notes'>,
   interventions: readonly Intervention[],
-  servers: ReadonlySet<string>,
+  nodes: readonly NodeView[],
 ): readonly Reign[] | null {
   if (leadership === undefined) return null
-  const cluster: ClusterState = { styles: new Map(), faults: [] }
+  const { electorate } = leadership
+  const servers = nodes.filter(({ process }) => processes.includes(process)).map(({ id }) => id)
+  const groups = new Map(nodes.map(({ id, plan }) => [id, [electorate?.first(plan, servers) ?? servers]]))
+  const cluster: ClusterState = { styles: new Map(), faults: [], groups }
   const cuts = leadership.isByMajority ? cutChanges(interventions) : []
-  const changes = [...laneChanges(lanes, servers), ...cuts].sort((a, b) => a.atUs - b.atUs)
+  const changes = [...laneChanges(lanes, new Set(servers)), ...cuts, ...groupChanges(notes, electorate)].sort(
+    (a, b) => a.atUs - b.atUs,
+  )
   const reigns: Reign[] = [{ fromUs: 0, leader: null }]
   for (const [i, { atUs, make }] of changes.entries()) {
     make(cluster)
@@ -54,6 +61,13 @@ function laneChanges(lanes: Chronicle['lanes'], servers: ReadonlySet<string>): r
     .map(({ node, style, fromUs }) => ({ atUs: fromUs, make: ({ styles }) => styles.set(node, style) }))
 }
 
+function groupChanges(notes: Chronicle['notes'], electorate: Electorate | undefined): readonly Change[] {
+  return notes.flatMap((note): Change[] => {
+    const next = electorate?.after(note)
+    return next ? [{ atUs: note.atUs, make: ({ groups }) => groups.set(note.node, next) }] : []
+  })
+}
+
 function cutChanges(interventions: readonly Intervention[]): readonly Change[] {
   return endedFaults(interventions).flatMap(({ fault, end }) => {
     if (fault.do.kind !== 'cut') return []
@@ -68,11 +82,12 @@ function leadersIn({ styles }: ClusterState): readonly string[] {
   return [...styles].filter(([, style]) => style === 'leads').map(([node]) => node)
 }
 
-/** It hears, and is heard by, so many that go on that with itself they are most of all servers. */
-function hasMajority(leader: string, { styles, faults }: ClusterState): boolean {
-  const others = [...styles].filter(([id, style]) => id !== leader && style !== 'down' && style !== 'paused')
-  const reached = others.filter(([id]) => !isApart({ faults }, leader, id)).length
-  return 2 * (reached + 1) > styles.size
+/** It hears, and is heard by, so many that go on that with itself they are most of each of its groups. */
+function hasMajority(leader: string, { styles, faults, groups }: ClusterState): boolean {
+  const goesOn = (id: string) =>
+    styles.get(id) !== 'down' && styles.get(id) !== 'paused' && groups.get(id)?.length !== 0
+  const isReached = (id: string) => id === leader || (goesOn(id) && !isApart({ faults }, leader, id))
+  return groups.get(leader)!.every((group) => 2 * group.filter(isReached).length > group.length)
 }
 
 /** How much of a stretch of time had no leader. */

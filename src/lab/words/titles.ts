@@ -232,11 +232,20 @@ function writeFate({ kind }: Command): string {
 }
 
 /** "write x=7", "read x at n1", "timeout". */
-function orderWords({ name, key, value, to, ...rest }: Order): string {
+function orderWords({ name, key, value, to, by, voters, ...rest }: Order): string {
   const about = key === undefined ? value : value === undefined ? key : `${key}=${value}`
   const others = Object.values(rest).filter((part) => typeof part !== 'object')
   const where = to === undefined ? undefined : `at ${to}`
-  return [name, about, ...others, where].filter((part) => part !== undefined).join(' ')
+  return [
+    name,
+    about,
+    ...others,
+    by && `by ${by}`,
+    voters && `the voters to ${[voters].flat().join(', ')}`,
+    where,
+  ]
+    .filter((part) => part !== undefined)
+    .join(' ')
 }
 
 function clockWords({

@@ -11,6 +11,7 @@ const KeysSheet = later(() => import('./KeysSheet.tsx').then((m) => ({ default: 
 const ShareDialog = later(() => import('./ShareDialog.tsx').then((m) => ({ default: m.ShareDialog })))
 const GoDialog = later(() => import('./GoDialog.tsx').then((m) => ({ default: m.GoDialog })))
 const CutDialog = later(() => import('./CutDialog.tsx').then((m) => ({ default: m.CutDialog })))
+const ChoiceDialog = later(() => import('./ChoiceDialog.tsx').then((m) => ({ default: m.ChoiceDialog })))
 const FaultDialog = later(() => import('./FaultDialog.tsx').then((m) => ({ default: m.FaultDialog })))
 const ImpactDialog = later(() => import('./ImpactDialog.tsx').then((m) => ({ default: m.ImpactDialog })))
 const UntilDialog = later(() => import('./UntilDialog.tsx').then((m) => ({ default: m.UntilDialog })))
@@ -42,6 +43,7 @@ export function Dialogs() {
         {dialog.kind === 'estimate' && <EstimateDialog />}
         {dialog.kind === 'branches' && <BranchesDialog rename={dialog.rename ?? null} />}
         {dialog.kind === 'cut' && <CutDialog nodes={dialog.nodes} />}
+        {dialog.kind === 'choice' && <ChoiceDialog item={dialog.item} />}
         {dialog.kind === 'fault' && <FaultDialog form={dialog.form} />}
         {dialog.kind === 'sheet' && <NodeSheet target={dialog.target} />}
       </Suspense>

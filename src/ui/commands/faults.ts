@@ -145,17 +145,25 @@ export function tellActions(
   id: string | null,
 ): readonly Action[] {
   return items
-    .filter(({ command }) => command.kind === 'tell' || command.kind === 'align')
+    .filter(
+      ({ command }) => command.kind === 'tell' || command.kind === 'align' || command.kind === 'degrade',
+    )
     .map((item) =>
       action({
         id: `ask.${item.id}.${id ?? 'any'}`,
-        title: item.title,
+        title: item.choice === undefined ? item.title : `${item.title}…`,
         full: id === null || item.title.includes(id) ? item.title : `${item.title} (${id})`,
         keys: item.key === null ? [] : [item.key.toLowerCase()],
-        group: 'Ask the system',
-        run: () => inject(workspace, item.command),
+        group: item.command.kind === 'degrade' ? 'Break' : 'Ask the system',
+        run: () => give(workspace, item),
       }),
     )
+}
+
+function give(workspace: Workspace, item: MenuItem): void {
+  workspace.player.pause()
+  if (item.choice === undefined) inject(workspace, item.command)
+  else workspace.view.set({ dialog: { kind: 'choice', item } })
 }
 
 export function linkActions(workspace: Workspace, a: string, b: string): readonly Action[] {

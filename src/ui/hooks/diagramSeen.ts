@@ -5,7 +5,16 @@ import type { LabState } from '../../lab/lab.ts'
 import type { Mark } from '../../sim/picture.ts'
 import { DIAGRAM, type DiagramSettings, isDiagramOpen, type View } from './view.ts'
 
-const MARKS: readonly Mark[] = ['request', 'reply', 'vote', 'granted', 'refusal', 'heartbeat']
+const MARKS: readonly Mark[] = [
+  'request',
+  'reply',
+  'vote',
+  'granted',
+  'refusal',
+  'heartbeat',
+  'snapshot',
+  'handover',
+]
 /** Units of a stretch in a link, in those of the diagram: milliseconds are read more easily. */
 const UNIT = { time: 1000, event: 1 } as const
 const SUFFIX = { time: 'ms', event: '' } as const

@@ -1,6 +1,6 @@
 // What the page is showing and what is selected in it. One selection for all views; nothing here is part of a run.
 
-import type { FeedLine } from '../../lab/frame.ts'
+import type { FeedLine, MenuItem } from '../../lab/frame.ts'
 import type { LabState } from '../../lab/lab.ts'
 import type { Link } from '../../sim/engineTypes.ts'
 import type { Mark } from '../../sim/picture.ts'
@@ -30,6 +30,7 @@ export type OpenDialog =
   /** `rename`: the branch whose name is to be written. */
   | { readonly kind: 'branches'; readonly rename?: string }
   | { readonly kind: 'impact'; readonly fault: string }
+  | { readonly kind: 'choice'; readonly item: MenuItem }
   | { readonly kind: 'cut'; readonly nodes: readonly string[] }
   | { readonly kind: 'fault'; readonly form: FaultForm }
   | { readonly kind: 'sheet'; readonly target: Selection }

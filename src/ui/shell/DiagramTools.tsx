@@ -16,7 +16,7 @@ import {
   ToggleButtonGroup,
   Toolbar,
 } from 'react-aria-components'
-import { MARKS } from '../../lab/diagram/part.ts'
+import { HEARTBEAT, MARKS } from '../../lab/diagram/part.ts'
 import type { Mark } from '../../sim/picture.ts'
 import { closeDiagram, diagramSaveActions } from '../commands/diagram.ts'
 import { ActionsButton } from '../commands/Menus.tsx'
@@ -37,6 +37,8 @@ const MARK_NAMES: Readonly<Record<Mark, string>> = {
   granted: 'Votes granted',
   refusal: 'Refusals',
   heartbeat: 'Heartbeats',
+  snapshot: 'Snapshots',
+  handover: 'Leadership transfers',
 }
 
 interface Props {
@@ -156,6 +158,11 @@ function ShownMenu({ model, set }: Pick<Props, 'model' | 'set'>) {
   const { nodes } = model.columns
   const hidden = hiddenMarks.length + hiddenNodes.length
   const shownMarks = MARKS.filter((mark) => !hiddenMarks.includes(mark))
+  // Few runs have the kinds after heartbeats.
+  const offered = MARKS.filter(
+    (mark, code) =>
+      code <= HEARTBEAT || hiddenMarks.includes(mark) || model.columns.messages.mark.includes(code),
+  )
   const shownNodes = nodes.filter(({ id }) => !hiddenNodes.includes(id)).map(({ id }) => id)
   const isIn = (keys: Selection) => (key: Key) => keys === 'all' || keys.has(key)
   return (
@@ -171,7 +178,7 @@ function ShownMenu({ model, set }: Pick<Props, 'model' | 'set'>) {
             onSelectionChange={(keys) => set({ hiddenMarks: MARKS.filter((mark) => !isIn(keys)(mark)) })}
           >
             <Header className="menu-title">Messages</Header>
-            {MARKS.map((mark) => (
+            {offered.map((mark) => (
               <MenuItem key={mark} id={mark} className="menu-item">
                 {MARK_NAMES[mark]}
               </MenuItem>

@@ -1,6 +1,7 @@
 // What people read: over all scenarios, chaos, every rule left out, and a run broken by hand, each event has one
 // short, whole sentence with its reason and a cause, and there is no sentence that is never said.
 
+import { operated } from './operated.ts'
 import { describe, expect, test } from 'vitest'
 import { sim } from '../../../sims/raft/sim.ts'
 import { words } from '../../../sims/raft/view/words.ts'
@@ -96,6 +97,7 @@ const runs: readonly Told[] = [
   ...Array.from({ length: SEEDS }, (_, i) => chaotic(i + 1, CHOSEN[i % CHOSEN.length]!, [])),
   ...sim.rules.flatMap(({ id }) => HARMED.map((seed) => chaotic(seed, {}, [id]))),
   byHand(),
+  ...['1', '2', '3', '4', '5', '6'].map((seed) => run(`operated ${seed}`, operated(seed), 4_000_000, 'scenario')),
 ]
 
 /** A sentence and where it was said: each is judged once, however often it is said. */
@@ -153,8 +155,8 @@ describe('every sentence', () => {
     expect(said.size).toBeGreaterThan(100)
   })
 
-  test(`has at most ${MOST_WORDS} words`, () => {
-    expect(texts.filter((text) => text.split(/\s+/).length > MOST_WORDS)).toEqual([])
+  test(`has at most ${MOST_WORDS} words, a list of names counted as one`, () => {
+    expect(texts.filter((text) => text.replace(/(, n\d)+/g, '').split(/\s+/).length > MOST_WORDS)).toEqual([])
   })
 
   test('is whole: no hole, no code, no full stop', () => {

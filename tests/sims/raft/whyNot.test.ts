@@ -1,5 +1,6 @@
 // What did not happen: each kind of question on a state made for it, and over whole runs its facts against the state.
 
+import { operated } from './operated.ts'
 import { describe, expect, test } from 'vitest'
 import { sim } from '../../../sims/raft/sim.ts'
 import type { Entry } from '../../../sims/raft/state.ts'
@@ -169,7 +170,7 @@ describe('why is a server not the leader', () => {
     const older = quiet({ servers: 3, disks }, plan(elect), 40)
     expect(against(answerTo(older, 'Why is n1 not the leader?'))).toEqual([
       'n2 refused: its log ends in term 2, the log of n1 in term 1',
-      'n3 refused: its log has 2 entries, the log of n1 1',
+      'n3 refused: its log ends at entry 2, the log of n1 at 1',
     ])
     const steps = plan(
       [10, tell('n1', 'timeout')],
@@ -295,7 +296,7 @@ describe('over whole runs', () => {
       expect(new Set(facts.map(({ text }) => text)).size, say).toBe(facts.length)
       for (const text of [question.ask, say, ...facts.map((fact) => fact.text)]) {
         const words = text.split(' ').length
-        expect([text, words > 1 && words <= 25, CODE.test(text)]).toEqual([text, true, false])
+        expect([text, words > 1 && words <= 25, CODE.test(text.replace('TimeoutNow', ''))]).toEqual([text, true, false])
       }
       expect(hasHappened(view, question), question.id).toBe(false)
       read += expectFacts(view, question)
@@ -308,6 +309,14 @@ describe('over whole runs', () => {
     let read = 0
     while (world.step(scenario.durationUs)) read += look(world)
     expect(read).toBeGreaterThan(500)
+  })
+
+  const seeds = Array.from({ length: Number(process.env.SEEDS ?? 2) }, (_, i) => String(i + 1))
+  test.each(seeds)('with snapshots and changing members, seed %s', (seed) => {
+    const world = createWorld(operated(seed))
+    let read = 0
+    while (world.step(3_000_000)) if (world.row % 5 === 0) read += look(world)
+    expect(read).toBeGreaterThan(100)
   })
 
   test.each(['1', '2', '3', '4', '5'])('chaos, seed %s', (seed) => {

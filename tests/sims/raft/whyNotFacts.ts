@@ -1,5 +1,6 @@
 // Reads the answers of Raft as a person does, and holds each number and each name in them to the state.
 
+import { termAt } from '../../../sims/raft/log.ts'
 import { expect } from 'vitest'
 import type { Entry } from '../../../sims/raft/state.ts'
 import type { PictureView } from '../../../src/sim/define.ts'
@@ -10,7 +11,7 @@ type Reading = (view: PictureView, words: readonly string[], question: WhyNotQue
 const node = (view: PictureView, id: string) => view.nodes.find((each) => each.id === id)!
 const servers = (view: PictureView) => view.nodes.filter(({ process }) => process === 'server')
 const termOf = (view: PictureView, id: string, index: number): number =>
-  (node(view, id).disk.log[index - 1] as Entry | undefined)?.term ?? 0
+  termAt(node(view, id).disk, index) ?? view.truth.committed[index - 1].entry.term
 const isUp = (view: PictureView, id: string) => node(view, id).up
 const roleOf = (view: PictureView, id: string): string | undefined => node(view, id).memory?.role
 
@@ -30,13 +31,20 @@ function holders(view: PictureView, question: WhyNotQuestion): string[] {
 /** A pattern, and whether what it says is so. */
 const READINGS: readonly (readonly [RegExp, Reading])[] = [
   [
+    /^Entry \d+ is on (\d+) of (\d+) ((?:old |new )?voters)/,
+    (view, [count, of, which], question) => {
+      const half = halfOf(view, question.about.node!, which!)
+      return half.length === Number(of) && holders(view, question).filter((id) => half.includes(id)).length === Number(count)
+    },
+  ],
+  [
     /\bis on (\d+) of (\d+) servers/,
     (view, [count, of], question) =>
       holders(view, question).length === Number(count) && servers(view).length === Number(of),
   ],
   [
     /is on ([nc\d, and]+): a majority/,
-    (view, [ids], question) => ids!.split(/, | and /).join() === holders(view, question).join(),
+    (view, [ids], question) => ids!.split(/, | and /).join() === holders(view, question).filter((id) => node(view, question.about.node!).memory.configuration.voters.includes(id)).join(),
   ],
   [
     /^(n\d) (has|does not have) it\b(?! as)/,
@@ -56,7 +64,7 @@ const READINGS: readonly (readonly [RegExp, Reading])[] = [
   ],
   [/(\w\d),? (?:which )?has crashed/, (view, [id]) => !isUp(view, id!)],
   [/(\w\d),? (?:which )?is paused/, (view, [id]) => node(view, id!).paused],
-  [/^(n\d) has (\d+) of (?:the )?\d+ votes/, (view, [id, count]) => granted(view, id!) === Number(count)],
+  [/^(n\d) has (\d+) of (?:the )?\d+ votes(.*)/, (view, [id, count, rest]) => granted(view, id!, rest!) === Number(count)],
   [
     /^(\d+) of (\d+) servers run/,
     (view, [count]) => servers(view).filter(({ up, paused }) => up && !paused).length === Number(count),
@@ -93,8 +101,13 @@ const READINGS: readonly (readonly [RegExp, Reading])[] = [
   ],
 ]
 
-function granted(view: PictureView, id: string): number {
-  return Object.values(node(view, id).memory.votes).filter((vote) => vote === true).length
+/** The voters that a text speaks of, by the configuration of this server. */
+function halfOf(view: PictureView, id: string, text: string): readonly string[] {
+  return node(view, id).memory.configuration[text.includes('old') ? 'outgoing' : 'voters']
+}
+
+function granted(view: PictureView, id: string, text: string): number {
+  return halfOf(view, id, text).filter((voter) => node(view, id).memory.votes[voter] === true).length
 }
 
 /** Reads the sentence and the facts; gives how many statements were recognised. */
@@ -117,6 +130,8 @@ export function hasHappened(view: PictureView, { id, about }: WhyNotQuestion): b
   const [kind] = id.split(' ')
   const up = servers(view).filter((each) => each.memory !== null)
   if (kind === 'no') return up.some(({ memory }) => memory.role === 'leader')
+  if (kind === 'change' || kind === 'transfer') return roleOf(view, about.node!) !== 'leader'
+  if (kind === 'operator') return node(view, about.node!).memory.operating.jobs.length === 0
   if (kind === 'answer') return view.history[about.operation!]!.outcome !== 'pending'
   if (kind === 'leader') {
     const leaders = up.filter(({ memory }) => memory.role === 'leader')
@@ -128,7 +143,5 @@ export function hasHappened(view: PictureView, { id, about }: WhyNotQuestion): b
   }
   if (kind === 'heard') return node(view, about.node!).memory.commitIndex >= about.index!
   const { index, term } = entryOf({ id } as WhyNotQuestion)
-  const isCommitted = ({ disk, memory }: { disk: { log: Entry[] }; memory: { commitIndex: number } }) =>
-    memory.commitIndex >= index && disk.log[index - 1]?.term === term
-  return up.some((each) => isCommitted(each as never))
+  return up.some((each) => each.memory.commitIndex >= index && termOf(view, each.id, index) === term)
 }

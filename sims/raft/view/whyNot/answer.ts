@@ -6,10 +6,21 @@ import type { Message } from '../../../../src/engine/process.ts'
 import { haltOf, isApart, isOnTheWay, timerIn } from '../../../../src/sim/obstacles.ts'
 import { type Fact, noAnswerQuestions, type WhyNotQuestion } from '../../../../src/sim/question.ts'
 import type { ClientMemory } from '../../client.ts'
+import { compactedIndex, entryAt } from '../../log.ts'
 import type { ClientQuery, ClientReply, ClientRequest } from '../../messages.ts'
 import { isSameEntry } from '../../observer/truth.ts'
 import type { RaftSettings } from '../../settings.ts'
-import type { Leader, Scene, Server } from './scene.ts'
+import {
+  hasEntry,
+  type Leader,
+  lacking,
+  needs,
+  type Scene,
+  type Server,
+  serverOf,
+  stoppedBy,
+  talliesOf,
+} from './scene.ts'
 
 /** The client's request as the cluster sees it. */
 interface Request {
@@ -48,15 +59,20 @@ function answerOf(scene: Scene, { id, client }: Operation): WhyNotQuestion['answ
   return { say: text, facts, rule }
 }
 
-function factsOf(scene: Scene, { client, memory }: Request): readonly Fact[] {
+function factsOf(scene: Scene, { client, memory, isRead }: Request): readonly Fact[] {
   const server = scene.servers.find(({ id }) => id === memory.server)
-  return [...(server === undefined ? [] : [askedFact(scene, server)]), ...whenAgain(scene, client, memory)]
+  return [
+    ...(server === undefined ? [] : [askedFact(scene, server, isRead)]),
+    ...whenAgain(scene, client, memory),
+  ]
 }
 
-function askedFact({ view, leader }: Scene, { id, memory }: Server): Fact {
+function askedFact({ view, leader }: Scene, { id, memory }: Server, isRead: boolean): Fact {
   const halt = haltOf(view, id)
   if (halt !== null) return { holds: false, text: `It asked ${id}, which ${halt}` }
   if (id === leader?.id) return { holds: true, text: `It asked ${id}, the leader` }
+  if (isRead && view.settings.reads === 'follower' && memory?.role === 'follower' && memory.leader !== null)
+    return { holds: true, text: `It asked ${id}, which may answer reads as a follower` }
   const isDeposed = memory?.role === 'leader'
   return {
     holds: false,
@@ -84,14 +100,19 @@ function finding(scene: Scene, request: Request): Finding {
   if (server === undefined) return found(`There is no server ${memory.server}`)
   const { id } = server
   if (memory.isBackingOff)
-    return found(`${id} is not the leader and refused, so ${client} waits before it retries`, '§8')
+    return found(
+      `${id} ${server.memory?.role === 'leader' ? '' : 'is not the leader and '}refused, so ${client} waits before it retries`,
+      '§8',
+    )
   if (isOnTheWay(view, id, client, (message) => isReplyTo(message, memory)))
     return found(`The answer of ${id} is on the way`)
   const halt = haltOf(view, id)
   if (halt !== null) return found(`${client} asked ${id}, which ${halt}`)
   if (isOnTheWay(view, client, id, (message) => isRequest(message, memory)))
     return found(`The request of ${client} is on the way to ${id}`)
-  const isHere = request.isRead ? readAt(scene, server, request) : writeAt(scene, server, request)
+  const isHere = request.isRead
+    ? (readAt(scene, server, request) ?? readAtFollower(scene, server, request))
+    : writeAt(scene, server, request)
   if (isHere !== null) return isHere
   if (isApart(view, client, id)) return found(`${client} is cut off from ${id}, which it asked`)
   if (server.unsyncedWrites > 0) return found(`${id} answers when its disk has the write`, 'Figure 2')
@@ -114,31 +135,31 @@ function numberOf(message: Message): number {
 }
 
 /** A write that the server has taken and not answered. */
-function writeAt(
-  { committed, needed, servers }: Scene,
-  server: Server,
-  { client, memory }: Request,
-): Finding | null {
+function writeAt(scene: Scene, server: Server, { client, memory }: Request): Finding | null {
   const isMine = (each: { readonly clientId: string; readonly sequenceNum: number }) =>
-    each.clientId === memory.clientId && each.sequenceNum === memory.sequenceNum
+    each.clientId === (memory.session ?? memory.clientId) && each.sequenceNum === memory.sequenceNum
   const { id, disk } = server
   if (server.memory?.waiting.some(isMine) !== true) return null
-  const index = disk.log.findLastIndex(isMine) + 1
-  const entry = disk.log[index - 1]
-  const other = committed[index - 1]?.entry
-  if (entry !== undefined && other !== undefined && !isSameEntry(entry, other))
+  const index = compactedIndex(disk) + disk.log.findLastIndex(isMine) + 1
+  if (index === compactedIndex(disk)) return null
+  const entry = entryAt(disk, index)
+  const what = entry.op === 'register' ? 'registration' : 'write'
+  const other = scene.committed[index - 1]?.entry
+  if (other !== undefined && !isSameEntry(entry, other))
     return found(
-      `${id} has the write as entry ${index}, but another entry ${index}, from term ${other.term}, is committed`,
+      `${id} has the ${what} as entry ${index}, but another entry ${index}, from term ${other.term}, is committed`,
       '§5.3',
     )
   if (other !== undefined && index > server.memory.commitIndex)
     return found(
-      `${id} has the write as entry ${index}, and does not know yet that it is committed`,
+      `${id} has the ${what} as entry ${index}, and does not know yet that it is committed`,
       '§5.4.2',
     )
-  const copies = servers.filter((each) => each.disk.log[index - 1]?.term === entry?.term).length
+  const copies = lacking(
+    talliesOf(scene, server, (each) => hasEntry(scene, serverOf(scene, each), index, entry.term)),
+  )
   return found(
-    `The write is entry ${index} of ${id}, on ${copies} of ${servers.length} servers and not committed; ${needed} are needed to answer ${client}`,
+    `The ${what} is entry ${index} of ${id}, on ${copies.of} and not committed; ${needs(copies)} to answer ${client}`,
     '§5.3, §8',
   )
 }
@@ -156,10 +177,37 @@ function readAt(scene: Scene, server: Server, { client, memory }: Request): Find
       `${id} cannot answer a read until an entry of its own term ${leader.disk.currentTerm} is committed`,
       '§8',
     )
-  const acked =
-    scene.servers.filter(({ id: peer }) => (leader.memory.ackedRound[peer] ?? 0) >= read.round).length + 1
+  if (read.round > leader.memory.round)
+    return found(
+      `${id} batches reads: this one waits for the next heartbeat round, which starts when the current one ends`,
+      'dissertation §6.4',
+    )
+  const { ids, needed, age } = lacking(
+    talliesOf(scene, server, (each) => each === id || (leader.memory.ackedRound[each] ?? 0) >= read.round),
+  )
+  const whose = age === '' ? '' : ` of the ${age}voters`
   return found(
-    `${id} must first confirm with a majority that it still leads: ${acked} of ${scene.needed} so far, itself included`,
+    `${id} must first confirm with a majority${whose} that it still leads: ${ids.length} of ${needed} so far${ids.includes(id) ? ', itself included' : ''}`,
     '§8',
   )
+}
+
+/** A read that a follower keeps until it has a read index, and has applied that far. */
+function readAtFollower(scene: Scene, { id, memory }: Server, request: Request): Finding | null {
+  const read = memory?.followerReads.find(
+    ({ client, sequenceNum }) => client === request.client && sequenceNum === request.memory.sequenceNum,
+  )
+  if (memory === null || read === undefined) return null
+  const { leader, lastApplied } = memory
+  const rule = 'dissertation §6.4'
+  if (read.readIndex >= 0)
+    return found(
+      `${id} may answer when it has applied entry ${read.readIndex}, the read index; it has applied ${lastApplied} so far`,
+      rule,
+    )
+  if (leader === null) return found(`${id} needs a read index from the leader, and knows no leader`, rule)
+  const obstacle = stoppedBy(scene, leader) ?? (isApart(scene.view, id, leader) ? 'it cannot reach' : null)
+  const waits = `${id} waits for a read index from ${leader}`
+  if (obstacle !== null) return found(`${waits}, which ${obstacle}`, rule)
+  return readAt(scene, serverOf(scene, leader), request) ?? found(waits, rule)
 }

@@ -4,10 +4,24 @@
 import type { Message } from '../../../../src/engine/process.ts'
 import { haltOf, isApart, isCut, isOnTheWay, listed } from '../../../../src/sim/obstacles.ts'
 import type { Fact, WhyNotQuestion } from '../../../../src/sim/question.ts'
-import { lastLogTerm, termAt } from '../../log.ts'
+import { isVoter } from '../../configuration.ts'
+import { compactedIndex, entryAt, lastLogIndex, termAt } from '../../log.ts'
 import type { AppendEntries, AppendEntriesReply } from '../../messages.ts'
 import { isSameEntry } from '../../observer/truth.ts'
-import { hasEntry, type Leader, type Scene, type Server } from './scene.ts'
+import { latestLog } from '../members.ts'
+import {
+  hasEntry,
+  type Leader,
+  lacking,
+  needs,
+  type Scene,
+  type Server,
+  serverOf,
+  stoppedBy,
+  type Tally,
+  talliesOf,
+  termOf,
+} from './scene.ts'
 
 /** Of a long list of open entries the oldest come first: the later ones wait for them. */
 const MOST_OPEN = 6
@@ -16,24 +30,11 @@ const MOST_NAMED = 5
 
 export function commitQuestions(scene: Scene): readonly WhyNotQuestion[] {
   const holder = scene.leader ?? latestLog(scene.servers)
-  if (holder === null) return []
   const questions: WhyNotQuestion[] = []
   const first = scene.committed.length + 1
-  for (let index = first; index <= holder.disk.log.length && questions.length < MOST_OPEN; index++)
+  for (let index = first; index <= lastLogIndex(holder.disk) && questions.length < MOST_OPEN; index++)
     questions.push(openEntry(scene, holder, index))
   return [...questions, ...scene.servers.flatMap((server) => rivalEntry(scene, server))]
-}
-
-/** Without a leader: the log that the next one may have. */
-function latestLog(servers: readonly Server[]): Server | null {
-  const isLater = (a: Server, b: Server) => {
-    const [x, y] = [lastLogTerm(a.disk), lastLogTerm(b.disk)]
-    return x > y || (x === y && a.disk.log.length > b.disk.log.length)
-  }
-  return servers.reduce<Server | null>(
-    (best, each) => (best === null || isLater(each, best) ? each : best),
-    null,
-  )
 }
 
 function openEntry(scene: Scene, holder: Server, index: number): WhyNotQuestion {
@@ -47,39 +48,41 @@ function openEntry(scene: Scene, holder: Server, index: number): WhyNotQuestion 
   }
 }
 
-function copies({ servers }: Scene, index: number, term: number): readonly string[] {
-  return servers.filter((server) => hasEntry(server, index, term)).map(({ id }) => id)
+function copies(scene: Scene, counter: Server, index: number, term: number): readonly Tally[] {
+  return talliesOf(scene, counter, (id) => hasEntry(scene, serverOf(scene, id), index, term))
+}
+
+function copiesFact(tally: Tally): Fact {
+  return { holds: tally.holds, text: `It is on ${tally.of}; ${needs(tally)}` }
 }
 
 function withoutLeader(scene: Scene, index: number, term: number): WhyNotQuestion['answer'] {
   const { servers, view } = scene
   const facts = servers.map((server): Fact => {
-    const holds = hasEntry(server, index, term)
+    const holds = hasEntry(scene, server, index, term)
     const halt = haltOf(view, server.id)
     const text = `${server.id} ${holds ? 'has' : 'does not have'} entry ${index}`
     return { holds, text: halt === null ? text : `${text}, and ${halt}` }
   })
-  const count = copies(scene, index, term).length
+  const { of } = lacking(copies(scene, latestLog(servers), index, term))
   return {
-    say: `Only a leader commits entries, and there is none; entry ${index} is on ${count} of ${servers.length} servers`,
+    say: `Only a leader commits entries, and there is none; entry ${index} is on ${of}`,
     facts,
     rule: '§5.3',
   }
 }
 
 function counted(scene: Scene, leader: Leader, index: number, term: number): WhyNotQuestion['answer'] {
-  const { needed, servers } = scene
-  const ids = copies(scene, index, term)
+  const stored = copies(scene, leader, index, term)
+  const heard = talliesOf(scene, leader, (id) => isCounted(leader, serverOf(scene, id), index))
   const isOwnTerm = term === leader.disk.currentTerm
-  const heard = servers.filter((server) => isCounted(leader, server, index)).length
-  const isOnMajority = ids.length >= needed
+  const servers = scene.servers.filter(
+    (server) => isVoter(leader.configuration, server.id) || hasEntry(scene, server, index, term),
+  )
   return {
-    say: verdict(scene, leader, { index, term, ids, heard }),
+    say: verdict(scene, leader, { index, term, stored, heard }),
     facts: [
-      {
-        holds: isOnMajority,
-        text: `It is on ${ids.length} of ${servers.length} servers; ${needed} are needed`,
-      },
+      ...stored.map(copiesFact),
       {
         holds: isOwnTerm,
         text: isOwnTerm
@@ -88,31 +91,31 @@ function counted(scene: Scene, leader: Leader, index: number, term: number): Why
       },
       ...servers.map((server) => copyFact(scene, leader, server, index, term)),
     ],
-    rule: heard >= needed && !isOwnTerm ? '§5.4.2' : '§5.3',
+    rule: lacking(heard).holds && !isOwnTerm ? '§5.4.2' : stored.length > 1 ? '§6' : '§5.3',
   }
 }
 
 interface Count {
   readonly index: number
   readonly term: number
-  /** Servers that have it, and how many of them the leader knows of. */
-  readonly ids: readonly string[]
-  readonly heard: number
+  /** Voters that have it, and those that the leader knows of. */
+  readonly stored: readonly Tally[]
+  readonly heard: readonly Tally[]
 }
 
-function verdict(scene: Scene, leader: Leader, { index, term, ids, heard }: Count): string {
-  const { needed, servers, view } = scene
+function verdict({ view }: Scene, leader: Leader, { index, term, stored, heard }: Count): string {
   const { id } = leader
   const { currentTerm } = leader.disk
   const halt = haltOf(view, id)
   if (halt !== null)
     return `${id}, which leads term ${currentTerm}, ${halt} and cannot count the copies of entry ${index}`
-  if (needed === 1 && leader.syncedLength < index) return `Entry ${index} is not on the disk of ${id} yet`
-  const of = `${ids.length} of ${servers.length} servers`
-  if (ids.length < needed) return `Entry ${index} is on ${of}; ${needed} are needed`
-  if (heard < needed)
-    return `Entry ${index} is on ${of}, but only ${heard - 1} of the ${needed - 1} others it needs have told ${id}`
-  const who = ids.length > MOST_NAMED ? of : listed(ids)
+  const [has, told] = [lacking(stored), lacking(heard)]
+  if (!has.holds) return `Entry ${index} is on ${has.of}; ${needs(has)}`
+  const own = told.voters.includes(id) ? 1 : 0
+  if (!told.holds)
+    return `Entry ${index} is on ${stored[heard.indexOf(told)]!.of}, but only ${told.ids.length - own} of the ${told.needed - own} others it needs have told ${id}`
+  if (leader.syncedIndex < index) return `Entry ${index} is not on the disk of ${id} yet`
+  const who = has.ids.length > MOST_NAMED ? has.of : listed(has.ids)
   if (term !== currentTerm && view.broken.commitsOldTerms !== true)
     return `Entry ${index} is on ${who}: a majority, but it is from term ${term} and ${id} leads term ${currentTerm}`
   return `Entry ${index} is on ${who}: a majority; ${id} counts again with the next answer`
@@ -125,8 +128,10 @@ function isCounted({ id, memory }: Leader, server: Server, index: number): boole
 
 function copyFact(scene: Scene, leader: Leader, server: Server, index: number, term: number): Fact {
   const { id } = server
+  if (!isVoter(leader.configuration, id))
+    return { holds: false, text: `${id} has it, but is not a voter, so its copy does not count` }
   if (id === leader.id) return { holds: true, text: `${id} has it` }
-  const has = hasEntry(server, index, term)
+  const has = hasEntry(scene, server, index, term)
   if (isCounted(leader, server, index))
     return {
       holds: true,
@@ -138,10 +143,10 @@ function copyFact(scene: Scene, leader: Leader, server: Server, index: number, t
   return { holds: false, text: `${id} ${has ? 'has it, but' : 'does not have it:'} ${why}` }
 }
 
-function whyUnheard({ view }: Scene, leader: Leader, { id, syncedLength }: Server, index: number): string {
+function whyUnheard({ view }: Scene, leader: Leader, { id, syncedIndex }: Server, index: number): string {
   const halt = haltOf(view, id)
   if (halt !== null) return `it ${halt}`
-  if (syncedLength < index) return 'its disk has not finished writing it'
+  if (syncedIndex < index) return 'its disk has not finished writing it'
   if (isCut(view, id, leader.id)) return `the link to ${leader.id} is down`
   const tells = (message: Message) =>
     message.type === 'AppendEntriesReply' && (message as unknown as AppendEntriesReply).matchIndex >= index
@@ -151,14 +156,21 @@ function whyUnheard({ view }: Scene, leader: Leader, { id, syncedLength }: Serve
     : `${leader.id} does not know; it asks with the next heartbeat`
 }
 
-function whyMissing({ view }: Scene, leader: Leader, { id }: Server, index: number): string {
-  const halt = haltOf(view, id)
+function whyMissing(scene: Scene, leader: Leader, { id, isFull }: Server, index: number): string {
+  const { view } = scene
+  const halt = stoppedBy(scene, id)
   if (halt !== null) return `it ${halt}`
-  if (leader.syncedLength < index && view.broken.answersBeforeSync !== true)
+  if (isFull) return 'its disk is full'
+  if (leader.syncedIndex < index && !leader.memory.isAheadOfDisk && view.broken.answersBeforeSync !== true)
     return `${leader.id} sends it when its own disk has it`
   if (isApart(view, leader.id, id)) return `it is cut off from ${leader.id}`
   if (isOnTheWay(view, leader.id, id, (message) => carries(message, index))) return 'it is on the way'
-  const { nextIndex, matchIndex, sentIndex } = leader.memory
+  const { nextIndex, matchIndex, sentIndex, progress } = leader.memory
+  if (progress[id]?.mode === 'snapshot') return `${leader.id} first sends it a snapshot`
+  if (progress[id]?.mode === 'replicate')
+    return nextIndex[id]! > index
+      ? `it was sent; ${leader.id} sends it again when ${id} reports the gap`
+      : 'the pipeline to it is full'
   if ((matchIndex[id] ?? 0) < (nextIndex[id] ?? 1) - 1)
     return `${leader.id} does not know yet where their logs agree`
   return (sentIndex[id] ?? 0) >= index
@@ -176,9 +188,10 @@ function carries(message: Message, index: number): boolean {
 function rivalEntry(scene: Scene, server: Server): readonly WhyNotQuestion[] {
   const { leader, committed } = scene
   if (leader === null || leader.id === server.id) return []
-  const { log } = server.disk
-  const index = log.findIndex((entry, i) => termAt(leader.disk, i + 1) !== entry.term) + 1
-  const entry = log[index - 1]
+  const first = compactedIndex(server.disk) + 1
+  const index =
+    first + server.disk.log.findIndex((entry, i) => termOf(scene, leader, first + i) !== entry.term)
+  const entry = index < first ? undefined : entryAt(server.disk, index)
   const other = committed[index - 1]
   if (entry === undefined || (other !== undefined && isSameEntry(other.entry, entry))) return []
   const { id } = server
@@ -204,15 +217,11 @@ function rivalFacts(
   index: number,
   term: number,
 ): readonly Fact[] {
-  const count = copies(scene, index, term).length
-  const theirs = termAt(leader.disk, index)
-  const { length } = leader.disk.log
+  const theirs = termOf(scene, leader, index)
+  const length = lastLogIndex(leader.disk)
   const halt = haltOf(scene.view, server.id)
   return [
-    {
-      holds: count >= scene.needed,
-      text: `It is on ${count} of ${scene.servers.length} servers; ${scene.needed} are needed`,
-    },
+    ...copies(scene, leader, index, term).map(copiesFact),
     {
       holds: false,
       text:

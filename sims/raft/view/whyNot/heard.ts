@@ -4,12 +4,18 @@
 import type { Message } from '../../../../src/engine/process.ts'
 import { haltOf, isApart, isOnTheWay } from '../../../../src/sim/obstacles.ts'
 import type { Fact, WhyNotQuestion } from '../../../../src/sim/question.ts'
+import { isMember } from '../../configuration.ts'
 import type { AppendEntries } from '../../messages.ts'
+import { latestLog } from '../members.ts'
 import { hasEntry, type Scene, type Server } from './scene.ts'
 
 export function heardQuestions(scene: Scene): readonly WhyNotQuestion[] {
   const index = scene.committed.length
-  return scene.servers.flatMap((server) => {
+  const { configuration } = latestLog(scene.servers)
+  const members = scene.servers.filter(
+    ({ id, standing }) => isMember(configuration, id) && standing !== 'barred',
+  )
+  return members.flatMap((server) => {
     const { id, memory } = server
     if (memory === null || memory.commitIndex >= index) return []
     return [
@@ -32,7 +38,7 @@ function ofLeader(
   const { id } = server
   const term = server.disk.currentTerm
   const entry = committed[index - 1]!.entry
-  const has = hasEntry(server, index, entry.term)
+  const has = hasEntry({ committed }, server, index, entry.term)
   const isDeposed = leader !== null && leader.id !== id
   return {
     say: isDeposed
@@ -58,7 +64,7 @@ function ofFollower(
   index: number,
 ): WhyNotQuestion['answer'] {
   const { id } = server
-  const has = hasEntry(server, index, committed[index - 1]!.entry.term)
+  const has = hasEntry({ committed }, server, index, committed[index - 1]!.entry.term)
   const facts: Fact[] = [{ holds: has, text: `${id} ${has ? 'has' : 'does not have'} entry ${index}` }]
   const halt = haltOf(view, id)
   if (halt !== null) facts.push({ holds: false, text: `${id} ${halt}` })
@@ -78,6 +84,12 @@ function ofFollower(
       : `${leader.id} does not know yet that it is committed`,
   })
   if (isApart(view, leader.id, id)) facts.push({ holds: false, text: `${id} is cut off from ${leader.id}` })
+  if (leader.memory.progress[id]?.mode === 'snapshot')
+    facts.push({
+      holds: false,
+      text: `${leader.id} has discarded entries that ${id} needs, and sends its snapshot`,
+    })
+  if (server.isFull) facts.push({ holds: false, text: `The disk of ${id} is full` })
   const isTold = isOnTheWay(view, leader.id, id, (message) => tellsCommit(message, index))
   if (isTold) facts.push({ holds: true, text: `A message of ${leader.id} that says so is on the way` })
   return {

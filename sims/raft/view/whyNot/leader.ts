@@ -3,9 +3,11 @@
 
 import { haltOf, isApart, isOnTheWay, listed, timerIn } from '../../../../src/sim/obstacles.ts'
 import type { Fact, WhyNotQuestion } from '../../../../src/sim/question.ts'
-import { lastLogTerm } from '../../log.ts'
+import { isVoter } from '../../configuration.ts'
+import { lastLogIndex, lastLogTerm } from '../../log.ts'
 import type { Memory } from '../../state.ts'
-import type { Scene, Server } from './scene.ts'
+import { latestLog } from '../members.ts'
+import { lacking, needs, type Scene, type Server, stoppedBy, type Tally, talliesOf } from './scene.ts'
 
 type Up = Server & { readonly memory: Memory }
 type Answer = WhyNotQuestion['answer']
@@ -46,7 +48,7 @@ function byRole(scene: Scene, up: Up): Answer {
     case 'leader':
       return deposed(scene, up)
     case 'follower':
-      return follower(scene, up)
+      return up.standing === 'voter' ? follower(scene, up) : nonVoter(scene, up)
     default:
       return candidate(scene, up)
   }
@@ -69,6 +71,20 @@ function deposed(scene: Scene, { id, disk }: Up): Answer {
     say: `${leader.id} was elected in the later term ${leader.disk.currentTerm}; ${id} steps down when it hears of that term`,
     facts,
     rule: '§5.1',
+  }
+}
+
+function nonVoter(scene: Scene, { id, standing, configuration }: Up): Answer {
+  const isBarred = standing === 'barred'
+  const text = isBarred
+    ? 'Another server must replace it'
+    : `Its configuration has the voters ${listed(configuration.voters)}`
+  return {
+    say: isBarred
+      ? `${id} lost its votes and its log with its disk, so it takes no part under this name`
+      : `${id} is ${standing === 'learner' ? 'a learner' : 'not a member'}, and the leader is chosen among the voters`,
+    facts: [...whoLeads(scene), { holds: false, text }],
+    rule: isBarred ? 'dissertation §3.8' : 'dissertation §4.2',
   }
 }
 
@@ -135,16 +151,26 @@ function termsLed({ view, servers }: Scene, { id, disk }: Up): readonly Fact[] {
 
 // Candidates.
 
+function votesOf(scene: Scene, up: Up): Tally {
+  return lacking(talliesOf(scene, up, (id) => up.memory.votes[id] === true))
+}
+
+/** Says which half is meant, where there are two. */
+function among({ age }: Tally): string {
+  return age === '' ? '' : ` among the ${age}voters`
+}
+
 function candidate(scene: Scene, up: Up): Answer {
-  const { needed, servers } = scene
   const { id, disk, memory } = up
-  const votes = servers.filter((server) => memory.votes[server.id] === true).length
+  const servers = scene.servers.filter((server) => isVoter(up.configuration, server.id))
+  const tally = votesOf(scene, up)
+  const [votes, needed] = [tally.ids.length, tally.needed]
   const isPreVote = memory.role === 'preCandidate'
   const term = isPreVote ? disk.currentTerm + 1 : disk.currentTerm
   return {
     say: isPreVote
-      ? `${id} first asks who would vote for it in term ${term}: ${votes} of the ${needed} it needs would`
-      : `${id} has ${votes} of the ${needed} votes it needs in term ${term}`,
+      ? `${id} first asks who would vote for it in term ${term}: ${votes} of the ${needed} it needs${among(tally)} would`
+      : `${id} has ${votes} of the ${needed} votes it needs${among(tally)} in term ${term}`,
     facts: [...whoLeads(scene), ...servers.map((voter) => vote(scene, up, voter))],
     rule: isPreVote ? 'dissertation §9.6' : '§5.2, §5.4.1',
   }
@@ -162,21 +188,22 @@ function vote(scene: Scene, up: Up, voter: Server): Fact {
 
 /** In the order in which a voter checks (Figure 2, RequestVote). */
 function refusal({ id, disk, memory }: Up, voter: Server): string {
-  const { currentTerm, votedFor, log } = voter.disk
+  const { currentTerm, votedFor } = voter.disk
   if (currentTerm > disk.currentTerm) return `, and is already in term ${currentTerm}`
   if (memory.role === 'preCandidate' && voter.memory?.role === 'leader') return ': it is the leader itself'
   if (memory.role === 'preCandidate' && voter.memory?.leader) return `: it follows ${voter.memory.leader}`
   const isGiven = memory.role === 'candidate' && currentTerm === disk.currentTerm && votedFor !== null
   if (isGiven && votedFor !== id) return `: it voted for ${votedFor}`
-  const [theirs, ours] = [lastLogTerm({ log }), lastLogTerm(disk)]
+  const [theirs, ours] = [lastLogTerm(voter.disk), lastLogTerm(disk)]
   if (theirs > ours) return `: its log ends in term ${theirs}, the log of ${id} in term ${ours}`
-  if (theirs === ours && log.length > disk.log.length)
-    return `: its log has ${log.length} entries, the log of ${id} ${disk.log.length}`
+  if (theirs === ours && lastLogIndex(voter.disk) > lastLogIndex(disk))
+    return `: its log ends at entry ${lastLogIndex(voter.disk)}, the log of ${id} at ${lastLogIndex(disk)}`
   return ''
 }
 
-function unanswered({ view }: Scene, { id, unsyncedWrites }: Up, voter: Server): string {
-  const halt = haltOf(view, voter.id)
+function unanswered(scene: Scene, { id, unsyncedWrites }: Up, voter: Server): string {
+  const { view } = scene
+  const halt = stoppedBy(scene, voter.id)
   if (halt !== null) return `it ${halt}`
   if (isApart(view, id, voter.id)) return `it is cut off from ${id}`
   const isVote = ({ type }: { readonly type: string }) => type === 'RequestVote' || type === 'RequestPreVote'
@@ -196,49 +223,47 @@ export function noLeaderQuestions(scene: Scene): readonly WhyNotQuestion[] {
 }
 
 function nobody(scene: Scene): Answer {
-  const { servers, needed, view } = scene
-  const up = servers.filter(
-    (server): server is Up => server.memory !== null && haltOf(view, server.id) === null,
-  )
+  const up = scene.servers.filter((server): server is Up => stoppedBy(scene, server.id) === null)
   const standing = up.filter(({ memory }) => memory.role !== 'follower')
-  const reach = Math.max(0, ...up.map((server) => within(scene, server, up)))
+  const voters = up.filter((server) => server.standing === 'voter')
+  const counter = latestLog(voters.length > 0 ? voters : scene.servers)
+  const runs = (id: string) => up.some((server) => server.id === id)
+  const running = talliesOf(scene, counter, runs)
+  const [reach = lacking(running)] = voters
+    .map(({ id }) =>
+      lacking(talliesOf(scene, counter, (other) => runs(other) && !isApart(scene.view, id, other))),
+    )
+    .sort((a, b) => b.ids.length - b.needed - (a.ids.length - a.needed))
+  const first = firstTimeout(scene, voters)
   const facts: Fact[] = [
+    ...running.map((tally) => ({ holds: tally.holds, text: `${tally.of} run; ${needs(tally)}` })),
     {
-      holds: up.length >= needed,
-      text: `${up.length} of ${servers.length} servers run; ${needed} are needed`,
+      holds: reach.holds,
+      text: `The best connected server reaches ${reach.ids.length}${among(reach) || ' of them, itself included'}`,
     },
-    { holds: reach >= needed, text: `The best connected server reaches ${reach} of them, itself included` },
     ...standing.map((each) => standingFact(scene, each)),
-    ...(standing.length === 0
-      ? [{ holds: false, text: `There is no candidate${firstTimeout(scene, up)}` }]
-      : []),
+    ...(standing.length === 0 ? [{ holds: false, text: `There is no candidate${first}` }] : []),
   ]
-  return { say: nobodySays(scene, up, standing, reach), facts, rule: '§5.2' }
+  return { say: nobodySays(lacking(running), reach, standing, first), facts, rule: '§5.2' }
 }
 
-function nobodySays(scene: Scene, up: readonly Up[], standing: readonly Up[], reach: number): string {
-  const { needed, servers } = scene
-  if (up.length < needed)
-    return `Only ${up.length} of ${servers.length} servers run, and a leader needs the votes of ${needed}`
-  if (reach < needed) return `The partition leaves no server that can reach the ${needed} votes it needs`
-  if (standing.length === 0) return `There is no candidate yet${firstTimeout(scene, up)}`
+function nobodySays(running: Tally, reach: Tally, standing: readonly Up[], first: string): string {
+  if (!running.holds) return `Only ${running.of} run, and a leader needs the votes of ${running.needed}`
+  if (!reach.holds)
+    return `The partition leaves no server that can reach the ${reach.needed} votes it needs${among(reach)}`
+  if (standing.length === 0) return `There is no candidate yet${first}`
   const who = listed(standing.slice(0, 4).map(({ id }) => id))
   const are = standing.length === 1 ? 'is a candidate' : 'are candidates'
-  return `${who} ${are}, and nobody has the ${needed} votes a leader needs`
+  return `${who} ${are}, and nobody has the ${running.age === '' ? `${running.needed} votes` : 'two majorities'} a leader needs`
 }
 
-/** Servers it can ask and hear, itself included. */
-function within({ view }: Scene, server: Up, up: readonly Up[]): number {
-  return up.filter((other) => other.id === server.id || !isApart(view, server.id, other.id)).length
-}
-
-function standingFact({ needed }: Scene, { id, disk, memory }: Up): Fact {
-  const votes = Object.values(memory.votes)
-  const granted = votes.filter((vote) => vote).length
-  const refused = votes.length - granted
+function standingFact(scene: Scene, up: Up): Fact {
+  const { id, disk, memory } = up
+  const tally = votesOf(scene, up)
+  const refused = tally.voters.filter((voter) => memory.votes[voter] === false).length
   const term = memory.role === 'preCandidate' ? disk.currentTerm + 1 : disk.currentTerm
-  const text = `${id} has ${granted} of ${needed} votes in term ${term}`
-  return { holds: granted >= needed, text: refused === 0 ? text : `${text}, and ${refused} refused` }
+  const text = `${id} has ${tally.ids.length} of ${tally.needed} votes${among(tally)} in term ${term}`
+  return { holds: tally.holds, text: refused === 0 ? text : `${text}, and ${refused} refused` }
 }
 
 function firstTimeout({ view }: Scene, up: readonly Up[]): string {

@@ -3,17 +3,22 @@
 
 import type { NodeId } from '../../../../src/engine/process.ts'
 import type { PictureView } from '../../../../src/sim/define.ts'
-import { termAt } from '../../log.ts'
+import { haltOf } from '../../../../src/sim/obstacles.ts'
+import { compactedIndex, termAt } from '../../log.ts'
 import type { Truth } from '../../observer/truth.ts'
-import type { Disk, Memory } from '../../state.ts'
+import type { Configuration, Disk, Memory } from '../../state.ts'
+import { configurationOf, type Half, halvesOf, type Standing, serversIn, standingOf } from '../members.ts'
 
 export interface Server {
   readonly id: NodeId
   readonly disk: Disk
   /** null while it is down. */
   readonly memory: Memory | null
-  /** Entries that a crash would leave. */
-  readonly syncedLength: number
+  readonly configuration: Configuration
+  readonly standing: Standing
+  readonly isFull: boolean
+  /** The last entry that a crash would leave. */
+  readonly syncedIndex: number
   readonly unsyncedWrites: number
 }
 
@@ -24,25 +29,29 @@ export interface Scene {
   readonly servers: readonly Server[]
   /** The one of the highest term; an older one may not know yet that it was deposed. */
   readonly leader: Leader | null
-  /** A majority. */
-  readonly needed: number
   /** Entries that some server ever committed. */
   readonly committed: Truth['committed']
 }
 
 export function sceneOf(view: PictureView): Scene {
-  const servers = view.nodes
-    .filter((node) => node.process === 'server')
-    .map(({ id, disk, memory, syncedLengths, unsyncedWrites }): Server => {
-      return { id, disk, memory, syncedLength: syncedLengths.log ?? 0, unsyncedWrites }
-    })
-  const half = Math.floor(servers.length / 2) + 1
+  const servers = serversIn(view.nodes).map((node, _, all): Server => {
+    const { id, disk, memory, plan, syncedLengths, unsyncedWrites } = node
+    return {
+      id,
+      disk,
+      memory,
+      unsyncedWrites,
+      configuration: configurationOf(node, all),
+      standing: standingOf(node, all, view.broken),
+      isFull: typeof plan.logLimit === 'number' && disk.log.length >= plan.logLimit,
+      syncedIndex: compactedIndex(disk) + (syncedLengths.log ?? 0),
+    }
+  })
   const truth: Truth = view.truth
   return {
     view,
     servers,
     leader: leaderOf(servers),
-    needed: view.broken.quorumTooSmall === true ? Math.max(1, half - 1) : half,
     committed: truth.committed,
   }
 }
@@ -55,7 +64,61 @@ function leaderOf(servers: readonly Server[]): Leader | null {
   )
 }
 
+/** What a snapshot covers is the committed entry. */
+export function termOf({ committed }: Pick<Scene, 'committed'>, { disk }: Server, index: number): number {
+  return termAt(disk, index) ?? committed[index - 1]?.entry.term ?? 0
+}
+
 /** An entry is known by its index and its term. */
-export function hasEntry({ disk }: Server, index: number, term: number): boolean {
-  return termAt(disk, index) === term
+export function hasEntry(
+  scene: Pick<Scene, 'committed'>,
+  server: Server,
+  index: number,
+  term: number,
+): boolean {
+  return termOf(scene, server, index) === term
+}
+
+export function serverOf({ servers }: Scene, id: NodeId): Server {
+  return servers.find((server) => server.id === id)!
+}
+
+/** Why a server answers no other; null if it does. */
+export function stoppedBy(scene: Scene, id: NodeId): string | null {
+  return (
+    haltOf(scene.view, id) ??
+    (serverOf(scene, id).standing === 'barred' ? 'lost its disk and takes no part' : null)
+  )
+}
+
+/** Those of one half of a configuration of whom something is true. */
+export interface Tally extends Half {
+  readonly ids: readonly NodeId[]
+  readonly holds: boolean
+  /** "2 of 5 servers", "1 of 3 old voters" */
+  readonly of: string
+}
+
+/** By the configuration of this server. */
+export function talliesOf(
+  { view, servers }: Scene,
+  { configuration }: Server,
+  has: (id: NodeId) => boolean,
+): readonly Tally[] {
+  return halvesOf(configuration, view.broken).map((half) => {
+    const { age, voters, needed } = half
+    const ids = servers.map(({ id }) => id).filter((id) => voters.includes(id) && has(id))
+    const noun = age === '' && voters.length === servers.length ? 'servers' : `${age}voters`
+    return { ...half, ids, holds: ids.length >= needed, of: `${ids.length} of ${voters.length} ${noun}` }
+  })
+}
+
+/** The half that lacks its majority; the first if none does. */
+export function lacking(tallies: readonly Tally[]): Tally {
+  return tallies.find(({ holds }) => !holds) ?? tallies[0]!
+}
+
+/** "3 are needed" */
+export function needs({ needed }: Half): string {
+  return `${needed} ${needed === 1 ? 'is' : 'are'} needed`
 }

@@ -127,6 +127,10 @@ function drawRailMark(pen: Pen, look: Look, { x, kind, hue }: RailMark, y: numbe
       pen.lineWidth = 1.25
       pen.stroke()
       break
+    case 'change':
+      pen.fillStyle = look.ink2
+      pen.fillRect(x - 3, y - 3, 6, 6)
+      break
     case 'commit':
       pen.moveTo(x, y - 1)
       pen.lineTo(x, y + 6)

@@ -2,6 +2,7 @@
 
 import { group } from 'd3-array'
 import { MARKS } from '../../../lab/diagram/part.ts'
+import { CORNERS } from '../glyphs/paths.ts'
 import { direction } from '../shared/geometry.ts'
 import { ARROW, crossAt, DIAMOND, type Look, outline, type Pen } from '../shared/pen.ts'
 import type { Aggregates, Ink, Ribbon } from './aggregates.ts'
@@ -145,6 +146,8 @@ function drawMarks(pen: Pen, look: Look, lines: Lines, hue: number, r: number): 
   const colour = look.hues[hue]!
   solid(pen, look, colour, lines, requests, r, ARROW)
   solid(pen, look, colour, lines, votes, r, DIAMOND)
+  for (const mark of ['snapshot', 'handover'] as const)
+    solid(pen, look, colour, lines, own[MARKS.indexOf(mark)]!, r, CORNERS[mark])
   hollow(pen, look, colour, lines, replies, r, ARROW)
   hollow(pen, look, colour, lines, granted, r, DIAMOND)
   bars(pen, look, colour, lines, refusals, r)

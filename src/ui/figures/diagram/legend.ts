@@ -18,6 +18,8 @@ export const MARK_NAMES: Readonly<Record<Mark, string>> = {
   granted: 'vote granted',
   refusal: 'refusal',
   heartbeat: 'heartbeat',
+  snapshot: 'snapshot',
+  handover: 'leadership transfer',
 }
 const STYLE_NAMES: Readonly<Record<StretchView['style'], string>> = {
   leads: 'leads',

@@ -40,6 +40,7 @@ const MOST_DOTS = 1_500
 const RANK: readonly Landmark['kind'][] = [
   'beat',
   'commit',
+  'change',
   'client error',
   'heal',
   'fault',

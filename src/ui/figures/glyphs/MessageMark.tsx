@@ -1,7 +1,7 @@
 // The mark of a message, pointing along the x axis and centred on the origin: its shape says what it is, its hue whose.
 
 import type { Mark } from '../../../sim/picture.ts'
-import { arrowHead, cross, diamond } from './paths.ts'
+import { arrowHead, CORNERS, cross, diamond } from './paths.ts'
 
 export function MessageMark({ mark, radius }: { readonly mark: Mark; readonly radius: number }) {
   const r = radius
@@ -16,6 +16,11 @@ export function MessageMark({ mark, radius }: { readonly mark: Mark; readonly ra
       return <path d={diamond(r)} className="m-hollow" />
     case 'refusal':
       return <path d={`M${-r} 0H${r * 0.5}M${r * 0.6} ${-r}V${r}`} className="m-bar" />
+    case 'snapshot':
+    case 'handover':
+      return (
+        <polygon points={CORNERS[mark].map(([x, y]) => `${x * r},${y * r}`).join(' ')} className="m-solid" />
+      )
     case 'heartbeat':
       return <circle r={r * 0.48} className="disc" />
   }

@@ -20,6 +20,25 @@ export function diamond(r: number): string {
   return `M${px(-r)} 0L0 ${px(-r)}L${px(r)} 0L0 ${px(r)}Z`
 }
 
+/** Corners of a mark that points along the x axis, in radii: a block for a snapshot, two heads for a leadership transfer. */
+export const CORNERS = {
+  snapshot: [
+    [-1, -0.85],
+    [1, -0.85],
+    [1, 0.85],
+    [-1, 0.85],
+  ],
+  handover: [
+    [-1.6, -1],
+    [-0.2, -0.2],
+    [-0.2, -1],
+    [1.3, 0],
+    [-0.2, 1],
+    [-0.2, 0.2],
+    [-1.6, 1],
+  ],
+} as const
+
 /** A solid triangle for a broken promise. */
 export function alarm(r: number): string {
   return `M0 ${px(-r)}L${px(r)} ${px(r * 0.8)}H${px(-r)}Z`

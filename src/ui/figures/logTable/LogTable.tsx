@@ -5,7 +5,7 @@ import type { TablePicture } from '../../../sim/picture.ts'
 import { useSizes } from '../shared/sizes.ts'
 import { ROW_NAME_LETTERS, shortened } from '../shared/textWidth.ts'
 import { useBox } from '../shared/useBox.ts'
-import { type CellView, cellChars, keyOf, keyWord, type RowView, rowViews } from './logTable.ts'
+import { type CellView, cellChars, hasFront, keyOf, keyWord, type RowView, rowViews } from './logTable.ts'
 import './logTable.css'
 
 export interface LogTableProps {
@@ -43,7 +43,7 @@ export function LogTable({ table, selected = null, onSelect, showKey = true }: L
               <Row
                 key={view.row.node}
                 view={view}
-                hidden={table.hidden}
+                table={table}
                 isSelected={view.row.node === selected}
                 onSelect={onSelect}
               />
@@ -73,9 +73,9 @@ function Head({ table }: { readonly table: TablePicture }) {
         <th scope="col" className="log-name">
           {table.title}
         </th>
-        {table.hidden > 0 && (
+        {hasFront(table) && (
           <th scope="col" className="log-hidden">
-            {table.hidden} earlier
+            {table.hidden > 0 ? `${table.hidden} earlier` : <span className="vh">snapshot</span>}
           </th>
         )}
         {Array.from({ length: table.columns }, (_, i) => (
@@ -93,12 +93,12 @@ function Head({ table }: { readonly table: TablePicture }) {
 
 function Row({
   view,
-  hidden,
+  table,
   isSelected,
   onSelect,
 }: {
   readonly view: RowView
-  readonly hidden: number
+  readonly table: TablePicture
   readonly isSelected: boolean
   readonly onSelect: ((node: string) => void) | undefined
 }) {
@@ -121,9 +121,14 @@ function Row({
           row.node
         )}
       </th>
-      {hidden > 0 && (
-        <td className={view.hasBarBefore ? 'log-hidden has-bar' : 'log-hidden'}>
-          <span aria-hidden="true">…</span>
+      {hasFront(table) && (
+        <td colSpan={1 + view.gone} className={view.hasBarBefore ? 'log-hidden has-bar' : 'log-hidden'}>
+          {row.snapshot ? (
+            <span className="log-snapshot">snapshot to {row.snapshot.lastIndex}</span>
+          ) : (
+            table.hidden > 0 &&
+            (row.barAfter > 0 || !row.isUp || row.cells.some(Boolean)) && <span aria-hidden="true">…</span>
+          )}
         </td>
       )}
       {view.cells.map((cell) => (
@@ -140,7 +145,7 @@ function Cell({ view }: { readonly view: CellView }) {
   if (!cell) return <td className={`log-cell${marks}`} aria-label={view.words} />
   return (
     <td className={`log-cell${marks}`} aria-label={view.words} data-hue={cell.hue ?? undefined}>
-      <span className={view.classes} aria-hidden="true">
+      <span className={view.classes} title={cell.members} aria-hidden="true">
         <span className="tag">{cell.tag}</span>
         <span className="text">{cell.text}</span>
       </span>

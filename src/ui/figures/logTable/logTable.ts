@@ -16,6 +16,8 @@ export interface CellView {
 
 export interface RowView {
   readonly row: TableRowPicture
+  /** So many columns lie in its snapshot; the cells are those after them. */
+  readonly gone: number
   readonly cells: readonly CellView[]
   /** The commit bar stands before the first column shown: everything shown comes after it. */
   readonly hasBarBefore: boolean
@@ -24,10 +26,12 @@ export interface RowView {
 export function rowViews(table: TablePicture): readonly RowView[] {
   return table.rows.map((row) => {
     const lastApplied = row.cells.reduce((last, cell, i) => (cell?.isApplied ? i : last), -1)
+    const gone = Math.max(0, (row.snapshot?.goneIndex ?? 0) - table.firstIndex + 1)
     return {
       row,
-      cells: Array.from({ length: table.columns }, (_, i) => view(table, row, i, lastApplied)),
-      hasBarBefore: row.barAfter > 0 && row.barAfter === table.firstIndex - 1,
+      gone,
+      cells: Array.from({ length: table.columns }, (_, i) => view(table, row, i, lastApplied)).slice(gone),
+      hasBarBefore: row.barAfter > 0 && row.barAfter === table.firstIndex + gone - 1,
     }
   })
 }
@@ -48,7 +52,12 @@ function view(table: TablePicture, row: TableRowPicture, i: number, lastApplied:
 
 function classesOf(cell: CellPicture | null): string {
   if (!cell) return 'cell missing'
-  const flags = [cell.state, cell.isOnDisk ? '' : 'in-memory', cell.isMatched ? 'matched' : '']
+  const flags = [
+    cell.state,
+    cell.isOnDisk ? '' : 'in-memory',
+    cell.isMatched ? 'matched' : '',
+    cell.members ? 'members' : '',
+  ]
   return ['cell', ...flags.filter((flag) => flag !== '')].join(' ')
 }
 
@@ -56,6 +65,7 @@ function wordsOf(cell: CellPicture | null, table: TablePicture, index: number): 
   if (!cell) return `no entry ${index}`
   const tag = cell.tag === '' ? [] : [`${table.key?.tag ?? 'term'} ${cell.tag}`]
   const parts = [`entry ${index}`, cell.text, ...tag, keyWord(table, cell.state)]
+  if (cell.members) parts.push(cell.members)
   if (cell.isApplied) parts.push(keyWord(table, 'applied'))
   if (!cell.isOnDisk) parts.push('not yet on disk')
   if (cell.isMatched) parts.push(table.key?.matched ?? 'known to the leader')
@@ -87,6 +97,7 @@ export function keyOf(table: TablePicture): readonly (keyof typeof KEY_WORDS)[] 
     bar: table.rows.some((row) => row.barAfter > 0),
     'in-memory': cells.some((cell) => !cell.isOnDisk),
     matched: cells.some((cell) => cell.isMatched),
+    members: cells.some((cell) => cell.members),
   }
   return (Object.keys(KEY_WORDS) as (keyof typeof KEY_WORDS)[]).filter((key) => has[key])
 }
@@ -105,6 +116,7 @@ const KEY_WORDS = {
   bar: 'commit index',
   'in-memory': 'not on disk',
   matched: 'leader knows',
+  members: 'configuration',
 } as const
 
 /** Width of a cell that holds the longest entry, in characters. */
@@ -113,4 +125,9 @@ export function cellChars(table: TablePicture): number {
     .flatMap((row) => row.cells)
     .map((cell) => (cell ? cell.tag.length + cell.text.length + 1 : 0))
   return Math.max(5, Math.min(14, ...[Math.max(0, ...lengths)]))
+}
+
+/** Is there a column before the entries, for those that are left out or in a snapshot? */
+export function hasFront({ hidden, rows }: TablePicture): boolean {
+  return hidden > 0 || rows.some(({ snapshot }) => snapshot !== undefined)
 }

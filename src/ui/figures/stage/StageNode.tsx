@@ -29,7 +29,7 @@ export function StageNode({
   return (
     // biome-ignore lint/a11y/useSemanticElements: a mark in a drawing cannot be a <button>
     <g
-      className={`thing ${light}`}
+      className={`thing ${light}${node.isOutside ? ' outside' : ''}`}
       transform={`translate(${px(place.at.x)} ${px(place.at.y)})`}
       role="button"
       aria-pressed={isSelected}
@@ -111,19 +111,19 @@ function Line({ line, node, label, x, top }: LineProps) {
   const { anchor } = label
   const left = anchor === 'start' ? x : anchor === 'end' ? x - line.width : x - line.width / 2
   const lead =
-    line.kind === 'votes' ? (node.votes?.length ?? 0) * VOTE_PITCH + 4 : line.kind === 'hand' ? MARK_LEAD : 0
+    line.kind === 'votes' ? (line.votes?.length ?? 0) * VOTE_PITCH + 4 : line.kind === 'hand' ? MARK_LEAD : 0
   const middle = top + line.height / 2
   const isClient = node.glyph === 'client'
   const classes =
     line.kind === 'name' && isClient ? 'f2 strong' : line.isBroken ? 'broken' : CLASSES[line.kind]
-  const isMuted = line.kind === 'caption' && node.status !== 'up'
+  const isMuted = line.kind === 'caption' && (node.status !== 'up' || node.isOutside)
   // Text alone is set by its anchor, so that a width guessed wrong does not push it off its edge.
   const textX = lead > 0 ? left + lead : x
   const align = lead > 0 || anchor === 'start' ? '' : anchor === 'end' ? ' end' : ' middle'
   return (
     <>
       <rect x={left - 3} y={top} width={line.width + 6} height={line.height} className="ground" />
-      {line.kind === 'votes' && <Votes votes={node.votes ?? []} x={left} y={middle} />}
+      {line.kind === 'votes' && <Votes votes={line.votes ?? []} x={left} y={middle} />}
       {line.kind === 'hand' && <HandSquare x={left} y={middle} />}
       <text x={textX} y={middle} dy=".35em" className={`${isMuted ? 'f2 mid soft' : classes}${align}`}>
         {line.kind === 'holds' ? <Holds node={node} /> : line.text}

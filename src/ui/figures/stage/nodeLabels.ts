@@ -1,7 +1,7 @@
 // The words beside a node: what they are, how large the block is, and on which side it stands. The side depends on
 // what never moves (nodes, links, walls), so that labels stay put while messages fly.
 
-import type { HeldPicture, NodePicture } from '../../../sim/picture.ts'
+import type { HeldPicture, NodeDetail, NodePicture } from '../../../sim/picture.ts'
 import type { Box } from '../shared/geometry.ts'
 import { type Choice, cheapest, type Ground, UNFIT } from '../shared/ground.ts'
 import { textWidth } from '../shared/textWidth.ts'
@@ -13,6 +13,7 @@ export interface LabelLine {
   readonly width: number
   readonly height: number
   readonly isBroken: boolean
+  readonly votes?: NodePicture['votes']
 }
 
 /** What the disk owes, on the line of the name: it comes and goes, and moves nothing. */
@@ -81,14 +82,16 @@ function clientLines(node: NodePicture, form: StageForm): readonly LabelLine[] {
 }
 
 function detailLines(node: NodePicture, { sizes }: StageForm): readonly LabelLine[] {
-  const text = node.detail ?? ''
-  if (node.votes) {
-    const width = node.votes.length * VOTE_PITCH + 4 + textWidth(text, sizes.small)
-    return [{ ...line('votes', text, sizes.small, sizes.small * 1.7), width }]
-  }
-  return text === ''
-    ? []
-    : [{ ...line('detail', text, sizes.small, sizes.small * 1.4), isBroken: node.isBroken }]
+  return [node, ...(node.more ?? [])].flatMap(({ detail, votes }: NodeDetail, i) => {
+    const text = detail ?? ''
+    if (votes) {
+      const width = votes.length * VOTE_PITCH + 4 + textWidth(text, sizes.small)
+      return [{ ...line('votes', text, sizes.small, sizes.small * 1.7), width, votes }]
+    }
+    return text === ''
+      ? []
+      : [{ ...line('detail', text, sizes.small, sizes.small * 1.4), isBroken: i === 0 && node.isBroken }]
+  })
 }
 
 function line(kind: LabelLine['kind'], text: string, size: number, height: number): LabelLine {

@@ -8,7 +8,7 @@ export function nodeWords(node: NodePicture): string {
   const parts = [node.id, node.caption]
   if (node.status !== 'up' && !node.caption.includes(node.status)) parts.push(node.status)
   parts.push(...heldWords(node))
-  if (node.detail) parts.push(node.detail)
+  for (const { detail } of [node, ...(node.more ?? [])]) if (detail) parts.push(detail)
   if (node.isInDoubt) parts.push('in doubt')
   if (node.isHearsay) parts.push('as last heard')
   parts.push(...node.badges)

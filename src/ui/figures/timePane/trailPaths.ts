@@ -2,6 +2,7 @@
 // past anew sixty times a second, and an element a message would cost more than the rest of the page.
 
 import type { Hue } from '../../../sim/picture.ts'
+import { CORNERS } from '../glyphs/paths.ts'
 import { direction, type Point, px } from '../shared/geometry.ts'
 import type { LaneFlightView } from './messages.ts'
 
@@ -70,6 +71,9 @@ function markOf({ mark, at: p, from, isLost }: LaneFlightView): readonly [Kind, 
       return ['hollow', closed(p, UPRIGHT, DIAMOND)]
     case 'request':
       return ['solid', closed(p, d, ARROW)]
+    case 'snapshot':
+    case 'handover':
+      return ['solid', closed(p, d, CORNERS[mark])]
     case 'reply':
       return ['hollow', closed(p, d, ARROW)]
     case 'refusal':

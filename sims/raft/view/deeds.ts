@@ -1,0 +1,87 @@
+// What an operator can do about one server, as far as it makes sense just now. Requests to the cluster go through a client.
+
+import type { NodeView } from '../../../src/engine/observer.ts'
+import type { Order } from '../../../src/engine/process.ts'
+import { nextRead } from '../../../src/sim/clientActions.ts'
+import type { Deed, DeedsView } from '../../../src/sim/define.ts'
+import { isBarred, isMember } from '../configuration.ts'
+import type { Members } from '../state.ts'
+import { latestConfiguration, serversIn } from './members.ts'
+
+type Request = Omit<Deed, 'command'> & { readonly order: Order }
+
+export function deeds(node: NodeView, view: DeedsView): readonly Deed[] {
+  if (node.process !== 'server') return []
+  const client = view.nodes.find(({ process, up, paused }) => process === 'client' && up && !paused)
+  const asked = client === undefined ? [] : requests(node, view).map((request) => told(client, request))
+  return [...asked, ...(node.up && isUsable(node, view) ? onDisk(node) : [])]
+}
+
+function told({ id }: NodeView, { order, ...deed }: Request): Deed {
+  return { ...deed, command: { kind: 'tell', node: id, order } }
+}
+
+function isUsable({ disk, plan }: NodeView, { broken }: DeedsView): boolean {
+  return !isBarred(disk, { plan, broken })
+}
+
+function onDisk(node: NodeView): readonly Deed[] {
+  const { id, disk, memory } = node
+  const snapshot = told(node, { id: 'compact', title: 'Take a snapshot', order: { name: 'compact' } })
+  const command = {
+    kind: 'degrade',
+    name: 'short of disk space',
+    node: id,
+    plan: { logLimit: disk.log.length },
+  } as const
+  const hasNews = memory.lastApplied > (disk.snapshot?.lastIndex ?? 0)
+  return [...(hasNews ? [snapshot] : []), { id: 'fill-disk', title: 'Fill its disk', command }]
+}
+
+function requests(node: NodeView, view: DeedsView): readonly Request[] {
+  const { id } = node
+  const servers = serversIn(view.nodes)
+  const members = latestConfiguration(servers)
+  const usable = servers.filter((each) => isUsable(each, view))
+  const [votes, belongs, isFit] = [members.voters.includes(id), isMember(members, id), usable.includes(node)]
+  const leads = node.memory?.role === 'leader'
+  const answersReads = leads || view.settings.reads === 'follower' || view.settings.reads === 'local'
+  const spare = usable.filter((each) => each.up && !isMember(members, each.id)).sort(unusedFirst)[0]
+  const ask = (name: string, title: string, more = {}) => ({
+    id: name,
+    title,
+    order: { name, server: id, ...more },
+  })
+  return [
+    isFit && votes && !leads && ask('transfer', 'Hand leadership to it'),
+    isFit && !belongs && ask('add', 'Add to the cluster'),
+    isFit && !belongs && ask('learner', 'Add as a learner'),
+    isFit && members.learners.includes(id) && ask('promote', 'Promote to voter'),
+    votes && spare !== undefined && ask('replace', `Replace by ${spare.id}`, { by: spare.id }),
+    belongs && !(votes && members.voters.length === 1) && ask('remove', 'Remove from the cluster'),
+    servers.length > 1 && change(members, servers),
+    node.up &&
+      isFit &&
+      belongs &&
+      answersReads && { id: 'read-at', title: 'Read at it', order: { ...nextRead(view.history), to: id } },
+  ].filter((request) => request !== false)
+}
+
+/** A server that was removed has seen terms; it was probably removed for a reason. */
+function unusedFirst(a: NodeView, b: NodeView): number {
+  return a.disk.currentTerm - b.disk.currentTerm
+}
+
+function change({ voters }: Members, servers: readonly NodeView[]): Request {
+  return {
+    id: 'change',
+    title: 'Change several voters',
+    order: { name: 'change', voters: [...voters] },
+    choice: {
+      field: 'voters',
+      label: 'The new voters',
+      help: 'New servers catch up first. Joint consensus then changes all at once, and voters that are left out leave the cluster.',
+      among: servers.map(({ id }) => id),
+    },
+  }
+}

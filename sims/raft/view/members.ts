@@ -1,0 +1,89 @@
+// Who belongs to the cluster and what a majority is, for people. Every server goes by its own configuration.
+
+import type { NodeView } from '../../../src/engine/observer.ts'
+import type { NodeId } from '../../../src/engine/process.ts'
+import type { PictureView } from '../../../src/sim/define.ts'
+import {
+  configurationAt,
+  foundersOf,
+  isBarred,
+  isJoint,
+  isMember,
+  isVoter,
+  majorityOf,
+} from '../configuration.ts'
+import { lastLogIndex, lastLogTerm } from '../log.ts'
+import type { Configuration, Disk, Members } from '../state.ts'
+
+type Broken = PictureView['broken']
+
+export function serversIn<Node extends NodeView>(nodes: readonly Node[]): readonly Node[] {
+  return nodes.filter(({ process }) => process === 'server')
+}
+
+/** Of a server that is down: the one that it will start with. */
+export function configurationOf(
+  { disk, memory, plan }: NodeView,
+  servers: readonly NodeView[],
+): Configuration {
+  const ids = servers.map(({ id }) => id)
+  return memory?.configuration ?? configurationAt(disk, lastLogIndex(disk), foundersOf(plan, ids))
+}
+
+/** The server whose log is most up-to-date (§5.4.1): it has all that the latest leader has. */
+export function latestLog<Server extends { readonly disk: Disk }>(servers: readonly Server[]): Server {
+  const lead = (a: Disk, b: Disk) => lastLogTerm(a) - lastLogTerm(b) || lastLogIndex(a) - lastLogIndex(b)
+  return servers.reduce((best, each) => (lead(each.disk, best.disk) > 0 ? each : best))
+}
+
+export function latestConfiguration(servers: readonly NodeView[]): Configuration {
+  return configurationOf(latestLog(servers), servers)
+}
+
+/** Where all servers vote and always did, pictures say nothing of configurations. */
+export function membersChange(servers: readonly NodeView[]): boolean {
+  return servers.some(({ plan, memory }) => plan.founders !== undefined || memory?.lastChangeIndex > 0)
+}
+
+export type Standing = 'voter' | 'learner' | 'spare' | 'removed' | 'not a member' | 'barred'
+
+/** As far as its own disk tells. A snapshot forgets who was a member before. */
+export function standingOf(node: NodeView, servers: readonly NodeView[], broken: Broken): Standing {
+  const { id, disk, plan } = node
+  const own = configurationOf(node, servers)
+  if (isBarred(disk, { plan, broken })) return 'barred'
+  if (isMember(own, id)) return isVoter(own, id) ? 'voter' : 'learner'
+  if (own.index === 0) return 'spare'
+  const wasMember =
+    foundersOf(plan, [id]).length > 0 || isMember(configurationAt(disk, own.index - 1, []), id)
+  return wasMember ? 'removed' : 'not a member'
+}
+
+/** Voters of whom a majority is needed. A joint configuration has two such halves. */
+export interface Half {
+  readonly age: '' | 'new ' | 'old '
+  readonly voters: readonly NodeId[]
+  readonly needed: number
+}
+
+export function halvesOf(members: Members, broken: Broken): readonly Half[] {
+  const half = (age: Half['age'], voters: readonly NodeId[]) => ({
+    age,
+    voters,
+    needed: majorityOf(voters, broken),
+  })
+  return isJoint(members)
+    ? [half('new ', members.voters), half('old ', members.outgoing)]
+    : [half('', members.voters)]
+}
+
+/** "2 of n1 n2 n3" */
+export function halfText({ needed, voters }: Half): string {
+  return `${needed} of ${voters.join(' ')}`
+}
+
+/** "majority: 2 of n1 n4 n5 and 2 of n1 n2 n3; learners: n6" */
+export function membersText(members: Members, broken: Broken): string {
+  const learners = members.learners.length === 0 ? '' : `; learners: ${members.learners.join(' ')}`
+  return `majority: ${halvesOf(members, broken).map(halfText).join(' and ')}${learners}`
+}

@@ -1,0 +1,52 @@
+// What snapshots, batched reads and follower reads cost and save. Each number appears only where its mechanism is in use.
+
+import { answersTo, within } from '../../../src/sim/answers.ts'
+import type { KeptNote, PictureView } from '../../../src/sim/define.ts'
+import { count, type Metric } from '../../../src/sim/metric.ts'
+import { lastLogIndex } from '../log.ts'
+import type { Disk } from '../state.ts'
+import { serversIn } from './members.ts'
+
+export const COUNTED_NOTES: readonly string[] = [
+  'compacted',
+  'snapshotInstalled',
+  'followerRead',
+  'readsBatched',
+]
+
+type Noted = (code: string) => readonly KeptNote[]
+
+export function metrics(view: PictureView, notes: readonly KeptNote[] = []): readonly Metric[] {
+  const noted: Noted = (code) => notes.filter((note) => note.code === code)
+  return [...ofSnapshots(view, noted), ...ofReads(view, noted)]
+}
+
+function ofSnapshots({ nodes, settings }: PictureView, noted: Noted): readonly Metric[] {
+  const disks = serversIn(nodes).map(({ disk }): Disk => disk)
+  if (!settings.snapshotAfter && disks.every(({ snapshot }) => snapshot === undefined)) return []
+  return [
+    count('log entries kept', sum(disks.map(({ log }) => log.length)), sum(disks.map(lastLogIndex))),
+    count('snapshots taken', noted('compacted').length),
+    count('snapshots installed', noted('snapshotInstalled').length),
+  ]
+}
+
+function ofReads({ history, nowUs, settings }: PictureView, noted: Noted): readonly Metric[] {
+  const [atFollowers, isBatched] = [settings.reads === 'follower', settings.batchReads === true]
+  // Where most of the load is reads, the plain way needs its number too, to be compared with.
+  if (!atFollowers && !isBatched && Number(settings.workloadReads) <= 0.5) return []
+  const reads = answersTo(
+    history.filter(({ f }) => f === 'read'),
+    nowUs,
+  )
+  const saved = sum(noted('readsBatched').map(({ params }) => Number(params[0]) - 1))
+  return [
+    within('median read', 0.5, reads),
+    ...(atFollowers ? [count('reads at followers', noted('followerRead').length)] : []),
+    ...(isBatched ? [count('rounds saved by batching', saved)] : []),
+  ]
+}
+
+function sum(numbers: readonly number[]): number {
+  return numbers.reduce((total, each) => total + each, 0)
+}

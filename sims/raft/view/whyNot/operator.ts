@@ -1,0 +1,136 @@
+// Why is a membership change or a leadership transfer not done? Dissertation §4.1: one change at a time, and none before
+// the leader has committed in its term; §4.2.1: newcomers catch up first; §3.10: so does a successor.
+
+import { haltOf, isApart, listed, timerIn } from '../../../../src/sim/obstacles.ts'
+import type { Fact, WhyNotQuestion } from '../../../../src/sim/question.ts'
+import { isJoint, isVoter } from '../../configuration.ts'
+import { lastLogIndex } from '../../log.ts'
+import type { Operating } from '../../operator.ts'
+import { hasCommittedInTerm } from '../../replication.ts'
+import type { Transfer } from '../../state.ts'
+import { type Leader, lacking, type Scene, stoppedBy, talliesOf } from './scene.ts'
+
+type Answer = WhyNotQuestion['answer']
+
+export function operatorQuestions(scene: Scene): readonly WhyNotQuestion[] {
+  return [...(scene.leader === null ? [] : atLeader(scene, scene.leader)), ...atClients(scene)]
+}
+
+function atLeader(scene: Scene, leader: Leader): readonly WhyNotQuestion[] {
+  const { change, transfer, configuration, lastChangeIndex, commitIndex } = leader.memory
+  const about = { node: leader.id }
+  const isChanging = change !== null || isJoint(configuration) || lastChangeIndex > commitIndex
+  return [
+    isChanging && {
+      id: 'change',
+      ask: 'Why is the membership change not done?',
+      about,
+      answer: changeWaits(scene, leader),
+    },
+    transfer !== null && {
+      id: 'transfer',
+      ask: `Why has ${transfer.target} not taken over?`,
+      about,
+      answer: transferWaits(scene, leader, transfer),
+    },
+  ].filter((question) => question !== false)
+}
+
+/** In the order in which the leader checks. */
+function changeWaits(scene: Scene, leader: Leader): Answer {
+  const { id, disk, memory } = leader
+  const { change, transfer, configuration } = memory
+  const waits = (say: string, text: string) => ({
+    say,
+    facts: [{ holds: false, text }],
+    rule: 'dissertation §4.1',
+  })
+  if (memory.lastChangeIndex > memory.commitIndex) return uncommitted(scene, leader)
+  if (!hasCommittedInTerm(leader) && scene.view.broken.changesTooEarly !== true)
+    return waits(
+      `${id} must first commit an entry of its own term: an earlier leader may have begun another change`,
+      `No entry of term ${disk.currentTerm} is committed`,
+    )
+  if (transfer !== null)
+    return waits(
+      `${id} appends nothing while it transfers its leadership`,
+      `${id} hands over to ${transfer.target}`,
+    )
+  if (isJoint(configuration) || !change?.catchUp)
+    return waits(
+      `${id} has not appended the next configuration`,
+      `The one of entry ${configuration.index} is committed`,
+    )
+  const { round, lastIndex } = change.catchUp
+  const newcomers = change.goal.voters.filter((each) => !isVoter(configuration, each))
+  return {
+    say: `${listed(newcomers)} must catch up before voting: round ${round} ends at entry ${lastIndex}`,
+    facts: newcomers.map((each) => progressFact(scene, leader, each, lastIndex)),
+    rule: 'dissertation §4.2.1',
+  }
+}
+
+function uncommitted(scene: Scene, leader: Leader): Answer {
+  const { lastChangeIndex: index, matchIndex, configuration, followers } = leader.memory
+  const has = (id: string) => (id === leader.id ? leader.syncedIndex : (matchIndex[id] ?? 0)) >= index
+  const { of, needed, holds } = lacking(talliesOf(scene, leader, has))
+  const why = holds
+    ? `it waits for an entry of term ${leader.disk.currentTerm}`
+    : `${of} have acknowledged it, and it needs ${needed}`
+  return {
+    say: `${leader.id} has not committed the configuration of entry ${index}: ${why}`,
+    facts: [
+      { holds: has(leader.id), text: `It is ${has(leader.id) ? '' : 'not yet '}on the disk of ${leader.id}` },
+      ...followers
+        .filter((id) => isVoter(configuration, id))
+        .map((id) => progressFact(scene, leader, id, index)),
+    ],
+    rule: isJoint(configuration) ? 'dissertation §4.3' : 'dissertation §4.1',
+  }
+}
+
+function progressFact(scene: Scene, { id: leader, memory }: Leader, id: string, index: number): Fact {
+  const matched = memory.matchIndex[id] ?? 0
+  const isInstalling = memory.progress[id]?.mode === 'snapshot'
+  const obstacle = obstacleOf(scene, leader, id) ?? (isInstalling ? 'is getting a snapshot' : null)
+  const text = `${id} has acknowledged ${matched === 0 ? 'no entry' : `entry ${matched}`}`
+  return { holds: matched >= index, text: obstacle === null ? text : `${text}, and ${obstacle}` }
+}
+
+function obstacleOf(scene: Scene, from: string, id: string): string | null {
+  return stoppedBy(scene, id) ?? (isApart(scene.view, from, id) ? `is cut off from ${from}` : null)
+}
+
+function transferWaits(scene: Scene, leader: Leader, { target, isSent }: Transfer): Answer {
+  const { id } = leader
+  const index = lastLogIndex(leader.disk)
+  return {
+    say: isSent
+      ? `${id} has sent TimeoutNow, but ${target} has not won an election yet`
+      : `${id} sends TimeoutNow only when ${target} has its whole log, up to entry ${index}`,
+    facts: [
+      progressFact(scene, leader, target, index),
+      { holds: false, text: `${id} aborts the transfer ${timerIn(scene.view, id, 'transfer') ?? 'later'}` },
+    ],
+    rule: 'dissertation §3.10',
+  }
+}
+
+/** Requests that the leader is not working on. */
+function atClients(scene: Scene): readonly WhyNotQuestion[] {
+  const { view, leader } = scene
+  const served = [leader?.memory.change?.client, leader?.memory.transfer?.operator?.client]
+  return view.nodes.flatMap(({ id, memory }) => {
+    const operating: Operating | null = memory?.operating ?? null
+    if (operating === null || operating.jobs.length === 0 || served.includes(id)) return []
+    const { server } = operating
+    const why =
+      obstacleOf(scene, id, server) ??
+      (server === leader?.id ? 'leads, but no result has come back yet' : 'is not the leader')
+    const text = `${id} ${haltOf(view, id) ?? `waits for its timeout, ${timerIn(view, id, 'operator') ?? 'now'}`}`
+    const answer = { say: `${id} asked ${server}, which ${why}`, facts: [{ holds: false, text }], rule: null }
+    return [
+      { id: `operator ${id}`, ask: `Why does ${id} still wait for its change?`, about: { node: id }, answer },
+    ]
+  })
+}
