@@ -1,7 +1,7 @@
 // A node's past as lanes and lines: its own life, and of others the stretch from one word of theirs to the next. After
 // the last word there is nothing: that is what silence looks like.
 
-import type { Heard, OwnPast } from '../../sim/knowledge.ts'
+import type { OwnPast } from '../../sim/knowledge.ts'
 import type { LanePicture, TrailPicture } from '../../sim/picture.ts'
 import { claimOf, type Interpreter } from './knownBy.ts'
 
@@ -13,7 +13,7 @@ export function lanesKnown(past: OwnPast, sim: Interpreter): readonly LanePictur
   if (!self.up) return []
   const others = nodes.filter(({ id, process }) => id !== self.id && sim.servers.includes(process))
   const own = sim.servers.includes(self.process) ? ownLane(past, sim) : []
-  return [...own, ...others.flatMap(({ id }) => laneOfOther(past.heard, id, sim))]
+  return [...own, ...others.flatMap(({ id }) => laneOfOther(past, id, sim))]
 }
 
 function ownLane({ self, noted, startedUs }: OwnPast, sim: Interpreter): readonly LanePicture[] {
@@ -31,9 +31,9 @@ function ownLane({ self, noted, startedUs }: OwnPast, sim: Interpreter): readonl
   return begins.map((begin, i) => ({ node: self.id, ...begin, untilUs: begins[i + 1]?.fromUs ?? null }))
 }
 
-function laneOfOther(heard: readonly Heard[], id: string, sim: Interpreter): readonly LanePicture[] {
+function laneOfOther(past: OwnPast, id: string, sim: Interpreter): readonly LanePicture[] {
   const lanes: { -readonly [K in keyof LanePicture]: LanePicture[K] }[] = []
-  for (const { from, message, atUs } of heard) {
+  for (const { from, message, atUs } of past.heard) {
     if (from !== id) continue
     const { lane: style, hue } = claimOf(sim, message, past)
     const last = lanes.at(-1)

@@ -1,7 +1,9 @@
 // What people read: over all scenarios, chaos, every rule left out, and a run broken by hand, each event has one
 // short, whole sentence with its reason and a cause, and there is no sentence that is never said.
 
-import { operated } from './operated.ts'
+import { readdirSync, readFileSync } from 'node:fs'
+import { traps } from '../../../sims/raft/traps.ts'
+import { operated, withSparesSpec } from './operated.ts'
 import { describe, expect, test } from 'vitest'
 import { sim } from '../../../sims/raft/sim.ts'
 import { words } from '../../../sims/raft/view/words.ts'
@@ -92,11 +94,32 @@ function byHand(): Told {
   return run('by hand', spec, 2_000_000, 'you')
 }
 
+/** An operator who asks for what cannot be done. n1 leads soon after 200 ms. */
+const IN_VAIN = plan(
+  [10, tell('n1', 'compact')],
+  [10, tell('c1', 'add', { server: 'n9' })],
+  [10, tell('c1', 'register')],
+  [150, tell('n1', 'timeout')],
+  [300, tell('c1', 'promote', { server: 'n4' })],
+  [300, tell('c1', 'transfer', { server: 'n4' })],
+  [300, tell('c1', 'change', { voters: [] })],
+  [500, { kind: 'crash', node: 'n3' }],
+  [500, tell('c1', 'transfer', { server: 'n3' })],
+  [1_000, { kind: 'degrade', name: 'full', node: 'n1', plan: { logLimit: 0 } }],
+  [1_000, tell('c1', 'write', { key: 'x', value: 1 })],
+  [1_500, { kind: 'set', key: 'sessionTtlUs', value: 1_000_000 }],
+  [1_500, tell('c1', 'register')],
+  [1_500, isolate('c2', ['n1', 'n2', 'n3', 'n4', 'n5'])],
+  [1_500, tell('c2', 'register')],
+  [1_500, tell('c2', 'add', { server: 'n4' })],
+)
+
 const runs: readonly Told[] = [
   ...sim.scenarios.map((one) => run(one.id, specOf(sim, one, one.seed), one.durationUs, 'scenario')),
   ...Array.from({ length: SEEDS }, (_, i) => chaotic(i + 1, CHOSEN[i % CHOSEN.length]!, [])),
-  ...sim.rules.flatMap(({ id }) => HARMED.map((seed) => chaotic(seed, {}, [id]))),
+  ...sim.rules.filter((rule) => !traps.includes(rule)).flatMap(({ id }) => HARMED.map((seed) => chaotic(seed, {}, [id]))),
   byHand(),
+  run('in vain', withSparesSpec('1', {}, IN_VAIN), 20_000_000, 'scenario'),
   ...['1', '2', '3', '4', '5', '6'].map((seed) => run(`operated ${seed}`, operated(seed), 4_000_000, 'scenario')),
 ]
 
@@ -180,6 +203,19 @@ describe('every sentence', () => {
   })
 })
 
+const FOLDER = `${import.meta.dirname}/testdata`
+const PLAYED = readdirSync(FOLDER, { recursive: true, encoding: 'utf8' })
+  .filter((name) => name.endsWith('.txt'))
+  .flatMap((name) => readFileSync(`${FOLDER}/${name}`, 'utf8').split('\n'))
+
+/** What takes an exact schedule is said in the scenario texts, which texts.test.ts plays. */
+function unsaid(templates: Readonly<Record<string, string>>, made: ReadonlySet<string>): string[] {
+  return Object.keys(templates).filter((code) => {
+    const parts = templates[code]!.split(/\{[^}]*\}/)
+    return !made.has(code) && !PLAYED.some((line) => parts.every((part) => line.includes(part)))
+  })
+}
+
 describe('words', () => {
   test('there are some for every note and for every reason', () => {
     expect(examples.filter(([code]) => words.notes[code] === undefined)).toEqual([])
@@ -188,8 +224,7 @@ describe('words', () => {
 
   test('there are none that are never said', () => {
     const made = new Set(examples.map(([code]) => code))
-    expect(Object.keys(words.notes).filter((code) => !made.has(code))).toEqual([])
-    expect(Object.keys(words.reasons).filter((code) => !reasons.has(code))).toEqual([])
+    expect([...unsaid(words.notes, made), ...unsaid(words.reasons, reasons)]).toEqual([])
     const unheard = Object.values(words.timers!).filter(
       (one) => !said.has(shapeOf(one.replace('{node}', 'n1'))),
     )

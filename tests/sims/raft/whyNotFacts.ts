@@ -69,7 +69,7 @@ const READINGS: readonly (readonly [RegExp, Reading])[] = [
     /^(\d+) of (\d+) servers run/,
     (view, [count]) => servers(view).filter(({ up, paused }) => up && !paused).length === Number(count),
   ],
-  [/^(n\d) refused/, (view, [id], { about }) => node(view, about.node!).memory.votes[id!] === false],
+  [/^(n\d) refused(?!, so)/, (view, [id], { about }) => node(view, about.node!).memory.votes[id!] === false],
   [/^(n\d) voted for (n\d)$/, (view, [id, to]) => node(view, to!).memory.votes[id!] === true],
   [
     /^It voted for (n\d) in term (\d+)/,
