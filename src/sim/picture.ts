@@ -189,6 +189,8 @@ export interface TablePicture {
   readonly columns: number
   /** Entries before the first column that are not shown. */
   readonly hidden: number
+  /** A line under the key. */
+  readonly note?: string
   /** What the columns are called, where they are no entries of a log. */
   readonly names?: readonly string[]
   /** What marks mean here, where it is not what they mean in a replicated log with a leader. */

@@ -14,7 +14,7 @@ import { scalar } from '../apply.ts'
 import type { ClientMemory } from '../client.ts'
 import { compactedIndex, entriesFrom, entryAt, lastLogIndex, termAt } from '../log.ts'
 import type { Disk, Entry, Members, Memory } from '../state.ts'
-import { membersText, serversIn } from './members.ts'
+import { latestConfiguration, membersChange, membersText, serversIn } from './members.ts'
 import { chartOf } from './roleChart.ts'
 import { server, type View } from './server.ts'
 
@@ -25,7 +25,12 @@ export function picture(view: PictureView) {
   const servers = serversIn(view.nodes)
   return {
     nodes: view.nodes.map((node) => (node.process === 'server' ? server(node, view) : client(node, view))),
-    table: logTable(view, servers),
+    table: {
+      ...logTable(view, servers),
+      ...(membersChange(servers) && {
+        note: `latest ${membersText(latestConfiguration(servers), view.broken)}`,
+      }),
+    },
     charts: [chartOf(servers, view.before, view.settings)],
   }
 }

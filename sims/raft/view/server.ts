@@ -76,7 +76,7 @@ function detailsOf(node: View, view: PictureView): readonly NodeDetail[] {
   const majorities = membersChange(serversIn(view.nodes)) ? halves : []
   return [
     newsOf(node, view),
-    ...majorities.map((half, i) => `${i === 0 ? 'needs' : 'and'} ${halfText(half)}`),
+    ...majorities.map((half, i) => `${i === 0 ? 'majority:' : 'and'} ${halfText(half)}`),
   ]
     .filter((detail) => detail !== null)
     .map((detail) => ({ detail, votes: null }))

@@ -2,11 +2,10 @@
 // short, whole sentence with its reason and a cause, and there is no sentence that is never said.
 
 import { readdirSync, readFileSync } from 'node:fs'
-import { traps } from '../../../sims/raft/traps.ts'
-import { operated, withSparesSpec } from './operated.ts'
 import { describe, expect, test } from 'vitest'
-import { sim } from '../../../sims/raft/sim.ts'
+import { traps } from '../../../sims/raft/traps.ts'
 import { words } from '../../../sims/raft/view/words.ts'
+import { SIMS } from '../../../src/app/registry.ts'
 import type { Intervention } from '../../../src/engine/intervention.ts'
 import type { Settings } from '../../../src/engine/process.ts'
 import { Trace, type TraceNote } from '../../../src/engine/trace.ts'
@@ -16,6 +15,9 @@ import { type Narrated, narrate, sentence } from '../../../src/lab/words/narrate
 import type { Doer } from '../../../src/lab/words/titles.ts'
 import { specOf } from '../running.ts'
 import { isolate, plan, tell } from './cluster.ts'
+import { operated, withSparesSpec } from './operated.ts'
+
+const sim = SIMS.find(({ id }) => id === 'raft')!
 
 const SEEDS = 20
 /** Seeds in which rules that are left out make servers note what they never note otherwise. */
@@ -114,13 +116,33 @@ const IN_VAIN = plan(
   [1_500, tell('c2', 'add', { server: 'n4' })],
 )
 
+/** n3 is removed unawares, raises its term, and then answers old messages. */
+const LATE_ANSWER = plan(
+  [150, tell('n1', 'timeout')],
+  [300, { kind: 'hold', links: [['n1', 'n3']] }],
+  [300, tell('c1', 'remove', { server: 'n3' })],
+  [900, { kind: 'heal' }],
+)
+
+function withRulesOff(one: (typeof sim.scenarios)[number]): Told[] {
+  const rules = one.id === 'raft/diverged-logs' ? ['noTruncate'] : one.contrast?.change.rules
+  if (rules === undefined) return []
+  return [run(`${one.id} ${rules}`, specOf(sim, { ...one, rules }, one.seed), one.durationUs, 'scenario')]
+}
+
 const runs: readonly Told[] = [
   ...sim.scenarios.map((one) => run(one.id, specOf(sim, one, one.seed), one.durationUs, 'scenario')),
   ...Array.from({ length: SEEDS }, (_, i) => chaotic(i + 1, CHOSEN[i % CHOSEN.length]!, [])),
-  ...sim.rules.filter((rule) => !traps.includes(rule)).flatMap(({ id }) => HARMED.map((seed) => chaotic(seed, {}, [id]))),
+  ...sim.rules
+    .filter((rule) => !traps.includes(rule))
+    .flatMap(({ id }) => HARMED.map((seed) => chaotic(seed, {}, [id]))),
+  ...sim.scenarios.flatMap(withRulesOff),
   byHand(),
+  run('late answer', withSparesSpec('1', {}, LATE_ANSWER), 1_200_000, 'scenario'),
   run('in vain', withSparesSpec('1', {}, IN_VAIN), 20_000_000, 'scenario'),
-  ...['1', '2', '3', '4', '5', '6'].map((seed) => run(`operated ${seed}`, operated(seed), 4_000_000, 'scenario')),
+  ...['1', '2', '3', '4', '5', '6'].map((seed) =>
+    run(`operated ${seed}`, operated(seed), 4_000_000, 'scenario'),
+  ),
 ]
 
 /** A sentence and where it was said: each is judged once, however often it is said. */

@@ -162,6 +162,7 @@ function Key({ table }: { readonly table: TablePicture }) {
           {keyWord(table, key)}
         </li>
       ))}
+      {table.note && <li className="log-note">{table.note}</li>}
     </ul>
   )
 }
