@@ -14,10 +14,10 @@ import type {
   OperationPicture,
   PromisePicture,
   RingPicture,
-  TablePicture,
   TrailPicture,
   TruthPicture,
 } from '../sim/picture.ts'
+import type { TablePicture } from '../sim/tablePicture.ts'
 import type { HoldPicture, TransactionsPicture } from '../sim/transactionsPicture.ts'
 
 /** One event in the feed. */

@@ -23,7 +23,6 @@ import type {
   LanePicture,
   Mark,
   RingPicture,
-  TablePicture,
   WrongAnswer,
 } from './picture.ts'
 import type { Placing } from './placing.ts'
@@ -31,6 +30,7 @@ import type { Practice } from './practice.ts'
 import type { WhyNotQuestion } from './question.ts'
 import type { Requests } from './requestPicture.ts'
 import type { Scenario, ScenarioNode } from './scenario.ts'
+import type { TablePicture } from './tablePicture.ts'
 import type { Comeback, Levels, Samples, TimeChart } from './timeCharts.ts'
 import type { NodesReading } from './topology.ts'
 import type { HoldPicture, TransactionsPicture } from './transactionsPicture.ts'

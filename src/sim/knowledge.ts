@@ -5,7 +5,8 @@ import type { Scalar } from '../engine/json.ts'
 import type { Operation } from '../engine/observer.ts'
 import type { Message, NodeId, Settings } from '../engine/process.ts'
 import type { PictureView } from './define.ts'
-import type { Glyph, Hue, LanePicture, NodePicture, OperationPicture, TablePicture } from './picture.ts'
+import type { Glyph, Hue, LanePicture, NodePicture, OperationPicture } from './picture.ts'
+import type { TablePicture } from './tablePicture.ts'
 
 /** A message that was delivered to it. When it was sent nobody told it. */
 export interface Heard {

@@ -3,7 +3,6 @@
 
 import type { Landmark, RunInfo } from '../../src/lab/frame.ts'
 import type {
-  CellPicture,
   ChartPicture,
   ClusterPicture,
   FlightPicture,
@@ -12,10 +11,10 @@ import type {
   LinkPicture,
   NodePicture,
   OperationPicture,
-  TablePicture,
   TruthPicture,
   WallPicture,
 } from '../../src/sim/picture.ts'
+import type { CellPicture, TablePicture } from '../../src/sim/tablePicture.ts'
 
 export const AT_US = 1_412_000
 

@@ -2,7 +2,8 @@
 // so, and a bar stands after the committed offset.
 
 import type { PictureView } from '../../../src/sim/define.ts'
-import { type CellPicture, hueOf, type TablePicture, type TableRowPicture } from '../../../src/sim/picture.ts'
+import { hueOf } from '../../../src/sim/picture.ts'
+import type { CellPicture, TablePicture, TableRowPicture } from '../../../src/sim/tablePicture.ts'
 import { type Event, eventAt, shortText } from '../log.ts'
 import { timesIn } from '../readModel.ts'
 import { shownBy } from '../state.ts'

@@ -1,7 +1,8 @@
 // The tokens side by side: to whom each was given, what its holder makes of it, and what was written under it.
 
 import type { PictureView } from '../../../src/sim/define.ts'
-import { type CellPicture, hueOf, type TablePicture, type TableRowPicture } from '../../../src/sim/picture.ts'
+import { hueOf } from '../../../src/sim/picture.ts'
+import type { CellPicture, TablePicture, TableRowPicture } from '../../../src/sim/tablePicture.ts'
 import type { LockDisk } from '../lockServer.ts'
 import type { Grant, Truth } from '../observer/truth.ts'
 import { fileIn, type StorageDisk } from '../storage.ts'

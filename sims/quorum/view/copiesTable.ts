@@ -2,7 +2,8 @@
 // a copy that lacks what another has is dashed.
 
 import type { PictureView } from '../../../src/sim/define.ts'
-import type { CellPicture, Hue, KeyPicture, TablePicture } from '../../../src/sim/picture.ts'
+import type { Hue, KeyPicture } from '../../../src/sim/picture.ts'
+import type { CellPicture, TablePicture } from '../../../src/sim/tablePicture.ts'
 import type { Truth } from '../observer/truth.ts'
 import { preferenceList } from '../ring.ts'
 import { settingsIn } from '../settings.ts'

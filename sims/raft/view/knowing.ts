@@ -3,7 +3,8 @@
 
 import type { PictureView } from '../../../src/sim/define.ts'
 import type { Claim, DrawnNode, Heard, Knowing, OwnPast } from '../../../src/sim/knowledge.ts'
-import { hueOf, type OperationPicture, type TablePicture } from '../../../src/sim/picture.ts'
+import { hueOf, type OperationPicture } from '../../../src/sim/picture.ts'
+import type { TablePicture } from '../../../src/sim/tablePicture.ts'
 import { milliseconds } from '../../../src/sim/words.ts'
 import { configurationAt, foundersOf } from '../configuration.ts'
 import { compactedIndex, lastLogIndex, termAt } from '../log.ts'

@@ -3,13 +3,8 @@
 import type { Operation } from '../../../src/engine/observer.ts'
 import type { PictureView } from '../../../src/sim/define.ts'
 import { CLIENT, told, waiting } from '../../../src/sim/drawn.ts'
-import {
-  type CellPicture,
-  type DrawnNode,
-  hueOf,
-  type TablePicture,
-  type TableRowPicture,
-} from '../../../src/sim/picture.ts'
+import { type DrawnNode, hueOf } from '../../../src/sim/picture.ts'
+import type { CellPicture, TablePicture, TableRowPicture } from '../../../src/sim/tablePicture.ts'
 import { scalar } from '../apply.ts'
 import type { ClientMemory } from '../client.ts'
 import { compactedIndex, entriesFrom, entryAt, lastLogIndex, termAt } from '../log.ts'

@@ -2,7 +2,8 @@
 // than that is what a failover would lose. What a replica wrote alone stands after its log, with no epoch.
 
 import type { PictureView } from '../../../src/sim/define.ts'
-import { type CellPicture, hueOf, type TablePicture, type TableRowPicture } from '../../../src/sim/picture.ts'
+import { hueOf } from '../../../src/sim/picture.ts'
+import type { CellPicture, TablePicture, TableRowPicture } from '../../../src/sim/tablePicture.ts'
 import { type Entry, idOf } from '../log.ts'
 import { shown } from '../machine.ts'
 import type { Truth } from '../observer/truth.ts'

@@ -3,13 +3,8 @@
 
 import type { PictureView } from '../../../src/sim/define.ts'
 import { CLIENT, PLAIN, waiting } from '../../../src/sim/drawn.ts'
-import {
-  type CellPicture,
-  type DrawnNode,
-  hueOf,
-  type TablePicture,
-  type TableRowPicture,
-} from '../../../src/sim/picture.ts'
+import { type DrawnNode, hueOf } from '../../../src/sim/picture.ts'
+import type { CellPicture, TablePicture, TableRowPicture } from '../../../src/sim/tablePicture.ts'
 import { counted, milliseconds } from '../../../src/sim/words.ts'
 import type { ClientMemory } from '../client.ts'
 import type { Truth } from '../observer/truth.ts'

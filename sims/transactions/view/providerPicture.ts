@@ -3,7 +3,8 @@
 
 import type { PictureView } from '../../../src/sim/define.ts'
 import { PLAIN } from '../../../src/sim/drawn.ts'
-import type { CellPicture, DrawnNode, Mark, TableRowPicture } from '../../../src/sim/picture.ts'
+import type { DrawnNode, Mark } from '../../../src/sim/picture.ts'
+import type { CellPicture, TableRowPicture } from '../../../src/sim/tablePicture.ts'
 import type { LedgerPicture } from '../../../src/sim/transactionsPicture.ts'
 import { counted } from '../../../src/sim/words.ts'
 import {
