@@ -93,6 +93,8 @@ async function lookThrough(page: Page, stories: readonly string[], hasReasons: b
   const found: string[] = []
   for (const id of stories) {
     await openLab(page, stockLink(id))
+    // The reasons are loaded apart.
+    if (hasReasons && id === stories[0]) await expect(page.getByRole('tabpanel')).toBeVisible()
     found.push(...(await page.evaluate(faultsOfStory, hasReasons)).map((fault) => `${id}: ${fault}`))
   }
   return found

@@ -7,7 +7,7 @@ import type { FlightPicture } from '../../sim/picture.ts'
 import type { FaultForm, Selection } from '../hooks/view.ts'
 import type { Workspace } from '../hooks/workspace.ts'
 import { type Action, action } from './action.ts'
-import { buildActions } from './build.ts'
+import { lentByFlow } from './build.ts'
 import { cutShapes } from './cuts.ts'
 import { areCut, flightName, flightOf, linksBetween, linksInWords, nodeOf, servers } from './names.ts'
 import { everyRegionAction } from './regions.ts'
@@ -69,7 +69,7 @@ export function nodeActions(workspace: Workspace, id: string, items: readonly Me
         }),
     isolateAction(workspace, id),
     ...tellActions(workspace, items, id),
-    ...buildActions(workspace, id),
+    ...(lentByFlow.boxActions?.(workspace, id) ?? []),
     make('wipe', 'Crash and lose the disk', put({ kind: 'crash', node: id, loseDisk: true }), {
       full: `Crash ${id} and lose its disk`,
       why: downWhy,

@@ -3,7 +3,9 @@
 
 import { useMemo, useRef } from 'react'
 import type { Frame } from '../../lab/frame.ts'
+import { boxActions } from '../build/boxActions.ts'
 import { SystemLine } from '../build/SystemLine.tsx'
+import { lentByFlow } from '../commands/build.ts'
 import { FlowStage } from '../figures/flow/FlowStage.tsx'
 import { isStream, speedToFollow } from '../figures/flow/stream.ts'
 import { Plate } from '../figures/glyphs/Plate.tsx'
@@ -18,6 +20,8 @@ import { useShape } from '../hooks/useShape.ts'
 import { useLab, useViewPart, useWorkspace } from '../hooks/workspace.ts'
 import { StageSwitch } from './StageSwitch.tsx'
 import './flow.css'
+
+lentByFlow.boxActions = boxActions
 
 export function FlowPlace() {
   const { player } = useWorkspace()

@@ -1,7 +1,6 @@
 // The transport: it stands in one place through every run, and nothing in it waits for anything.
 
 import { ChevronDown } from 'lucide-react'
-import { Group } from 'react-aria-components'
 import type { Target } from '../../lab/lab.ts'
 import { branchActions } from '../commands/branches.ts'
 import { ActionsButton } from '../commands/Menus.tsx'
@@ -97,7 +96,8 @@ export function Transport() {
   const { rate, direction, isPlaying } = usePlaying(player)
   const says = RATES[rate]?.says ?? ''
   return (
-    <Group className="transport" aria-label="Transport">
+    // biome-ignore lint/a11y/useSemanticElements: these are no fields of a form
+    <div role="group" className="transport" aria-label="Transport">
       {BEFORE_PLAY.map((step) => (
         <StepButton key={step.label} {...step} />
       ))}
@@ -110,7 +110,7 @@ export function Transport() {
         {isPlaying && direction === -1 ? `${says}, backwards` : says} <ChevronDown size={14} aria-hidden />
       </ActionsButton>
       <BranchButton />
-    </Group>
+    </div>
   )
 }
 
