@@ -21,7 +21,7 @@ import {
 } from './document.ts'
 import { type Family, unpackFamily } from './family.ts'
 import { readMarks } from './marks.ts'
-import { unpackInterventions } from './pack.ts'
+import { isPackedBySides, unpackInterventions } from './pack.ts'
 import { asWritten } from './pasted.ts'
 import { ownPartOf, payloadOf, readPayload, writePayload } from './payload.ts'
 import { oneSentence, quoted } from './result.ts'
@@ -30,8 +30,8 @@ import { LONGEST_US } from './schema.ts'
 
 /**
  * What may stand in a link. Version 1 had no `see`, no `w`, and in `x` no branches; until version 3 there were only the
- * first dice, and `dice` was not named. `line` came with version 4; stories, handouts and long lines in `x` with version 5.
- * A link with nothing but a scenario and its start does without `v`.
+ * first dice, and `dice` was not named. `line` came with version 4; stories, handouts, long lines and cuts by their sides in
+ * `x` with version 5. A link with nothing but a scenario and its start does without `v`.
  */
 const KEYS = ['line', 'seed', 'dice', 'set', 'off', 'on', 't', 'e', 'see', 'f', 'w', 'x', 'v']
 const VERSION = 5
@@ -76,11 +76,17 @@ export async function writeLink(
   const isMarked = document.marks.length > 0 && (document.fingerprint !== null || payload !== null)
   if (isMarked) query.push(['w', document.marks.join('')])
   if (payload !== null) query.push(['x', await writePayload(payload)])
-  // The earliest version that knows all of it.
-  const version = own !== null ? VERSION : line === undefined ? 3 : 4
+  const version = earliestVersion(document, family)
   if (version > 3 || see.length > 0 || isMarked || family !== null) query.push(['v', String(version)])
   const text = query.map(([key, value]) => `${key}=${escaped(value)}`).join('&')
   return `#/${scenario.id}?${text}`
+}
+
+/** The earliest that knows all of it. */
+function earliestVersion(document: RunDocument, family: Family | null): number {
+  const runs = [document, ...(family?.branches.map((branch) => branch.document) ?? [])]
+  if (ownPartOf(document) !== null || runs.some(({ added }) => isPackedBySides(added))) return VERSION
+  return document.line === undefined ? 3 : 4
 }
 
 /** Reads a link, a scenario id, or the text of a saved run. Whatever it is given, the answer can be run. */

@@ -123,6 +123,14 @@ function packSides(links: readonly Link[]): string | null {
   return spellings.find((text) => String(unpackLinks(text)) === String(links)) ?? null
 }
 
+/** Whether any of them is spelled by its sides, which links know from version 5 on. */
+export function isPackedBySides(list: readonly Intervention[]): boolean {
+  return list.some(
+    ({ do: command }) =>
+      'links' in command && Array.isArray(command.links) && packSides(command.links) !== null,
+  )
+}
+
 function unpackLinks(text: string): unknown {
   if (text === '') return []
   const [, first, sign, second] = /^([^|<>]+)([|<])([^|<>]+)$/.exec(text) ?? []

@@ -16,6 +16,7 @@ import { pingSim } from './pingSim.ts'
 import OLD_DICE from './testdata/dice-1.json' with { type: 'json' }
 import LINKS from './testdata/links-1.json' with { type: 'json' }
 import LINKS_2 from './testdata/links-2.json' with { type: 'json' }
+import LINKS_5 from './testdata/links-5.json' with { type: 'json' }
 
 const open = async (text: string, sims = SIMS) => {
   const lab = createLocalLab(sims)
@@ -54,6 +55,23 @@ describe('links written by version 2', () => {
     expect(branches.find(({ isCurrent }) => isCurrent)?.name).toBe(each.shown)
     expect(compare?.name ?? null).toBe(each.beside)
     expect(seenIn(each.link)).toEqual(each.see)
+  })
+})
+
+describe('links of version 5 and files of version 4', () => {
+  test.each(LINKS_5)('$what', async ({ what: _, text, ...written }) => {
+    const lab = await open(text)
+    const {
+      frame: { row, fingerprint },
+      trouble,
+      branches,
+    } = lab.getState()
+    const { line, story = null, handout = null } = await lab.moment()
+    expect(trouble).toBeNull()
+    expect({ row, fingerprint, line, story, handout, branches: branches.map(({ name }) => name) }).toEqual(
+      written,
+    )
+    expect(await lab.link()).toMatch(/&v=5$/)
   })
 })
 
