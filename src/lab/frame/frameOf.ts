@@ -16,7 +16,7 @@ import { type Narrated, narrate } from '../words/narrate.ts'
 import { effectText, faultTitle } from '../words/titles.ts'
 import { clusterOf, pictureView, serversOf } from './clusterOf.ts'
 import { inspectNodes } from './inspect.ts'
-import { mapOf } from './map.ts'
+import { mapOf, withDistance } from './map.ts'
 import { generalMetrics, metricsOf, serviceMetrics } from './metrics.ts'
 import { trailsOf } from './trails.ts'
 
@@ -65,7 +65,7 @@ export function frameOf(source: FrameSource): Frame {
     charts: picture.charts,
     ring: picture.ring ?? null,
     transactions: picture.transactions ?? null,
-    flow: picture.flow ?? null,
+    flow: picture.flow ? withDistance(picture.flow, source.scenario) : null,
     holds: picture.holds ?? [],
     keys: picture.keys ?? [],
     operations: operationsOf(sim, world, wrong),
@@ -94,10 +94,8 @@ function metricsAt(
 ): Frame['metrics'] {
   const { history, nowUs } = world
   const outcome = { history, wrong, reigns, caused: origins.causedBy(row), nowUs }
-  return [
-    ...metricsOf(generalMetrics(sim, outcome), sim.metrics?.(view) ?? []),
-    ...serviceMetrics(sim, outcome),
-  ]
+  const own = sim.metrics?.(view) ?? []
+  return [...metricsOf(generalMetrics(sim, outcome), own), ...serviceMetrics(sim, outcome, own)]
 }
 
 function operationsOf(sim: Sim, world: World, wrong: ReturnType<Sim['wrong']>): OperationPicture[] {

@@ -1,7 +1,10 @@
 // Regions, distances and places of a scenario's nodes, for the stage.
 
+import { farUs } from '../../engine/distance.ts'
 import type { ClusterKit } from '../../sim/cluster/cluster.ts'
 import { readCluster } from '../../sim/cluster/text.ts'
+import type { FlowPicture } from '../../sim/flowPicture.ts'
+import { percentile } from '../../sim/metric.ts'
 import type { MapPicture, NodePicture } from '../../sim/picture.ts'
 import type { Scenario } from '../../sim/scenario.ts'
 
@@ -29,4 +32,11 @@ export function mapOf(
   const order = read?.ok ? read.value.nodes.map(({ id }) => id) : []
   nodes.sort((a, b) => order.indexOf(a.id) - order.indexOf(b.id))
   return { nodes, distances }
+}
+
+/** A hop takes longer by the distance of the median wire. */
+export function withDistance(flow: FlowPicture, { topology }: Scenario): FlowPicture {
+  const nodes = new Map(topology.map((node) => [node.id, node]))
+  const distancesUs = flow.wires.map(({ from, to }) => farUs(nodes.get(from) ?? {}, nodes.get(to) ?? {}))
+  return { ...flow, hopUs: flow.hopUs + (percentile(distancesUs, 0.5) ?? 0) }
 }

@@ -1,9 +1,9 @@
 // Consequences as numbers, up to the playhead: those that every system has, and those of the one on show.
 
-import { answered, answersTo, errorRate, longestWait, slowest } from '../../sim/answers.ts'
+import { answered, answersTo, errorRate, longestWait, slowest, within } from '../../sim/answers.ts'
 import type { Sim } from '../../sim/define.ts'
 import type { Operation } from '../../sim/engineTypes.ts'
-import { count, duration, harm, type Metric } from '../../sim/metric.ts'
+import { count, duration, harm, type Metric, P99_TITLE } from '../../sim/metric.ts'
 import { leaderlessUs, type Reign } from '../timeline/reigns.ts'
 
 /** What a run has come to. */
@@ -55,7 +55,9 @@ export function generalMetrics(
 export function serviceMetrics(
   { isAnswer }: Pick<Sim, 'isAnswer'>,
   { history, nowUs }: Pick<Outcome, 'history' | 'nowUs'>,
+  own: readonly Metric[],
 ): readonly Metric[] {
   const all = answersTo(history, nowUs, isAnswer)
-  return [errorRate(all), longestWait(all)]
+  const hasP99 = own.some(({ title }) => P99_TITLE.test(title))
+  return [errorRate(all), longestWait(all), ...(hasP99 ? [] : [within('latency p99', 0.99, all)])]
 }

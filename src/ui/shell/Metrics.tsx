@@ -1,6 +1,6 @@
 // Consequences as numbers, one line at the foot of the page.
 
-import { type Metric, metricText } from '../../sim/metric.ts'
+import { type Metric, metricText, P99_TITLE } from '../../sim/metric.ts'
 import { useLab, useViewPart } from '../hooks/workspace.ts'
 import { byStory } from '../panels/byStory.ts'
 
@@ -10,13 +10,8 @@ export function Metrics() {
   return isForRoom ? <KeyMetrics /> : <Numbers metrics={byStory(frame.metrics, scenario)} />
 }
 
-/** One of each kind that the system has. Where there is no p99, the slowest write stands for it. */
-const KEY_KINDS = [
-  [/p99|^99 of 100/, /^slowest/],
-  [/^failed a second/, /^error/],
-  [/writes lost/, /\blost\b/],
-  [/^hit ratio/],
-]
+/** One of each kind that the system has. */
+const KEY_KINDS = [[P99_TITLE], [/^failed a second/, /^error/], [/writes lost/, /\blost\b/], [/^hit ratio/]]
 
 /** The few that a room can take in. */
 export function KeyMetrics() {

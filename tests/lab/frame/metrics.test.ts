@@ -26,6 +26,8 @@ test.each([2_500_000, 5_000_000])('two leaders, at %d µs', (us) => {
     'stale reads': `0 of ${history.filter(({ f, outcome }) => f === 'read' && outcome === 'ok').length}`,
     'acknowledged writes lost': '0',
     'slowest write': `${ms(waits(writes)[0]!)}${isOpen ? ' so far' : ''}`,
+    // Of fewer than a hundred it is the slowest.
+    'latency p99': `${ms(waits(history)[0]!)}${isOpen ? ' so far' : ''}`,
     'error rate': '0 %',
     'waiting now': open.length === 0 ? 'nobody' : `${ms(waits(open)[0]!)} so far`,
   })

@@ -3,6 +3,7 @@
 import { describe, expect, test } from 'vitest'
 import { allKeys } from '../../../sims/hashing/keys.ts'
 import { ownersOf } from '../../../sims/hashing/layout.ts'
+import { SIMS } from '../../../src/app/registry.ts'
 import { need } from '../../../src/cli/badInput.ts'
 import type { Command } from '../../../src/engine/intervention.ts'
 import type { Settings } from '../../../src/engine/process.ts'
@@ -112,4 +113,11 @@ describe.each(EVERY_SIM.filter(({ kit }) => kit !== undefined))('$id', (sim) => 
       expect([violations, isStuck], `seed ${seed}: ${drawLine(kit, String(seed))}`).toEqual([[], false])
     }
   })
+})
+
+test('the speed at which requests under load are followed allows for distance', async () => {
+  const lab = createLocalLab(SIMS)
+  const nearUs = (await lab.open('load/own')).frame.flow!.hopUs
+  const { frame, trouble } = await lab.setLine('users(10/s) -> api; eu[users] -40ms- us[api]')
+  expect([trouble, frame.flow?.hopUs]).toEqual([null, nearUs + 39_000])
 })
