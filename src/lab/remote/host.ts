@@ -147,6 +147,7 @@ const AFTER_THE_ANSWER: readonly Verb[] = [
   'export',
   'script',
   'probe',
+  'placing',
   'tryLoad',
 ]
 

@@ -20,7 +20,7 @@ import type { ImpactPicture } from '../impact/picture.ts'
 import type { LabState, LineProblem, Trouble } from '../lab.ts'
 import type { PracticePicture } from '../practice/picture.ts'
 import type { LocalView } from '../seen/localView.ts'
-import { beforeCurtain } from '../story/curtain.ts'
+import { beforeCurtain, chainBefore } from '../story/curtain.ts'
 import type { ProbeResult, Script } from '../story/script.ts'
 import type { Playhead } from '../timeline/seek.ts'
 import type { Looked, Search } from '../until/search.ts'
@@ -110,7 +110,8 @@ export class SessionQueries {
 
   /** The chain of causes behind an event, a message or a field, as it was at the playhead. */
   why(asked: Asked): Chain {
-    return this.recording.why(asked, this.playhead)
+    const chain = this.recording.why(asked, this.playhead)
+    return this.curtain === null ? chain : chainBefore(this.curtain, chain)
   }
 
   /** What did not happen, with the facts that decide it: about one node, or else what matters most. */

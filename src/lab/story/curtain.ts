@@ -5,6 +5,7 @@ import type { RunInfo } from '../frame.ts'
 import type { LabState } from '../lab.ts'
 import type { Recording } from '../session/recording.ts'
 import { faultSpans } from '../timeline/faultSpans.ts'
+import type { Chain } from '../why/why.ts'
 
 type Curtain = NonNullable<RunInfo['predict']>
 
@@ -20,6 +21,11 @@ export function beforeCurtain(state: LabState, curtain: Curtain, recording: Reco
     effect: fault.effect.replace('on this run', 'yet'),
   }))
   return { ...state, run, frame: { ...frame, rows: run.rows, faults }, compare: null }
+}
+
+export function chainBefore(curtain: Curtain, { lines, effect }: Chain): Chain {
+  if (lines.some(({ row }) => row > curtain.row)) return { lines: [], effect: null }
+  return { lines, effect: effect !== null && effect <= curtain.row ? effect : null }
 }
 
 function runBefore({ row, atUs }: Curtain, recording: Recording): RunInfo {

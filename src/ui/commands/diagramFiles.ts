@@ -68,12 +68,13 @@ async function sheetNow(workspace: Workspace): Promise<Sheet> {
 }
 
 async function wordsNow(workspace: Workspace, rows: number): Promise<SheetWords> {
-  const { scenario, seed, sim, frame } = workspace.lab.getState()
+  const { scenario, seed, sim, frame, story } = workspace.lab.getState()
   const broken = sim.rules.filter(({ id }) => frame.brokenRules.includes(id)).map(({ title }) => title)
   return {
     title: scenario.title,
     about: `${sim.title} · seed ${seed} · ${count(rows)} events · at ${clock(frame.atUs)}`,
     unsafe: broken.length === 0 ? null : `unsafe variant: ${broken.join(', ')}`,
-    link: wholeLink(await linkHere(workspace)),
+    // A picture is made to be shown, so its link is without the author's notes.
+    link: wholeLink(await (story === null ? linkHere(workspace) : workspace.lab.link({ for: 'audience' }))),
   }
 }

@@ -4,6 +4,7 @@
 import { stockLink } from '../../sim/stockLink.ts'
 import { glossaryLink } from '../glossary/link.ts'
 import type { Offers } from '../hooks/offers.ts'
+import { isCurtained } from '../hooks/player.ts'
 import { goTo } from '../hooks/useRoute.ts'
 import { LONGEST_SPAN_US, SHORTEST_SPAN_US } from '../hooks/view.ts'
 import type { Workspace } from '../hooks/workspace.ts'
@@ -210,6 +211,8 @@ function settingActions(workspace: Workspace): readonly Action[] {
 }
 
 function scenarioActions(workspace: Workspace): readonly Action[] {
+  // What is said of a story in the gallery may answer its question.
+  if (isCurtained(workspace.lab.getState())) return []
   return workspace.shelves.get().list.flatMap(({ scenarios }) =>
     scenarios.map((card) =>
       action({

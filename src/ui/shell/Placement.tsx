@@ -9,6 +9,7 @@ import { type Measure, type RingModel, ringModel } from '../figures/ring/model.t
 import { type PlacementProps, Ring } from '../figures/ring/Ring.tsx'
 import { Ruler } from '../figures/ring/Ruler.tsx'
 import { useLook } from '../figures/shared/look.ts'
+import { isCurtained } from '../hooks/player.ts'
 import { type Shape, useShape } from '../hooks/useShape.ts'
 import type { StageId } from '../hooks/view.ts'
 import { useLab, useView, useWorkspace } from '../hooks/workspace.ts'
@@ -20,7 +21,8 @@ import { StageSwitch } from './StageSwitch.tsx'
 type FigureId = Exclude<StageId, 'cluster' | 'transactions' | 'flow'>
 
 export function Placement({ stage }: { stage: FigureId }) {
-  const { frame, compare, branches } = useLab()
+  const state = useLab()
+  const { frame, compare, branches } = state
   const shape = useShape()
   const here = useModel(frame.ring)
   const there = useModel(compare?.frame.ring ?? null)
@@ -35,7 +37,9 @@ export function Placement({ stage }: { stage: FigureId }) {
         {stage === 'ring' && <BarsSwitch />}
         {hasNumbers && <PlacementNumbers model={here} isInMiddle={false} />}
       </header>
-      {stage === 'schemes' ? (
+      {stage === 'schemes' && isCurtained(state) ? (
+        <p className="soft">Answer the question first: trying the schemes would give it away.</p>
+      ) : stage === 'schemes' ? (
         <Schemes ring={here.picture} draw={(ring) => <Beside ring={ring} />} />
       ) : isTable ? (
         <PlacementTable here={here} there={there} names={[name, compare?.name ?? '']} />

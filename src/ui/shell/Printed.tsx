@@ -2,12 +2,15 @@
 
 import { useEffect, useState } from 'react'
 import { flushSync } from 'react-dom'
+import { useLabPart } from '../hooks/workspace.ts'
 
 /** What A4 and Letter, lying, have room for. */
 const PAPER = { width: 900, height: 480 }
 
 export function Printed() {
   const [link, setLink] = useState('')
+  // The address of an author's page holds their notes.
+  const isAuthor = useLabPart(({ story }) => story !== null)
   useEffect(() => {
     let undress = () => {}
     const before = () => {
@@ -25,7 +28,7 @@ export function Printed() {
       removeEventListener('afterprint', after)
     }
   }, [])
-  return link === '' ? null : <p className="printed data">{link}</p>
+  return link === '' || isAuthor ? null : <p className="printed data">{link}</p>
 }
 
 /** Gives what takes it off again. */
