@@ -23,6 +23,7 @@ const SPARED = {
     'startViewTransition',
   ],
   'links are packed in another way': ['CompressionStream', 'DecompressionStream'],
+  'the audience’s window has no button for it': ['exitFullscreen', 'requestFullscreen'],
   'breaks of lines': ['text-wrap'],
   'looks of scroll bars, boxes and letters': [
     'accent-color',

@@ -139,3 +139,23 @@ test('the shelf keeps one entry for a story, and a candidate returns a set list 
   await page.goto(page.url().slice(0, -40))
   await expect(page.getByRole('heading')).toContainText('cut short or damaged')
 })
+
+test('a set list comes back into its editor, and the one that was there is kept', async ({ page }) => {
+  await composeSetList(page)
+  await button(page, 'Keep on the shelf').click()
+  await button(page, 'Take out: Mine').click()
+  await page.getByRole('link', { name: 'Set list' }).click()
+  await button(page, 'All stories').click()
+  await button(page, 'Edit this set list').click()
+  await expect(region(page, 'Set list').getByRole('listitem')).toHaveText([/Mine/, /leader dies/])
+  await expect(region(page, 'Your shelf')).toContainText('Set list of 1')
+})
+
+test('a candidate cannot try the schemes before answering', async ({ page }) => {
+  await openLab(page, '#/hashing/node-joins?dice=2')
+  await openLab(page, await page.evaluate(() => window.netsplit.lab.link({ for: 'audience' })))
+  await button(page, 'Schemes').click()
+  await expect(page.getByText('trying the schemes would give it away')).toBeVisible()
+  await page.evaluate(() => window.netsplit.lab.predict(0).then(() => {}))
+  await expect(region(page, 'All schemes')).toBeVisible()
+})

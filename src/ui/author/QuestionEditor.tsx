@@ -3,11 +3,11 @@
 import { X } from 'lucide-react'
 import { useEffect, useState } from 'react'
 import type { ProbeResult } from '../../lab/story/script.ts'
-import type { OwnQuestion } from '../../sim/ownStory.ts'
+import type { OwnQuestion, StoryMoment } from '../../sim/ownStory.ts'
 import { isSameJson } from '../../sim/sameJson.ts'
 import { STORY_LIMITS } from '../../sim/storyLimits.ts'
 import { useLabPart, useWorkspace } from '../hooks/workspace.ts'
-import { questionAt, withItem, withoutOption } from './edits.ts'
+import { isLater, momentAfter, questionAt, withItem, withoutOption } from './edits.ts'
 import { Small, TimeField, Written } from './Fields.tsx'
 import { ProbeEditor } from './ProbeEditor.tsx'
 import type { Draft } from './useDraft.ts'
@@ -34,6 +34,7 @@ export function QuestionEditor({ draft }: { draft: Draft }) {
         value={question.text}
         onChange={(text) => change('Write the question', { text }, true)}
       />
+      {story.question !== null && <LaterDeed at={question.at} change={change} />}
       <Options question={question} byRun={result?.answer ?? null} change={change} />
       <ProbeEditor
         question={question}
@@ -78,6 +79,22 @@ export function QuestionEditor({ draft }: { draft: Draft }) {
         </p>
       )}
     </section>
+  )
+}
+
+/** Whoever types first and breaks later would hand over a question about a fault that nobody sees. */
+function LaterDeed({ at, change }: { at: StoryMoment; change: Change }) {
+  const deeds = useLabPart(({ run }) => run.interventions).filter(({ isDisabled }) => !isDisabled)
+  const later = deeds.find((one) => !one.isPlanned && isLater(one, at))
+  if (later === undefined) return null
+  const after = momentAfter(deeds, later.atUs)
+  return (
+    <p className="soft">
+      “{later.title}” comes after the question, and is hidden until they answer.{' '}
+      <button type="button" className="btn framed" onClick={() => change('Move the curtain', { at: after })}>
+        Ask after it
+      </button>
+    </p>
   )
 }
 

@@ -1,5 +1,6 @@
 // What an author does to a story, as functions of plain values.
 
+import type { Intervention } from '../../sim/engineTypes.ts'
 import type { OwnQuestion, OwnStep, OwnStory, StoryMoment } from '../../sim/ownStory.ts'
 
 export const NO_STORY: OwnStory = { title: '', steps: [], question: null, learnt: '', notes: '' }
@@ -9,6 +10,16 @@ const PROBE_AFTER_US = 5_000_000
 
 export function questionAt(at: StoryMoment): OwnQuestion {
   return { at, text: '', options: [], answer: null, probe: null, probeAfterUs: PROBE_AFTER_US }
+}
+
+/** The moment just after some deeds of one microsecond, each of which is an event itself. */
+export function momentAfter(deeds: readonly Intervention[], us: number): StoryMoment {
+  const here = deeds.filter(({ atUs }) => atUs === us)
+  return { us, after: here.reduce((events, { after = 0 }) => Math.max(events, after) + 1, 0) }
+}
+
+export function isLater({ atUs, after = 0 }: Intervention, at: StoryMoment): boolean {
+  return atUs === at.us ? after >= at.after : atUs > at.us
 }
 
 /** The mark of the right answer stays with its option. */

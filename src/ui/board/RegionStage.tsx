@@ -4,12 +4,14 @@ import { ChevronDown } from 'lucide-react'
 import { ActionsButton } from '../commands/Menus.tsx'
 import { regionActions } from '../commands/regions.ts'
 import { MapStage, type MapStageProps } from '../figures/stage/map/MapStage.tsx'
+import { routeOf } from '../hooks/useRoute.ts'
 import { useWorkspace } from '../hooks/workspace.ts'
 
 export function RegionStage(props: Omit<MapStageProps, 'name'>) {
   const workspace = useWorkspace()
+  const isAudience = routeOf(location.hash).page === 'audience'
   const name = (region: string) =>
-    props.onSelect === undefined ? (
+    props.onSelect === undefined || isAudience ? (
       region
     ) : (
       <ActionsButton

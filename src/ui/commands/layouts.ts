@@ -41,6 +41,8 @@ export function presentAction(workspace: Workspace): Action {
   return action({
     id: 'page.present',
     title: isOn ? 'Stop presenting' : 'Present in two windows',
+    // Not Escape: many clickers send it.
+    keys: isOn ? ['Shift+q'] : [],
     also: 'speaker notes audience lecture interview clicker',
     group: 'Page',
     why: isOn ? null : isRun ? handed : 'open a story first',

@@ -206,3 +206,10 @@ export function usePlaying(player: Player): Playing {
 export function useMoment(player: Player): number {
   return useSyncExternalStore(player.onMoment, player.nowUs)
 }
+
+/** Letters of a question and its options that fit in their usual place. */
+const SHORT_QUESTION = 260
+
+export function isQuestionLong({ run: { predict } }: LabState): boolean {
+  return predict !== null && [predict.question, ...predict.options].join('').length > SHORT_QUESTION
+}

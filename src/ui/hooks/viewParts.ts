@@ -77,7 +77,10 @@ const VIEW_PARTS: readonly ViewPart[] = [
   },
   {
     name: 'stage',
-    write: ({ stage }, state) => (stage !== null && stagesOf(state).includes(stage) ? stage : null),
+    write: ({ stage }, state) => {
+      const stages = stagesOf(state)
+      return stage !== null && stages.length > 1 && stages.includes(stage) ? stage : null
+    },
     read: (text, state) => {
       const stages = stagesOf(state)
       return stages.length < 2

@@ -3,6 +3,7 @@
 
 import { ChevronLeft, ChevronRight, Maximize } from 'lucide-react'
 import { useCallback, useEffect, useState } from 'react'
+import { isQuestionLong } from '../hooks/player.ts'
 import { useStore } from '../hooks/store.ts'
 import { useNarration } from '../hooks/useNarration.ts'
 import { useShape } from '../hooks/useShape.ts'
@@ -22,6 +23,8 @@ import './present.css'
 
 /** Some clickers send arrows. */
 const KEYS: ClickerKeys = { ...PAGE_KEYS, ArrowRight: 'next', ArrowLeft: 'back' }
+/** Letters of a sentence in the usual type. */
+const TWO_LINES = 160
 const ALONE = 'The speaker’s window is closed. Open a story and choose Layout, then “Present in two windows”.'
 
 export function AudiencePage({ talk }: { talk: string }) {
@@ -66,7 +69,8 @@ interface Props {
 
 function Slide({ cue, onMove }: Props) {
   const { scenario, frame } = useLab()
-  const sentence = useNarration()
+  const narration = useNarration()
+  const sentence = cue.ending?.learnt ?? narration
   // A phone has no room for the large type.
   useDress(useShape() === 'phone' ? 'learning' : 'presenting', null)
   return (
@@ -93,8 +97,8 @@ function Slide({ cue, onMove }: Props) {
           <Question cue={cue} onMove={onMove} />
         </div>
         {frame.flow !== null && <PastChart />}
-        <p className="audience-says" role="status">
-          {cue.ending?.learnt ?? sentence}
+        <p className="audience-says" role="status" data-long={sentence.length > TWO_LINES || undefined}>
+          {sentence}
         </p>
       </main>
       <footer>
@@ -108,10 +112,11 @@ function Slide({ cue, onMove }: Props) {
 /** Where the story asks it, and once more at the end, with the answer. */
 function Question({ cue: { chosen, ending }, onMove }: Props) {
   const predict = useLabPart(({ run }) => run.predict)
+  const isLong = useLabPart(isQuestionLong)
   const isHere = useLabPart(({ run, frame }) => run.predict?.row === frame.row)
   if (predict === null || (!isHere && ending === null)) return null
   return (
-    <section className="audience-asks" aria-label="Question">
+    <section className="audience-asks" data-long={isLong || undefined} aria-label="Question">
       <h2>{predict.question}</h2>
       <Options
         options={predict.options}

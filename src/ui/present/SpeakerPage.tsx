@@ -40,8 +40,8 @@ export function SpeakerPage({ talk }: { talk: Talk }) {
         <span className="bar-space" />
         <nav aria-label="Page">
           <Looks />
-          <button type="button" className="btn" onClick={endTalk}>
-            Stop presenting
+          <button type="button" className="btn" aria-keyshortcuts="Shift+Q" onClick={endTalk}>
+            Stop presenting <kbd aria-hidden>Shift Q</kbd>
           </button>
         </nav>
       </header>

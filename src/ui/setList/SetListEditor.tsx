@@ -9,9 +9,10 @@ import { goTo, routeOf } from '../hooks/useRoute.ts'
 import { useWorkspace } from '../hooks/workspace.ts'
 import { beginTalk } from '../present/present.ts'
 import { type Draft, listOf, moved, nameOf, newId } from '../shelf/shelf.ts'
-import { change, keep, shelved } from '../shelf/storage.ts'
+import { change, shelved } from '../shelf/storage.ts'
 import { SetListLinks } from './SetListLinks.tsx'
 import { MOST_STORIES, type SetList, writeSetList } from './setList.ts'
+import { keepList } from './shelving.ts'
 import './setList.css'
 
 function edit(how: (draft: Draft) => Partial<Draft>): void {
@@ -154,12 +155,7 @@ function Uses({ list }: { list: SetList }) {
     beginTalk()
     void play()
   }
-  const shelve = async () => {
-    const link = await writeSetList(list)
-    view.set({
-      notice: keep({ title: list.title, about: `Set list of ${list.items.length}`, link, content: link }),
-    })
-  }
+  const shelve = async () => view.set({ notice: await keepList(list) })
   return (
     <p className="acts">
       <button type="button" className="primary" onClick={play}>

@@ -6,13 +6,14 @@ import type { Result } from '../../sim/result.ts'
 import { DialogFrame } from '../commands/Frame.tsx'
 import { useStore } from '../hooks/store.ts'
 import { isSummedUp } from '../hooks/storyEnd.ts'
-import { keptHere, useAddress } from '../hooks/useRoute.ts'
+import { goTo, keptHere, useAddress } from '../hooks/useRoute.ts'
 import { useLab, useLabPart, useView, useWorkspace } from '../hooks/workspace.ts'
 import { LabPage } from '../shell/LabPage.tsx'
 import { Loading } from '../shell/Loading.tsx'
 import { type Place, placeText, running, turnTo } from './running.ts'
 import { SetListLinks } from './SetListLinks.tsx'
 import { readSetList, type SetList } from './setList.ts'
+import { editList } from './shelving.ts'
 import { createTour, type Tour } from './tour.ts'
 import './setList.css'
 
@@ -100,6 +101,12 @@ function Strip({ tour, title, place }: { tour: Tour; title: string; place: Place
 
 function Overview({ list, place, close }: { list: SetList; place: Place; close: () => void }) {
   const isHanded = useLabPart((state) => state.isHanded)
+  const { view } = useWorkspace()
+  const edit = async () => {
+    const notice = await editList(list)
+    goTo('#/gallery/own')
+    view.set({ notice })
+  }
   const go = (at: number) => {
     close()
     if (at !== place.at) void place.go(at)
@@ -116,6 +123,13 @@ function Overview({ list, place, close }: { list: SetList; place: Place; close: 
           </li>
         ))}
       </ol>
+      {!isHanded && (
+        <p className="acts">
+          <button type="button" className="btn framed" onClick={edit}>
+            Edit this set list
+          </button>
+        </p>
+      )}
       <SetListLinks list={list} isHanded={isHanded} />
     </DialogFrame>
   )

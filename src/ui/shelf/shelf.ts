@@ -78,6 +78,15 @@ export function listOf({ draft }: Shelf): SetList {
   }
 }
 
+/** A story that is on the shelf follows its edits again. */
+export function withList(shelf: Shelf, list: SetList): Shelf {
+  const picks = list.items.map(({ title, link }) => {
+    const of = shelf.entries.find((entry) => entry.link === link)?.id ?? ''
+    return { id: newId(), of, title, link }
+  })
+  return { ...shelf, draft: { title: list.title, picks } }
+}
+
 export function writeShelf(shelf: Shelf): string {
   return JSON.stringify({ format: FORMAT, version: VERSION, ...shelf })
 }

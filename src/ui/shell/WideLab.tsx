@@ -5,7 +5,7 @@ import { useSizes } from '../figures/shared/sizes.ts'
 import { useBox } from '../figures/shared/useBox.ts'
 import { later } from '../hooks/later.ts'
 import type { LayoutId, Sizes } from '../hooks/layout.ts'
-import { isAsked } from '../hooks/player.ts'
+import { isAsked, isQuestionLong } from '../hooks/player.ts'
 import { isPlacement } from '../hooks/view.ts'
 import { useLabPart, usePrefs, useViewPart } from '../hooks/workspace.ts'
 import { Side } from '../panels/Side.tsx'
@@ -57,6 +57,7 @@ export function WideLab() {
   const isCrowd = useCrowd()
   const sizes = usePrefs().sizes[layout] ?? {}
   useDress(layout, sizes.rows ?? null)
+  const length = useLabPart((state) => state.isOwnStory && isQuestionLong(state)) ? 'long' : 'short'
   const isOpen = useLabPart((state) => isAsked(state) && state.compare === null)
   const isDiagramOpen = useDiagramOpen()
   const hasCharts = useMeasured() && (layout === 'debugging' || (layout === 'learning' && !isDiagramOpen))
@@ -66,7 +67,7 @@ export function WideLab() {
       className="lab wide"
       data-layout={layout}
       data-crowd={isCrowd || undefined}
-      data-asked={isOpen || undefined}
+      data-asked={isOpen ? length : undefined}
       style={styleOf(sizes)}
     >
       <Bar />

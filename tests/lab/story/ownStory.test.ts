@@ -7,7 +7,7 @@ import { createLocalLab } from '../../../src/lab/remote/local.ts'
 import { keptOf } from '../../../src/lab/session/kept.ts'
 import { rightOption } from '../../../src/lab/story/options.ts'
 import type { OwnQuestion, OwnStory, Probe } from '../../../src/sim/ownStory.ts'
-import { swapped, withoutOption } from '../../../src/ui/author/edits.ts'
+import { isLater, momentAfter, swapped, withoutOption } from '../../../src/ui/author/edits.ts'
 
 const S = 1_000_000
 const at = (seconds: number) => ({ us: seconds * S, after: 0 })
@@ -203,4 +203,23 @@ test('values are matched as whole words', () => {
 test('the right answer stays with its option, and steps change places but not moments', () => {
   expect([0, 2, 3].map((i) => withoutOption({ ...QUESTION, answer: 2 }, i).answer)).toEqual([1, null, 2])
   expect(swapped(STORY.steps, 0, 1)[0]).toEqual({ ...STORY.steps[1], at: at(2) })
+})
+
+test('no chain of causes leads a candidate behind the curtain', async () => {
+  const lab = await handed()
+  const row = lab.getState().run.predict!.row + 5
+  expect(await lab.why({ row })).toEqual({ lines: [], effect: null })
+  await lab.predict(0)
+  expect((await lab.why({ row })).lines[0]?.row).toBe(row)
+})
+
+test('a question can be moved behind all that was broken after it in one go', async () => {
+  const lab = await authored()
+  const { run, here } = await lab.injectAll('Lose eu', [
+    { kind: 'crash', node: 'n1' },
+    { kind: 'crash', node: 'n2' },
+  ])
+  expect(run.interventions.map((one) => isLater(one, QUESTION.at))).toEqual([true, true, true])
+  expect(momentAfter(run.interventions, 3 * S)).toEqual(here)
+  expect(run.interventions.some((one) => isLater(one, here))).toBe(false)
 })

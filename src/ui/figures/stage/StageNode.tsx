@@ -123,7 +123,9 @@ function Line({ line, node, label, x, top }: LineProps) {
   return (
     <>
       <rect x={left - 3} y={top} width={line.width + 6} height={line.height} className="ground" />
-      {line.kind === 'votes' && <Votes votes={node.votes ?? []} x={left} y={middle} />}
+      {line.kind === 'votes' && (
+        <Votes votes={node.votes ?? []} pitch={line.pitch ?? VOTE_PITCH} x={left} y={middle} />
+      )}
       {line.kind === 'hand' && <HandSquare x={left} y={middle} />}
       <text x={textX} y={middle} dy=".35em" className={`${isMuted ? 'f2 mid soft' : classes}${align}`}>
         {line.kind === 'holds' ? <Holds node={node} /> : line.text}
@@ -172,17 +174,19 @@ function HandSquare({ x, y }: { readonly x: number; readonly y: number }) {
 
 /** One dot per vote needed: full has it, half is on its way, open is missing; a struck one was refused. */
 function Votes({
+  pitch,
   votes,
   x,
   y,
 }: {
+  readonly pitch: number
   readonly votes: NonNullable<NodePicture['votes']>
   readonly x: number
   readonly y: number
 }) {
-  const r = 5
+  const r = Math.min(5, pitch / 2 - 1.5)
   return votes.map((vote, i) => (
-    <g key={i} transform={`translate(${px(x + r + 1 + i * VOTE_PITCH)} ${px(y)})`}>
+    <g key={i} transform={`translate(${px(x + r + 1 + i * pitch)} ${px(y)})`}>
       <circle r={r} className={vote === 'has' || vote === 'way' ? 'vote-ring' : 'vote-ring open'} />
       {vote === 'has' && <circle r={r} className="vote-has" />}
       {vote === 'way' && <path d={halfDisc(r)} className="vote-has" />}

@@ -9,6 +9,8 @@ import { type Place, SILENCE_GAP, type StageForm } from './places.ts'
 
 export interface LabelLine {
   readonly kind: 'name' | 'caption' | 'holds' | 'detail' | 'votes' | 'hand'
+  /** From one dot of the votes to the next, where they stand closer than usual. */
+  readonly pitch?: number
   readonly text: string
   readonly width: number
   readonly height: number
@@ -89,6 +91,14 @@ function detailLines(node: NodePicture, { sizes }: StageForm): readonly LabelLin
   return text === ''
     ? []
     : [{ ...line('detail', text, sizes.small, sizes.small * 1.4), isBroken: node.isBroken }]
+}
+
+const CLOSE_PITCH = 11
+
+/** Its votes as dots alone, where there is little room. */
+export function voteDots({ votes }: NodePicture): readonly LabelLine[] {
+  if (!votes) return []
+  return [{ ...line('votes', '', 0, CLOSE_PITCH + 2), width: votes.length * CLOSE_PITCH, pitch: CLOSE_PITCH }]
 }
 
 function line(kind: LabelLine['kind'], text: string, size: number, height: number): LabelLine {

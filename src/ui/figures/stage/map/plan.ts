@@ -4,7 +4,7 @@ import type { LinkPicture, MapPicture, NodePicture } from '../../../../sim/pictu
 import { type Box, grown, outside, overlap, type Size } from '../../shared/geometry.ts'
 import type { FigureSizes } from '../../shared/sizes.ts'
 import { shortened } from '../../shared/textWidth.ts'
-import { type LabelLine, type NodeLabel, nodeLines } from '../nodeLabels.ts'
+import { type LabelLine, type NodeLabel, nodeLines, voteDots } from '../nodeLabels.ts'
 import { CLIENT_SHARE, type StageForm } from '../places.ts'
 import type { StagePlan } from '../stage.ts'
 import type { StandingWall } from '../walls.ts'
@@ -83,10 +83,17 @@ function labelOf(
   const full = nodeLines(named, { ...form, isNarrow: false })
   const short = nodeLines(named, { ...form, isNarrow: true })
   const marks = full.filter(({ kind }) => kind === 'hand')
+  const dots = voteDots(node)
   // Servers say the same things whoever happens to have room beside them.
   const isRoomy = node.glyph === 'client' || seat.captionEm > 5
   const tries = [
-    ...(isRoomy ? [full, full.slice(0, 2)] : []),
+    ...(isRoomy ? [full, [...full.slice(0, 2), ...dots]] : []),
+    ...(dots.length > 0
+      ? [
+          [...short, ...dots],
+          [short[0]!, ...dots],
+        ]
+      : []),
     ...(seat.captionEm > 0 ? [[...short, ...marks], short, short.slice(0, 2)] : []),
   ]
   const own = boxes.get(node.id)!
