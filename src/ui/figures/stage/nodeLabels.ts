@@ -9,6 +9,8 @@ import { type Place, SILENCE_GAP, type StageForm } from './places.ts'
 
 export interface LabelLine {
   readonly kind: 'name' | 'caption' | 'holds' | 'detail' | 'votes' | 'hand'
+  /** From one dot of the votes to the next, where they stand closer than usual. */
+  readonly pitch?: number
   readonly text: string
   readonly width: number
   readonly height: number
@@ -92,6 +94,16 @@ function detailLines(node: NodePicture, { sizes }: StageForm): readonly LabelLin
       ? []
       : [{ ...line('detail', text, sizes.small, sizes.small * 1.4), isBroken: i === 0 && node.isBroken }]
   })
+}
+
+const CLOSE_PITCH = 11
+
+/** Its votes as dots alone, where there is little room. */
+export function voteDots(node: NodePicture): readonly LabelLine[] {
+  const dots = { ...line('votes', '', 0, CLOSE_PITCH + 2), pitch: CLOSE_PITCH }
+  return [node, ...(node.more ?? [])].flatMap(({ votes }: NodeDetail) =>
+    votes ? [{ ...dots, width: votes.length * CLOSE_PITCH, votes }] : [],
+  )
 }
 
 function line(kind: LabelLine['kind'], text: string, size: number, height: number): LabelLine {
