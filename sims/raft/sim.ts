@@ -168,7 +168,7 @@ export const sim = defineSim({
       F: 'follower',
       C: 'candidate',
       P: 'pre-candidate',
-      N: 'learner (non-voter)',
+      N: 'learner',
       '–': 'takes no part',
       c: 'client',
     },

@@ -6,7 +6,7 @@ import { nextRead } from '../../../src/sim/clientActions.ts'
 import type { Deed, DeedsView } from '../../../src/sim/define.ts'
 import { isBarred, isMember } from '../configuration.ts'
 import type { Members } from '../state.ts'
-import { latestConfiguration, serversIn } from './members.ts'
+import { isDiskFull, latestConfiguration, serversIn } from './members.ts'
 
 type Request = Omit<Deed, 'command'> & { readonly order: Order }
 
@@ -35,7 +35,10 @@ function onDisk(node: NodeView): readonly Deed[] {
     plan: { logLimit: disk.log.length },
   } as const
   const hasNews = memory.lastApplied > (disk.snapshot?.lastIndex ?? 0)
-  return [...(hasNews ? [snapshot] : []), { id: 'fill-disk', title: 'Fill its disk', command }]
+  return [
+    ...(hasNews ? [snapshot] : []),
+    ...(isDiskFull(node) ? [] : [{ id: 'fill-disk', title: 'Fill its disk', command }]),
+  ]
 }
 
 function requests(node: NodeView, view: DeedsView): readonly Request[] {

@@ -45,14 +45,16 @@ export function membersChange(servers: readonly NodeView[]): boolean {
   return servers.some(({ plan, memory }) => plan.founders !== undefined || memory?.lastChangeIndex > 0)
 }
 
-export type Standing = 'voter' | 'learner' | 'spare' | 'removed' | 'not a member' | 'barred'
+export type Standing = 'voter' | 'learner' | 'joining' | 'spare' | 'removed' | 'not a member' | 'barred'
 
-/** As far as its own disk tells. A snapshot forgets who was a member before. */
+/** By its own disk; a newcomer, whose log does not name it yet, by the latest log. A snapshot forgets who was a member before. */
 export function standingOf(node: NodeView, servers: readonly NodeView[], broken: Broken): Standing {
   const { id, disk, plan } = node
   const own = configurationOf(node, servers)
   if (isBarred(disk, { plan, broken })) return 'barred'
   if (isMember(own, id)) return isVoter(own, id) ? 'voter' : 'learner'
+  const latest = latestConfiguration(servers)
+  if (isMember(latest, id)) return isVoter(latest, id) ? 'joining' : 'learner'
   if (own.index === 0) return 'spare'
   const wasMember =
     foundersOf(plan, [id]).length > 0 || isMember(configurationAt(disk, own.index - 1, []), id)
@@ -86,4 +88,8 @@ export function halfText({ needed, voters }: Half): string {
 export function membersText(members: Members, broken: Broken): string {
   const learners = members.learners.length === 0 ? '' : `; learners: ${members.learners.join(' ')}`
   return `majority: ${halvesOf(members, broken).map(halfText).join(' and ')}${learners}`
+}
+
+export function isDiskFull({ disk, plan }: NodeView): boolean {
+  return typeof plan.logLimit === 'number' && disk.log.length >= plan.logLimit
 }

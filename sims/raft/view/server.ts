@@ -12,6 +12,7 @@ import {
   type Half,
   halfText,
   halvesOf,
+  isDiskFull,
   latestConfiguration,
   membersChange,
   type Standing,
@@ -36,6 +37,8 @@ export function server(node: View, view: PictureView): DrawnNode {
   const hue = hueOf(currentTerm)
   if (memory === null) return { ...BARE, hue, caption: 'crashed', detail: `term ${currentTerm} on disk` }
   const standing = memory.role === 'follower' ? standingOf(node, serversIn(view.nodes), view.broken) : 'voter'
+  if (standing === 'joining')
+    return { ...BARE, hue, caption: 'new voter', detail: receiving(memory) ?? 'added, unaware' }
   if (standing !== 'voter' && standing !== 'learner') return outsider(standing, memory)
   const { glyph, letter, word } = standing === 'learner' ? LEARNER : ROLES[memory.role]
   const [first, ...more] = detailsOf(node, view)
@@ -75,6 +78,7 @@ function detailsOf(node: View, view: PictureView): readonly NodeDetail[] {
   if (role === 'candidate' || role === 'preCandidate') return halves.map((half) => ballot(node, half, view))
   const majorities = membersChange(serversIn(view.nodes)) ? halves : []
   return [
+    isDiskFull(node) ? 'disk full' : null,
     newsOf(node, view),
     ...majorities.map((half, i) => `${i === 0 ? 'majority:' : 'and'} ${halfText(half)}`),
   ]

@@ -98,8 +98,9 @@ test('in a joint configuration, votes have two rows and answers name the half th
 })
 
 test('a read, a transfer and a change say what they wait for', async () => {
-  const { lab, press, says, wait } = await opened({ reads: 'follower', workloadEveryUs: 0 })
+  const { lab, drawn, press, says, wait } = await opened({ reads: 'follower', workloadEveryUs: 0 })
   await press('n2', 'fill-disk')
+  expect(drawn('n2').detail).toBe('disk full')
   await press('c1', 'write')
   await press('n2', 'read-at', 50)
   expect(await says('answer')).toBe(
@@ -110,6 +111,7 @@ test('a read, a transfer and a change say what they wait for', async () => {
   await wait(1_000)
   await lab.inject(isolate('n4', ['n1']))
   await press('n4', 'add')
+  expect(drawn('n4').letter).toBe('N')
   expect(await says('change')).toBe('n4 must catch up before voting: round 1 ends at entry 3')
 })
 

@@ -82,7 +82,7 @@ function nonVoter(scene: Scene, { id, standing, configuration }: Up): Answer {
   return {
     say: isBarred
       ? `${id} lost its votes and its log with its disk, so it takes no part under this name`
-      : `${id} is ${standing === 'learner' ? 'a learner' : 'not a member'}, and the leader is chosen among the voters`,
+      : `${id} is ${standing === 'learner' ? 'a learner' : 'not a member in its own configuration'}, and the leader is chosen among the voters`,
     facts: [...whoLeads(scene), { holds: false, text }],
     rule: isBarred ? 'dissertation §3.8' : 'dissertation §4.2',
   }

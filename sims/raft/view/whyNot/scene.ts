@@ -7,7 +7,15 @@ import { haltOf } from '../../../../src/sim/obstacles.ts'
 import { compactedIndex, termAt } from '../../log.ts'
 import type { Truth } from '../../observer/truth.ts'
 import type { Configuration, Disk, Memory } from '../../state.ts'
-import { configurationOf, type Half, halvesOf, type Standing, serversIn, standingOf } from '../members.ts'
+import {
+  configurationOf,
+  type Half,
+  halvesOf,
+  isDiskFull,
+  type Standing,
+  serversIn,
+  standingOf,
+} from '../members.ts'
 
 export interface Server {
   readonly id: NodeId
@@ -35,7 +43,7 @@ export interface Scene {
 
 export function sceneOf(view: PictureView): Scene {
   const servers = serversIn(view.nodes).map((node, _, all): Server => {
-    const { id, disk, memory, plan, syncedLengths, unsyncedWrites } = node
+    const { id, disk, memory, syncedLengths, unsyncedWrites } = node
     return {
       id,
       disk,
@@ -43,7 +51,7 @@ export function sceneOf(view: PictureView): Scene {
       unsyncedWrites,
       configuration: configurationOf(node, all),
       standing: standingOf(node, all, view.broken),
-      isFull: typeof plan.logLimit === 'number' && disk.log.length >= plan.logLimit,
+      isFull: isDiskFull(node),
       syncedIndex: compactedIndex(disk) + (syncedLengths.log ?? 0),
     }
   })
