@@ -68,7 +68,7 @@ export interface Knowing {
   /** The node itself, from its own state. */
   readonly self?: (past: OwnPast) => DrawnNode
   /** Null for a message that says nothing of its sender's part. */
-  readonly claim?: (message: Message, settings: Settings) => Claim | null
+  readonly claim?: (message: Message, from: NodeId, past: OwnPast) => Claim | null
   /** Its own data, and what it may conclude of others'. */
   readonly table?: (past: OwnPast) => TablePicture | null
   /** Operations of others that it has been asked for. */

@@ -24,6 +24,8 @@ export interface TableRowPicture {
   readonly cells: readonly (CellPicture | null)[]
   /** The last index that its snapshot covers, and the last that is gone from its log. */
   readonly snapshot?: { readonly lastIndex: number; readonly goneIndex: number }
+  /** What stands for its entries before the first column, without a snapshot. Left out: an ellipsis. */
+  readonly front?: string
   /** A bar stands after this column's index (the commit index); 0 for none. */
   readonly barAfter: number
   /** Printed at the end of the row, under `endTitle`. */

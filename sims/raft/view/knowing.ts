@@ -6,7 +6,7 @@ import type { Claim, DrawnNode, Heard, Knowing, OwnPast } from '../../../src/sim
 import { hueOf, type OperationPicture } from '../../../src/sim/picture.ts'
 import type { TablePicture } from '../../../src/sim/tablePicture.ts'
 import { milliseconds } from '../../../src/sim/words.ts'
-import { configurationAt, foundersOf } from '../configuration.ts'
+import { configurationAt, foundersOf, isVoter } from '../configuration.ts'
 import { compactedIndex, lastLogIndex, termAt } from '../log.ts'
 import type { ClientQuery, ClientReply, ClientRequest, RaftMessage } from '../messages.ts'
 import { type Disk, freshMemory, type Memory } from '../state.ts'
@@ -48,7 +48,17 @@ function drawnClient({ operations: asked, nowUs }: OwnPast): DrawnNode {
 
 // Others.
 
-function claim(message: Heard['message'], settings: OwnPast['settings']): Claim | null {
+/** No message says that its sender has no vote: a server reads that off its own configuration. */
+function claim(message: Heard['message'], from: string, past: OwnPast): Claim | null {
+  const said = claimIn(message, past.settings)
+  const members: Memory['configuration'] | undefined = past.self.memory?.configuration
+  if (said?.glyph !== 'follower' || members === undefined || isVoter(members, from)) return said
+  return members.learners.includes(from)
+    ? { ...said, letter: 'N', caption: 'learner' }
+    : { ...said, letter: '–', caption: 'not a member' }
+}
+
+function claimIn(message: Heard['message'], settings: OwnPast['settings']): Claim | null {
   const m = message as RaftMessage
   switch (m.type) {
     case 'AppendEntries':
@@ -127,9 +137,15 @@ function table(past: OwnPast): TablePicture | null {
     return id === past.self.id ? [past.self] : [believed(past, id, past.lastHeard[i] ?? null)]
   })
   const drawn = logTable({ ...viewFrom(past), nodes: views }, views)
-  const rows = drawn.rows.map((row) => {
+  const rows = drawn.rows.map((row, i) => {
     if (row.node === past.self.id) return row
-    return { ...row, isHearsay: true as const, end: row.barAfter > 0 ? `${row.barAfter}?` : '?' }
+    const known = Math.min(drawn.hidden, lastLogIndex(views[i]!.disk))
+    return {
+      ...row,
+      front: known > 0 ? `up to ${known}` : '',
+      isHearsay: true as const,
+      end: row.barAfter > 0 ? `${row.barAfter}?` : '?',
+    }
   })
   return { ...drawn, rows }
 }

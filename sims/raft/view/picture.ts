@@ -133,6 +133,7 @@ function row(
         goneIndex: Math.min(snapshot.lastIndex, compactedIndex(node.disk)),
       },
     }),
+    ...(lastLogIndex(node.disk) === 0 && hidden > 0 && { front: '' }),
     barAfter: commitIndex,
     end: node.memory === null ? 'down' : String(commitIndex),
   }

@@ -56,7 +56,7 @@ function acquaintance(past: OwnPast, sim: Interpreter, node: string, heard: Hear
   const { message, atUs } = heard
   return {
     node,
-    caption: claimOf(sim, message, past).caption,
+    caption: claimOf(sim, heard, past).caption,
     line: sim.describe(message),
     agoUs: past.nowUs - atUs,
   }
@@ -103,14 +103,18 @@ function drawnSelf(past: OwnPast, sim: Interpreter): DrawnNode {
 function drawnOther(past: OwnPast, sim: Interpreter, isClient: boolean, heard: Heard | null): DrawnNode {
   const glyph = isClient ? 'client' : 'follower'
   if (heard === null) return { ...UNKNOWN, glyph, letter: isClient ? 'c' : '?', caption: 'not heard from' }
-  const { lane: _, ...claim } = claimOf(sim, heard.message, past)
+  const { lane: _, ...claim } = claimOf(sim, heard, past)
   const own = isClient ? ({ glyph, letter: 'c', hue: null } as const) : {}
   return { ...UNKNOWN, ...claim, ...own, detail: `heard ${milliseconds(past.nowUs - heard.atUs)} ms ago` }
 }
 
 /** What a message says of its sender; where the system has no word for it, its name. */
-export function claimOf(sim: Interpreter, message: Heard['message'], { settings }: OwnPast): Claim {
-  const claim = sim.knowing?.claim?.(message, settings) ?? null
+export function claimOf(
+  sim: Interpreter,
+  { message, from }: Pick<Heard, 'message' | 'from'>,
+  past: OwnPast,
+): Claim {
+  const claim = sim.knowing?.claim?.(message, from, past) ?? null
   if (claim !== null) return claim
   const { hue, label } = sim.look(message)
   return { glyph: 'follower', letter: '·', hue, caption: `said ${label}`, lane: 'follows' }

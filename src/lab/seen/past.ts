@@ -35,7 +35,7 @@ function laneOfOther(past: OwnPast, id: string, sim: Interpreter): readonly Lane
   const lanes: { -readonly [K in keyof LanePicture]: LanePicture[K] }[] = []
   for (const { from, message, atUs } of past.heard) {
     if (from !== id) continue
-    const { lane: style, hue } = claimOf(sim, message, past)
+    const { lane: style, hue } = claimOf(sim, { message, from }, past)
     const last = lanes.at(-1)
     if (last !== undefined) last.untilUs = atUs
     if (last?.style === style && last.hue === hue) continue

@@ -116,7 +116,7 @@ test('a read, a transfer and a change say what they wait for', async () => {
 })
 
 test('a snapshot takes the place of entries, and brings its numbers', async () => {
-  const { amount, frame, press } = await opened({ workloadEveryUs: 0 })
+  const { lab, amount, frame, press } = await opened({ workloadEveryUs: 0 })
   await press('c1', 'write')
   expect(amount('log entries kept')).toBeUndefined()
   await press('n1', 'compact')
@@ -127,6 +127,9 @@ test('a snapshot takes the place of entries, and brings its numbers', async () =
     snapshot: { lastIndex: 2, goneIndex: 2 },
     cells: [null, null, { isOnDisk: true, members: 'majority: 2 of n1 n2 n3; learners: n4' }],
   })
+  const known = JSON.stringify((await lab.seeAs('n1')).seen)
+  expect(known).toContain('"caption":"learner"')
+  expect(known).toContain('"front":"up to 2"')
 })
 
 test('a cluster of spares alone is refused', () => {
@@ -159,7 +162,7 @@ test.each(Array.from({ length: SEEDS }, (_, i) => String(i + 1)))(
     const spec = operated(seed)
     const [world, microscope] = [createWorld(spec), new Microscope(spec)]
     let checked = 0
-    while (world.nowUs < (SEEDS > 1 ? 3_000_000 : 1_200_000)) {
+    while (world.nowUs < 3_000_000) {
       const changes = microscope.look(world.snapshot()).filter(({ path }) => path !== 'status')
       world.step()
       for (const { node, path, after } of changes) {

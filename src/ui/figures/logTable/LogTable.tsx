@@ -126,8 +126,7 @@ function Row({
           {row.snapshot ? (
             <span className="log-snapshot">snapshot to {row.snapshot.lastIndex}</span>
           ) : (
-            table.hidden > 0 &&
-            (row.barAfter > 0 || !row.isUp || row.cells.some(Boolean)) && <span aria-hidden="true">…</span>
+            table.hidden > 0 && (row.front ?? <span aria-hidden="true">…</span>)
           )}
         </td>
       )}
