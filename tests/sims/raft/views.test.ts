@@ -98,8 +98,9 @@ test('in a joint configuration, votes have two rows and answers name the half th
 })
 
 test('a read, a transfer and a change say what they wait for', async () => {
-  const { lab, press, says, wait } = await opened({ reads: 'follower', workloadEveryUs: 0 })
+  const { lab, drawn, press, says, wait } = await opened({ reads: 'follower', workloadEveryUs: 0 })
   await press('n2', 'fill-disk')
+  expect(drawn('n2').detail).toBe('disk full')
   await press('c1', 'write')
   await press('n2', 'read-at', 50)
   expect(await says('answer')).toBe(
@@ -110,11 +111,12 @@ test('a read, a transfer and a change say what they wait for', async () => {
   await wait(1_000)
   await lab.inject(isolate('n4', ['n1']))
   await press('n4', 'add')
+  expect(drawn('n4').letter).toBe('N')
   expect(await says('change')).toBe('n4 must catch up before voting: round 1 ends at entry 3')
 })
 
 test('a snapshot takes the place of entries, and brings its numbers', async () => {
-  const { amount, frame, press } = await opened({ workloadEveryUs: 0 })
+  const { lab, amount, frame, press } = await opened({ workloadEveryUs: 0 })
   await press('c1', 'write')
   expect(amount('log entries kept')).toBeUndefined()
   await press('n1', 'compact')
@@ -125,6 +127,9 @@ test('a snapshot takes the place of entries, and brings its numbers', async () =
     snapshot: { lastIndex: 2, goneIndex: 2 },
     cells: [null, null, { isOnDisk: true, members: 'majority: 2 of n1 n2 n3; learners: n4' }],
   })
+  const known = JSON.stringify((await lab.seeAs('n1')).seen)
+  expect(known).toContain('"caption":"learner"')
+  expect(known).toContain('"front":"up to 2"')
 })
 
 test('a cluster of spares alone is refused', () => {
@@ -157,7 +162,7 @@ test.each(Array.from({ length: SEEDS }, (_, i) => String(i + 1)))(
     const spec = operated(seed)
     const [world, microscope] = [createWorld(spec), new Microscope(spec)]
     let checked = 0
-    while (world.nowUs < (SEEDS > 1 ? 3_000_000 : 1_200_000)) {
+    while (world.nowUs < 3_000_000) {
       const changes = microscope.look(world.snapshot()).filter(({ path }) => path !== 'status')
       world.step()
       for (const { node, path, after } of changes) {
