@@ -20,14 +20,14 @@ function against(title: string, hasRows: boolean, options: RaftOptions): number 
 export const headless = {
   measure: (): readonly Figure[] => {
     const ratio = against('Raft, five servers and a client', false, { trace: false, invariants: false })
-    return [atLeast('Raft headless, to the floor', ratio, 1 / 3)]
+    return [atLeast('Raft headless, to the floor', ratio, 0.5)]
   },
 }
 
 export const recorded = {
   measure: (): readonly Figure[] => {
     const ratio = against('Raft, recorded', true, { trace: true, invariants: false })
-    return [atLeast('Raft recorded, to the floor with a row', ratio, 1 / 3)]
+    return [atLeast('Raft recorded, to the floor with a row', ratio, 0.6)]
   },
 }
 

@@ -11,8 +11,8 @@ export interface RaftOptions {
   readonly invariants: boolean
 }
 
-export function raftSpec(options: Pick<RaftOptions, 'invariants'>): WorldSpec {
-  const ids = ['n1', 'n2', 'n3', 'n4', 'n5']
+export function raftSpec(options: Pick<RaftOptions, 'invariants'>, count = 5): WorldSpec {
+  const ids = Array.from({ length: count }, (_, i) => `n${i + 1}`)
   const servers = ids.map((id) => ({ id, process: sim.processes.server! }))
   return {
     seed: '1',
