@@ -33,13 +33,26 @@ export function effective(history: History): HistoryOperation[] {
   return history.filter(({ outcome }) => outcome !== 'fail').sort((a, b) => a.calledAt - b.calledAt)
 }
 
+/**
+ * V8 may give every object that was made by a spread a shape of its own, and then reads its fields many times slower. These copies
+ * share one.
+ */
+export function copyOf(operation: HistoryOperation): HistoryOperation {
+  return Object.assign({}, operation)
+}
+
 export function isOpen({ outcome }: HistoryOperation): boolean {
   return outcome === 'unknown'
 }
 
 /** As if its answer had never come: a weaker claim than the operation itself. */
 export function opened(operation: HistoryOperation): HistoryOperation {
-  return { ...operation, output: null, outcome: 'unknown', endedAt: null, completedUs: null }
+  return Object.assign(copyOf(operation), {
+    output: null,
+    outcome: 'unknown',
+    endedAt: null,
+    completedUs: null,
+  })
 }
 
 /** Position of the end; infinite for an operation that is open. */

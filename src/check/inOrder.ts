@@ -1,7 +1,7 @@
 // Consistencies that ask for a legal order of operations. Linearizable: of each key, in real time. Sequential: of all keys
 // together, with the operations of each process in the order in which it did them.
 
-import { effective, grouped, type History, type HistoryOperation } from './history.ts'
+import { copyOf, effective, grouped, type History, type HistoryOperation } from './history.ts'
 import { evidenceOf } from './orderEvidence.ts'
 import { programOrder, realTime } from './search/precedence.ts'
 import { Replay } from './search/replay.ts'
@@ -26,18 +26,20 @@ interface Part {
 
 export function linearizable(history: History, setting: Setting): Verdict {
   const rules = new Rules(setting, realTime, setting.order)
-  const parts = [...grouped(effective(history), setting.model.partOf)].map(([key, operations]) => ({
-    key,
-    operations,
-    trial: new Trial(operations, rules),
-  }))
+  const parts = [...grouped(effective(history).map(copyOf), setting.model.partOf)].map(
+    ([key, operations]) => ({
+      key,
+      operations,
+      trial: new Trial(operations, rules),
+    }),
+  )
   return decided(history, setting, rules, parts, 'notLinearizable')
 }
 
 /** The search is over all keys at once, so this is for small histories. */
 export function sequential(history: History, setting: Setting): Verdict {
   const rules = new Rules(setting, programOrder, [])
-  const operations = effective(history)
+  const operations = effective(history).map(copyOf)
   const part = { key: null, operations, trial: new Trial(operations, rules) }
   return decided(history, setting, rules, [part], 'notSequential')
 }

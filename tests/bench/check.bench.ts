@@ -2,6 +2,7 @@
 // yardstick is one plain replay of the history in the order in which it took effect, which is what it would take if
 // somebody knew that order.
 
+import type { HistoryOperation } from '../../src/check/history.ts'
 import { judge } from '../../src/check/judge.ts'
 import { MODELS } from '../../src/check/models/models.ts'
 import { honestHistory, type Workload } from '../check/honest.ts'
@@ -19,7 +20,7 @@ const ROUNDS = 5
 const WARM_UP = 2
 
 export function measure(): readonly Figure[] {
-  return [...SIZES.flatMap(rates), ...limits(), evidence()]
+  return [...SIZES.flatMap(rates), ...limits(), ...evidence()]
 }
 
 /** Operations a second, and how many times a plain replay that takes. */
@@ -62,18 +63,34 @@ function limits(): Figure[] {
   })
 }
 
-/** One late read is told what an early one was told. */
-function evidence(): Figure {
-  const operations = 2_000
-  const honest = honestHistory({ ...base, keys: 1, mix: ['read', 'write'], values: 0, operations, seed: 1 })
-  const reads = honest.filter(({ f, outcome }) => f === 'read' && outcome === 'ok')
-  const [early, late] = [reads[20]!, reads.at(-20)!]
-  const history = honest.map((each) => (each === late ? { ...each, output: early.output } : each))
-  const ms = typicalMs(() => {
-    const { verdict } = judge(history, { model: 'cas', consistency: 'linearizable' })
-    if (verdict !== 'broken') throw new Error(verdict)
+/** Of an early and a late read of one key, one is told something else. */
+const BREAKAGES: Readonly<
+  Record<string, (early: HistoryOperation, late: HistoryOperation) => HistoryOperation>
+> = {
+  'a stale read': (early, late) => ({ ...late, output: early.output }),
+  'a read from the future': (early, late) => ({ ...early, output: late.output }),
+  'an invented value': (_, late) => ({ ...late, output: 'never written' }),
+  'a lost value': (_, late) => ({ ...late, output: null }),
+}
+
+/** For each breakage the slower of two workloads: one key whose values are all different, and ten keys with few values. */
+function evidence(): Figure[] {
+  const workloads: readonly Partial<Workload>[] = [{ keys: 1, mix: ['read', 'write'], values: 0 }, {}]
+  const histories = workloads.map((more) => honestHistory({ ...base, ...more, operations: 2_000, seed: 1 }))
+  return Object.entries(BREAKAGES).map(([what, spoil]) => {
+    const times = histories.map((honest) => {
+      const reads = honest.filter(
+        ({ f, outcome, key }) => f === 'read' && outcome === 'ok' && key === honest[0]!.key,
+      )
+      const wrong = spoil(reads[20]!, reads.at(-20)!)
+      const history = honest.map((each) => (each.id === wrong.id ? wrong : each))
+      return typicalMs(() => {
+        const { verdict } = judge(history, { model: 'cas', consistency: 'linearizable' })
+        if (verdict !== 'broken') throw new Error(`${what}: ${verdict}`)
+      })
+    })
+    return below(`2,000 operations judged, evidence included: ${what}`, Math.max(...times), 100, 'ms')
   })
-  return below('2,000 operations with one stale read: the evidence', ms, 170, 'ms')
 }
 
 function typicalMs(run: () => unknown): number {

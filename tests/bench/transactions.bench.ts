@@ -14,17 +14,16 @@ const FIRST_EVENTS = 20_000
 const ROWS = 100
 const SITES = 4
 const THINK_US = 100_000
-/** As busy as the engine is with few of them, give or take what the machine does meanwhile. */
-const GOAL = 1 / 2
 
 export function measure(): readonly Figure[] {
   const watched = ratios(true)
   const bare = ratios(false)
   return [
-    atLeast('1,000 transactions at once, promises watched, to ten at once', watched.toFew, GOAL),
-    told('… to Raft, its promises watched', `× ${watched.toRaft.toFixed(2)}`),
-    atLeast('1,000 transactions at once, headless, to ten at once', bare.toFew, GOAL),
-    told('… to Raft, headless', `× ${bare.toRaft.toFixed(2)}`),
+    atLeast('Ten transactions at once, promises watched, to Raft watched', watched.toRaft, 0.5),
+    atLeast('Ten transactions at once, headless, to Raft headless', bare.toRaft, 0.6),
+    atLeast('1,000 transactions at once, promises watched, to ten at once', watched.toFew, 0.8),
+    told('… to Raft watched', `× ${(watched.toFew * watched.toRaft).toFixed(2)}`),
+    atLeast('1,000 transactions at once, headless, to ten at once', bare.toFew, 0.8),
   ]
 }
 
@@ -35,7 +34,7 @@ function ratios(invariants: boolean): { readonly toFew: number; readonly toRaft:
     underWay('Raft', () => raftWorld({ trace: false, invariants })),
     underWay('a thousand at once', () => transactionsWorld(1_000, invariants)),
   ])
-  return { toFew: many, toRaft: many / raft }
+  return { toFew: many, toRaft: 1 / raft }
 }
 
 function underWay(name: string, create: () => World): Contestant {

@@ -1,8 +1,9 @@
 // AC1 to AC4 of Bernstein, Hadzilacos and Goodman, section 7.3, from what stands in the logs and what coordinators decided.
 
 import type { NodeView, Report, WorldView } from '../../../src/engine/observer.ts'
+import { writersOf } from '../phases/transaction.ts'
 import type { TransactionSettings } from '../settings.ts'
-import type { Disk, LogRecord, Memory, Outcome, ParticipantRecord } from '../state.ts'
+import type { Disk, Memory, Outcome, ParticipantRecord } from '../state.ts'
 import { settingsOf } from '../state.ts'
 import { checkChosen, onAcceptorRecord, watchPromises } from './instances.ts'
 import { checkIsolation, onCommitted, onInstalled } from './isolation.ts'
@@ -26,7 +27,13 @@ export function watchLog(
     const record = log[i]!
     truth.records++
     if (record.isForced) truth.forced++
-    note(truth, { node: node.id, atUs: world.nowUs, ...pick(record) })
+    note(truth, {
+      node: node.id,
+      atUs: world.nowUs,
+      tx: record.tx,
+      kind: record.kind,
+      isForced: record.isForced,
+    })
     if (record.role === 'acceptor') onAcceptorRecord(memo, node, i, record)
     else if (record.role === 'participant') onRecord(truth, world, node.id, record, report)
     else if (record.role === 'saga') onSagaRecord(truth, world, record, report)
@@ -52,10 +59,6 @@ export function note(truth: Truth, logged: Logged): void {
   if (truth.logged.length > MOST_LOGGED) truth.logged.shift()
 }
 
-function pick({ tx, kind, isForced }: LogRecord): Pick<Logged, 'tx' | 'kind' | 'isForced'> {
-  return { tx, kind, isForced }
-}
-
 function onRecord(
   truth: Truth,
   world: WorldView,
@@ -71,11 +74,7 @@ function onRecord(
   } else if (fate.writers.includes(node)) {
     if (record.kind === 'commit') {
       onEffect(truth, fate, node, report)
-      onInstalled(
-        truth,
-        fate.tx,
-        record.effects.map(({ key }) => key),
-      )
+      onInstalled(truth.isolation, fate, record.effects)
     }
     end(truth, fate, world, node, record.kind, report)
   }
@@ -135,7 +134,7 @@ export function watchTransactions(truth: Truth, world: WorldView, node: NodeView
   for (const tx of memory.touched) {
     const transaction = memory.deals[tx]
     if (transaction !== undefined) watchPromises(truth, world, transaction, report)
-    const known = memory.requests[requestOf(tx)]
+    const known = transaction === undefined ? memory.requests[requestOf(tx)] : undefined
     // A saga is counted when its end is on a log.
     if ((transaction === undefined && known?.tx !== tx) || truth.sagas[tx] !== undefined) continue
     // Its beginning is seen by all; what is not known any more was over long ago.
@@ -143,9 +142,7 @@ export function watchTransactions(truth: Truth, world: WorldView, node: NodeView
       continue
     const fate = fateOf(truth, tx, world.nowUs)
     if (transaction !== undefined && transaction.parts.length > 0 && fate.writers.length === 0)
-      fate.writers = transaction.parts
-        .filter(({ ops }) => ops.some(({ kind }) => kind === 'add'))
-        .map(({ site }) => site)
+      fate.writers = writersOf(transaction.parts)
     const outcome =
       transaction === undefined ? known!.outcome : transaction.phase === 'tells' ? transaction.outcome : null
     if (outcome === null) continue

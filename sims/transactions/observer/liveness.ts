@@ -5,9 +5,9 @@ import type { NodeView, Report, WorldView } from '../../../src/engine/observer.t
 import { atFarthest } from '../../../src/sim/commonSettings.ts'
 import type { TransactionSettings } from '../settings.ts'
 import type { Memory } from '../state.ts'
-import { isProvider, isSagaIn, isSite, settingsOf } from '../state.ts'
+import { isSagaIn, isSite, settingsOf } from '../state.ts'
 import { checkStuck, isMoney, totalMoney } from './sagas.ts'
-import type { Truth } from './truth.ts'
+import { openSpans, type Span, type Truth } from './truth.ts'
 
 const LOOK_EVERY_US = 100_000
 const SLACK_US = 1_000_000
@@ -28,7 +28,7 @@ export function checkLiveness(truth: Truth, world: WorldView, report: Report): v
   if (world.nowUs < truth.nextLookUs) return
   truth.nextLookUs = world.nowUs + LOOK_EVERY_US
   const settings = settingsOf(atFarthest(world))
-  const sinceUs = world.nowUs - calmUs(settings, world.nodes.some(isProvider))
+  const sinceUs = world.nowUs - calmUs(settings, truth.hasProvider)
   if (world.faults.length > 0 || world.disturbedUs > sinceUs || settings.lossProbability > 0) return
   for (const node of world.nodes) checkNode(truth, node, sinceUs, report)
   if (settings.undoFails === 0) checkStuck(truth, sinceUs, report)
@@ -56,10 +56,9 @@ function isIdle({ tasks, deals, errands, holds, sagas, outbox }: Memory): boolea
 function checkNode(truth: Truth, node: NodeView, sinceUs: number, report: Report): void {
   if (!isSite(node) || node.memory === null) return
   const { tasks, deals }: Memory = node.memory
-  const open = Object.values(truth.open).find(
-    (span) => span.node === node.id && span.fromUs < sinceUs && tasks[span.tx],
-  )
-  if (open !== undefined) report.violate('ac5', node.id, open.tx)
+  const isOverdue = ({ tx, fromUs }: Span) => fromUs < sinceUs && tasks[tx] !== undefined
+  if (Object.values(truth.open[node.id]!).some((spans) => spans.some(isOverdue)))
+    report.violate('ac5', node.id, openSpans(truth, node.id).find(isOverdue)!.tx)
   const transaction = Object.values(deals).find(({ tx }) => (truth.fates[tx]?.sinceUs ?? sinceUs) < sinceUs)
   if (transaction !== undefined) report.violate('ac5', node.id, transaction.tx)
 }

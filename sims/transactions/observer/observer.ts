@@ -11,7 +11,7 @@ import { freshIsolation, watchSight } from './isolation.ts'
 import { checkLiveness } from './liveness.ts'
 import { watchBooks, watchProvider } from './payments.ts'
 import { onDown, watchTasks } from './spans.ts'
-import { type NodeMemo, oversold, type Truth } from './truth.ts'
+import { type NodeMemo, openSpans, oversold, type Truth } from './truth.ts'
 
 export const observer: Observer<Truth> = {
   start: (nodes) => ({
@@ -19,34 +19,33 @@ export const observer: Observer<Truth> = {
       isSite(node) ? { up: false, log: (node.disk as Disk).log.length, steps: [], accepting: [] } : null,
     ),
     clients: nodes.map(({ process }) => (process === 'client' ? { finished: -1 } : null)),
-    ...{
-      fates: {},
-      names: [],
-      begun: 0,
-      sagas: {},
-      sagaNames: [],
-      longestHalfUs: 0,
-      done: {},
-      initial: rowsOf(nodes),
-      open: {},
-      past: [],
-      logged: [],
-      isolation: freshIsolation(),
-    },
+    fates: {},
+    names: [],
+    begun: 0,
+    sagas: {},
+    sagaNames: [],
+    longestHalfUs: 0,
+    done: {},
+    initial: rowsOf(nodes),
+    open: Object.fromEntries(nodes.filter(isSite).map(({ id }) => [id, {}])),
+    spans: 0,
+    past: [],
+    logged: [],
+    isolation: freshIsolation(),
     spent: { waits: 0, locks: 0, doubts: 0, unknown: 0 },
     longestUs: { waits: 0, locks: 0, doubts: 0, unknown: 0 },
-    ...{ hasProvider: nodes.some(isProvider), charged: {}, doubleCharges: 0 },
-    ...{
-      committed: 0,
-      aborted: 0,
-      parted: 0,
-      conflicts: 0,
-      sold: 0,
-      records: 0,
-      forced: 0,
-      nextLookUs: 0,
-      wrong: [],
-    },
+    hasProvider: nodes.some(isProvider),
+    charged: {},
+    doubleCharges: 0,
+    committed: 0,
+    aborted: 0,
+    parted: 0,
+    conflicts: 0,
+    sold: 0,
+    records: 0,
+    forced: 0,
+    nextLookUs: 0,
+    wrong: [],
   }),
 
   after(truth, world, node, report) {
@@ -85,10 +84,10 @@ function watchSite(truth: Truth, world: WorldView, node: NodeView, memo: NodeMem
 }
 
 /** Of a site that has just started. */
-function underWay({ open }: Truth, { id, memory }: NodeView): readonly string[] {
+function underWay(truth: Truth, { id, memory }: NodeView): readonly string[] {
   const { tasks, errands }: Memory = memory
-  const unknown = Object.values(open)
-    .filter(({ node, kind }) => node === id && kind === 'unknown')
+  const unknown = openSpans(truth, id)
+    .filter(({ kind }) => kind === 'unknown')
     .map(({ tx }) => tx)
   return [...new Set([...Object.keys(tasks), ...Object.keys(errands), ...unknown])]
 }

@@ -6,37 +6,32 @@ import { keysOf } from '../site/rows.ts'
 import { opsOf } from '../site/step.ts'
 import type { Disk, Memory, PendingStep, Task } from '../state.ts'
 import { openCharges } from './payments.ts'
-import type { Span, SpanKind, Truth } from './truth.ts'
+import { openSpans, type Span, type SpanKind, type Truth } from './truth.ts'
 
 const MOST_PAST = 300
 
 /** What changed for the transactions that this event touched. */
 export function watchTasks(truth: Truth, node: NodeView, touched: readonly string[], nowUs: number): void {
   const memory: Memory = node.memory
+  const open = truth.open[node.id]!
   for (const tx of touched) {
     const task = memory.tasks[tx]
     const pendingStep = memory.errands[tx]
     const kinds =
       task !== undefined ? kindsOf(task) : pendingStep !== undefined ? kindsOfPendingStep(pendingStep) : []
     const wanted = memory.holds[tx]?.isUnknown === true ? [...kinds, 'unknown' as const] : kinds
-    for (const span of spansOf(truth, node.id, tx)) if (!wanted.includes(span.kind)) close(truth, span, nowUs)
+    const spans = open[tx] ?? []
+    if (spans.length === wanted.length && spans.every(({ kind }) => wanted.includes(kind))) continue
+    for (const span of spans) if (!wanted.includes(span.kind)) close(truth, span, nowUs)
     const ops = task?.ops ?? (pendingStep === undefined ? [] : opsOf(pendingStep.message))
     for (const kind of wanted)
-      if (truth.open[spanName(kind, node.id, tx)] === undefined)
+      if (!spans.some((span) => span.kind === kind))
         begin(truth, node.id, tx, kind, kind === 'unknown' ? 1 : keysOf(ops).length, nowUs)
   }
 }
 
+/** The order in which one follows another, and in which those of a transaction at a node are kept. */
 const KINDS: readonly SpanKind[] = ['waits', 'locks', 'doubts', 'unknown']
-
-/** What lasts for a transaction at a node, in the order in which one follows another. */
-function spansOf({ open }: Truth, node: string, tx: string): readonly Span[] {
-  return KINDS.flatMap((kind) => open[spanName(kind, node, tx)] ?? [])
-}
-
-function spanName(kind: SpanKind, node: string, tx: string): string {
-  return `${kind} ${node} ${tx}`
-}
 
 /** While a provider is asked no row is locked. */
 function kindsOfPendingStep({ phase, payment }: PendingStep): readonly SpanKind[] {
@@ -51,12 +46,20 @@ function kindsOf({ phase, effects, versions }: Task): readonly SpanKind[] {
 }
 
 function begin(truth: Truth, node: string, tx: string, kind: SpanKind, rows: number, nowUs: number): void {
-  truth.open[spanName(kind, node, tx)] = { node, tx, kind, rows, fromUs: nowUs, untilUs: -1 }
+  const open = truth.open[node]!
+  const spans = open[tx] ?? []
+  const span: Span = { nth: truth.spans++, node, tx, kind, rows, fromUs: nowUs, untilUs: -1 }
+  const place = spans.findIndex((other) => KINDS.indexOf(other.kind) > KINDS.indexOf(kind))
+  open[tx] = place < 0 ? [...spans, span] : [...spans.slice(0, place), span, ...spans.slice(place)]
 }
 
 function close(truth: Truth, span: Span, nowUs: number): void {
-  delete truth.open[spanName(span.kind, span.node, span.tx)]
-  truth.past.push({ ...span, untilUs: nowUs })
+  const open = truth.open[span.node]!
+  const spans = open[span.tx]!
+  if (spans.length === 1) delete open[span.tx]
+  else open[span.tx] = spans.filter((other) => other !== span)
+  span.untilUs = nowUs
+  truth.past.push(span)
   if (truth.past.length > MOST_PAST) truth.past.shift()
   truth.spent[span.kind] += span.rows * (nowUs - span.fromUs)
   truth.longestUs[span.kind] = Math.max(truth.longestUs[span.kind], nowUs - span.fromUs)
@@ -68,13 +71,13 @@ function close(truth: Truth, span: Span, nowUs: number): void {
  */
 export function onDown(truth: Truth, node: NodeView, nowUs: number): void {
   const promised = openPromises(node.disk)
-  const open = Object.values(truth.open).filter((one) => one.node === node.id)
+  const open = openSpans(truth, node.id)
   const charging = openCharges(node.disk.log)
   const stands = ({ tx, kind }: Span) =>
     kind === 'unknown' ? charging.includes(tx) : promised[tx] !== undefined
   for (const span of open) if (!stands(span)) close(truth, span, nowUs)
   for (const tx of charging)
-    if (truth.open[spanName('unknown', node.id, tx)] === undefined)
+    if (!open.some((span) => span.tx === tx && span.kind === 'unknown'))
       begin(truth, node.id, tx, 'unknown', 1, nowUs)
   for (const tx of Object.keys(promised))
     if (!open.some((span) => span.tx === tx))
@@ -98,7 +101,7 @@ export function longestOf(
   kind: SpanKind,
   nowUs: number,
 ): { readonly us: number; readonly isOpen: boolean } {
-  const open = Object.values(truth.open).filter((span) => span.kind === kind)
+  const open = openSpans(truth).filter((span) => span.kind === kind)
   const openUs = Math.max(0, ...open.map(({ fromUs }) => nowUs - fromUs))
   const overUs = truth.longestUs[kind]
   return openUs > overUs ? { us: openUs, isOpen: true } : { us: overUs, isOpen: false }
@@ -106,7 +109,7 @@ export function longestOf(
 
 /** Of all spans of a kind, over or not, times the rows concerned. */
 export function spentUs(truth: Truth, kind: SpanKind, nowUs: number): number {
-  return Object.values(truth.open)
+  return openSpans(truth)
     .filter((span) => span.kind === kind)
     .reduce((sum, { rows, fromUs }) => sum + rows * (nowUs - fromUs), truth.spent[kind])
 }

@@ -7,13 +7,15 @@ import type { Choice, Part } from '../messages.ts'
 import type { Standing } from '../payment/providerMessages.ts'
 import { ITEM } from '../requests.ts'
 import type { AcceptorRecord, LogRecord, Outcome, StepRecord } from '../state.ts'
-import { forget, type Isolation } from './isolation.ts'
+import { forget, type Isolation, suspect } from './isolation.ts'
 
 /** One transaction, as seen from outside. */
 export interface Fate {
   readonly tx: string
   /** The how many-th to begin. */
   readonly nth: number
+  /** The how many-th to commit; -1 before. */
+  commitRank: number
   /** Sites that were to change something; empty until known. */
   writers: readonly NodeId[]
   /** Who voted yes, in whatever life. */
@@ -49,6 +51,8 @@ export type SpanKind = 'waits' | 'locks' | 'doubts' | 'unknown'
  * of a charge was unknown to it.
  */
 export interface Span {
+  /** The how many-th to begin. */
+  readonly nth: number
   readonly node: NodeId
   readonly tx: string
   readonly kind: SpanKind
@@ -115,8 +119,9 @@ export interface Truth {
   done: Record<string, string>
   /** What rows held at the start. */
   initial: Readonly<Record<string, number>>
-  /** Those that last, by kind, node and transaction. */
-  open: Record<string, Span>
+  /** Those that last, by node and transaction. */
+  open: Record<NodeId, Record<string, Span[]>>
+  spans: number
   past: Span[]
   isolation: Isolation
   /** The latest records of all logs. */
@@ -153,7 +158,7 @@ function isOver({ coordinator, writers, ended }: Fate): boolean {
 
 /** Committed at one site and aborted at another: that stays so. */
 export function isParted({ writers, ended }: Fate): boolean {
-  return ['commit', 'abort'].every((outcome) => writers.some((site) => ended[site] === outcome))
+  return writers.some((site) => ended[site] === 'abort') && writers.some((site) => ended[site] === 'commit')
 }
 
 export function fateOf(truth: Truth, tx: string, nowUs: number): Fate {
@@ -162,6 +167,7 @@ export function fateOf(truth: Truth, tx: string, nowUs: number): Fate {
   const fate: Fate = {
     tx,
     nth: truth.begun++,
+    commitRank: -1,
     writers: [],
     yes: {},
     ended: {},
@@ -174,6 +180,8 @@ export function fateOf(truth: Truth, tx: string, nowUs: number): Fate {
   }
   truth.fates[tx] = fate
   truth.names.push(tx)
+  // It may have been forgotten, and with it its first place in the order of commits.
+  if (truth.done[requestOf(tx)] !== undefined) suspect(truth.isolation, fate)
   while (truth.names.length > MOST_FATES && isOver(truth.fates[truth.names[0]!]!)) {
     const oldest = truth.names.shift()!
     delete truth.fates[oldest]
@@ -182,9 +190,16 @@ export function fateOf(truth: Truth, tx: string, nowUs: number): Fate {
   return fate
 }
 
+/** Those that last, at one node or at all, the oldest first. */
+export function openSpans({ open }: Truth, node?: NodeId): readonly Span[] {
+  const nodes = node === undefined ? Object.values(open) : [open[node] ?? {}]
+  return nodes.flatMap((byTx) => Object.values(byTx).flat()).sort((a, b) => a.nth - b.nth)
+}
+
 /** What a client called it: a coordinator that begins a request anew adds to the name. */
 export function requestOf(tx: string): string {
-  return tx.split(/[@+]/)[0]!
+  for (let i = 0; i < tx.length; i++) if (tx[i] === '@' || tx[i] === '+') return tx.slice(0, i)
+  return tx
 }
 
 /** Orders that were told that they have an item, beyond the items there were. */

@@ -32,7 +32,10 @@ export function freshDeadlines(): Deadlines {
 export function appoint(memory: Memory, appointment: Appointment): void {
   const { agenda } = memory
   if (agenda.appointments.length >= agenda.most) tidy(memory)
-  agenda.appointments.splice(placeAfter(agenda.appointments, appointment.atUs), 0, appointment)
+  const { appointments } = agenda
+  const place = placeAfter(appointments, appointment.atUs)
+  if (place === appointments.length) appointments.push(appointment)
+  else appointments.splice(place, 0, appointment)
 }
 
 /** What was found in the log has dates that are in no agenda yet. */

@@ -32,8 +32,11 @@ export function isOpen(table: LockTable, key: string, mode: Mode): boolean {
 
 /** True if it is granted at once. */
 export function acquire(table: LockTable, key: string, lock: Lock): boolean {
-  table[key] ??= { holders: [], queue: [] }
   const row = table[key]
+  if (row === undefined) {
+    table[key] = { holders: [lock], queue: [] }
+    return true
+  }
   const isGranted = isOpen(table, key, lock.mode)
   ;(isGranted ? row.holders : row.queue).push(lock)
   return isGranted
@@ -50,24 +53,25 @@ export function release(
   nowUs: number,
   only?: Mode,
 ): readonly string[] {
-  const granted: Record<string, readonly string[]> = {}
+  const granted: { readonly key: string; readonly lucky: readonly string[] }[] = []
   for (const key of keys) {
     const row = table[key]
     if (row === undefined || !(takeOut(row.holders, tx, only) || takeOut(row.queue, tx, only))) continue
     const lucky = grantNext(row, nowUs)
-    if (lucky.length > 0) granted[key] = lucky
+    if (lucky.length > 0) granted.push({ key, lucky })
     if (row.holders.length === 0) delete table[key]
   }
-  const passedOn = Object.keys(granted)
-  const inOrder = passedOn.length < 2 ? passedOn : Object.keys(table)
-  return inOrder.flatMap((key) => granted[key] ?? [])
+  if (granted.length < 2) return granted[0]?.lucky ?? []
+  const order = Object.keys(table)
+  return granted.sort((a, b) => order.indexOf(a.key) - order.indexOf(b.key)).flatMap(({ lucky }) => lucky)
 }
 
 /** A transaction asks for a row once: it holds it or waits for it, and not both. */
 function takeOut(locks: Lock[], tx: string, only: Mode | undefined): boolean {
   const place = locks.findIndex((lock) => lock.tx === tx)
   if (place < 0 || (only !== undefined && locks[place]!.mode !== only)) return false
-  locks.splice(place, 1)
+  if (place === 0) locks.shift()
+  else locks.splice(place, 1)
   return true
 }
 

@@ -6,6 +6,7 @@ import type { Effect, Row, SiteCtx, State } from '../state.ts'
 import { release } from './locks.ts'
 
 export function keysOf(ops: readonly Op[]): readonly string[] {
+  if (ops.length === 1) return [ops[0]!.key]
   const keys: string[] = []
   for (const { key } of ops) if (!keys.includes(key)) keys.push(key)
   return keys
@@ -23,19 +24,21 @@ export function effectsOf(
   sign: 1 | -1,
   isMarked = true,
 ): readonly Effect[] {
-  const now: Record<string, number> = {}
-  const holders: Record<string, string> = {}
+  const effects: Effect[] = []
   for (const op of ops) {
     if (op.kind === 'read') continue
     const { key, kind, add } = op
-    now[key] ??= valueIn(state, key)
-    holders[key] ??= state.memory.rows[key]?.holder ?? ''
-    if (kind === 'add' || (kind === 'set' && sign < 0)) now[key] += sign * add
-    else if (kind === 'set') now[key] = (op.base ?? now[key]) + add
-    if (kind === 'hold') holders[key] = sign > 0 && isMarked ? tx : ''
-    if (kind === 'set') holders[key] = ''
+    const place = effects.findIndex((effect) => effect.key === key)
+    const before = place < 0 ? state.memory.rows[key] : effects[place]
+    let value = before?.value ?? 0
+    let holder = before?.holder ?? ''
+    if (kind === 'add' || (kind === 'set' && sign < 0)) value += sign * add
+    else if (kind === 'set') value = (op.base ?? value) + add
+    if (kind === 'hold') holder = sign > 0 && isMarked ? tx : ''
+    if (kind === 'set') holder = ''
+    effects[place < 0 ? effects.length : place] = effectOn(key, value, holder)
   }
-  return Object.keys(now).map((key) => effectOn(key, now[key]!, holders[key]!))
+  return effects
 }
 
 function effectOn(key: string, value: number, holder: string): Effect {

@@ -58,5 +58,7 @@ export function wakeAt({ memory }: State, dueUs: number, ctx: SiteCtx): void {
 }
 
 export function touch({ memory }: State, tx: string): void {
-  if (!memory.touched.includes(tx)) memory.touched.push(tx)
+  // Mostly it is the only one, and a push would make room for many.
+  if (memory.touched.length === 0) memory.touched = [tx]
+  else if (!memory.touched.includes(tx)) memory.touched.push(tx)
 }

@@ -7,7 +7,7 @@ import { count, duration, harm, type Metric, rowTime } from '../../../src/sim/me
 import { cardsOf, isAdrift } from '../observer/payments.ts'
 import { longestHalf } from '../observer/sagas.ts'
 import { longestOf, spentUs } from '../observer/spans.ts'
-import { oversold, type Truth } from '../observer/truth.ts'
+import { openSpans, oversold, type Truth } from '../observer/truth.ts'
 import { isAnswered } from '../requests.ts'
 import { isProvider, isSagaIn, settingsOf } from '../state.ts'
 
@@ -51,11 +51,11 @@ function longest(title: string, { us, isOpen }: { readonly us: number; readonly 
 
 /** What customers were charged against what is booked, and what nobody knows yet. */
 function chargeMetrics({ truth, nowUs, nodes }: PictureView): readonly Metric[] {
-  const { open, doubleCharges }: Truth = truth
+  const { doubleCharges }: Truth = truth
   const cards = cardsOf(truth, nodes)
   const sum = (of: 'paid' | 'booked') => cards.reduce((total, card) => total + card[of], 0)
   return [
-    count('charges unresolved', Object.values(open).filter(({ kind }) => kind === 'unknown').length),
+    count('charges unresolved', openSpans(truth).filter(({ kind }) => kind === 'unknown').length),
     harm('double charges', doubleCharges),
     { ...count('booked of what was charged', sum('booked'), sum('paid')), isBroken: isAdrift(truth, nodes) },
     longest('longest unresolved charge', longestOf(truth, 'unknown', nowUs)),

@@ -7,7 +7,7 @@ import { type DrawnNode, hueOf } from '../../../src/sim/picture.ts'
 import type { CellPicture, TablePicture, TableRowPicture } from '../../../src/sim/tablePicture.ts'
 import { counted, milliseconds } from '../../../src/sim/words.ts'
 import type { ClientMemory } from '../client.ts'
-import type { Truth } from '../observer/truth.ts'
+import { openSpans } from '../observer/truth.ts'
 import type { RaftDisk, RaftMemory } from '../raft.ts'
 import {
   type Disk,
@@ -55,8 +55,7 @@ function drawn(node: Node, view: PictureView): DrawnNode {
 function participantPicture(node: Node, view: PictureView): DrawnNode {
   const disk: Disk = node.disk
   const memory: Memory | null = node.memory
-  const { open }: Truth = view.truth
-  const doubted = Object.values(open).find((span) => span.node === node.id && span.kind === 'doubts')
+  const doubted = openSpans(view.truth, node.id).find((span) => span.kind === 'doubts')
   if (memory === null) {
     const caption = doubted === undefined ? 'crashed' : `crashed, in doubt about ${doubted.tx}`
     return { ...BARE, caption, hue: doubted === undefined ? null : hueOfName(doubted.tx) }

@@ -3,7 +3,7 @@
 
 import { describe, expect, test } from 'vitest'
 import { CALM, CRASH_POINTS, type CrashPoint } from '../../../sims/transactions/commit/crashPoints.ts'
-import type { Truth } from '../../../sims/transactions/observer/truth.ts'
+import { openSpans, type Truth } from '../../../sims/transactions/observer/truth.ts'
 import type { Memory } from '../../../sims/transactions/state.ts'
 import {
   ASKED_US,
@@ -185,8 +185,8 @@ describe.each(
     const late: string[] = []
     for (const { atUs, after } of momentsOf(bench))
       for (const node of acceptors) {
-        const { past, open } = runOf(bench, death(node, atUs, after, 2_000_000)).truth as Truth
-        for (const span of [...past, ...Object.values(open)])
+        const truth = runOf(bench, death(node, atUs, after, 2_000_000)).truth as Truth
+        for (const span of [...truth.past, ...openSpans(truth)])
           if (span.kind === 'doubts' && span.node !== node && doubtUs(span) > MOST_DOUBT_US)
             late.push(`${span.node} is in doubt when ${node} dies at ${atUs}+${after}`)
       }
