@@ -13,6 +13,19 @@ interface Count {
   readonly inTime: number
 }
 
+/** A measurement that is under way: where it began, and what the system could do then. */
+interface Stretch {
+  readonly from: Count
+  readonly system: string
+}
+
+/** How well a system served how many. */
+interface Baseline {
+  readonly share: number
+  readonly rate: number
+  readonly system: string
+}
+
 export interface Recovery {
   /** The last change from outside that was seen. */
   disturbedUs: number
@@ -20,7 +33,11 @@ export interface Recovery {
   from: Count
   system: string
   /** How it was before the first fault; null until something has been broken, or while that is no measure. */
-  before: { readonly share: number; readonly rate: number; readonly system: string } | null
+  before: Baseline | null
+  /** Since the last change; null while a fault is in force. */
+  faultless: Stretch | null
+  /** How it was between a change and a fault that came soon after, if all was well: it may have grown since `before`. */
+  lately: Baseline | null
   stage: 'calm' | 'disturbed' | 'measured'
 }
 
@@ -34,20 +51,27 @@ const S = 1_000_000
 const MEASURED_US = 3 * S
 /** Over less than this the share means little. */
 const LEAST_CALM_US = 2 * S
+/** A system has shown that it copes with a change when it has answered such a share for so long. */
+const COPES_SHARE = 0.9
+const COPES_US = 8 * S
 
 export function watched(world: WorldView): Recovery {
   const from = { atUs: 0, wanted: 0, inTime: 0 }
-  return { disturbedUs: world.disturbedUs, from, system: systemOf(world), before: null, stage: 'calm' }
+  return {
+    disturbedUs: world.disturbedUs,
+    from,
+    system: systemOf(world),
+    before: null,
+    faultless: null,
+    lately: null,
+    stage: 'calm',
+  }
 }
 
 /** Sees what has become of the users' requests; gives the failure when service has not come back. */
 export function recoveryAfter(recovery: Recovery, world: WorldView, users: NodeView): Failure | null {
   const { nowUs, disturbedUs, faults, settings } = world
-  if (disturbedUs !== recovery.disturbedUs) {
-    recovery.disturbedUs = disturbedUs
-    if (recovery.stage === 'calm') recovery.before = measured(recovery, world, users)
-    recovery.stage = 'disturbed'
-  }
+  if (disturbedUs !== recovery.disturbedUs) disturb(recovery, world, users)
   if (recovery.stage === 'calm' || faults.length > 0) return null
   const { recoveryUs } = settingsOf({ settings })
   if (nowUs < disturbedUs + recoveryUs) return null
@@ -60,12 +84,27 @@ export function recoveryAfter(recovery: Recovery, world: WorldView, users: NodeV
   return judged(recovery, world, users)
 }
 
+function disturb(recovery: Recovery, world: WorldView, users: NodeView): void {
+  const isFaulty = world.faults.length > 0
+  if (recovery.stage === 'calm') recovery.before = measured(recovery, world, users)
+  else if (isFaulty) recovery.lately ??= coped(recovery.faultless, world, users)
+  recovery.faultless = isFaulty ? null : { from: countOf(users, world.nowUs), system: systemOf(world) }
+  recovery.disturbedUs = world.disturbedUs
+  recovery.stage = 'disturbed'
+}
+
+function coped(stretch: Stretch | null, world: WorldView, users: NodeView): Baseline | null {
+  if (stretch === null || world.nowUs - stretch.from.atUs < COPES_US) return null
+  const baseline = measured(stretch, world, users)
+  return baseline !== null && baseline.share >= COPES_SHARE ? baseline : null
+}
+
 function countOf({ memory }: NodeView, atUs: number): Count {
   const { wanted, inTime }: UsersMemory = memory
   return { atUs, wanted, inTime }
 }
 
-function measured({ from, system }: Recovery, world: WorldView, users: NodeView): Recovery['before'] {
+function measured({ from, system }: Stretch, world: WorldView, users: NodeView): Baseline | null {
   const { atUs, wanted, inTime } = countOf(users, world.nowUs)
   if (atUs - from.atUs < LEAST_CALM_US || wanted === from.wanted) return null
   return {
@@ -78,15 +117,19 @@ function measured({ from, system }: Recovery, world: WorldView, users: NodeView)
 
 function judged(recovery: Recovery, world: WorldView, users: NodeView): Failure | null {
   const now = countOf(users, world.nowUs)
-  const { from, before, disturbedUs } = recovery
+  const { from, before, lately, disturbedUs } = recovery
   recovery.stage = 'calm'
   recovery.from = now
   recovery.system = systemOf(world)
-  if (before === null || before.system !== systemOf(world)) return null
+  recovery.lately = null
   const wanted = now.wanted - from.wanted
   const inTime = now.inTime - from.inTime
-  const isMore = wanted / (now.atUs - from.atUs) > before.rate * MOST_MORE
-  if (isMore || wanted === 0 || inTime >= (before.share * wanted) / 2) return null
+  const rate = wanted / (now.atUs - from.atUs)
+  const isFarBelow = (baseline: Baseline | null) =>
+    baseline?.system === recovery.system &&
+    rate <= baseline.rate * MOST_MORE &&
+    inTime < (baseline.share * wanted) / 2
+  if (wanted === 0 || ![before, lately].some(isFarBelow)) return null
   return { afterS: Math.round((now.atUs - disturbedUs) / S), inTime, wanted }
 }
 

@@ -29,10 +29,7 @@ test.each(EVERY_SIM.map((sim) => [sim.id, sim] as const))(
   300_000,
 )
 
-// Runs under load are slow, and the story of the cold cache shows its harm without a broken promise.
-const LINKED = SIMS.filter(({ id }) => id !== 'load')
-
-test.each(LINKED)('$id: where a switch links to a run, its promise breaks in that run', (sim) => {
+test.each(SIMS)('$id: where a switch links to a run, its promise breaks in that run', (sim) => {
   const harmless = sim.rules.filter(({ id, breaks }) => {
     const run = sim.scenarios.find((one) => one.isRetired !== true && switchesOf(one).includes(id))
     if (run === undefined) return false

@@ -54,7 +54,7 @@ export const coldCache = scenario({
   seed: '1',
   line: LINE,
   topology: boxes(LINE),
-  settings: {},
+  settings: { recoveryUs: 20 * S },
   rules: ['coldStart'],
   interventions: [
     plan('grown', GROWN, 'users to 150/s', ['users'], { rate: 150 }),
