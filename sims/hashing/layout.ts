@@ -74,10 +74,10 @@ export function placementOf(layout: Layout): Placement {
 
 /** The nodes that keep a key, the first one first. */
 export function ownersOf(layout: Layout, key: string): readonly NodeId[] {
-  const known = OWNERS.get(layout) ?? new Map<string, readonly NodeId[]>()
-  OWNERS.set(layout, known)
-  const owners = known.get(key) ?? placedOwners(layout, key)
-  known.set(key, owners)
+  const known = OWNERS.get(layout)?.get(key)
+  if (known !== undefined) return known
+  const owners = placedOwners(layout, key)
+  OWNERS.set(layout, (OWNERS.get(layout) ?? new Map<string, readonly NodeId[]>()).set(key, owners))
   return owners
 }
 

@@ -52,14 +52,18 @@ export const observer: Observer<Truth> = {
       forget(truth.levels, node.id)
       return
     }
-    truth.seen[node.id] ??= { passed: 0, places: 0, pools: [] }
-    const seen = truth.seen[node.id]!
+    const seen = truth.seen[node.id] ?? firstSeen(truth, node)
     if (node.process === 'users') afterUsers(truth, world, node, report)
     else if (node.process === 'scaler') afterScaler(truth.scalers, world, node, report)
     else if (!KEEPS_JOBS.has(node.process)) afterBox(truth, seen, node, report)
     const { calls }: ServiceMemory = node.memory
     for (let i = 0; i < calls.length; i++) afterCall(seen, world, node, i, report)
   },
+}
+
+function firstSeen({ seen }: Truth, { id }: NodeView): Seen {
+  seen[id] = { passed: 0, places: 0, pools: [] }
+  return seen[id]
 }
 
 function afterUsers(truth: Truth, world: WorldView, node: NodeView, report: Report): void {

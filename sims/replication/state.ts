@@ -181,7 +181,8 @@ export function readerOf({ members, shape }: Configuration): NodeId {
 export function membersAfter({ members, shape }: Configuration, id: NodeId): readonly NodeId[] {
   const place = members.indexOf(id)
   if (shape === 'chain') return place < 0 ? [] : members.slice(place + 1, place + 2)
-  return place === 0 ? members.slice(1) : []
+  // Copied first: a slice of a frozen list is slow, and this is asked at every answer of a backup.
+  return place === 0 ? [...members].slice(1) : []
 }
 
 /** Everyone it sends entries to: members, and from the primary or the tail also those who want to join. */

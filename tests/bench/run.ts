@@ -9,6 +9,8 @@ import * as bundle from './bundle.bench.ts'
 import * as check from './check.bench.ts'
 import * as diagram from './diagram.bench.ts'
 import * as engine from './engine.bench.ts'
+import * as futures from './futures.bench.ts'
+import * as growth from './growth.bench.ts'
 import * as isolation from './isolation.bench.ts'
 import * as load from './load.bench.ts'
 import type { Figure } from './measure.ts'
@@ -28,8 +30,10 @@ const BENCHES: Readonly<Record<string, { readonly measure: () => Measured }>> = 
   'raft-recorded': raft.recorded,
   'raft-checked': raft.checked,
   'raft-recorded-checked': raft.recordedAndChecked,
+  growth,
   timeline,
   load,
+  futures,
   check,
   isolation,
   transactions,

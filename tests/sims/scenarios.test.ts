@@ -1,4 +1,4 @@
-// A lesson never states what its run does not show: every claim of every scenario, on its seed and on 20 more; every
+// A lesson never states what its run does not show: every claim of every scenario, on its seed and on 1 to 20; every
 // beat on its own seed; every prediction's answer read off the run; and the same run by every way to its end.
 
 import { beforeAll, describe, expect, test } from 'vitest'
@@ -22,7 +22,9 @@ const all = EVERY_SIM.flatMap((sim) =>
 )
 
 function seedsOf(scenario: Scenario): readonly string[] {
-  return [scenario.seed, ...Array.from({ length: moreSeeds(scenario) }, (_, i) => String(i + 1))]
+  return [
+    ...new Set([scenario.seed, ...Array.from({ length: moreSeeds(scenario) }, (_, i) => String(i + 1))]),
+  ]
 }
 
 function moreSeeds({ sim }: Scenario): number {
@@ -63,7 +65,7 @@ describe.each(all)('%s', (_, sim, scenario) => {
     end = endOf(straight(specOf(sim, scenario, scenario.seed), scenario.durationUs))
   })
 
-  test(`its claims hold on its seed and ${moreSeeds(scenario)} more`, () => {
+  test(`its claims hold on its seed and on seeds 1 to ${moreSeeds(scenario)}`, () => {
     expect(scenario.claims.length).toBeGreaterThan(0)
     expect(seedsThatFail(sim, scenario, scenario.claims)).toEqual([])
   })

@@ -169,7 +169,12 @@ function learn(memory: CacheMemory, m: Answer, ctx: LoadCtx): void {
   const found = foundIn(m)
   const { key, writes = false, askedUs = 0 } = m
   if (found === null || key === undefined || askedUs < memory.sinceUs) return
-  const entry = { ...found, tookUs: ctx.now() - askedUs, isUnsaved: false }
+  const entry = {
+    version: found.version,
+    asOfUs: found.asOfUs,
+    tookUs: ctx.now() - askedUs,
+    isUnsaved: false,
+  }
   if (writes) return hearOfWrite(memory, key, entry, ctx)
   if (find(memory.tries, m.c) === null) {
     if (ctx.broken.coldStart === true) return

@@ -13,6 +13,7 @@ import { emptyFifo, type Fifo, lengthOf, push, takeNewest, takeOldest } from '..
 import { addJob, inside, jobOf, noJobs, removeJob } from '../parts/jobs.ts'
 import type { Decision } from '../parts/limiter.ts'
 import { isCountedElsewhere, type Limits, letIn, noLimits, whoseLimit } from '../parts/limits.ts'
+import { merged } from '../parts/merged.ts'
 import type { Ask, Check, LoadMessage, Why } from '../parts/messages.ts'
 import { employ, hire, rehire, release, timerOf, type Workers, workerOf, workUs } from '../parts/work.ts'
 import { type BoxPlan, boxPlan } from '../plan.ts'
@@ -90,7 +91,7 @@ export function serving<Memory extends ServiceMemory>(
         failed: 0,
         expired: 0,
       }
-      return { ...memory, ...besides(disk, ctx) } as Memory
+      return merged(memory, besides(disk, ctx)) as Memory
     },
 
     onMessage({ memory }, from, message, ctx) {

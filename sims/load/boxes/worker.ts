@@ -153,7 +153,7 @@ function onGiven({ sources }: WorkerMemory, from: NodeId, { n, job }: Given, ctx
 
 /** From here on it is a request like others, but one for which nobody waits. */
 function asRequest(given: Given): LoadMessage {
-  return { ...given, type: 'Ask', c: 0, leftUs: 0 }
+  return Object.assign({}, given, { type: 'Ask', c: 0, leftUs: 0 } as const)
 }
 
 function begin(memory: WorkerMemory, at: number, ctx: LoadCtx): void {

@@ -11,7 +11,17 @@ import { boxPlan, type CallPlan } from '../plan.ts'
 import { type Breaker, judge, lets } from './breaker.ts'
 import { choose } from './choose.ts'
 import { ended } from './health.ts'
-import { A_TOKEN, type Call, check, type LoadCtx, MOST_TOKENS, plansOf, refresh, sweepNow } from './known.ts'
+import {
+  A_TOKEN,
+  type Call,
+  check,
+  type LoadCtx,
+  MOST_TOKENS,
+  type Plans,
+  plansOf,
+  refresh,
+  sweepNow,
+} from './known.ts'
 import { close, find, isFull, open, type Tries, type Try } from './tries.ts'
 
 export interface Asker {
@@ -41,25 +51,28 @@ export function goOn<Memory extends Asker>(
   const { calls, jobs } = memory
   const job = jobs.list[at]!
   const plans = plansOf(ctx)
-  while (job.why === '' && job.open === 0) {
-    job.step++
-    let isLast = true
-    // Counted first, so that a call that ends at once does not end the step.
-    for (const { box } of calls) {
-      const { step, share } = plans[box]!
-      if (step === job.step && needs(job, box, share)) job.open++
-      if (step >= job.step) isLast = false
-    }
-    if (isLast) break
-    if (job.open === 0) continue
-    const { step } = job
-    calls.forEach(({ box }, i) => {
-      const plan = plans[box]!
-      if (plan.step === step && needs(job, box, plan.share)) ask(memory, i, at, 1, ctx, done)
-    })
-    return
+  if (job.why !== '' || job.open !== 0 || !beginsStep(job, calls, plans)) return done(memory, at, ctx)
+  const { step } = job
+  for (let i = 0; i < calls.length; i++) {
+    const { box } = calls[i]!
+    const plan = plans[box]!
+    if (plan.step === step && needs(job, box, plan.share)) ask(memory, i, at, 1, ctx, done)
   }
-  done(memory, at, ctx)
+}
+
+/**
+ * Moves a job to the next step of which it needs a call; false if there is none. Its calls are counted before any is made, so
+ * that one that ends at once does not end the step.
+ */
+function beginsStep(job: Job, calls: readonly Call[], plans: Plans): boolean {
+  job.step++
+  let hasMore = false
+  for (const { box } of calls) {
+    const { step, share } = plans[box]!
+    if (step === job.step && needs(job, box, share)) job.open++
+    if (step >= job.step) hasMore = true
+  }
+  return job.open > 0 || (hasMore && beginsStep(job, calls, plans))
 }
 
 /** A request that needs a box needs it whenever it is tried again, too. */
@@ -120,7 +133,7 @@ function send(
   const plain: Ask = { type: 'Ask', n: job.n, c, try: nth, size: job.size, leftUs }
   const request = askAbout(plain, job.about, nowUs)
   const counted = plan.counts && job.from !== null ? toCount(boxPlan(ctx), job.about, job.from) : null
-  ctx.send(plan.to[server]!, counted === null ? request : { ...request, ...counted })
+  ctx.send(plan.to[server]!, counted === null ? request : Object.assign({}, request, counted))
   return c
 }
 
@@ -316,11 +329,11 @@ export function onCallTimer<Memory extends Asker>(
       timeOut(memory, call, ctx, done)
       return true
     }
-    if (timer === `check ${call.box}`) {
+    if (timer.startsWith('check ') && timer === `check ${call.box}`) {
       check(call, ctx)
       return true
     }
-    if (timer === `sweep ${call.box}`) {
+    if (timer.startsWith('sweep ') && timer === `sweep ${call.box}`) {
       sweepNow(call, ctx)
       return true
     }

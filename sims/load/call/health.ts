@@ -45,7 +45,7 @@ function isWell({ isDown, outUntilUs }: Health): boolean {
 
 /** Indices of those who may be asked. */
 export function usableOf(servers: readonly Health[], panic: number, trustsChecks: boolean): number[] {
-  const all = servers.flatMap(({ isOff }, i) => (isOff ? [] : [i]))
+  const all = servers.map((_, i) => i).filter((i) => !servers[i]!.isOff)
   const well = all.filter((i) => isWell(servers[i]!))
   return well.length < panic * all.length && !trustsChecks ? all : well
 }

@@ -46,7 +46,7 @@ export const A_TOKEN = 1000
 /** Envoy looks for those whose time is over this often. */
 const SWEEP_US = 10_000_000
 
-type Plans = Readonly<Record<string, CallPlan>>
+export type Plans = Readonly<Record<string, CallPlan>>
 
 export function plansOf(ctx: LoadCtx): Plans {
   return ctx.plan.calls as unknown as Plans

@@ -60,12 +60,13 @@ export function askAbout(ask: Ask, about: About | null, nowUs: number): Ask {
   const { writes = false } = about
   const asked = key === undefined ? ask : { type, n, c, try: nth, size, leftUs, key, writes, askedUs: nowUs }
   if (user === undefined && job === undefined && jobs === undefined) return asked
-  return {
-    ...asked,
-    ...(user !== undefined && { user }),
-    ...(job !== undefined && { job }),
-    ...(jobs !== undefined && { jobs }),
-  }
+  return Object.assign(
+    {},
+    asked,
+    user !== undefined && { user },
+    job !== undefined && { job },
+    jobs !== undefined && { jobs },
+  )
 }
 
 /** A request that is done. */

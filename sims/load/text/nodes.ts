@@ -6,6 +6,7 @@ import { distanceBetween, distancesProblem, locatedIn } from '../../../src/sim/c
 import type { Result } from '../../../src/sim/result.ts'
 import type { ScenarioNode } from '../../../src/sim/scenario.ts'
 import { type Box, type Mention, readTopology, type Span, type Topology } from '../../../src/sim/topology.ts'
+import { merged } from '../parts/merged.ts'
 import {
   CALL_DEFAULTS,
   COMMIT_US,
@@ -168,7 +169,8 @@ function planOf(
     // Each of several stores, or caches, has keys of its own.
     const choose = KEEPING.has(kinds.get(mention.box)!) ? 'key' : CALL_DEFAULTS.choose
     const wire = { ...CALL_DEFAULTS, choose, ...asks, ...fields('asked') }
-    if (mention.by === box.name) calls[mention.box] = { ...wire, to: idsAt(mention.box), step: mention.step }
+    if (mention.by === box.name)
+      calls[mention.box] = merged(wire, { to: idsAt(mention.box), step: mention.step })
     else if (mention.box === box.name && mention.by !== null && kinds.get(mention.by) === 'queue') {
       const { commitUs = COMMIT_US, ...take } = fields('takes')
       const from = idsAt(mention.by)

@@ -3,6 +3,10 @@
 import type { Command } from '../../sim/engineTypes.ts'
 import { percentile } from '../../sim/metric.ts'
 
+export const FUTURES = 200
+/** How long a future is, unless its system says otherwise. */
+export const HORIZON_US = 5_000_000
+
 /** What came of one future. */
 export interface Future {
   readonly number: number

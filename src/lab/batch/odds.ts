@@ -17,6 +17,8 @@ export interface OddsJob {
   readonly horizonUs: number
 }
 
+const NEVER_LED = { leader: null, leaderlessUs: null }
+
 /** Runs any future of a moment. The moment itself is computed once. */
 export class Odds {
   private readonly sim: Sim
@@ -50,7 +52,8 @@ export class Odds {
   future(number: number): Future {
     const roll = { id: 'dice', ...this.place, do: otherDice(number) }
     const interventions = [...this.spec.interventions, roll]
-    const trace = this.trace.fork(this.trace.rows)
+    // Only who led is read off a trace, and recording takes time.
+    const trace = this.sim.leadership === undefined ? null : this.trace.fork(this.trace.rows)
     const world = createWorld({ ...this.spec, interventions }, { trace })
     world.restore(this.moment)
     const ending = this.endingOf(world)
@@ -58,7 +61,7 @@ export class Odds {
     return {
       number,
       ending: ending(),
-      ...this.led(world, trace, interventions),
+      ...(trace === null ? NEVER_LED : this.led(world, trace, interventions)),
       wrong: this.wrongIn(world) - this.wrong,
       broken: world.violations.slice(this.moment.violations.length).map(({ invariant }) => invariant),
     }
@@ -83,7 +86,7 @@ export class Odds {
     const chronicle = this.chronicle.fork(trace, interventions, this.trace.rows)
     chronicle.catchUp()
     const reigns = reignsIn(this.sim, chronicle, interventions, world.nodes)
-    if (reigns === null) return { leader: null, leaderlessUs: null }
+    if (reigns === null) return NEVER_LED
     return {
       leader: leaderAt(reigns, this.untilUs),
       leaderlessUs: leaderlessUs(reigns, this.fromUs, this.untilUs),

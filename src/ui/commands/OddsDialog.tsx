@@ -2,14 +2,18 @@
 
 import { useEffect, useState } from 'react'
 import { askOdds } from '../../lab/batch/askOdds.ts'
-import { type Future, type OddsPicture, oddsOf, otherDice } from '../../lab/batch/futures.ts'
+import {
+  FUTURES,
+  type Future,
+  HORIZON_US,
+  type OddsPicture,
+  oddsOf,
+  otherDice,
+} from '../../lab/batch/futures.ts'
 import { milliseconds } from '../figures/shared/time.ts'
 import { isCurtained } from '../hooks/player.ts'
 import { useLab, useWorkspace } from '../hooks/workspace.ts'
 import { DialogFrame } from './Frame.tsx'
-
-const FUTURES = 200
-const HORIZON_US = 5_000_000
 
 export function OddsDialog() {
   const { futures, isDone, problem, again } = useFutures()
