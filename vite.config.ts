@@ -1,10 +1,12 @@
 // Builds the page (relative paths, so that it runs from any folder of a static host) and configures the unit tests.
 import { createHash } from 'node:crypto'
 import { availableParallelism } from 'node:os'
-import type { Plugin } from 'vite'
+import type { Plugin, Rolldown } from 'vite'
 import { defineConfig } from 'vitest/config'
 import { OLDEST } from './oldest.ts'
 import { HOME } from './src/app/home.ts'
+
+const HOME_SYSTEM = HOME.split('/')[0]!
 
 type Bundle = Parameters<Extract<Plugin['generateBundle'], (...args: never) => unknown>>[1]
 
@@ -46,12 +48,11 @@ function ahead(bundle: Bundle): string {
       return system === undefined ? [] : [[system, [name, ...importedBy(bundle[name]!)]]]
     }),
   )
-  const home = HOME.split('/')[0]!
-  if (worker === undefined || systems[home] === undefined)
+  if (worker === undefined || systems[HOME_SYSTEM] === undefined)
     throw new Error('The page has no worker, or no system to open')
   return `{
       const systems = ${JSON.stringify(systems)}
-      for (const href of new Set(['${worker}', ...(systems[location.hash.split(/[/?]/)[1]] || systems.${home})]))
+      for (const href of new Set(['${worker}', ...(systems[location.hash.split(/[/?]/)[1]] || systems.${HOME_SYSTEM})]))
         document.head.append(Object.assign(document.createElement('link'), { rel: 'modulepreload', crossOrigin: '', href }))
     }`
 }
@@ -66,6 +67,25 @@ const together = {
   groups: [
     { name: 'start', tags: ['$initial' as const], test: (id: string) => !id.endsWith('/app/offline.ts') },
   ],
+}
+
+/**
+ * The system that opens first is one file, and what it shares with the others comes with the worker. By itself the bundler
+ * makes ten files of them, which pack worse.
+ */
+const homeTogether = {
+  includeDependenciesRecursively: false,
+  groups: [{ name: fileInWorker }],
+}
+
+function fileInWorker(id: string, graph: Rolldown.ChunkingContext): string | null {
+  const needing = new Set([id])
+  for (const each of needing)
+    for (const importer of graph.getModuleInfo(each)?.importers ?? []) needing.add(importer)
+  const isNeededBy = (path: string) => [...needing].some((each) => each.endsWith(path))
+  if (isNeededBy('/src/app/worker.ts')) return 'start'
+  if (!isNeededBy(`/sims/${HOME_SYSTEM}/sim.ts`)) return null
+  return id.includes(`/sims/${HOME_SYSTEM}/`) ? `system-${HOME_SYSTEM}` : 'start'
 }
 
 const target = Object.entries(OLDEST).map(([browser, version]) => `${browser}${version}`)
@@ -83,6 +103,8 @@ export default defineConfig({
       // A service worker has no say over folders above its own.
       output: {
         entryFileNames: ({ name }) => (name === 'offline' ? 'offline.js' : 'assets/[name]-[hash].js'),
+        // The first file names all the others: short names keep it small.
+        chunkFileNames: 'assets/[hash].js',
         codeSplitting: together,
       },
     },
@@ -91,7 +113,7 @@ export default defineConfig({
     format: 'es',
     rolldownOptions: {
       output: {
-        codeSplitting: together,
+        codeSplitting: homeTogether,
         chunkFileNames: ({ facadeModuleId }) => {
           const system = /\/sims\/(\w+)\/sim\.ts$/.exec(facadeModuleId ?? '')?.[1]
           return `assets/${system === undefined ? '[name]' : `system-${system}`}-[hash].js`

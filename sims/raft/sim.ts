@@ -18,11 +18,10 @@ import { invariants } from './promises.ts'
 import { raft } from './raft.ts'
 import { rules } from './rules.ts'
 import { topology, withSpares } from './scenarios/cluster.ts'
-import { scenarios } from './scenarios/index.ts'
+import { leaderDies } from './scenarios/leaderDies.ts'
 import { settings } from './settings.ts'
 import { deeds } from './view/deeds.ts'
 import { arrival, describe, look } from './view/describe.ts'
-import { knowing } from './view/knowing.ts'
 import { COUNTED_NOTES, metrics } from './view/metrics.ts'
 import { answer, label, picture } from './view/picture.ts'
 import { words } from './view/words.ts'
@@ -175,7 +174,7 @@ export const sim = defineSim({
     arc: 'election timeout',
   },
   picture,
-  knowing,
+  knowing: () => import('./view/knowing.ts').then(({ knowing }) => knowing),
   whyNot: () => import('./view/whyNot/whyNot.ts').then(({ whyNot }) => whyNot),
   practice: () => import('./practice.ts').then(({ practice }) => practice),
   waits: ['election', 'retry', 'operator', 'transfer'],
@@ -191,6 +190,6 @@ export const sim = defineSim({
   },
   judged: { before },
   operation: (operation) => ({ label: label(operation), answer: answer(operation) }),
-  ...withOwn(scenarios, own),
+  ...withOwn([leaderDies], own),
   moreScenarios: () => import('./scenarios/more.ts').then(({ moreScenarios }) => moreScenarios),
 })

@@ -313,7 +313,7 @@ export interface Sim {
   // biome-ignore lint/suspicious/noExplicitAny: a sim knows the type of its own observer's state
   readonly wrong: (truth: any, violations: readonly Violation[]) => Readonly<Record<number, WrongAnswer>>
   /** What its nodes know, drawn from their own past alone. Without it they are drawn by what their messages say. */
-  readonly knowing?: Knowing
+  readonly knowing?: () => Promise<Knowing>
   /** Placements beside the run's own; fetched when somebody first asks. */
   readonly placing?: () => Promise<Placing>
   /** Tasks on the runs of its stories; fetched when somebody first wants to practise. */

@@ -29,7 +29,7 @@ const KINDS: Readonly<Record<string, string>> = {
   '.css': 'text/css',
 }
 
-interface Wanted {
+export interface Wanted {
   /** The folder of its index.html; the lab's own when left out. */
   readonly root?: string
   readonly viewport: { readonly width: number; readonly height: number }

@@ -7,10 +7,8 @@ import { onBuiltPage, workedMs } from './builtPage.ts'
 import type { DiagramBench } from './diagram/page.tsx'
 import { below, type Figure, median, quantile, told } from './measure.ts'
 
-const GOALS = [
-  { events: 100_000, goalMs: 12 },
-  { events: 1_000_000, goalMs: 25 },
-]
+const EVENTS = [100_000, 1_000_000]
+const GOAL_MS = 12
 
 export function measure(): Promise<readonly Figure[]> {
   const wanted = { root: 'tests/bench/diagram', viewport: { width: 1280, height: 560 } }
@@ -18,7 +16,7 @@ export function measure(): Promise<readonly Figure[]> {
     await page.goto(address)
     await page.waitForFunction(() => 'bench' in window)
     const figures: Figure[] = []
-    for (const { events, goalMs } of GOALS) figures.push(...(await framesOf(page, events, goalMs)))
+    for (const events of EVENTS) figures.push(...(await framesOf(page, events)))
     return figures
   })
 }
@@ -27,7 +25,7 @@ interface Bench {
   readonly bench: DiagramBench
 }
 
-async function framesOf(page: Page, events: number, goalMs: number): Promise<readonly Figure[]> {
+async function framesOf(page: Page, events: number): Promise<readonly Figure[]> {
   const many = events.toLocaleString('en')
   const readMs = await page.evaluate((n) => (window as unknown as Bench).bench.load(n), events)
   const figures: Figure[] = [told(`Columns of ${many} events, read`, `${readMs.toFixed(0)} ms`)]
@@ -36,10 +34,10 @@ async function framesOf(page: Page, events: number, goalMs: number): Promise<rea
     for (const share of [0.5, 0.05, 0.002]) {
       const pan = () =>
         page.evaluate(([m, s]) => (window as unknown as Bench).bench.pan(m, s), [mode, share] as const)
-      figures.push(...(await frames(`${name}, a pan over ${share * 100} % of them`, page, pan, goalMs)))
+      figures.push(...(await frames(`${name}, a pan over ${share * 100} % of them`, page, pan)))
     }
     const zoom = () => page.evaluate((m) => (window as unknown as Bench).bench.zoom(m), mode)
-    figures.push(...(await frames(`${name}, a zoom in and out`, page, zoom, goalMs)))
+    figures.push(...(await frames(`${name}, a zoom in and out`, page, zoom)))
   }
   return figures
 }
@@ -49,12 +47,11 @@ async function frames(
   name: string,
   page: Page,
   run: () => Promise<readonly number[]>,
-  goalMs: number,
 ): Promise<readonly Figure[]> {
   await run()
   const before = await workedMs(page)
   const times = await run()
   const worked = (await workedMs(page)) - before
   const spread = `p95 ${quantile(times, 0.95).toFixed(1)} ms, worked ${(worked / times.length).toFixed(1)} ms a frame`
-  return [below(name, median(times), goalMs, 'ms'), told('…', spread)]
+  return [below(name, median(times), GOAL_MS, 'ms'), told('…', spread)]
 }

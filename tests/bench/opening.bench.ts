@@ -2,10 +2,11 @@
 
 import { execFileSync, spawnSync } from 'node:child_process'
 import { statSync } from 'node:fs'
-import { onBuiltPage } from './builtPage.ts'
+import { onBuiltPage, type Wanted } from './builtPage.ts'
 import { below, type Figure, median, told } from './measure.ts'
 
-const SLOW = { kbitPerSecond: 400, latencyMs: 400 }
+const SLOW = { viewport: { width: 1440, height: 900 }, line: { kbitPerSecond: 400, latencyMs: 400 } }
+const PHONE = { viewport: { width: 390, height: 844 }, line: { kbitPerSecond: 1600, latencyMs: 150 } }
 /** As an installed package runs it. */
 const COMMAND = ['dist/node/netsplit.js', 'run', 'raft/leader-dies']
 const RUNS = 5
@@ -13,7 +14,13 @@ const RUNS = 5
 export async function measure(): Promise<readonly Figure[]> {
   execFileSync('npm', ['run', '-s', 'build'], { stdio: 'inherit' })
   return [
-    below('First picture at 400 kbit/s and 400 ms', await firstPictureMs(), 8000, 'ms'),
+    below('First picture at 400 kbit/s and 400 ms', await firstPictureMs(SLOW, 1), 8000, 'ms'),
+    below(
+      'First picture on a phone, processor × 6 slower, 1.6 Mbit/s',
+      await firstPictureMs(PHONE, 6),
+      4000,
+      'ms',
+    ),
     told(
       'Processor time of `netsplit run raft/leader-dies`',
       `${median(Array.from({ length: RUNS }, commandMs)).toFixed(0)} ms`,
@@ -22,8 +29,11 @@ export async function measure(): Promise<readonly Figure[]> {
   ]
 }
 
-function firstPictureMs(): Promise<number> {
-  return onBuiltPage({ viewport: { width: 1440, height: 900 }, line: SLOW }, async (page, address) => {
+/** Chromium slows only the thread of the page, not its worker. */
+function firstPictureMs(device: Wanted, slowdown: number): Promise<number> {
+  return onBuiltPage(device, async (page, address) => {
+    const session = await page.context().newCDPSession(page)
+    await session.send('Emulation.setCPUThrottlingRate', { rate: slowdown })
     const begin = performance.now()
     await page.goto(address, { waitUntil: 'commit' })
     await page.getByRole('button', { name: 'Kill the leader' }).waitFor()

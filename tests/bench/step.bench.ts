@@ -7,7 +7,8 @@ import { below, type Figure, median, quantile, told } from './measure.ts'
 
 const SCENARIO = 'raft/two-leaders'
 const STEPS = 60
-const MOST_MS = 16
+const MOST_MS = 8
+const WORST_MS = 32
 /** Shorter than a key that is held repeats. */
 const REST_MS = 30
 
@@ -20,6 +21,8 @@ export function measure(): Promise<readonly Figure[]> {
   return onBuiltPage({ viewport: { width: 1440, height: 900 } }, async (page, address) => {
     await page.goto(`${address}#/${SCENARIO}`)
     await page.waitForFunction(() => window.netsplit?.lab.getState().status === 'ready')
+    // What the page fetches at rest is no part of a step.
+    await page.evaluate(() => navigator.serviceWorker.ready.then(() => {}))
     await stepsOf(page)
     const before = await workedMs(page)
     const steps = await stepsOf(page)
@@ -32,6 +35,7 @@ export function measure(): Promise<readonly Figure[]> {
       told('… processor time, with all that comes after it', `${worked.toFixed(1)} ms`),
       told('… the quickest', `${Math.min(...painted).toFixed(1)} ms`),
       told('… until the worker has answered', `${median(answered).toFixed(1)} ms`),
+      below(`The slowest of ${STEPS} steps`, Math.max(...painted), WORST_MS, 'ms'),
     ]
   })
 }

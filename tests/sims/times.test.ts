@@ -1,11 +1,11 @@
 // A time in a sentence is the one that somebody reads off the run who asks for how long it was so.
 
 import { expect, test } from 'vitest'
-import { sim as raft } from '../../sims/raft/sim.ts'
 import { sim as replication } from '../../sims/replication/sim.ts'
 import { Trace, type TraceNote } from '../../src/engine/trace.ts'
 import { createWorld } from '../../src/engine/world.ts'
 import type { Sim } from '../../src/sim/define.ts'
+import { sim as raft } from './raft/whole.ts'
 import { specOf } from './running.ts'
 
 function traceOf(sim: Sim, name: string): Trace {

@@ -1,7 +1,26 @@
-// The stories that the first page does not wait for.
+// The stories that the first page does not wait for, in the order in which they are best read.
 
 import type { Scenario } from '../../../src/sim/scenario.ts'
+import { asymmetricCut } from './asymmetricCut.ts'
+import { divergedLogs } from './divergedLogs.ts'
+import { figure8 } from './figure8.ts'
+import { firstElection } from './firstElection.ts'
 import { operationScenarios } from './operations/index.ts'
+import { quorumLost } from './quorumLost.ts'
+import { splitVote } from './splitVote.ts'
+import { stuckLeader } from './stuckLeader.ts'
 import { trapScenarios } from './traps/index.ts'
+import { twoLeaders } from './twoLeaders.ts'
 
-export const moreScenarios: readonly Scenario[] = [...operationScenarios, ...trapScenarios]
+export const moreScenarios: readonly Scenario[] = [
+  firstElection,
+  splitVote,
+  twoLeaders,
+  quorumLost,
+  divergedLogs,
+  figure8,
+  asymmetricCut,
+  stuckLeader,
+  ...operationScenarios,
+  ...trapScenarios,
+]

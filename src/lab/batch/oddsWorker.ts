@@ -4,14 +4,14 @@ import type { Registry } from '../../sim/registry.ts'
 import type { Wire } from '../remote/wire.ts'
 import type { OddsShare } from './askOdds.ts'
 import type { Future } from './futures.ts'
-import { Odds } from './odds.ts'
 
 const PORTION = 5
 
 export function serveOdds(registry: Registry, wire: Wire): void {
   wire.addEventListener('message', async ({ data }) => {
     const share = data as OddsShare
-    const odds = new Odds(await registry.of(share.document.scenario), share)
+    const [{ Odds }, sims] = await Promise.all([import('./odds.ts'), registry.of(share.document.scenario)])
+    const odds = new Odds(sims, share)
     let futures: Future[] = []
     for (let number = share.first; number < share.count; number += share.stride) {
       futures.push(odds.future(number))

@@ -194,7 +194,11 @@ export function createLab(carry: Carrier, renew: () => void = () => {}): Lab {
     tryLoad: (perS) => ask('tryLoad', perS),
     diagram: (have) => ask('diagram', have),
     moment: () => ask('documentHere'),
-    gallery: () => ask('gallery'),
+    async gallery() {
+      // Beside the queue: no step waits for the download.
+      await carry({ verb: 'fetchSystems', args: [] }).catch(() => {})
+      return ask('gallery')
+    },
     dismiss: () => void set('report', null),
   }
 }
@@ -249,7 +253,10 @@ function lineOver(
         waiting.set(++number, { settle, fail })
         wire.postMessage({ number, call } satisfies WireRequest)
       }),
-    end: () => wire.end?.(),
+    end() {
+      wire.end?.()
+      for (const { fail } of waiting.values()) fail(new Stopped('The lab was started again.'))
+    },
   }
   wire.addEventListener('message', ({ data }) => {
     const reply = data as Reply

@@ -17,6 +17,7 @@ import { troubleOf } from '../words/trouble.ts'
 interface HostVerbs {
   open(text: string, kept?: Kept | null): void
   practise(task: string): void
+  fetchSystems(): void
   gallery(): readonly GallerySection[]
 }
 
@@ -44,6 +45,7 @@ export class Host {
 
   async answer(call: Call): Promise<Answer> {
     if (call.verb === 'open') return this.open(...call.args)
+    if (call.verb === 'fetchSystems') return this.fetchSystems()
     const session = await this.sessionNow()
     if (isHeldBack(session, call))
       return this.recover(session, { sentence: ANSWER_FIRST, original: '', isKept: true })
@@ -90,7 +92,7 @@ export class Host {
     return sessionWith(sims, defaultPlace(sims))
   }
 
-  private act(session: Session, call: Exclude<Call, { verb: 'open' }>): unknown {
+  private act(session: Session, call: Exclude<Call, { verb: 'open' | 'fetchSystems' }>): unknown {
     if (call.verb === 'gallery') return this.gallery()
     if (call.verb === 'practise') return this.practise(session, ...call.args)
     const verb = session[call.verb] as (...args: readonly unknown[]) => unknown
@@ -101,6 +103,12 @@ export class Host {
     const { readingOf } = await import('../practice/practice.ts')
     const place = scenarioOf(await this.registry.of(session.document.scenario), session.document)
     session.open(await readingOf(place, task), task)
+  }
+
+  /** Other calls are answered meanwhile. A system that does not come is reported by the call that needs it. */
+  private async fetchSystems(): Promise<Answer> {
+    await this.registry.all().catch(() => {})
+    return { value: null, state: (await this.sessionNow()).state }
   }
 
   private async gallery(): Promise<GallerySection[]> {

@@ -3,7 +3,7 @@
 
 import type { Sim } from '../../sim/define.ts'
 import { PLAIN } from '../../sim/drawn.ts'
-import type { Claim, DrawnNode, Heard, OwnPast } from '../../sim/knowledge.ts'
+import type { Claim, DrawnNode, Heard, Knowing, OwnPast } from '../../sim/knowledge.ts'
 import type { ClusterPicture, NodePicture } from '../../sim/picture.ts'
 import { milliseconds } from '../../sim/words.ts'
 import { statusOf } from '../frame/clusterOf.ts'
@@ -14,8 +14,12 @@ import { ownSentence } from './says.ts'
 /** What of a system is asked here: its words and looks, never its observer. */
 export type Interpreter = Pick<
   Sim,
-  'knowing' | 'servers' | 'look' | 'describe' | 'arrival' | 'lane' | 'operation' | 'words' | 'landmarks'
->
+  'servers' | 'look' | 'describe' | 'arrival' | 'lane' | 'operation' | 'words' | 'landmarks'
+> & { readonly knowing: Knowing | undefined }
+
+export async function interpreterOf(sim: Sim): Promise<Interpreter> {
+  return { ...sim, knowing: await sim.knowing?.() }
+}
 
 export function knownBy(past: OwnPast, sim: Interpreter): SeenPicture {
   const self = drawnSelf(past, sim)

@@ -1,31 +1,38 @@
 // Looking at a run as one node sees it: keeps which rows are its own, so that every moment costs little.
 
 import type { Trace } from '../../engine/trace.ts'
+import type { Sim } from '../../sim/define.ts'
 import type { Recording } from '../session/recording.ts'
 import type { Playhead } from '../timeline/seek.ts'
-import { knownBy } from './knownBy.ts'
+import { type Interpreter, interpreterOf, knownBy } from './knownBy.ts'
 import { ownPast } from './ownPast.ts'
 import { OwnRows } from './ownRows.ts'
 import type { SeenPicture } from './picture.ts'
 
 export class LocalView {
   private readonly node: string
+  private readonly interpreter: Interpreter
   private readonly rows = new WeakMap<Trace, OwnRows>()
 
-  constructor(node: string) {
+  static async of(node: string, sim: Sim): Promise<LocalView> {
+    return new LocalView(node, await interpreterOf(sim))
+  }
+
+  private constructor(node: string, interpreter: Interpreter) {
     this.node = node
+    this.interpreter = interpreter
   }
 
   /** What it knows at this moment. */
   look(recording: Recording, playhead: Playhead): SeenPicture {
-    const { timeline, chronicle, place } = recording
+    const { timeline, chronicle } = recording
     const down = chronicle.lanes.findLast(
       ({ node, style, untilRow }) =>
         node === this.node && style === 'down' && untilRow !== null && untilRow <= playhead.row,
     )
     const lookout = { row: playhead.row, startedRow: down?.untilRow ?? 0, startedUs: down?.untilUs ?? 0 }
     const past = ownPast(recording.world(playhead), timeline.trace, this.ownRows(timeline.trace), lookout)
-    return knownBy(past, place.sim)
+    return knownBy(past, this.interpreter)
   }
 
   private ownRows(trace: Trace): OwnRows {

@@ -15,7 +15,7 @@ import { type OwnStory, readStory } from '../../sim/ownStory.ts'
 import { isSameJson } from '../../sim/sameJson.ts'
 import { deedsHere, problemWithAll, problemWithStart, type StartChange } from '../document/checks.ts'
 import { hasContrast } from '../document/contrast.ts'
-import { editInterventions, type InterventionEdit } from '../document/interventionEdits.ts'
+import type { InterventionEdit } from '../document/interventionEdits.ts'
 import { contrastRecipe, lineRecipe, listRecipe, type Recipe, startRecipe } from '../document/recipes.ts'
 import { cardsOf } from '../frame/cards.ts'
 import type { LineEdit, Target, Trouble } from '../lab.ts'
@@ -73,7 +73,7 @@ export class Session extends SessionQueries {
     const problem = node === null ? null : nodeProblem(this.recording.place.scenario, node)
     if (problem !== null) return this.refuse(problem, String(node))
     const { LocalView } = await import('../seen/localView.ts')
-    this.localView = node === null ? null : new LocalView(node)
+    this.localView = node === null ? null : await LocalView.of(node, this.recording.place.sim)
     this.shown = null
   }
 
@@ -104,7 +104,8 @@ export class Session extends SessionQueries {
   }
 
   /** Disables, moves, copies, reorders or takes out interventions; what comes of it is a branch. */
-  editInterventions(edit: InterventionEdit): void {
+  async editInterventions(edit: InterventionEdit): Promise<void> {
+    const { editInterventions } = await import('../document/interventionEdits.ts')
     const edited = editInterventions(this.document, this.recording.place, edit)
     if (typeof edited === 'string') return this.refuse(edited, JSON.stringify(edit))
     if (isSameJson(edited.document, this.document)) return

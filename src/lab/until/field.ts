@@ -3,7 +3,8 @@
 
 import type { NodeView } from '../../sim/engineTypes.ts'
 import { quoted } from '../../sim/result.ts'
-import { type FieldUntil, type Path, type Plain, pathText } from './until.ts'
+import { type Path, pathText } from './path.ts'
+import type { FieldUntil, Plain } from './until.ts'
 
 /** Parts of a node that can be asked about. */
 const ROOTS = ['status', 'disk', 'memory', 'timers'] as const

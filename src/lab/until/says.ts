@@ -4,7 +4,8 @@ import { grouped } from '../../sim/result.ts'
 import { fill, milliseconds } from '../../sim/words.ts'
 import { type Narrated, narrate, sentence } from '../words/narrate.ts'
 import { isLeaderNote, type Sought } from './conditions.ts'
-import { pathText, type Until, untilText, valueText } from './until.ts'
+import { pathText } from './path.ts'
+import { type Until, untilText, valueText } from './until.ts'
 
 /** "n3 leads term 4, at 812 ms, 1,204 events on" */
 export function foundText(

@@ -2,6 +2,7 @@
 // "n3 memory.role = leader". Marks of the run mean the same in every system; fields are looked up in its state.
 
 import { quoted, type Result } from '../../sim/result.ts'
+import { type Path, pathText } from './path.ts'
 
 /** What the run itself is known for: the sims name them, the observer and the comparison find them. */
 export const MARKS = ['leader change', 'commit', 'client error', 'violation', 'divergence'] as const
@@ -12,9 +13,6 @@ export type Sign = (typeof SIGNS)[number]
 
 /** A value that a field can be compared with. */
 export type Plain = number | boolean | string | null
-
-/** Keys and indexes from a node's state on: disk, log, 3, term; memory, role; status. */
-export type Path = readonly (string | number)[]
 
 export interface FieldUntil {
   readonly kind: 'field'
@@ -36,10 +34,6 @@ export function untilText(until: Until): string {
 }
 
 /** "disk.log[3].term" */
-export function pathText(path: Path): string {
-  return path.map((key, i) => (typeof key === 'number' ? `[${key}]` : i === 0 ? key : `.${key}`)).join('')
-}
-
 export function valueText(value: Plain): string {
   return value === null ? 'none' : String(value)
 }

@@ -2,7 +2,8 @@
 
 import type { Frame } from '../../lab/frame.ts'
 import { fieldsOf } from '../../lab/until/field.ts'
-import { pathText, readPath } from '../../lab/until/until.ts'
+import { pathText } from '../../lab/until/path.ts'
+import { readPath } from '../../lab/until/until.ts'
 import type { OwnQuestion, Probe } from '../../sim/ownStory.ts'
 import { STORY_LIMITS } from '../../sim/storyLimits.ts'
 import { useLab } from '../hooks/workspace.ts'

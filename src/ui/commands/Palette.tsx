@@ -2,16 +2,19 @@
 
 import { useEffect, useRef, useState } from 'react'
 import { Autocomplete, Input, Menu, MenuItem, SearchField, useFilter } from 'react-aria-components'
+import { useShelves } from '../hooks/useShelves.ts'
 import { useOffers, useViewPart, useWorkspace, type Workspace } from '../hooks/workspace.ts'
 import type { Action } from './action.ts'
 import { compareActions } from './compare.ts'
 import { DialogFrame } from './Frame.tsx'
 import { printed } from './keys.ts'
-import { paletteActions } from './registry.ts'
+import { paletteActions } from './paletteActions.ts'
 import { lookUps, withTerms } from './terms.ts'
 
 export function Palette() {
   const workspace = useWorkspace()
+  // Stories are among the actions.
+  useShelves()
   const actions = withTerms(paletteActions(workspace, useOffers()))
   return (
     <Finder

@@ -3,7 +3,8 @@
 
 import type { InspectedNode } from '../../lab/frame.ts'
 import { fieldsOf, partAt } from '../../lab/until/field.ts'
-import { pathText, readPath, SIGNS, type Sign } from '../../lab/until/until.ts'
+import { pathText } from '../../lab/until/path.ts'
+import { readPath, SIGNS, type Sign } from '../../lab/until/until.ts'
 import type { Json } from '../../sim/engineTypes.ts'
 import { useLab } from '../hooks/workspace.ts'
 import { fieldValue } from '../panels/words.ts'

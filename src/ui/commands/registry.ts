@@ -1,30 +1,26 @@
 // The one list of commands. Keys, the sheet of keys, the palette, toolbars and menus are all fed from it, so that
 // nothing can be done in one place only.
 
-import { stockLink } from '../../sim/stockLink.ts'
 import { glossaryLink } from '../glossary/link.ts'
 import type { Offers } from '../hooks/offers.ts'
-import { isCurtained } from '../hooks/player.ts'
 import { goTo } from '../hooks/useRoute.ts'
 import { LONGEST_SPAN_US, SHORTEST_SPAN_US } from '../hooks/view.ts'
 import type { Workspace } from '../hooks/workspace.ts'
 import { type Action, action } from './action.ts'
 import { boardActions } from './board.ts'
-import { branchKeys, everyBranchAction } from './branches.ts'
+import { branchKeys } from './branches.ts'
 import { lineActions } from './build.ts'
-import { compareActions } from './compare.ts'
 import { besideAction, contrastAction } from './contrast.ts'
 import { diagramActions, diagramSaveActions } from './diagram.ts'
-import { actionsOn, everyNodeAction, inject, tellActions, worldActions } from './faults.ts'
+import { actionsOn, inject, tellActions, worldActions } from './faults.ts'
 import { openFileAction, saveActions } from './files.ts'
-import { impactActions } from './impact.ts'
 import { layoutActions, layoutKeys } from './layouts.ts'
 import { lookActions } from './looks.ts'
 import { servers } from './names.ts'
-import { playingActions, rateActions } from './playing.ts'
-import { seenActions, seenByAll } from './seen.ts'
+import { playingActions } from './playing.ts'
+import { stopSearchActions, untilAction } from './search.ts'
+import { seenActions } from './seen.ts'
 import { stageActions } from './stages.ts'
-import { stopSearchActions, untilAction, untilMarkActions } from './until.ts'
 import { nextView } from './views.ts'
 import { whyActions } from './why.ts'
 
@@ -52,27 +48,7 @@ export function actionsNow(workspace: Workspace, offers: Offers): readonly Actio
     ...changed,
     ...lineActions(workspace),
     ...worldActions(workspace),
-    ...settingActions(workspace),
   ]
-}
-
-/** The palette shows more: speeds, and every action on every node, whatever is selected. */
-export function paletteActions(workspace: Workspace, offers: Offers): readonly Action[] {
-  const all = [
-    ...actionsNow(workspace, offers),
-    ...everyNodeAction(workspace),
-    ...rateActions(workspace),
-    ...untilMarkActions(workspace),
-    ...impactActions(workspace),
-    ...seenByAll(workspace),
-    ...everyBranchAction(workspace),
-    ...compareActions(workspace),
-    ...scenarioActions(workspace),
-  ]
-  const seen = new Set<string>()
-  return all.filter(
-    ({ id, why }) => !(id.startsWith('need.') || why !== null || seen.has(id)) && seen.add(id),
-  )
 }
 
 export function actionFor(key: string, actions: readonly Action[]): Action | null {
@@ -180,50 +156,6 @@ function pageActions(workspace: Workspace): readonly Action[] {
     ...layoutKeys(workspace),
     ...layoutActions(workspace),
   ]
-}
-
-/** Settings that are a switch and rules are thrown from the palette too. */
-function settingActions(workspace: Workspace): readonly Action[] {
-  const { sim, frame } = workspace.lab.getState()
-  const rules = sim.rules.map((rule) => {
-    const isBroken = frame.brokenRules.includes(rule.id)
-    return action({
-      id: `rule.${rule.id}`,
-      title: isBroken ? `Put back the rule: ${rule.title}` : `Leave out a rule: ${rule.title}`,
-      group: 'Break',
-      scope: rule.help,
-      run: () => inject(workspace, { kind: 'rule', rule: rule.id, broken: !isBroken }),
-    })
-  })
-  const switches = sim.settings
-    .filter((setting) => setting.type === 'switch')
-    .map((setting) => {
-      const isOn = frame.settings[setting.key] === true
-      return action({
-        id: `set.${setting.key}`,
-        title: `Turn ${isOn ? 'off' : 'on'}: ${setting.title}`,
-        group: 'Ask the system',
-        scope: setting.help,
-        run: () => inject(workspace, { kind: 'set', key: setting.key, value: !isOn }),
-      })
-    })
-  return [...rules, ...switches]
-}
-
-function scenarioActions(workspace: Workspace): readonly Action[] {
-  // What is said of a story in the gallery may answer its question.
-  if (isCurtained(workspace.lab.getState())) return []
-  return workspace.shelves.get().list.flatMap(({ scenarios }) =>
-    scenarios.map((card) =>
-      action({
-        id: `open.${card.id}`,
-        title: `Open: ${card.title}`,
-        group: 'Page',
-        scope: card.blurb,
-        run: () => goTo(stockLink(card.id)),
-      }),
-    ),
-  )
 }
 
 /** Keys that need a selection say so in the sheet and when they are pressed without one. */

@@ -46,19 +46,6 @@ export async function runUntil(
   }
 }
 
-export function untilAction({ view, player }: Workspace): Action {
-  return action({
-    id: 'move.until',
-    title: 'Run until…',
-    keys: ['Shift+g'],
-    group: 'Move in time',
-    run: () => {
-      player.pause()
-      view.set({ dialog: { kind: 'until' } })
-    },
-  })
-}
-
 /** For the palette: every mark of this system's runs, on and back. */
 export function untilMarkActions(workspace: Workspace): readonly Action[] {
   const { sim, compare } = workspace.lab.getState()
@@ -74,19 +61,4 @@ export function untilMarkActions(workspace: Workspace): readonly Action[] {
       })
     return [make(1, `Run until ${until}`), make(-1, `Go back to ${back}`)]
   })
-}
-
-/** Escape means this first, while something is looked for. */
-export function stopSearchActions({ view }: Workspace): readonly Action[] {
-  const { search } = view.get()
-  if (search === null) return []
-  return [
-    action({
-      id: 'move.stopSearch',
-      title: 'Stop looking',
-      keys: ['Escape'],
-      group: 'Move in time',
-      run: () => search.abort(),
-    }),
-  ]
 }

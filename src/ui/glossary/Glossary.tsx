@@ -2,9 +2,8 @@
 
 import { useState } from 'react'
 import { stockLink } from '../../sim/stockLink.ts'
-import { useStore } from '../hooks/store.ts'
+import { useShelves } from '../hooks/useShelves.ts'
 import { useShownAt } from '../hooks/useShownAt.ts'
-import { useWorkspace } from '../hooks/workspace.ts'
 import { PageBar } from '../shell/Bar.tsx'
 import { GLOSSARY } from './glossary.ts'
 import { lookUp } from './lookUp.ts'
@@ -13,7 +12,7 @@ import './glossary.css'
 
 /** `named`: any name of the term to show, as it stands in an address; null for the top. */
 export function Glossary({ named }: { readonly named: string | null }) {
-  const { list: shelves } = useStore(useWorkspace().shelves)
+  const shelves = useShelves()
   const [sought, setSought] = useState('')
   const titles = new Map(shelves.flatMap(({ scenarios }) => scenarios.map(({ id, title }) => [id, title])))
   const asked = named === null ? null : (lookUp(decoded(named)).terms[0]?.id ?? null)

@@ -16,9 +16,12 @@ export const later: typeof lazy = (load) => {
 }
 
 /** Gives a function that calls it off. A part that does not come is asked for again when it is needed. */
-export function fetchAtRest(): () => void {
+export function fetchAtRest(fetchMore: () => void): () => void {
   const timer = setTimeout(() => {
-    if (!savesData()) for (const load of parts) load().catch(() => {})
+    if (!savesData()) {
+      for (const load of parts) load().catch(() => {})
+      fetchMore()
+    }
     rest.set({ isReached: true })
   }, AT_REST_MS)
   return () => clearTimeout(timer)

@@ -6,7 +6,7 @@ import type { FeedLine } from '../../lab/frame.ts'
 import type { LabState } from '../../lab/lab.ts'
 import { usePlaying } from './player.ts'
 import type { AskedChain } from './view.ts'
-import { useLab, useView, useWorkspace } from './workspace.ts'
+import { useLab, useLabPart, useViewPart, useWorkspace } from './workspace.ts'
 
 export interface ShownChain {
   readonly lines: readonly FeedLine[]
@@ -16,10 +16,9 @@ export interface ShownChain {
 
 export function useChain(): ShownChain {
   const { lab, player } = useWorkspace()
-  const state = useLab()
-  const { asked } = useView()
+  const asked = useAskedChain()
   const { isPlaying } = usePlaying(player)
-  const { now, fingerprint } = state.frame
+  const { now, fingerprint } = useLab().frame
   const [chain, setChain] = useState<readonly FeedLine[]>([])
 
   // Runs again by more than it reads: a run with another past has another fingerprint
@@ -34,9 +33,15 @@ export function useChain(): ShownChain {
     }
   }, [lab, now?.row, fingerprint, isPlaying])
 
-  if (asked !== null && isAlong(asked, state)) return { lines: asked.lines, asked }
+  if (asked !== null) return { lines: asked.lines, asked }
   if (now === null) return { lines: [], asked: null }
   return { lines: chain[0]?.row === now.row ? [now, ...chain.slice(1)] : [now], asked: null }
+}
+
+/** What was asked about, while the playhead walks along it. It asks the lab nothing. */
+export function useAskedChain(): AskedChain | null {
+  const asked = useViewPart((view) => view.asked)
+  return useLabPart((state) => (asked !== null && isAlong(asked, state) ? asked : null))
 }
 
 /** The playhead stands where it was asked, or on the chain, and what was done to the run is the same. */

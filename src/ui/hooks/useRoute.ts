@@ -6,8 +6,9 @@ import type { Lab } from '../../lab/lab.ts'
 import { type Kept, keptOf } from '../../lab/session/kept.ts'
 import { linkHere, openLink } from './openLink.ts'
 import { usePlaying } from './player.ts'
+import { fillShelves } from './useShelves.ts'
 import { writeView } from './viewParts.ts'
-import { useLab, useLabPart, useView, type Workspace } from './workspace.ts'
+import { useLab, useView, type Workspace } from './workspace.ts'
 
 export type Route =
   | { readonly page: 'lab'; readonly text: string | null }
@@ -58,7 +59,6 @@ function followLink(event: MouseEvent): void {
 
 /** Opens in the lab whatever the address names, now and whenever it changes by hand. */
 export function useRoute(workspace: Workspace, home: string): Route {
-  const { lab, shelves } = workspace
   const [route, setRoute] = useState(() => routeOf(location.hash))
   const { page } = route
   useEffect(() => {
@@ -84,12 +84,9 @@ export function useRoute(workspace: Workspace, home: string): Route {
     if (text === null || text === written) return
     void openLink(workspace, text, keptHere())
   }, [workspace, text])
-  // Asking for it begins a session, which would take the place of the one that a set list is about to resume.
-  const isReady = useLabPart(({ status }) => status === 'ready')
-  const needsGallery = page === 'set' ? isReady : page !== 'audience'
   useEffect(() => {
-    if (needsGallery) void lab.gallery().then((list) => shelves.set({ list }))
-  }, [lab, shelves, needsGallery])
+    if (page === 'gallery' || page === 'glossary') fillShelves(workspace)
+  }, [workspace, page])
   return route
 }
 

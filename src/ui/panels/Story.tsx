@@ -176,7 +176,11 @@ interface LinkProps {
 }
 
 function Link({ line, isHere, isTold, isDetailed, onGo }: LinkProps) {
-  const isFault = useLab().run.landmarks.some(({ row, kind }) => row === line.row && kind === 'fault')
+  const isFault = useLabPart(
+    ({ run }) =>
+      line.kind === 'intervention' &&
+      run.landmarks.some(({ row, kind }) => row === line.row && kind === 'fault'),
+  )
   const kind = line.kind === 'intervention' ? (isFault ? 'fault' : 'hand') : isHere ? 'here' : 'past'
   return (
     <li data-kind={kind} {...(line.hue !== null && { 'data-hue': line.hue })}>

@@ -6,6 +6,7 @@ import { stockLink } from '../../sim/stockLink.ts'
 import { DialogFrame } from '../commands/Frame.tsx'
 import { useStore } from '../hooks/store.ts'
 import { goTo, routeOf } from '../hooks/useRoute.ts'
+import { useShelves } from '../hooks/useShelves.ts'
 import { useWorkspace } from '../hooks/workspace.ts'
 import { beginTalk } from '../present/present.ts'
 import { type Draft, listOf, moved, nameOf, newId } from '../shelf/shelf.ts'
@@ -100,7 +101,7 @@ function Row({ title, at, count, remove }: { title: string; at: number; count: n
 }
 
 function Add() {
-  const { list: sections } = useStore(useWorkspace().shelves)
+  const sections = useShelves()
   const runs = useStore(shelved).shelf.entries.filter(({ link }) => routeOf(link).page === 'lab')
   const groups = [
     {

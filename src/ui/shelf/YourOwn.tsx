@@ -5,6 +5,7 @@ import { useEffect, useRef, useState } from 'react'
 import { stockLink } from '../../sim/stockLink.ts'
 import { download, openFileAction } from '../commands/files.ts'
 import { useStore } from '../hooks/store.ts'
+import { useShelves } from '../hooks/useShelves.ts'
 import { useWorkspace } from '../hooks/workspace.ts'
 import { SetListEditor } from '../setList/SetListEditor.tsx'
 import { type Entry, nameOf, withEntry, withoutEntry, writeShelf } from './shelf.ts'
@@ -12,7 +13,7 @@ import { change, shelved } from './storage.ts'
 import './shelf.css'
 
 export function YourOwn() {
-  const { list } = useStore(useWorkspace().shelves)
+  const list = useShelves()
   const buildable = list.filter(
     ({ sim, scenarios }) => sim.kit !== null || scenarios.some(({ id }) => id === `${sim.id}/own`),
   )

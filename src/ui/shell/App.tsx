@@ -10,6 +10,7 @@ import { fetchAtRest, later } from '../hooks/later.ts'
 import { useStore } from '../hooks/store.ts'
 import { useDroppedFiles } from '../hooks/useDroppedFiles.ts'
 import { type Route, useAddress, useRoute } from '../hooks/useRoute.ts'
+import { fillShelves } from '../hooks/useShelves.ts'
 import {
   useLabPart,
   useViewPart,
@@ -85,7 +86,7 @@ function Page({ route }: { route: Route }) {
   useDroppedFiles(workspace)
   // The first run has the line to itself.
   const isShown = status === 'ready'
-  useEffect(() => (isShown ? fetchAtRest() : undefined), [isShown])
+  useEffect(() => (isShown ? fetchAtRest(() => fillShelves(workspace)) : undefined), [workspace, isShown])
   return (
     <>
       <Suspense fallback={null}>

@@ -1,22 +1,24 @@
 // The bar: where one is, how long it is, and the few things that are about the page rather than the run.
 
-import { ChevronDown } from 'lucide-react'
 import { printed } from '../commands/keys.ts'
 import { layoutActions } from '../commands/layouts.ts'
 import { lookActions } from '../commands/looks.ts'
 import { ActionsButton } from '../commands/Menus.tsx'
-import { useLab, useWorkspace } from '../hooks/workspace.ts'
+import { useLabPart, useWorkspace } from '../hooks/workspace.ts'
+import { ChevronDown } from './icons.tsx'
 import { Logo } from './Logo.tsx'
 
 export function Bar() {
-  const { scenario, beat, run } = useLab()
+  const scenario = useLabPart((state) => state.scenario)
+  const beat = useLabPart((state) => state.beat)
+  const beats = useLabPart(({ run }) => run.beats.length)
   return (
     <header className="bar">
       <Brand />
       <h1>{scenario.title}</h1>
       <span className="bar-space" />
       <span className="bar-beat">
-        {run.beats.length > 0 && `step ${beat} of ${run.beats.length}, `}about {scenario.minutes} min
+        {beats > 0 && `step ${beat} of ${beats}, `}about {scenario.minutes} min
       </span>
       <nav aria-label="Page">
         <a className="btn bar-scenarios" href="#/gallery">
@@ -33,7 +35,7 @@ function LayoutButton() {
   const workspace = useWorkspace()
   return (
     <ActionsButton label="Layout" className="btn bar-layout" actions={() => layoutActions(workspace)}>
-      Layout <ChevronDown size={14} aria-hidden />
+      Layout <ChevronDown size={14} />
     </ActionsButton>
   )
 }
@@ -87,7 +89,7 @@ export function Looks() {
   const workspace = useWorkspace()
   return (
     <ActionsButton label="Look" actions={() => lookActions(workspace)}>
-      Look <ChevronDown size={14} aria-hidden />
+      Look <ChevronDown size={14} />
     </ActionsButton>
   )
 }

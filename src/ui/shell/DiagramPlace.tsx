@@ -1,12 +1,12 @@
 // Where the space-time diagram goes when it is open, and the button that opens it. The diagram itself is loaded apart.
 
-import { Maximize2 } from 'lucide-react'
 import { Suspense } from 'react'
 import { openDiagram } from '../commands/diagram.ts'
 import { later } from '../hooks/later.ts'
 import { isDiagramOpen } from '../hooks/view.ts'
 import { useLabPart, useViewPart, useWorkspace } from '../hooks/workspace.ts'
 import { Boundary } from './Boundary.tsx'
+import { Enlarge } from './icons.tsx'
 
 const DiagramView = later(() => import('./DiagramView.tsx').then((m) => ({ default: m.DiagramView })))
 const DiagramSheet = later(() => import('./DiagramSheet.tsx').then((m) => ({ default: m.DiagramSheet })))
@@ -47,7 +47,7 @@ export function DiagramButton() {
   if (isSeen) return null
   return (
     <button type="button" className="btn diagram-button" title="S" onClick={() => openDiagram(workspace)}>
-      <Maximize2 size={13} aria-hidden /> Diagram
+      <Enlarge size={13} /> Diagram
     </button>
   )
 }

@@ -8,7 +8,7 @@ import { Diagram, type DiagramHandle, type Pointed } from '../figures/diagram/Di
 import type { DiagramGeometry } from '../figures/diagram/geometry.ts'
 import { type Model, modelOf } from '../figures/diagram/model.ts'
 import { isAsked, usePlaying } from '../hooks/player.ts'
-import { useChain } from '../hooks/useChain.ts'
+import { useAskedChain } from '../hooks/useChain.ts'
 import { useRunColumns } from '../hooks/useRunColumns.ts'
 import { type Shape, useShape } from '../hooks/useShape.ts'
 import type { DiagramSettings } from '../hooks/view.ts'
@@ -31,7 +31,7 @@ export function DiagramView() {
   const state = useLab()
   const { selection, diagram: settings } = useView()
   const { isPlaying } = usePlaying(player)
-  const { asked } = useChain()
+  const asked = useAskedChain()
   const shape = useShape()
   const model = useModel(settings)
   const [pointed, setPointed] = useState<Pointed | null>(null)

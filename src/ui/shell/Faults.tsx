@@ -1,24 +1,24 @@
 // What is broken now, each with what it did so far and its way back; and the menu to break more.
 
-import { ChevronDown, X } from 'lucide-react'
 import { inject, tellActions, worldActions } from '../commands/faults.ts'
 import { openImpact } from '../commands/impact.ts'
 import { printed } from '../commands/keys.ts'
 import { ActionsButton } from '../commands/Menus.tsx'
 import { useLab, useLabPart, useOffers, useWorkspace } from '../hooks/workspace.ts'
 import { BoardButton } from './BoardPlace.tsx'
+import { ChevronDown, X } from './icons.tsx'
 import { SeenBar } from './SeenBar.tsx'
 
 export function Faults() {
   const workspace = useWorkspace()
   const { onAnything } = useOffers()
   const isSeen = useLabPart(({ seen }) => seen !== null)
-  const faults = useLabPart(({ frame }) => frame.faults)
+  const isWhole = useLabPart(({ frame }) => frame.faults.length === 0)
+  const isMine = useLabPart(({ frame }) => frame.faults.every(({ isPlanned }) => !isPlanned))
   if (isSeen) return <SeenBar />
-  const isMine = faults.every(({ isPlanned }) => !isPlanned)
   return (
     <section className="faults" aria-label="Faults">
-      {faults.length === 0 ? (
+      {isWhole ? (
         <p className="quiet">No faults. Select a node and press X, or choose a fault.</p>
       ) : (
         <>
@@ -35,7 +35,7 @@ export function Faults() {
         label="Choose a fault"
         actions={() => [...worldActions(workspace), ...tellActions(workspace, onAnything, null)]}
       >
-        Choose a fault <ChevronDown size={14} aria-hidden />
+        Choose a fault <ChevronDown size={14} />
       </ActionsButton>
       <BoardButton id="board.open" />
     </section>
@@ -66,7 +66,7 @@ export function Chips() {
             aria-label={`Heal: ${fault.title}`}
             onClick={() => inject(workspace, { kind: 'heal', fault: fault.id })}
           >
-            <X size={14} aria-hidden />
+            <X size={14} />
           </button>
         </li>
       ))}

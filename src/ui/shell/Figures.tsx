@@ -14,7 +14,7 @@ import { TimePane } from '../figures/timePane/TimePane.tsx'
 import { actingIn } from '../hooks/acting.ts'
 import { later } from '../hooks/later.ts'
 import { isAsked, useMoment, usePlaying } from '../hooks/player.ts'
-import { useChain } from '../hooks/useChain.ts'
+import { useAskedChain } from '../hooks/useChain.ts'
 import { useSeen } from '../hooks/useSeen.ts'
 import { useShape } from '../hooks/useShape.ts'
 import { isBuilding, isDiagramOpen, isPlacement, stageOf, stagesOf } from '../hooks/view.ts'
@@ -162,7 +162,7 @@ export function TimeView() {
   const state = useLab()
   const { frame, run } = state
   const { selection, spanUs } = useView()
-  const { asked } = useChain()
+  const asked = useAskedChain()
   const atUs = useMoment(player)
   const { nodes, flights } = frame.cluster
   const { fromUs, untilUs } = windowAt(atUs, spanUs)

@@ -2,19 +2,20 @@
 // system, by an address of its own, and finds stories by the words that people use for what they show.
 
 import { Plus } from 'lucide-react'
-import { type ReactNode, useRef, useState } from 'react'
+import { type ReactNode, useLayoutEffect, useRef, useState } from 'react'
 import type { GallerySection, ScenarioCard } from '../../lab/lab.ts'
 import { stockLink } from '../../sim/stockLink.ts'
 import { Courses } from '../courses/Courses.tsx'
 import { courseNamed } from '../courses/course.ts'
 import { COURSES } from '../courses/courses.ts'
 import { storyToGoOnWith } from '../courses/goOn.ts'
+import { useBox } from '../figures/shared/useBox.ts'
 import { Hero, Thumb } from '../figures/thumbs/Thumb.tsx'
 import { glossaryLink } from '../glossary/link.ts'
 import type { Term } from '../glossary/term.ts'
 import { useStore } from '../hooks/store.ts'
+import { useShelves } from '../hooks/useShelves.ts'
 import { useShownAt } from '../hooks/useShownAt.ts'
-import { useWorkspace } from '../hooks/workspace.ts'
 import { kept } from '../progress/kept.ts'
 import { OutcomeMark } from '../progress/OutcomeMark.tsx'
 import { YourOwn } from '../shelf/YourOwn.tsx'
@@ -26,7 +27,7 @@ import './gallery.css'
 
 /** `system`: the one to begin at, or the course to open; null for the top. */
 export function Gallery({ system }: { readonly system: string | null }) {
-  const shelves = withoutBoards(useStore(useWorkspace().shelves).list)
+  const shelves = withoutBoards(useShelves())
   const [sought, setSought] = useState('')
   const found = answersTo(shelves, sought)
   const { progress } = useStore(kept)
@@ -96,6 +97,11 @@ interface ContentsProps {
 
 function Contents({ found, sought, seek }: ContentsProps) {
   const bar = useRef<HTMLDivElement>(null)
+  // Headings come to stand below the bar, however many lines it takes.
+  useBox(bar)
+  useLayoutEffect(() => {
+    bar.current?.parentElement?.style.setProperty('--contents-height', `${bar.current.offsetHeight}px`)
+  })
   const type = (words: string) => {
     // What is found stands below: it is brought into sight.
     if (sought === '') bar.current?.scrollIntoView({ block: 'start' })

@@ -1,8 +1,8 @@
 // In the place of the faults while one node's view is shown: whose view it is, and the way back. What is broken is
 // not listed: the node does not know it.
 
-import { Eye } from 'lucide-react'
 import { useLabPart, useWorkspace } from '../hooks/workspace.ts'
+import { Eye } from './icons.tsx'
 
 export function SeenBar() {
   const { lab } = useWorkspace()
@@ -11,7 +11,7 @@ export function SeenBar() {
   return (
     <section className="faults seen-bar" aria-label={`The view of ${seen.node}`}>
       <h2>
-        <Eye size={16} aria-hidden /> {seen.node}’s view: what {seen.node} knows
+        <Eye size={16} /> {seen.node}’s view: what {seen.node} knows
       </h2>
       <p className="soft">Itself, and the last it heard from each of the others.</p>
       <span className="bar-space" />

@@ -1,6 +1,5 @@
 // The transport: it stands in one place through every run, and nothing in it waits for anything.
 
-import { ChevronDown } from 'lucide-react'
 import type { Target } from '../../lab/lab.ts'
 import { branchActions } from '../commands/branches.ts'
 import { ActionsButton } from '../commands/Menus.tsx'
@@ -8,6 +7,7 @@ import { goOn, rateActions } from '../commands/playing.ts'
 import { RATES, useMoment, usePlaying } from '../hooks/player.ts'
 import { useLab, useLabPart, useWorkspace } from '../hooks/workspace.ts'
 import { clock, count } from '../panels/words.ts'
+import { ChevronDown } from './icons.tsx'
 
 const ICONS = {
   start: 'M2 1h2v12H2zM16 1v12L6 7z',
@@ -107,7 +107,7 @@ export function Transport() {
       ))}
       <span className="transport-gap" />
       <ActionsButton label={`Speed: ${says}`} actions={() => rateActions(workspace)}>
-        {isPlaying && direction === -1 ? `${says}, backwards` : says} <ChevronDown size={14} aria-hidden />
+        {isPlaying && direction === -1 ? `${says}, backwards` : says} <ChevronDown size={14} />
       </ActionsButton>
       <BranchButton />
     </div>
@@ -127,8 +127,7 @@ function BranchButton() {
       className="btn branch-button"
       actions={() => branchActions(workspace)}
     >
-      <span className="branch-name">{name}</span> {at + 1} of {branches.length}{' '}
-      <ChevronDown size={14} aria-hidden />
+      <span className="branch-name">{name}</span> {at + 1} of {branches.length} <ChevronDown size={14} />
     </ActionsButton>
   )
 }

@@ -1,8 +1,8 @@
 // Bad input: one sentence, and the text as it came, for copying. Behind it stands the safe default. A lab that does not answer
 // comes first.
 
-import { X } from 'lucide-react'
 import { useLabPart, useWorkspace } from '../hooks/workspace.ts'
+import { X } from './icons.tsx'
 import { Stopped } from './Stopped.tsx'
 
 export function Trouble() {
@@ -30,7 +30,7 @@ export function Trouble() {
         />
       )}
       <button type="button" className="icon" aria-label="Dismiss" onClick={() => lab.dismiss()}>
-        <X size={16} aria-hidden />
+        <X size={16} />
       </button>
     </div>
   )

@@ -45,45 +45,45 @@ function lines(session: Session): readonly string[] {
     .map(({ atUs, title, isDisabled }) => `${isDisabled ? '-' : ''}${atUs / 1000} ${title}`)
 }
 
-function edited(edit: InterventionEdit, session = sessionOf()): Session {
-  session.editInterventions(edit)
+async function edited(edit: InterventionEdit, session = sessionOf()): Promise<Session> {
+  await session.editInterventions(edit)
   return session
 }
 
-test('what is disabled stays in the list and does not take place, until it is enabled again', () => {
+test('what is disabled stays in the list and does not take place, until it is enabled again', async () => {
   const session = sessionOf()
   const whole = endPrint(session)
-  edited({ kind: 'disable', ids: ['h1'] }, session)
+  await edited({ kind: 'disable', ids: ['h1'] }, session)
   expect(lines(session)).toEqual(['-100 Crash n2', '100 Pause n3', '200 Heal: n2 crashed'])
   expect(endPrint(session)).toBe(freshPrint([...ping.interventions, PAUSE, HEAL]))
   expect(session.state.frame.faults.map(({ title }) => title)).toEqual(['n3 paused'])
-  edited({ kind: 'enable', ids: ['h1'] }, session)
+  await edited({ kind: 'enable', ids: ['h1'] }, session)
   expect(endPrint(session)).toBe(whole)
 })
 
-test('planned ones are disabled, moved and enabled; deleting one disables it', () => {
-  const session = edited({ kind: 'delete', ids: ['cut'] }, sessionOf([]))
+test('planned ones are disabled, moved and enabled; deleting one disables it', async () => {
+  const session = await edited({ kind: 'delete', ids: ['cut'] }, sessionOf([]))
   const cut = () => session.state.run.interventions.find(({ id }) => id === 'cut')
   expect(cut()).toMatchObject({ isDisabled: true, isPlanned: true, atUs: 120_000 })
   expect(session.document.planned).toEqual({ cut: null })
-  edited({ kind: 'move', ids: ['cut'], byUs: 1_000 }, session)
+  await edited({ kind: 'move', ids: ['cut'], byUs: 1_000 }, session)
   expect(cut()).toMatchObject({ isDisabled: true, atUs: 121_000 })
   expect(endPrint(session)).toBe(freshPrint(ping.interventions.filter(({ id }) => id !== 'cut')))
-  edited({ kind: 'enable', ids: ['cut'] }, session)
+  await edited({ kind: 'enable', ids: ['cut'] }, session)
   expect(cut()).toMatchObject({ isDisabled: false, atUs: 121_000 })
-  edited({ kind: 'time', id: 'cut', atUs: 120_000 }, session)
+  await edited({ kind: 'time', id: 'cut', atUs: 120_000 }, session)
   expect([session.document.planned, session.document.disabled]).toEqual([{}, []])
 })
 
 describe('moving', () => {
-  test('several by some milliseconds keeps their order', () => {
-    const session = edited({ kind: 'move', ids: ['h2', 'h1'], byUs: 50_500 })
+  test('several by some milliseconds keeps their order', async () => {
+    const session = await edited({ kind: 'move', ids: ['h2', 'h1'], byUs: 50_500 })
     expect(lines(session)).toEqual(['150.5 Crash n2', '150.5 Pause n3', '200 Heal: n2 crashed'])
     expect(session.state.lastAction).toBe('Move: 2 interventions')
   })
 
-  test('past another changes their order in the list', () => {
-    expect(lines(edited({ kind: 'move', ids: ['h1'], byUs: 150_000 }))).toEqual([
+  test('past another changes their order in the list', async () => {
+    expect(lines(await edited({ kind: 'move', ids: ['h1'], byUs: 150_000 }))).toEqual([
       '100 Pause n3',
       '200 Heal: n2 crashed',
       '250 Crash n2',
@@ -104,42 +104,45 @@ describe('moving', () => {
     [{ kind: 'disable', ids: ['h1', 'h9'] }, 'There is no intervention h9 in this run.'],
     [{ kind: 'earlier', id: 'first-write' }, 'Tell c1: write 1 is already the first of the list.'],
     [{ kind: 'later', id: 'mend' }, 'Heal: n3 cut off is already the last of the list.'],
-  ] satisfies [InterventionEdit, string][])('%j is refused and changes nothing', (edit, sentence) => {
+  ] satisfies [InterventionEdit, string][])('%j is refused and changes nothing', async (edit, sentence) => {
     const session = sessionOf()
     const before = session.document
-    edited(edit, session)
+    await edited(edit, session)
     expect(session.state.trouble?.sentence).toContain(sentence)
     expect(session.document).toBe(before)
   })
 })
 
 describe('another order', () => {
-  test('of the same moment is their order in it', () => {
-    const session = edited({ kind: 'earlier', id: 'h2' })
+  test('of the same moment is their order in it', async () => {
+    const session = await edited({ kind: 'earlier', id: 'h2' })
     expect(lines(session)).toEqual(['100 Pause n3', '100 Crash n2', '200 Heal: n2 crashed'])
     expect(endPrint(session)).toBe(
       freshPrint([...ping.interventions, { ...PAUSE, after: 0 }, { ...CRASH, after: 1 }, HEAL]),
     )
   })
 
-  test('of different moments is to change moments', () => {
+  test('of different moments is to change moments', async () => {
     const session = sessionOf([CRASH, { ...PAUSE, atUs: 110_000 }])
-    expect(lines(edited({ kind: 'later', id: 'h1' }, session))).toEqual(['100 Pause n3', '110 Crash n2'])
+    expect(lines(await edited({ kind: 'later', id: 'h1' }, session))).toEqual([
+      '100 Pause n3',
+      '110 Crash n2',
+    ])
   })
 
-  test('holds against a planned one at its very moment', () => {
+  test('holds against a planned one at its very moment', async () => {
     const session = sessionOf([{ ...CRASH, atUs: 120_000 }])
     const order = () => session.state.run.interventions.map(({ id }) => id)
     expect(order()).toEqual(['first-write', 'cut', 'h1', 'mend'])
-    edited({ kind: 'earlier', id: 'h1' }, session)
+    await edited({ kind: 'earlier', id: 'h1' }, session)
     expect(order()).toEqual(['first-write', 'h1', 'cut', 'mend'])
-    edited({ kind: 'later', id: 'h1' }, session)
+    await edited({ kind: 'later', id: 'h1' }, session)
     expect(order()).toEqual(['first-write', 'cut', 'h1', 'mend'])
   })
 })
 
-test('copies stand 10 ms behind, and heal the copies of what their originals heal', () => {
-  const session = edited({ kind: 'duplicate', ids: ['h1', 'h3'] })
+test('copies stand 10 ms behind, and heal the copies of what their originals heal', async () => {
+  const session = await edited({ kind: 'duplicate', ids: ['h1', 'h3'] })
   expect(lines(session)).toEqual([
     '100 Crash n2',
     '100 Pause n3',
@@ -151,18 +154,18 @@ test('copies stand 10 ms behind, and heal the copies of what their originals hea
   expect(made.map((each) => each.do)).toEqual([CRASH.do, { kind: 'heal', fault: made[0]?.id }])
 })
 
-test('what comes of it is a branch, and further edits of the list go on in it', () => {
+test('what comes of it is a branch, and further edits of the list go on in it', async () => {
   const session = sessionWith([pingSim], PLACE)
   session.seek({ us: 60_000 })
   session.inject({ kind: 'crash', node: 'n2' })
   session.seek({ us: 500_000 })
   const names = () => session.state.branches.map(({ name, parent }) => `${parent}/${name}`)
   const before = session.fingerprint()
-  for (let n = 0; n < 3; n++) edited({ kind: 'move', ids: ['h1'], byUs: 1_000 }, session)
+  for (let n = 0; n < 3; n++) await edited({ kind: 'move', ids: ['h1'], byUs: 1_000 }, session)
   expect(names()).toEqual(['null/main', 'main/Crash n2', 'b1/Move: Crash n2'])
   expect(session.state.branches[2]?.forkUs).toBe(60_000)
   session.inject({ kind: 'pause', node: 'n3' })
-  edited({ kind: 'disable', ids: ['h1'] }, session)
+  await edited({ kind: 'disable', ids: ['h1'] }, session)
   expect(names()).toHaveLength(4)
   for (let n = 0; n < 5; n++) session.undo()
   expect(names()).toEqual(['null/main', 'main/Crash n2'])
@@ -193,12 +196,12 @@ const someDeeds = fc
     ),
   )
 
-test('disabling k of n equals a fresh run without them', () => {
-  fc.assert(
-    fc.property(someDeeds, fc.infiniteStream(fc.boolean()), (deeds, coin) => {
+test('disabling k of n equals a fresh run without them', async () => {
+  await fc.assert(
+    fc.asyncProperty(someDeeds, fc.infiniteStream(fc.boolean()), async (deeds, coin) => {
       const all = [...ping.interventions, ...deeds]
       const off = all.filter(() => coin.next().value === true)
-      const session = edited({ kind: 'disable', ids: off.map(({ id }) => id) }, sessionOf(deeds))
+      const session = await edited({ kind: 'disable', ids: off.map(({ id }) => id) }, sessionOf(deeds))
       const on = all.filter((each) => !off.includes(each))
       expect(endPrint(session)).toBe(freshPrint(on))
       expect(session.state.run.interventions).toHaveLength(all.length)
@@ -213,9 +216,9 @@ const someEdit = fc.record({
   byUs: fc.integer({ min: -30_000, max: 30_000 }),
 })
 
-test('whatever is edited, the list is in order, its run is that of a fresh start, and undo gives all of it back', () => {
-  fc.assert(
-    fc.property(someDeeds, fc.array(someEdit, { maxLength: 6 }), (deeds, edits) => {
+test('whatever is edited, the list is in order, its run is that of a fresh start, and undo gives all of it back', async () => {
+  await fc.assert(
+    fc.asyncProperty(someDeeds, fc.array(someEdit, { maxLength: 6 }), async (deeds, edits) => {
       const session = sessionOf(deeds)
       const seen: { document: RunDocument; print: string }[] = []
       const look = () => ({ document: session.document, print: endPrint(session) })
@@ -223,9 +226,9 @@ test('whatever is edited, the list is in order, its run is that of a fresh start
         const list = session.state.run.interventions
         const ids = [...new Set(which.map((n) => list[n % list.length]!.id))]
         const before = look()
-        if (kind === 'move') edited({ kind, ids, byUs }, session)
-        else if (kind === 'earlier' || kind === 'later') edited({ kind, id: ids[0]! }, session)
-        else edited({ kind, ids }, session)
+        if (kind === 'move') await edited({ kind, ids, byUs }, session)
+        else if (kind === 'earlier' || kind === 'later') await edited({ kind, id: ids[0]! }, session)
+        else await edited({ kind, ids }, session)
         if (session.document !== before.document) seen.push(before)
         expect(endPrint(session)).toBe(freshPrint(interventionsOf(session.document, ping)))
       }
@@ -239,17 +242,17 @@ test('whatever is edited, the list is in order, its run is that of a fresh start
   )
 })
 
-test('moving one up and down again, through the whole list, leaves the run as it was', () => {
-  fc.assert(
-    fc.property(someDeeds, fc.nat(20), (deeds, nth) => {
+test('moving one up and down again, through the whole list, leaves the run as it was', async () => {
+  await fc.assert(
+    fc.asyncProperty(someDeeds, fc.nat(20), async (deeds, nth) => {
       const session = sessionOf(deeds)
       const order = () => session.state.run.interventions.map(({ id }) => id)
       const [before, print] = [order(), endPrint(session)]
       const id = before[nth % before.length]!
       const steps = before.length - 1 - before.indexOf(id)
-      for (let n = 0; n < steps; n++) edited({ kind: 'later', id }, session)
+      for (let n = 0; n < steps; n++) await edited({ kind: 'later', id }, session)
       expect(order().at(-1)).toBe(id)
-      for (let n = 0; n < steps; n++) edited({ kind: 'earlier', id }, session)
+      for (let n = 0; n < steps; n++) await edited({ kind: 'earlier', id }, session)
       expect(order()).toEqual(before)
       // Places counted up within a microsecond may differ; what happens may not.
       expect(endPrint(session)).toBe(print)
@@ -259,7 +262,7 @@ test('moving one up and down again, through the whole list, leaves the run as it
 })
 
 test('links and files carry what is disabled', async () => {
-  const { document } = edited({ kind: 'disable', ids: ['h2', 'mend'] })
+  const { document } = await edited({ kind: 'disable', ids: ['h2', 'mend'] })
   for (const text of [await writeLink(document, [pingSim]), writeFile(document)]) {
     const reading = await readRun(text, [pingSim])
     expect([reading.problem, reading.document.disabled, reading.document.planned]).toEqual([

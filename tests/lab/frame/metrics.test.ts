@@ -1,10 +1,10 @@
 // Numbers that every system has, against what somebody counts who reads the same run. A system's own are tested beside it.
 
 import { expect, test } from 'vitest'
-import { sim } from '../../../sims/raft/sim.ts'
 import { sessionWith } from '../../../src/lab/session/sessionWith.ts'
 import { metricText } from '../../../src/sim/metric.ts'
 import { ms, pageOf } from '../../sims/byHand.ts'
+import { sim } from '../../sims/raft/whole.ts'
 
 test.each([2_500_000, 5_000_000])('two leaders, at %d µs', (us) => {
   const scenario = sim.scenarios.find(({ id }) => id === 'raft/two-leaders')!

@@ -181,3 +181,19 @@ describe('a worker that ends', () => {
     expect(await netsplit.seek(100)).toMatchObject({ ms: 100, trouble: null })
   })
 })
+
+test('no step waits for the systems that the gallery fetches', async () => {
+  let arrive = () => {}
+  const arrived = new Promise<void>((done) => {
+    arrive = done
+  })
+  const host = new Host({ of: async () => [pingSim], all: () => arrived.then(() => [pingSim]) })
+  const lab = createLab((call) => host.answer(call))
+  await lab.open('ping/pings')
+  const gallery = lab.gallery()
+  expect(lab.isBusy()).toBe(false)
+  await lab.seek({ row: 5 })
+  arrive()
+  expect(await gallery).toHaveLength(1)
+  expect(lab.getState().frame.row).toBe(5)
+})

@@ -8,7 +8,7 @@ import { SIMS } from '../../../src/app/registry.ts'
 import { Trace } from '../../../src/engine/trace.ts'
 import { createWorld, type World, type WorldSpec } from '../../../src/engine/world.ts'
 import { trialSpec } from '../../../src/lab/batch/trial.ts'
-import { knownBy } from '../../../src/lab/seen/knownBy.ts'
+import { interpreterOf, knownBy } from '../../../src/lab/seen/knownBy.ts'
 import { ownPast } from '../../../src/lab/seen/ownPast.ts'
 import { OwnRows } from '../../../src/lab/seen/ownRows.ts'
 import type { SeenPicture } from '../../../src/lab/seen/picture.ts'
@@ -19,6 +19,9 @@ import { findPlace } from '../../../src/sim/document.ts'
 import type { Command, Intervention } from '../../../src/sim/engineTypes.ts'
 
 const ALL: readonly Sim[] = [...SIMS, skeleton]
+const INTERPRETERS = new Map(
+  await Promise.all(ALL.map(async (sim) => [sim.id, await interpreterOf(sim)] as const)),
+)
 
 interface Run {
   readonly world: World
@@ -36,7 +39,10 @@ function run(spec: WorldSpec, untilUs: number): Run {
 function viewOf(sim: Sim, { world, trace }: Run, node: number): SeenPicture {
   const own = new OwnRows(trace, node)
   own.catchUp()
-  return knownBy(ownPast(world, trace, own, { row: trace.rows - 1, startedRow: 0, startedUs: 0 }), sim)
+  return knownBy(
+    ownPast(world, trace, own, { row: trace.rows - 1, startedRow: 0, startedUs: 0 }),
+    INTERPRETERS.get(sim.id)!,
+  )
 }
 
 /** Some messages never come, and whom they were for cannot know. */
@@ -244,7 +250,9 @@ test.each(ALL.map((sim) => [sim.id, sim] as const))(
         const past = ownPast(guardedWorld(world, node), guardedTrace(trace, node), own, lookout)
         // What is handed on is plain data, and the system's words are all that is asked of it.
         const plain = JSON.parse(JSON.stringify(past)) as typeof past
-        expect(knownBy(plain, only(sim, WORDS, sim.id))).toEqual(viewOf(sim, { world, trace }, node))
+        expect(knownBy(plain, only(INTERPRETERS.get(sim.id)!, WORDS, sim.id))).toEqual(
+          viewOf(sim, { world, trace }, node),
+        )
       }
   },
 )

@@ -2,7 +2,6 @@
 // made up: each of its arrows is taken.
 
 import { describe, expect, test } from 'vitest'
-import { sim } from '../../../sims/raft/sim.ts'
 import { chartOf, MOVES, roleOf } from '../../../sims/raft/view/roleChart.ts'
 import { moveBetween } from '../../../sims/raft/view/roleMachine.ts'
 import type { NodeView } from '../../../src/engine/observer.ts'
@@ -11,6 +10,7 @@ import { trialSpec } from '../../../src/lab/batch/trial.ts'
 import type { ChartPicture } from '../../../src/sim/picture.ts'
 import { specOf } from '../running.ts'
 import { cluster, plan, servers, tell } from './cluster.ts'
+import { sim } from './whole.ts'
 
 const SEEDS = 60
 const END_US = 10_000_000

@@ -1,8 +1,6 @@
 // What did not happen: each kind of question on a state made for it, and over whole runs its facts against the state.
 
-import { operated } from './operated.ts'
 import { describe, expect, test } from 'vitest'
-import { sim } from '../../../sims/raft/sim.ts'
 import type { Entry } from '../../../sims/raft/state.ts'
 import type { Intervention } from '../../../src/engine/intervention.ts'
 import { createWorld, type World } from '../../../src/engine/world.ts'
@@ -11,6 +9,8 @@ import type { WhyNotQuestion } from '../../../src/sim/question.ts'
 import { specOf } from '../running.ts'
 import { runChaos } from './chaos.ts'
 import { cluster, crash, isolate, type Options, plan, tell } from './cluster.ts'
+import { operated } from './operated.ts'
+import { sim } from './whole.ts'
 import { expectFacts, hasHappened } from './whyNotFacts.ts'
 
 function disk(currentTerm: number, terms: readonly number[]) {
@@ -296,7 +296,11 @@ describe('over whole runs', () => {
       expect(new Set(facts.map(({ text }) => text)).size, say).toBe(facts.length)
       for (const text of [question.ask, say, ...facts.map((fact) => fact.text)]) {
         const words = text.split(' ').length
-        expect([text, words > 1 && words <= 25, CODE.test(text.replace('TimeoutNow', ''))]).toEqual([text, true, false])
+        expect([text, words > 1 && words <= 25, CODE.test(text.replace('TimeoutNow', ''))]).toEqual([
+          text,
+          true,
+          false,
+        ])
       }
       expect(hasHappened(view, question), question.id).toBe(false)
       read += expectFacts(view, question)

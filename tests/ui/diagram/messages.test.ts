@@ -227,3 +227,22 @@ test('where ways are slanted, ribbons carry the count', () => {
   expect(total).toBeCloseTo(3_000, 0)
   for (const { slant } of aggregates!.ribbons) expect(slant).toBeGreaterThan(2)
 })
+
+test('after a pan or a zoom the picture is that of a diagram opened there', () => {
+  const run = crowded(2_345)
+  const moved = modelOf(run, [], ALL)
+  const pxUs = run.knownUs / 400
+  for (const [from, to] of [
+    [0, 400],
+    [9, 409],
+    [-30, 370],
+    [-30, 400],
+  ] as const) {
+    const scale = scaleOf(run, moved.slots, 'time', { from: from * pxUs, to: to * pxUs }, 400)
+    const [after, fresh] = [moved, modelOf(run, [], ALL)].map(
+      (model) => messagesOf(model, scale, layoutFor(model)).aggregates,
+    )
+    expect(fresh?.ink?.columnPx).toBe(1)
+    expect(after).toEqual(fresh)
+  }
+})

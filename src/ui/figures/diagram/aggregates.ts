@@ -68,6 +68,9 @@ export function columnsOf(scale: Scale, columnPx: number, placeFrom: (row: numbe
   return { columnPx, x, places }
 }
 
+/** A pan brings few new columns into the window: the others are taken over from the frame before. */
+const lastCounted = new WeakMap<Model, Counter>()
+
 /** `slantPx`: how far right messages arrive; below `uprightPx` they are drawn upright. */
 export function aggregate(
   model: Model,
@@ -78,10 +81,12 @@ export function aggregate(
 ): Aggregates {
   const { columnPx, x, places } = columns
   const count = places.length - 1
-  const counter = new Counter(model, layout, columns, slantPx < uprightPx ? 0 : slantPx)
-  for (let c = 0; c < count; c++) if (places[c]! < places[c + 1]!) counter.add(c, places[c]!, places[c + 1]!)
+  const isUpright = slantPx < uprightPx
+  const counter = new Counter(model, layout, columns, isUpright ? 0 : slantPx)
+  counter.addAll(isUpright ? lastCounted.get(model) : undefined)
+  if (isUpright) lastCounted.set(model, counter)
   return {
-    ink: slantPx < uprightPx ? counter.inked() : null,
+    ink: isUpright ? counter.inked() : null,
     ribbons: counter.ribbons,
     crosses: counter.crosses,
     from: places[0]!,
@@ -106,6 +111,8 @@ class Counter {
   private readonly weights: Float32Array
   private readonly orderOf: readonly number[]
   private readonly crossed = new Set<number>()
+  /** For each column, between which lanes messages were lost, and how far they came. */
+  private readonly losses: { readonly pair: Pair; readonly share: number }[][] = []
 
   constructor(model: Model, layout: Layout, columns: Columns, slantPx: number) {
     this.model = model
@@ -120,10 +127,33 @@ class Counter {
     this.orderOf = model.columns.nodes.map((_, lane) => layout.lanes.findIndex((row) => row.lane === lane))
   }
 
-  add(column: number, from: number, to: number): void {
+  addAll(before: Counter | undefined): void {
+    const { places } = this.columns
+    const known = before?.columns.places ?? new Int32Array()
+    let old = 0
+    for (let column = 0; column < places.length - 1; column++) {
+      const from = places[column]!
+      const to = places[column + 1]!
+      this.losses.push([])
+      if (from === to) continue
+      while (old + 1 < known.length && known[old + 1]! <= from) old++
+      if (before !== undefined && known[old] === from && known[old + 1] === to)
+        this.takeOver(column, before, old)
+      else this.add(column, from, to)
+      this.counts[column] = to - from
+      for (const { pair, share } of this.losses[column]!) this.addCross(column, pair, share)
+    }
+  }
+
+  private takeOver(column: number, before: Counter, old: number): void {
+    const size = this.spaces * HUES
+    for (let i = 0; i < size; i++) this.weights[column * size + i] = before.weights[old * size + i]!
+    this.losses[column] = before.losses[old]!
+  }
+
+  private add(column: number, from: number, to: number): void {
     const { tallies } = this.model
     tallies.between(from, to, this.tally)
-    this.counts[column] = to - from
     for (let p = 0; p < tallies.pairs.length; p++) this.addPair(column, tallies.pairs[p]!, p * PER_PAIR)
   }
 
@@ -139,7 +169,7 @@ class Counter {
     if (total === 0) return
     if (this.slantPx > 0) this.addRibbon(column, pair, at, total)
     if (tally[at + LOST]! > 0)
-      this.addCross(column, pair, tally[at + LOST_WAY]! / WHOLE_WAY / tally[at + LOST]!)
+      this.losses[column]!.push({ pair, share: tally[at + LOST_WAY]! / WHOLE_WAY / tally[at + LOST]! })
   }
 
   private addInk(column: number, { from, to }: Pair, hue: number, weight: number): void {

@@ -42,15 +42,17 @@ function drawInk(pen: Pen, look: Look, layout: Layout, ink: Ink): void {
   const paths = new Map<number, number[]>()
   for (let space = 0; space < ink.spaces; space++) {
     let start = 0
+    let key = keyAt(ink, 0, space)
     for (let c = 1; c <= ink.columns; c++) {
-      const key = keyAt(ink, start, space)
-      if (c < ink.columns && keyAt(ink, c, space) === key) continue
+      const next = c < ink.columns ? keyAt(ink, c, space) : -1
+      if (next === key) continue
       if (key > 0) {
         const runs = paths.get(key) ?? []
         runs.push(space, start, c)
         paths.set(key, runs)
       }
       start = c
+      key = next
     }
   }
   for (const [key, runs] of paths) {

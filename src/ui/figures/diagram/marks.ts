@@ -3,6 +3,7 @@
 
 import { NO_LANE } from '../../../lab/diagram/part.ts'
 import type { Landmark } from '../../../lab/frame.ts'
+import { firstWhere } from '../../../sim/firstWhere.ts'
 import { LOCAL } from './filter.ts'
 import type { Layout } from './layout.ts'
 import type { Model } from './model.ts'
@@ -48,17 +49,26 @@ const RANK: readonly Landmark['kind'][] = [
   'violation',
 ]
 
-export function railMarks({ landmarks }: Model, scale: Scale): readonly RailMark[] {
-  const lastX = new Map<Landmark['kind'], number>()
+export function railMarks({ landmarksOf }: Model, scale: Scale): readonly RailMark[] {
+  return [...landmarksOf.values()]
+    .flatMap((landmarks) => marksApart(landmarks, scale))
+    .sort((a, b) => RANK.indexOf(a.kind) - RANK.indexOf(b.kind))
+}
+
+/** Each is found by halving: there may be hundreds between two that are drawn. */
+function marksApart(landmarks: readonly Landmark[], scale: Scale): readonly RailMark[] {
+  const firstFrom = (x: number) =>
+    landmarks[firstWhere(landmarks.length, (i) => scale.x(landmarks[i]!.row) >= x)]
   const marks: RailMark[] = []
-  for (const { row, kind, hue } of landmarks) {
+  let next = firstFrom(0)
+  while (next !== undefined) {
+    const { row, kind, hue } = next
     const x = scale.x(row)
     if (x > scale.width) break
-    if (x < 0 || x - (lastX.get(kind) ?? Number.NEGATIVE_INFINITY) < MARK_APART) continue
-    lastX.set(kind, x)
     marks.push({ x, kind, hue: hue ?? 0, row })
+    next = firstFrom(x + MARK_APART)
   }
-  return marks.sort((a, b) => RANK.indexOf(a.kind) - RANK.indexOf(b.kind))
+  return marks
 }
 
 export function dotsOf({ columns, classes }: Model, scale: Scale, layout: Layout): readonly Dot[] {

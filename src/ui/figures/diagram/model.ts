@@ -1,6 +1,7 @@
 // A run made ready for drawing: what is left out is left out, and what every frame looks up is indexed once. Made anew
 // when the run or what is left out changes, never for panning or zooming.
 
+import { group } from 'd3-array'
 import type { RunColumns } from '../../../lab/diagram/columns.ts'
 import { DEED } from '../../../lab/diagram/part.ts'
 import type { Landmark } from '../../../lab/frame.ts'
@@ -18,6 +19,7 @@ export interface Model {
   readonly columns: RunColumns
   readonly options: ModelOptions
   readonly landmarks: readonly Landmark[]
+  readonly landmarksOf: ReadonlyMap<Landmark['kind'], readonly Landmark[]>
   /** Numbers of the messages drawn. */
   readonly shown: Int32Array
   readonly classes: Uint8Array
@@ -47,6 +49,7 @@ export function modelOf(columns: RunColumns, landmarks: readonly Landmark[], opt
     columns,
     options,
     landmarks: known,
+    landmarksOf: group(known, ({ kind }) => kind),
     shown,
     classes,
     slots: slotsOf(classes, options.isCollapsed),
