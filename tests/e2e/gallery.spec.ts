@@ -52,3 +52,14 @@ test('a short run is found by its switch, and a switch leads to the run that it 
   await page.getByRole('link', { name: 'See it break: Never sends a snapshot again' }).click()
   await expect(sentence(page)).toContainText('Never sends a snapshot again')
 })
+
+test('the heading that the address names stands below the contents', async ({ page }) => {
+  await page.setViewportSize({ width: 1440, height: 900 })
+  await page.goto('/#/gallery/raft')
+  const heading = page.locator('#group-raft')
+  await expect(heading).toBeInViewport()
+  await expect(async () => {
+    const bar = (await page.locator('.contents').boundingBox())!
+    expect((await heading.boundingBox())!.y).toBeGreaterThanOrEqual(bar.y + bar.height)
+  }).toPass()
+})

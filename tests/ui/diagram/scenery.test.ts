@@ -124,7 +124,13 @@ test('bars too short to be told apart are one without words, but a broken one st
 
 test('every broken promise is on the rail, and the last of what is drawn there', () => {
   const broken = { ...deadLeader, landmarks: [{ row: 200, atUs: 0, kind: 'violation', hue: null } as const] }
-  const { rail } = whole({ ...broken, landmarks: [...deadLeader.landmarks.slice(0, 8), ...broken.landmarks] })
+  const { rail } = whole(
+    modelOf(
+      broken.columns,
+      [...[...deadLeader.landmarksOf.values()].flat(), ...broken.landmarks],
+      broken.options,
+    ),
+  )
   expect(rail.at(-1)).toMatchObject({ kind: 'violation', row: 200 })
 })
 

@@ -18,7 +18,6 @@ export interface ModelOptions extends Filter {
 export interface Model {
   readonly columns: RunColumns
   readonly options: ModelOptions
-  readonly landmarks: readonly Landmark[]
   readonly landmarksOf: ReadonlyMap<Landmark['kind'], readonly Landmark[]>
   /** Numbers of the messages drawn. */
   readonly shown: Int32Array
@@ -48,7 +47,6 @@ export function modelOf(columns: RunColumns, landmarks: readonly Landmark[], opt
   return {
     columns,
     options,
-    landmarks: known,
     landmarksOf: group(known, ({ kind }) => kind),
     shown,
     classes,
