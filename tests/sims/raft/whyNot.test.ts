@@ -10,7 +10,7 @@ import { specOf } from '../running.ts'
 import { runChaos } from './chaos.ts'
 import { cluster, crash, isolate, type Options, plan, tell } from './cluster.ts'
 import { operated } from './operated.ts'
-import { sim } from './whole.ts'
+import { basicScenarios, sim } from './whole.ts'
 import { expectFacts, hasHappened } from './whyNotFacts.ts'
 
 function disk(currentTerm: number, terms: readonly number[]) {
@@ -308,7 +308,7 @@ describe('over whole runs', () => {
     return read
   }
 
-  test.each(sim.scenarios.map((scenario) => [scenario.id, scenario] as const))('%s', (_, scenario) => {
+  test.each(basicScenarios.map((scenario) => [scenario.id, scenario] as const))('%s', (_, scenario) => {
     const world = createWorld(specOf(sim, scenario, scenario.seed))
     let read = 0
     while (world.step(scenario.durationUs)) read += look(world)
