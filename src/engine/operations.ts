@@ -2,6 +2,7 @@
 
 import type { Json } from './json.ts'
 import type { Node } from './node.ts'
+import type { Operation } from './observer.ts'
 import type { Outcome, Request } from './process.ts'
 import type { World } from './world.ts'
 
@@ -13,20 +14,20 @@ export function invoke(world: World, node: Node, { f, key, value, level }: Reque
   print.text(key)
   print.value(value)
   if (level !== undefined) print.text(level)
-  history.push({
+  const operation: Operation = {
     id,
     client: node.id,
     f,
     key,
     value,
-    ...(level === undefined ? {} : { level }),
     invokedUs: nowUs,
     invokedRow: row,
     completedUs: null,
     completedRow: null,
     outcome: 'pending',
     result: null,
-  })
+  }
+  history.push(level === undefined ? operation : { ...operation, level })
   return id
 }
 
