@@ -98,7 +98,7 @@ test.each([
   ['raft', 'n1 + constructor', 'constructor', '“constructor” is reserved: choose another name'],
   ['raft', '__proto__[n1]', '__proto__', '“__proto__” is reserved: choose another name'],
   ['load', 'users -> __proto__', '__proto__', '“__proto__” is reserved: choose another name'],
-  ['raft', 'n1(spare)', 'n1(spare)', 'n1 has no option “spare”: try at 20 35'],
+  ['raft', 'n1(fast)', 'n1(fast)', 'n1 has no option “fast”: try spare, at 20 35'],
   ['replication', 'n1 + m + m2', 'm2', 'm2 is one too many: there can be only 1 failover manager'],
   ['hashing', 'dir + n1(weight x)', 'n1(weight x)', 'n1 has the weight x: it must be between 0.25 and 8'],
   ['hashing', 'dir + cache1', 'cache1', 'cache1 is a cache with no database behind it: add db'],
