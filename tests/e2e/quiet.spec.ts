@@ -52,7 +52,8 @@ async function play(page: Page, rate: string): Promise<void> {
 }
 
 test.describe('for everybody else', () => {
-  test.use({ contextOptions: { reducedMotion: 'no-preference' } })
+  // On a busy machine, what is fetched at rest takes the frames that are counted here.
+  test.use({ savesData: true, contextOptions: { reducedMotion: 'no-preference' } })
 
   test('played, messages travel', async ({ page }) => {
     await openLab(page)

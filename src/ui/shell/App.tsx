@@ -6,7 +6,8 @@ import { Dialogs } from '../commands/Dialogs.tsx'
 import { ThingMenu } from '../commands/Menus.tsx'
 import { useKeys } from '../commands/useKeys.ts'
 import { useOffersKept } from '../commands/useOffersKept.ts'
-import { fetchAtRest, later } from '../hooks/later.ts'
+import { fetchAtRest, later, useAtRest } from '../hooks/later.ts'
+import { usePlaying } from '../hooks/player.ts'
 import { useStore } from '../hooks/store.ts'
 import { useDroppedFiles } from '../hooks/useDroppedFiles.ts'
 import { type Route, useAddress, useRoute } from '../hooks/useRoute.ts'
@@ -84,9 +85,6 @@ function Page({ route }: { route: Route }) {
   const isLab = route.page === 'lab'
   useKeys(workspace)
   useDroppedFiles(workspace)
-  // The first run has the line to itself.
-  const isShown = status === 'ready'
-  useEffect(() => (isShown ? fetchAtRest(() => fillShelves(workspace)) : undefined), [workspace, isShown])
   return (
     <>
       <Suspense fallback={null}>
@@ -115,10 +113,19 @@ function Kept({ isLab }: { isLab: boolean }) {
   const workspace = useWorkspace()
   useAddress(workspace, isLab)
   useOffersKept()
+  useFetchAtRest(workspace)
   useNoticeOfAside(workspace)
   useNoticeThatFades(workspace)
   const isOwn = useLabPart(({ line, isOwnStory, isHanded }) => !isHanded && (isOwnStory || line?.isOwn))
   return <Suspense fallback={null}>{isOwn && <Keeper />}</Suspense>
+}
+
+/** The first run has the line to itself, and a run that plays the processor. */
+function useFetchAtRest(workspace: Workspace): void {
+  const isShown = useLabPart(({ status }) => status === 'ready')
+  const { isPlaying } = usePlaying(workspace.player)
+  const isDue = !useAtRest() && isShown && !isPlaying
+  useEffect(() => (isDue ? fetchAtRest(() => fillShelves(workspace)) : undefined), [workspace, isDue])
 }
 
 /** A branch that made room for another says where it is. */
