@@ -36,7 +36,10 @@ function firstPictureMs(device: Wanted, slowdown: number): Promise<number> {
     await session.send('Emulation.setCPUThrottlingRate', { rate: slowdown })
     const begin = performance.now()
     await page.goto(address, { waitUntil: 'commit' })
-    await page.getByRole('button', { name: 'Kill the leader' }).waitFor()
+    // Looked for in every frame: a locator looks only twice a second.
+    await page.waitForFunction(() =>
+      [...document.querySelectorAll('button')].some((button) => button.innerText.includes('Kill the leader')),
+    )
     return performance.now() - begin
   })
 }

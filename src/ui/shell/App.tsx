@@ -21,7 +21,7 @@ import {
 } from '../hooks/workspace.ts'
 import { speaking } from '../present/present.ts'
 import { Boundary } from './Boundary.tsx'
-import { LabPage } from './LabPage.tsx'
+import { LabPage, usePhoneLabAhead } from './LabPage.tsx'
 import { Loading } from './Loading.tsx'
 import { Printed } from './Printed.tsx'
 import './controls.css'
@@ -85,6 +85,7 @@ function Page({ route }: { route: Route }) {
   const isLab = route.page === 'lab'
   useKeys(workspace)
   useDroppedFiles(workspace)
+  usePhoneLabAhead()
   return (
     <>
       <Suspense fallback={null}>

@@ -1,6 +1,6 @@
 // The lab in one of its three shapes. Regions stand where the picture of the page puts them; what they hold is theirs.
 
-import { Suspense } from 'react'
+import { Suspense, useEffect } from 'react'
 import { later } from '../hooks/later.ts'
 import { useStore } from '../hooks/store.ts'
 import { useShape } from '../hooks/useShape.ts'
@@ -15,6 +15,14 @@ const SpeakerPage = later(() =>
 )
 
 const LABS = { wide: WideLab, narrow: NarrowLab, phone: PhoneLab }
+
+/** A phone fetches its lab while the worker computes the first run. A failure is told when the lab is shown. */
+export function usePhoneLabAhead(): void {
+  const isPhone = useShape() === 'phone'
+  useEffect(() => {
+    if (isPhone) import('./PhoneLab.tsx').catch(() => {})
+  }, [isPhone])
+}
 
 export function LabPage() {
   const Lab = LABS[useShape()]
