@@ -96,21 +96,19 @@ export function openLink(from: NodeId, to: NodeId, streams: Streams, nth: number
 
 /** Sets the link to what the settings and the faults in force make of it; later faults win. */
 export function configureLink(link: LinkState, base: NetworkOptions, faults: readonly ActiveFault[]): void {
-  const { latency, loss, duplicate, legs } = base
-  Object.assign(link, {
-    latency,
-    loss,
-    duplicate,
-    legs: legs?.(link.from, link.to) ?? null,
-    reorder: 0,
-    reorderExtraUs: 0,
-    cutBy: null,
-    heldBy: null,
-    latencyBy: null,
-    lossBy: null,
-    duplicateBy: null,
-    reorderBy: null,
-  })
+  // Field by field: every link goes through here whenever a fault begins or ends.
+  link.latency = base.latency
+  link.loss = base.loss
+  link.duplicate = base.duplicate
+  link.legs = base.legs?.(link.from, link.to) ?? null
+  link.reorder = 0
+  link.reorderExtraUs = 0
+  link.cutBy = null
+  link.heldBy = null
+  link.latencyBy = null
+  link.lossBy = null
+  link.duplicateBy = null
+  link.reorderBy = null
   for (const fault of faults) applyFault(link, fault)
 }
 
