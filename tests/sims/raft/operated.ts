@@ -10,12 +10,24 @@ import { chaos } from './chaos.ts'
 import { plan, tell } from './cluster.ts'
 
 export const EVERYTHING: Settings = {
-  reads: 'follower', batchReads: true, pipelineDepth: 2, parallelDisk: true, snapshotAfter: 4, trailingEntries: 1, keysPerChunk: 1,
-  sessionTtlUs: 300_000, workloadEveryUs: 30_000, workloadKeys: 3,
+  reads: 'follower',
+  batchReads: true,
+  pipelineDepth: 2,
+  parallelDisk: true,
+  snapshotAfter: 4,
+  trailingEntries: 1,
+  keysPerChunk: 1,
+  sessionTtlUs: 300_000,
+  workloadEveryUs: 30_000,
+  workloadKeys: 3,
 }
 
 /** Three voters, two spares and two clients. */
-export function withSparesSpec(seed: string, settings: Settings, interventions: readonly Intervention[]): WorldSpec {
+export function withSparesSpec(
+  seed: string,
+  settings: Settings,
+  interventions: readonly Intervention[],
+): WorldSpec {
   return specOf(sim, { ...sim.scenarios[0]!, topology: withSpares(3, 2, 2), settings, interventions }, seed)
 }
 

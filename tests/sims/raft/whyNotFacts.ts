@@ -1,7 +1,7 @@
 // Reads the answers of Raft as a person does, and holds each number and each name in them to the state.
 
-import { termAt } from '../../../sims/raft/log.ts'
 import { expect } from 'vitest'
+import { termAt } from '../../../sims/raft/log.ts'
 import type { Entry } from '../../../sims/raft/state.ts'
 import type { PictureView } from '../../../src/sim/define.ts'
 import type { WhyNotQuestion } from '../../../src/sim/question.ts'
@@ -34,7 +34,10 @@ const READINGS: readonly (readonly [RegExp, Reading])[] = [
     /^Entry \d+ is on (\d+) of (\d+) ((?:old |new )?voters)/,
     (view, [count, of, which], question) => {
       const half = halfOf(view, question.about.node!, which!)
-      return half.length === Number(of) && holders(view, question).filter((id) => half.includes(id)).length === Number(count)
+      return (
+        half.length === Number(of) &&
+        holders(view, question).filter((id) => half.includes(id)).length === Number(count)
+      )
     },
   ],
   [
@@ -44,7 +47,11 @@ const READINGS: readonly (readonly [RegExp, Reading])[] = [
   ],
   [
     /is on ([nc\d, and]+): a majority/,
-    (view, [ids], question) => ids!.split(/, | and /).join() === holders(view, question).filter((id) => node(view, question.about.node!).memory.configuration.voters.includes(id)).join(),
+    (view, [ids], question) =>
+      ids!.split(/, | and /).join() ===
+      holders(view, question)
+        .filter((id) => node(view, question.about.node!).memory.configuration.voters.includes(id))
+        .join(),
   ],
   [
     /^(n\d) (has|does not have) it\b(?! as)/,
@@ -64,7 +71,10 @@ const READINGS: readonly (readonly [RegExp, Reading])[] = [
   ],
   [/(\w\d),? (?:which )?has crashed/, (view, [id]) => !isUp(view, id!)],
   [/(\w\d),? (?:which )?is paused/, (view, [id]) => node(view, id!).paused],
-  [/^(n\d) has (\d+) of (?:the )?\d+ votes(.*)/, (view, [id, count, rest]) => granted(view, id!, rest!) === Number(count)],
+  [
+    /^(n\d) has (\d+) of (?:the )?\d+ votes(.*)/,
+    (view, [id, count, rest]) => granted(view, id!, rest!) === Number(count),
+  ],
   [
     /^(\d+) of (\d+) servers run/,
     (view, [count]) => servers(view).filter(({ up, paused }) => up && !paused).length === Number(count),
