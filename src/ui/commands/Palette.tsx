@@ -45,16 +45,17 @@ function Finder({ title, hint, all, more }: FinderProps) {
   const workspace = useWorkspace()
   const [typed, setTyped] = useState('')
   const field = useTypedAhead(workspace)
-  const actions = nearestFirst([...all, ...(more?.(typed) ?? [])], typed)
   const { contains } = useFilter({ sensitivity: 'base' })
-  const wordByWord = (text: string, sought: string) => wordsOf(sought).every((word) => contains(text, word))
+  const isFound = (action: Action) => wordsOf(typed).every((word) => contains(searchedText(action), word))
+  // Filtered here and not by the widget, which would first build an item for each of several hundred commands.
+  const actions = nearestFirst([...all, ...(more?.(typed) ?? [])].filter(isFound), typed)
   const run = (id: string) => {
     workspace.view.set({ dialog: null })
     actions.find((action) => action.id === id)?.run()
   }
   return (
     <DialogFrame title={title} kind="palette">
-      <Autocomplete filter={wordByWord} inputValue={typed} onInputChange={setTyped}>
+      <Autocomplete inputValue={typed} onInputChange={setTyped}>
         <SearchField aria-label={title} autoFocus className="palette-field">
           <Input ref={field} placeholder={hint} />
         </SearchField>
@@ -70,11 +71,7 @@ function Finder({ title, hint, all, more }: FinderProps) {
             )}
           >
             {(action) => (
-              <MenuItem
-                id={action.id}
-                textValue={`${action.full} ${action.group} ${action.scope ?? ''} ${action.id} ${action.also ?? ''}`}
-                className="menu-item"
-              >
+              <MenuItem id={action.id} textValue={action.full} className="menu-item">
                 <span>{action.full}</span>
                 <span className="quiet menu-scope">{action.scope}</span>
                 {action.keys[0] !== undefined && <kbd>{printed(action.keys[0])}</kbd>}
@@ -98,6 +95,10 @@ function useTypedAhead({ view }: Workspace) {
     document.execCommand('insertText', false, ahead)
   }, [view, ahead])
   return field
+}
+
+function searchedText({ full, group, scope = '', id, also = '' }: Action): string {
+  return `${full} ${group} ${scope} ${id} ${also}`
 }
 
 function wordsOf(typed: string): readonly string[] {
