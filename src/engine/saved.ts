@@ -19,7 +19,7 @@ const chunkFrom = new WeakMap<object, Chunk>()
 export function save(value: unknown): unknown {
   if (!isMutable(value)) return value
   if (!Array.isArray(value)) return mapped(value, save)
-  if (value.length < CHUNK || typeof value[0] !== 'object') return value.map(save)
+  if (value.length < CHUNK || typeof value[0] !== 'object') return mappedItems(value, save)
   const chunks: Chunk[] = []
   for (let from = 0; from < value.length; from += CHUNK) chunks.push(chunkOf(value, from))
   return { ' chunks': chunks } satisfies Chunked
@@ -28,7 +28,7 @@ export function save(value: unknown): unknown {
 /** A copy of what was saved, which may be changed. */
 export function load(saved: unknown): unknown {
   if (!isMutable(saved)) return saved
-  if (Array.isArray(saved)) return saved.map(load)
+  if (Array.isArray(saved)) return mappedItems(saved, load)
   const chunks = (saved as Partial<Chunked>)[' chunks']
   if (chunks === undefined) return mapped(saved, load)
   return ([] as unknown[]).concat(
@@ -51,12 +51,18 @@ function isMutable(value: unknown): value is Record<string, unknown> {
   return typeof value === 'object' && value !== null && !Object.isFrozen(value)
 }
 
-/** Spread first: a large record that is built key by key becomes a slow dictionary. */
 function mapped(record: Record<string, unknown>, copy: (value: unknown) => unknown): unknown {
-  const result = { ...record }
-  for (const key in result) {
-    const value = result[key]
-    if (typeof value === 'object' && value !== null) result[key] = copy(value)
+  const result: Record<string, unknown> = {}
+  for (const key in record) {
+    const value = record[key]
+    result[key] = typeof value === 'object' ? copy(value) : value
   }
+  return result
+}
+
+/** By `slice`, which copies a list of numbers in one piece. */
+function mappedItems(list: readonly unknown[], copy: (value: unknown) => unknown): unknown[] {
+  const result = list.slice()
+  for (let i = 0; i < result.length; i++) if (typeof result[i] === 'object') result[i] = copy(result[i])
   return result
 }

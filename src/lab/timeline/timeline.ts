@@ -192,9 +192,10 @@ export class Timeline {
 
 /** How much a copy of the world has to carry, roughly: queue, history, logs, and what nodes hold in memory. */
 function sizeOf(world: World): number {
-  let size = world.queue.size + world.history.length
-  for (const { disk, memory } of world.nodes) size += thingsIn(disk, 1) + thingsIn(memory, 2)
-  return size
+  let held = 0
+  for (const { disk, memory } of world.nodes) held += thingsIn(disk, 1) + thingsIn(memory, 2)
+  // The observer's lists matter only where nodes compact theirs.
+  return world.queue.size + world.history.length + Math.max(held, thingsIn(world.truth, 1))
 }
 
 /** A thing that is not frozen must be copied itself: that takes as long as so many references. */
