@@ -56,7 +56,10 @@ export class Fingerprint {
 
   /** A value that came from outside: the same whatever the order in which its keys were written. */
   canonical(v: unknown): void {
-    this.value(sorted(v))
+    if (typeof v !== 'object' || v === null) return this.value(v)
+    const items = Array.isArray(v) ? v : keysAndValues(v as Record<string, unknown>)
+    this.int(items.length)
+    for (const item of items) this.canonical(item)
   }
 
   array(items: readonly unknown[]): void {
@@ -102,9 +105,8 @@ function hashText(s: string): number {
   return h
 }
 
-function sorted(v: unknown): unknown {
-  if (typeof v !== 'object' || v === null) return v
-  if (Array.isArray(v)) return v.map(sorted)
-  const keys = Object.keys(v).sort()
-  return keys.flatMap((key) => [key, sorted((v as Readonly<Record<string, unknown>>)[key])])
+function keysAndValues(fields: Readonly<Record<string, unknown>>): unknown[] {
+  const items: unknown[] = []
+  for (const key of Object.keys(fields).sort()) items.push(key, fields[key])
+  return items
 }

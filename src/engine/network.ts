@@ -1,11 +1,11 @@
 // Links between nodes: how long a message takes, whether it is lost, doubled or late, and what a person has done
 // to the link. The nth message of a link has the nth draw of each of its four streams whatever becomes of it, so a
-// fault, or another latency, shifts no other draw. Draws that can decide nothing are only owed (see Chance).
+// fault, or another latency, shifts no other draw. While a chance is zero its stream rests; it catches up when needed.
 
 import type { Distribution } from './distribution.ts'
 import type { ActiveFault, Command, Link, Links } from './intervention.ts'
 import type { NodeId } from './process.ts'
-import type { Stream, Streams } from './random.ts'
+import type { Streams } from './random.ts'
 
 export interface NetworkOptions {
   readonly latency: Distribution
@@ -15,31 +15,16 @@ export interface NetworkOptions {
   readonly legs?: (from: NodeId, to: NodeId) => Readonly<Record<string, Distribution>>
 }
 
-/**
- * A stream with one draw for each message of a link. While the chance is zero the draws are put off; they are taken
- * as soon as something can come of one, or the stream's place is saved. So the nth message has the nth draw.
- */
-export class Chance {
-  private readonly stream: Stream
-  private taken: number
-
-  constructor(stream: Stream, taken: number) {
-    this.stream = stream
-    this.taken = taken
-  }
-
-  /** Takes the draws of the messages before the nth. */
-  catchUp(nth: number): void {
-    for (; this.taken < nth; this.taken++) this.stream()
-  }
-
-  /** The draw of the nth message, from 0. */
-  drawFor(nth: number): number {
-    this.catchUp(nth)
-    this.taken++
-    return this.stream()
-  }
+/** What holds on all links. A new record whenever it changes: a link compares it with its own when it is next used. */
+export interface Conditions {
+  readonly network: NetworkOptions
+  readonly faults: readonly ActiveFault[]
 }
+
+/** Numbers of messages by index of the sender, and of the receiver. */
+export type SentOn = readonly Readonly<Record<number, number>>[]
+
+type Mishap = 'loss' | 'duplicate' | 'reorder'
 
 export interface LinkState {
   readonly from: NodeId
@@ -48,10 +33,11 @@ export interface LinkState {
   readonly farUs: number
   /** Messages sent on it so far. */
   nth: number
-  readonly latencyDraw: Stream
-  readonly lossChance: Chance
-  readonly duplicateChance: Chance
-  readonly reorderChance: Chance
+  /** Places of its streams. */
+  readonly latencyStream: number
+  mishapStreams: Partial<Record<Mishap, number>> | null
+  /** What the values below were worked out from. */
+  conditions: Conditions | null
   latency: Distribution
   /** By message type, where it differs; null where it never does. */
   legs: Readonly<Record<string, Distribution>> | null
@@ -69,16 +55,14 @@ export interface LinkState {
 }
 
 export function openLink(from: NodeId, to: NodeId, streams: Streams, nth: number, farUs: number): LinkState {
-  const name = `${from}→${to}`
   return {
     from,
     to,
     farUs,
     nth,
-    latencyDraw: streams.open(`latency ${name}`),
-    lossChance: new Chance(streams.open(`loss ${name}`), nth),
-    duplicateChance: new Chance(streams.open(`duplicate ${name}`), nth),
-    reorderChance: new Chance(streams.open(`reorder ${name}`), nth),
+    latencyStream: streams.place(`latency ${from}→${to}`),
+    mishapStreams: null,
+    conditions: null,
     latency: { kind: 'constant', us: 0 },
     legs: null,
     loss: 0,
@@ -95,8 +79,9 @@ export function openLink(from: NodeId, to: NodeId, streams: Streams, nth: number
 }
 
 /** Sets the link to what the settings and the faults in force make of it; later faults win. */
-export function configureLink(link: LinkState, base: NetworkOptions, faults: readonly ActiveFault[]): void {
-  // Field by field: every link goes through here whenever a fault begins or ends.
+export function configureLink(link: LinkState, conditions: Conditions): void {
+  const { network: base, faults } = conditions
+  link.conditions = conditions
   link.latency = base.latency
   link.loss = base.loss
   link.duplicate = base.duplicate
@@ -124,17 +109,19 @@ function applyFault(link: LinkState, { id, command }: ActiveFault): void {
 }
 
 function covers(links: Links, link: LinkState): boolean {
-  return links === 'all' || links.some(([from, to]) => from === link.from && to === link.to)
+  return links === 'all' || links.some((ends) => ends[0] === link.from && ends[1] === link.to)
 }
 
-/** Takes every draw that is owed, so that the streams stand where the messages sent so far have brought them. */
-export function settleDraws(link: LinkState): void {
-  for (const chance of [link.lossChance, link.duplicateChance, link.reorderChance]) chance.catchUp(link.nth)
+/** The draw that decides a mishap for the message whose latency was drawn last. */
+export function drawFor(mishap: Mishap, link: LinkState, streams: Streams): number {
+  link.mishapStreams ??= {}
+  link.mishapStreams[mishap] ??= streams.place(`${mishap} ${link.from}→${link.to}`)
+  return streams.inStepWith(link.latencyStream, link.mishapStreams[mishap])
 }
 
-/** How much later than others the nth message comes, so that they overtake it. */
-export function drawExtraUs(link: LinkState, nth: number): number {
-  const u = link.reorderChance.drawFor(nth)
+/** How much later than others that message comes, so that they overtake it. */
+export function drawExtraUs(link: LinkState, streams: Streams): number {
+  const u = drawFor('reorder', link, streams)
   return u < link.reorder ? 1 + Math.floor((u / link.reorder) * link.reorderExtraUs) : 0
 }
 

@@ -54,8 +54,8 @@ export class Node {
   plan: Plan = {}
   diskState: DiskState = freshDisk()
   timers: Timer[] = []
-  /** Where this node's streams stand, by number of the purpose; forgotten when the world is restored. */
-  draws: number[] = []
+  /** Where this node's streams stand, by purpose; forgotten when the world is restored. */
+  draws: { readonly purpose: string; readonly place: number }[] = []
   private timerIndices = new Map<string, number>()
   lastTimer = 0
   outbox: Waiting[] = []
@@ -101,9 +101,13 @@ export class Node {
 
   /** A number from this node's stream for the purpose. */
   draw(streams: Streams, purpose: string): number {
-    const number = streams.purposeNumber(purpose)
-    this.draws[number] ??= streams.place(`${purpose} ${this.id}`)
-    return streams.next(this.draws[number])
+    // A node has a handful of purposes: going through them is quicker than a map.
+    const { draws } = this
+    for (let i = 0; i < draws.length; i++)
+      if (draws[i]!.purpose === purpose) return streams.next(draws[i]!.place)
+    const place = streams.place(`${purpose} ${this.id}`)
+    draws.push({ purpose, place })
+    return streams.next(place)
   }
 
   /** Index of the named timer, made on first use. */

@@ -1,89 +1,100 @@
 // Chance comes from named streams, one per purpose and entity ("latency n1→n2", "election n3"). Each is seeded by
 // the run's seed and its own name, so one more fault, node or client shifts no other stream's draws.
 //
-// The four numbers of a stream stand in one table with those of all others, and are moved on there as seedrandom's alea
+// The numbers of a stream stand in one table with those of all others, and are moved on there as seedrandom's alea
 // does it. A thousand clients have many thousands of streams: each on its own is far from all the rest in memory.
 
 import { type DiceVersion, LATEST_DICE } from './dice.ts'
-import { type StreamState, seedingOf, TWO_TO_MINUS_32 } from './seeding.ts'
+import { type Seeding, type StreamState, seedingOf, TWO_TO_MINUS_32 } from './seeding.ts'
 
 /** Gives the next number in [0, 1). */
 export type Stream = () => number
 
-export interface Streams {
-  readonly seed: string
-  readonly dice: DiceVersion
-  /** The stream of that name; opened at its start, or where it was restored to. */
-  open(name: string): Stream
-  /** The place of that stream, for `next`. */
-  place(name: string): number
-  next(place: number): number
-  /** Purposes are few and nodes may be many: each keeps its places by these numbers. */
-  purposeNumber(purpose: string): number
-  draw(name: string): number
-  save(): Record<string, StreamState>
+export interface SavedStream extends StreamState {
+  readonly name: string
+  /** How many numbers it has given. */
+  readonly drawn: number
 }
 
-const WIDTH = 4
-const FIRST_STREAMS = 64
+const DRAWN = 4
+const WIDTH = 5
+const FIRST_STREAMS = 32
 
 export function createStreams(
   seed: string,
   dice: DiceVersion = LATEST_DICE,
-  saved: Readonly<Record<string, StreamState>> = {},
+  saved: readonly SavedStream[] = [],
 ): Streams {
-  const seeded = seedingOf(dice, seed)
-  const places = new Map<string, number>()
-  // Streams not opened since they were restored are carried on as they are.
-  const waiting = new Map(Object.entries(saved))
-  const purposes = new Map<string, number>()
-  /** c, s0, s1 and s2 of every stream. */
-  let table = new Float64Array(FIRST_STREAMS * WIDTH)
+  return new Streams(seed, dice, saved)
+}
 
-  function place(name: string): number {
-    return places.get(name) ?? begin(name)
+export class Streams {
+  readonly seed: string
+  readonly dice: DiceVersion
+  private readonly seeded: Seeding
+  private readonly places = new Map<string, number>()
+  /** c, s0, s1, s2 and the number of draws of every stream. */
+  private table = new Float64Array(FIRST_STREAMS * WIDTH)
+
+  constructor(seed: string, dice: DiceVersion, saved: readonly SavedStream[]) {
+    this.seed = seed
+    this.dice = dice
+    this.seeded = seedingOf(dice, seed)
+    for (const stream of saved) this.add(stream.name, stream, stream.drawn)
   }
 
-  function begin(name: string): number {
-    const { c, s0, s1, s2 } = waiting.get(name) ?? seeded(name)
-    const at = places.size * WIDTH
-    if (at === table.length) table = doubled(table)
-    table.set([c, s0, s1, s2], at)
-    places.set(name, at)
-    waiting.delete(name)
-    return at
+  /** The stream of that name; opened at its start, or where it was restored to. */
+  open(name: string): Stream {
+    const at = this.place(name)
+    return () => this.next(at)
+  }
+
+  draw(name: string): number {
+    return this.next(this.place(name))
+  }
+
+  /** The place of that stream, for `next`. */
+  place(name: string): number {
+    return this.places.get(name) ?? this.add(name, this.seeded(name), 0)
   }
 
   /** Alea: s0 is multiplied, the carry c added, and what is whole in that is carried on. */
-  function next(at: number): number {
+  next(at: number): number {
+    const { table } = this
     const t = 2091639 * table[at + 1]! + table[at]! * TWO_TO_MINUS_32
     const carry = t | 0
     table[at] = carry
     table[at + 1] = table[at + 2]!
     table[at + 2] = table[at + 3]!
     table[at + 3] = t - carry
+    table[at + DRAWN]!++
     return t - carry
   }
 
-  function purposeNumber(purpose: string): number {
-    const number = purposes.get(purpose) ?? purposes.size
-    if (number === purposes.size) purposes.set(purpose, number)
-    return number
+  /** The nth number of a stream, where the one at `leader` has just given its nth. Those in between are skipped. */
+  inStepWith(leader: number, at: number): number {
+    const { table } = this
+    while (table[at + DRAWN]! < table[leader + DRAWN]! - 1) this.next(at)
+    return this.next(at)
   }
 
-  function open(name: string): Stream {
-    const at = place(name)
-    return () => next(at)
+  save(): readonly SavedStream[] {
+    const { table } = this
+    const saved: SavedStream[] = []
+    this.places.forEach((at, name) => {
+      const drawn = table[at + DRAWN]!
+      saved.push({ name, c: table[at]!, s0: table[at + 1]!, s1: table[at + 2]!, s2: table[at + 3]!, drawn })
+    })
+    return saved
   }
 
-  function save(): Record<string, StreamState> {
-    const states: Record<string, StreamState> = Object.fromEntries(waiting)
-    for (const [name, at] of places)
-      states[name] = { c: table[at]!, s0: table[at + 1]!, s1: table[at + 2]!, s2: table[at + 3]! }
-    return states
+  private add(name: string, { c, s0, s1, s2 }: StreamState, drawn: number): number {
+    const at = this.places.size * WIDTH
+    if (at === this.table.length) this.table = doubled(this.table)
+    this.table.set([c, s0, s1, s2, drawn], at)
+    this.places.set(name, at)
+    return at
   }
-
-  return { seed, dice, open, place, next, purposeNumber, draw: (name) => next(place(name)), save }
 }
 
 function doubled(table: Float64Array<ArrayBuffer>): Float64Array<ArrayBuffer> {

@@ -5,15 +5,14 @@ import { clone } from './clone.ts'
 import { type DiskState, saveDisk } from './disk.ts'
 import { TIMER, VOID } from './eventQueue.ts'
 import type { ActiveFault, FaultImpact } from './intervention.ts'
-import { settleDraws } from './network.ts'
+import type { SentOn } from './network.ts'
 import type { ClockState, Node, Timer, Waiting } from './node.ts'
 import type { Operation, Violation } from './observer.ts'
 import { planUnder } from './plan.ts'
 import type { Plan, Settings } from './process.ts'
-import { createStreams } from './random.ts'
+import { createStreams, type SavedStream } from './random.ts'
 import { load, save } from './saved.ts'
-import type { StreamState } from './seeding.ts'
-import { eachLink, sentOnLinks } from './transport.ts'
+import { refreshLinks, sentOnLinks } from './transport.ts'
 import type { World } from './world.ts'
 
 /** One queue entry. Where it waits: in the queue, aside (held), or in a paused node's inbox. */
@@ -62,8 +61,8 @@ export interface Snapshot {
   readonly print: readonly [number, number]
   /** What the streams are seeded by: the run's seed, or that of other dice since. */
   readonly seed: string
-  readonly streams: Readonly<Record<string, StreamState>>
-  readonly sentOn: Readonly<Record<string, number>>
+  readonly streams: readonly SavedStream[]
+  readonly sentOn: SentOn
   readonly settings: Settings
   readonly broken: Readonly<Record<string, boolean>>
   readonly faults: readonly ActiveFault[]
@@ -78,7 +77,6 @@ export interface Snapshot {
 }
 
 export function snapshotWorld(world: World): Snapshot {
-  eachLink(world, settleDraws)
   const { nowUs, rows, row, seq, eventsAtNow, nextIntervention, messages, settings, broken } = world
   return {
     nowUs,
@@ -129,8 +127,7 @@ export function restoreWorld(world: World, saved: Snapshot): void {
     node.plan = planUnder(node, world.faults)
   }
   restoreEvents(world, saved.events)
-  // Opened links would be opened late anyway; those under a hold must be known at once.
-  world.isHolding = world.held.length > 0 || saved.faults.some(({ command }) => command.kind === 'hold')
+  refreshLinks(world)
 }
 
 /** A node of a snapshot, to be looked at. */

@@ -6,7 +6,7 @@ import { farUs } from './distance.ts'
 import { sample } from './distribution.ts'
 import { DELIVER, LOSE, WALL } from './eventQueue.ts'
 import { countMessage } from './faultImpact.ts'
-import { configureLink, drawExtraUs, type LinkState, openLink } from './network.ts'
+import { configureLink, drawExtraUs, drawFor, type LinkState, openLink, type SentOn } from './network.ts'
 import type { Flight, Node } from './node.ts'
 import type { Message, NodeId } from './process.ts'
 import type { LossReason } from './trace.ts'
@@ -27,11 +27,13 @@ export function send(world: World, node: Node, to: NodeId, message: Message, wai
 export function transmit(world: World, from: number, to: number, message: Message, cause: number): void {
   const link = linkBetween(world, from, to)
   const nth = link.nth++
-  const extraUs = link.reorder > 0 ? drawExtraUs(link, nth) : 0
+  const { streams } = world
   const latency = link.legs === null ? link.latency : (link.legs[message.type] ?? link.latency)
-  const latencyUs = sample(latency, link.latencyDraw()) + link.farUs + extraUs
-  const isLost = link.loss > 0 && link.lossChance.drawFor(nth) < link.loss
-  const isDoubled = link.duplicate > 0 && link.duplicateChance.drawFor(nth) < link.duplicate
+  const drawnUs = sample(latency, streams.next(link.latencyStream))
+  const extraUs = link.reorder > 0 ? drawExtraUs(link, streams) : 0
+  const latencyUs = drawnUs + link.farUs + extraUs
+  const isLost = link.loss > 0 && drawFor('loss', link, streams) < link.loss
+  const isDoubled = link.duplicate > 0 && drawFor('duplicate', link, streams) < link.duplicate
   const dueUs = world.nowUs + latencyUs
   const slot = launch(world, from, to, message, nth, dueUs, cause)
   world.print.record(message as unknown as Record<string, unknown>)
@@ -95,13 +97,15 @@ export function lose(world: World, slot: number, reason: LossReason, fault: stri
 }
 
 export function linkBetween(world: World, from: number, to: number): LinkState {
-  return world.links[from]?.[to] ?? openBetween(world, from, to)
+  const link = world.links[from]?.[to] ?? openBetween(world, from, to)
+  if (link.conditions !== world.conditions) configureLink(link, world.conditions)
+  return link
 }
 
 /** Links are opened when first used: most pairs of a large system never talk. */
 function openBetween(world: World, from: number, to: number): LinkState {
   const [sender, receiver] = [world.nodes[from]!.id, world.nodes[to]!.id]
-  const sent = world.sentOn[linkName(sender, receiver)] ?? 0
+  const sent = world.sentOn[from]?.[to] ?? 0
   const link = openLink(
     sender,
     receiver,
@@ -109,36 +113,33 @@ function openBetween(world: World, from: number, to: number): LinkState {
     sent,
     farUs(world.spec.nodes[from]!, world.spec.nodes[to]!),
   )
-  configureLink(link, world.network, world.faults)
   world.links[from] ??= []
   world.links[from][to] = link
   return link
 }
 
-function linkName(from: NodeId, to: NodeId): string {
-  return `${from}→${to}`
-}
-
-export function eachLink(world: World, visit: (link: LinkState) => void): void {
-  // Neither visits what is missing.
-  world.links.forEach((links) => {
-    links.forEach(visit)
-  })
-}
-
-/** How many messages each link has carried, by its name. */
-export function sentOnLinks(world: World): Record<string, number> {
-  const sent = { ...world.sentOn }
-  eachLink(world, ({ from, to, nth }) => {
-    sent[linkName(from, to)] = nth
+/** How many messages each link has carried. */
+export function sentOnLinks(world: World): SentOn {
+  const sent = world.sentOn.slice()
+  // Neither loop visits what is missing.
+  world.links.forEach((links, from) => {
+    const counts = { ...sent[from] }
+    links.forEach(({ nth }, to) => {
+      counts[to] = nth
+    })
+    sent[from] = counts
   })
   return sent
 }
 
-/** Recomputes every open link after faults or settings changed. */
+/** Faults or settings have changed: so do the links. */
 export function refreshLinks(world: World): void {
   world.isHolding = world.held.length > 0 || world.faults.some(({ command }) => command.kind === 'hold')
-  eachLink(world, (link) => configureLink(link, world.network, world.faults))
+  const { network, conditions } = world
+  const faults = world.faults.filter(({ command }) => 'links' in command)
+  const isSame =
+    faults.length === conditions.faults.length && faults.every((one, i) => one === conditions.faults[i])
+  if (!isSame || network !== conditions.network) world.conditions = { network, faults }
 }
 
 /** Half way, where a cut stands. */

@@ -14,7 +14,7 @@ import { applyIntervention } from './faults.ts'
 import { Fingerprint } from './fingerprint.ts'
 import { type ActiveFault, type FaultImpact, type Intervention, inOrder } from './intervention.ts'
 import type { Json, Scalar } from './json.ts'
-import type { LinkState, NetworkOptions } from './network.ts'
+import type { Conditions, LinkState, NetworkOptions, SentOn } from './network.ts'
 import { type Flight, Node } from './node.ts'
 import type { Observer, Operation, Report, Violation } from './observer.ts'
 import type { AnyProcess, Message, NodeId, NodeState, Order, Plan, Settings } from './process.ts'
@@ -99,11 +99,12 @@ export class World {
   streams: Streams
   /** By index of the sender, and of the receiver. Most pairs of a large system have none. */
   links: LinkState[][] = []
-  /** How many messages each link had carried when the world was restored, by its name. */
-  sentOn: Readonly<Record<string, number>> = {}
+  /** How many messages each link had carried when the world was restored. */
+  sentOn: SentOn = []
   settings: Settings
   broken: Readonly<Record<string, boolean>>
   network: NetworkOptions
+  conditions: Conditions
   sync: Distribution
   faults: readonly ActiveFault[] = []
   /** When a person last did something other than to tell a node something. */
@@ -127,6 +128,7 @@ export class World {
     this.settings = spec.settings
     this.broken = Object.fromEntries(spec.broken.map((rule) => [rule, true]))
     this.network = spec.network(spec.settings)
+    this.conditions = { network: this.network, faults: [] }
     this.sync = spec.disk(spec.settings).sync
     this.streams = createStreams(spec.seed, spec.dice)
     this.interventions = inOrder(spec.interventions)

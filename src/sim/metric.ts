@@ -46,7 +46,7 @@ export const P99_TITLE = /p99|^99 of 100/
 
 /** The value at or below which a share of the values lie (nearest rank); null of none. */
 export function percentile(values: readonly number[], at: number): number | null {
-  const sorted = [...values].sort((a, b) => a - b)
+  const sorted = new Float64Array(values).sort()
   return sorted[Math.max(0, Math.ceil(sorted.length * at) - 1)] ?? null
 }
 

@@ -132,7 +132,7 @@ test('every character decides about every bit', () => {
   const bitsOf = (name: string) => {
     const streams = createStreams('1')
     streams.open(name)
-    const { s0, s1, s2 } = streams.save()[name]!
+    const { s0, s1, s2 } = streams.save()[0]!
     return [s0, s1, s2].flatMap((s) => [...(s * 2 ** 32).toString(2).padStart(32, '0')])
   }
   const RUNS_OF_BITS = 2_000

@@ -1,6 +1,7 @@
 // A what-if changes one thing: turning a fault on leaves every stream it does not concern as it was. The nodes here
 // send by the clock and answer nothing, so that whatever differs was shifted by the engine.
 
+import { isDeepStrictEqual } from 'node:util'
 import { describe, expect, test } from 'vitest'
 import type { Command } from '../../src/engine/intervention.ts'
 import type { Process } from '../../src/engine/process.ts'
@@ -9,6 +10,9 @@ import { createWorld, type World } from '../../src/engine/world.ts'
 import { plan } from './scripted.ts'
 
 const END_US = 400_000
+/** It never happens, but it is drawn for. */
+const RARE = 1e-12
+const RARELY_REORDERED: Command = { kind: 'reorder', links: 'all', probability: RARE, extraUs: 1 }
 
 const talker: Process<{ n: number }, { heard: number }> = {
   name: 'talker',
@@ -46,12 +50,12 @@ function run(
       broken: [],
       network: () => ({
         latency: { kind: 'lognormal', medianUs: 3000, sigma: 0.4 },
-        loss: 0,
-        duplicate: 0,
+        loss: RARE,
+        duplicate: RARE,
       }),
       disk: () => ({ sync: { kind: 'constant', us: 100 } }),
       observer: null,
-      interventions: plan(commands.map((command) => [100_000, command] as const)),
+      interventions: plan([[0, RARELY_REORDERED], ...commands.map((command) => [100_000, command] as const)]),
     },
     { trace },
   )
@@ -81,11 +85,11 @@ const allBut = (link: string) => (other: string) => other !== link
 function moved({ world }: Outcome): string[] {
   const before = base.world.snapshot().streams
   const after = world.snapshot().streams
-  return Object.keys(before).filter((name) => JSON.stringify(before[name]) !== JSON.stringify(after[name]))
+  return before.filter((one) => !after.some((other) => isDeepStrictEqual(one, other))).map(({ name }) => name)
 }
 
 test('the base run uses every kind of stream', () => {
-  const names = Object.keys(base.world.snapshot().streams)
+  const names = base.world.snapshot().streams.map(({ name }) => name)
   for (const purpose of ['latency', 'loss', 'duplicate', 'reorder'])
     for (const link of ['n1→n2', 'n1→n3', 'n2→n1', 'n2→n3', 'n3→n1', 'n3→n2'])
       expect(names).toContain(`${purpose} ${link}`)

@@ -67,7 +67,7 @@ test('what the first dice draw is what seedrandom draws, also through a save', (
       const own = alea(`${seed}|${name}`, { state: true })
       const streams = createStreams(seed, 1)
       expect(drawn(streams, name, count)).toEqual(Array.from({ length: count }, () => own()))
-      expect(streams.save()[name] ?? own.state()).toEqual(own.state())
+      expect(streams.save()[0] ?? own.state()).toMatchObject(own.state())
     }),
   )
 })
@@ -75,7 +75,7 @@ test('what the first dice draw is what seedrandom draws, also through a save', (
 test('from where it begins, a stream goes on as seedrandom does', () => {
   const streams = createStreams('7')
   streams.open('election n1')
-  const own = alea('', { state: streams.save()['election n1']! })
+  const own = alea('', { state: streams.save()[0]! })
   expect(drawn(streams, 'election n1', 1_000)).toEqual(Array.from({ length: 1_000 }, () => own()))
 })
 

@@ -2,7 +2,8 @@
 // edit, so links and undo carry it; here it is put in, taken out and recognised, and the changed run is told anew.
 
 import type { Draft } from 'immer'
-import type { Trace } from '../../engine/trace.ts'
+import { Trace } from '../../engine/trace.ts'
+import { createWorld, type WorldSpec } from '../../engine/world.ts'
 import type { RunDocument } from '../../sim/document.ts'
 import type { Intervention } from '../../sim/engineTypes.ts'
 import type { Change, Claim, Row, Scenario, Story } from '../../sim/scenario.ts'
@@ -108,29 +109,37 @@ function firstShown({ holds }: Claim, { upTo }: Changed, from: number, end: numb
 }
 
 /**
- * The first row of `run` in which anything is said that is not said in `stock` at that time and place; null if there
- * is none. A timer that sends nothing is nobody's story, so it parts no runs.
+ * The first row of `run` in which anything is said that is not said in the run of `spec` at that time and place; null if
+ * there is none. That run is recorded no further. A timer that sends nothing is nobody's story, so it parts no runs.
  */
-export function partingRow(stock: Trace, run: Trace, added: readonly Intervention[]): number | null {
+export function partingRow(
+  spec: WorldSpec,
+  endUs: number,
+  run: Trace,
+  added: readonly Intervention[],
+): number | null {
+  const stock = new Trace(spec.nodes.map(({ id }) => id))
+  const world = createWorld(spec, { trace: stock })
+  const recordsTo = (row: number) => row < stock.rows || world.step(endUs)
   const ids = new Set(added.map(({ id }) => id))
-  const [stockSends, runSends] = [sendingRows(stock), sendingRows(run)]
-  const isTelling = (trace: Trace, sends: ReadonlySet<number>, row: number) => {
+  const isTelling = (trace: Trace, row: number) => {
     const kind = trace.kind(row)
     if (kind === 'intervention') return !ids.has(trace.label(row))
-    return trace.notes(row).length > 0 && (kind !== 'timer' || sends.has(row))
+    return trace.notesFrom(row) < trace.notesFrom(row + 1) && (kind !== 'timer' || sends(trace, row))
   }
   let there = -1
   for (let row = 0; row < run.rows; row++) {
-    if (!isTelling(run, runSends, row)) continue
+    if (!isTelling(run, row)) continue
     do there++
-    while (there < stock.rows && !isTelling(stock, stockSends, there))
+    while (recordsTo(there) && !isTelling(stock, there))
     if (there >= stock.rows || glimpse(stock, there) !== glimpse(run, row)) return row
   }
   return null
 }
 
-function sendingRows(trace: Trace): ReadonlySet<number> {
-  return new Set(Array.from({ length: trace.messages }, (_, id) => trace.messageAt(id).sentRow))
+function sends(trace: Trace, row: number): boolean {
+  const id = trace.firstSentFrom(row)
+  return id < trace.messages && trace.sentRow(id) === row
 }
 
 function glimpse(trace: Trace, row: number): string {

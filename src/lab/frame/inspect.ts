@@ -20,7 +20,7 @@ export function inspectNodes(world: World): InspectedNode[] {
     status: statusOf(node),
     disk: clipped(node.disk),
     memory: clipped(node.memory),
-    unsyncedWrites: world.unsynced(node.id).writes,
+    unsyncedWrites: node.diskState.journal.length,
     timers: world.timersOf(node.id).map(({ name, dueUs }) => ({ name, dueUs })),
   }))
 }
@@ -33,7 +33,9 @@ export function clipped(value: unknown): Json {
     const shown = (hidden > 0 ? value.slice(hidden) : value).map(clipped)
     return hidden > 0 ? [`… ${hidden} before`, ...shown] : shown
   }
-  return Object.fromEntries(Object.entries(value).map(([key, part]) => [key, clipped(part)]))
+  const copy = { ...value } as Record<string, Json>
+  for (const key in copy) copy[key] = clipped(copy[key])
+  return copy
 }
 
 /**

@@ -5,7 +5,7 @@ import type { Trace } from '../../engine/trace.ts'
 import type { PictureView } from '../../sim/define.ts'
 import { interventionsOf, type Place, type RunDocument, specOfRun } from '../../sim/document.ts'
 import type { Intervention } from '../../sim/engineTypes.ts'
-import { MOST_MARKS, markedAt, markOf } from '../../sim/marks.ts'
+import { markedAt, markOf } from '../../sim/marks.ts'
 import { LONGEST_US } from '../../sim/schema.ts'
 import { Editions } from '../diagram/editions.ts'
 import type { Horizon, KnownRun } from '../diagram/known.ts'
@@ -54,7 +54,6 @@ export class Recording {
   /** undefined until somebody asks. */
   private knownReigns: readonly Reign[] | null | undefined
   private narration: Narrated | null = null
-  private way: string[] = []
 
   /**
    * The run of a document. One that begins like another, `from`, shares what is the same and is recorded no further
@@ -229,10 +228,7 @@ export class Recording {
 
   /** Marks of the fingerprint along the first `events` events, of which there must be so many. */
   marks(events: number): readonly string[] {
-    const { timeline, way } = this
-    for (let n = way.length; n < MOST_MARKS && markedAt(n) <= events; n++)
-      way.push(markOf(timeline.at(markedAt(n) - 1).fingerprint()))
-    return way.filter((_, n) => markedAt(n) <= events)
+    return this.timeline.prints.filter((_, n) => markedAt(n) <= events).map(markOf)
   }
 
   /** The chain of causes behind what is asked, as it was at the playhead. */

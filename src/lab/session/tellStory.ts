@@ -4,7 +4,7 @@ import { type Place, type RunDocument, specOfRun } from '../../sim/document.ts'
 import { storyOf } from '../../sim/story.ts'
 import { hasContrast, partingRow, tellContrast, withoutContrast } from '../document/contrast.ts'
 import { type Telling, tell } from '../timeline/runInfo.ts'
-import { Timeline } from '../timeline/timeline.ts'
+import type { Timeline } from '../timeline/timeline.ts'
 
 /** The run must be recorded as far as the story goes. */
 export function tellStory(place: Place, document: RunDocument, timeline: Timeline): Telling {
@@ -23,7 +23,6 @@ export function tellStory(place: Place, document: RunDocument, timeline: Timelin
 /** Where a run with the scenario's contrast leaves the run without it. */
 function partsAt(place: Place, document: RunDocument, timeline: Timeline): number | null {
   const { scenario } = place
-  const stock = new Timeline(specOfRun(place, withoutContrast(document, scenario)))
-  stock.extendTo(scenario.durationUs)
-  return partingRow(stock.trace, timeline.trace, scenario.contrast?.change.add ?? [])
+  const stock = specOfRun(place, withoutContrast(document, scenario))
+  return partingRow(stock, scenario.durationUs, timeline.trace, scenario.contrast?.change.add ?? [])
 }

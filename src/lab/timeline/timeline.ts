@@ -8,6 +8,7 @@ import type { Snapshot } from '../../engine/snapshot.ts'
 import { Trace } from '../../engine/trace.ts'
 import { createWorld, type World, type WorldSpec } from '../../engine/world.ts'
 import type { Sim } from '../../sim/define.ts'
+import { markedAt } from '../../sim/marks.ts'
 import { type Mark, spacing, thinned } from './checkpoints.ts'
 import { Sampled } from './sampled.ts'
 
@@ -29,6 +30,7 @@ interface Beginning {
   readonly trace: Trace
   readonly checkpoints: readonly Checkpoint[]
   readonly samples: Sampled
+  readonly prints: readonly string[]
 }
 
 /** What the system measures, if it does. */
@@ -41,6 +43,9 @@ export class Timeline {
   private readonly gauges: Gauges | undefined
   /** The recorded future ends here. */
   endUs = 0
+  /** The nth is the fingerprint after `markedAt(n)` events: links carry them. */
+  prints: readonly string[]
+  private nextPrint = 0
   private head: World
   private scratch: World
   private checkpoints: readonly Checkpoint[]
@@ -51,6 +56,7 @@ export class Timeline {
     this.spec = spec
     this.gauges = gauges
     this.samples = beginning?.samples ?? new Sampled()
+    this.prints = beginning?.prints ?? []
     this.trace = beginning?.trace ?? new Trace(spec.nodes.map(({ id }) => id))
     this.head = createWorld(spec, { trace: this.trace })
     this.scratch = createWorld(spec)
@@ -70,7 +76,8 @@ export class Timeline {
     const checkpoints = this.checkpoints.filter(isSame)
     const last = checkpoints.at(-1)!
     const samples = this.samples.fork(last.us)
-    return new Timeline(spec, this.gauges, { trace: this.trace.fork(last.rows), checkpoints, samples })
+    const trace = this.trace.fork(last.rows)
+    return new Timeline(spec, this.gauges, { trace, checkpoints, samples, prints: this.prints })
   }
 
   get rows(): number {
@@ -92,6 +99,7 @@ export class Timeline {
     const enough = head.rows + mostRows
     while (!this.isFull && !(head.rows >= enough && this.isMomentOver()) && this.record(us)) {
       if (head.rows >= this.nextMark) this.mark()
+      if (head.rows === this.nextPrint) this.keepPrints([...this.prints, head.fingerprint()])
     }
     this.endUs = this.isFull || head.rows >= enough ? head.nowUs : Math.max(this.endUs, us)
   }
@@ -164,6 +172,12 @@ export class Timeline {
     if (last.rows > 0) this.head.restore(last.snapshot)
     this.endUs = last.us
     this.nextMark = last.rows + spacing(last)
+    this.keepPrints(this.prints.filter((_, n) => markedAt(n) <= last.rows))
+  }
+
+  private keepPrints(prints: readonly string[]): void {
+    this.prints = prints
+    this.nextPrint = markedAt(prints.length)
   }
 
   private mark(): void {
