@@ -193,7 +193,7 @@ function changePlans(world: World, { nodes, plan }: Of<'plan'>): void {
 function refreshPlan(world: World, node: Node): void {
   node.plan = planUnder(node, world.faults)
   if (!node.up || node.paused || node.code.onPlan === undefined) return
-  world.handle(node, (state) => node.code.onPlan?.(state, node.ctx))
+  node.code.onPlan(node.state, node.ctx)
   world.observe(node)
 }
 
@@ -215,7 +215,7 @@ function setClock(world: World, node: Node, offsetUs: number, driftPpm: number):
 function tell(world: World, id: string, { order }: Of<'tell'>, node: Node): void {
   if (!node.up) return
   if (!node.paused) {
-    world.handle(node, (state) => node.code.onOrder?.(state, order, node.ctx))
+    node.code.onOrder?.(node.state, order, node.ctx)
     return
   }
   const { queue } = world

@@ -16,11 +16,10 @@ import type { World } from './world.ts'
 export function send(world: World, node: Node, to: NodeId, message: Message, waitsForDisk: boolean): void {
   const receiver = world.indexOf[to]
   if (receiver === undefined || receiver === node.index) fail(`${node.id} cannot send to ${to}`)
-  const sent = world.around ? (JSON.parse(JSON.stringify(message)) as Message) : message
   const { asked, synced } = node.diskState
   if (asked > synced && waitsForDisk)
-    node.outbox.push({ to: receiver, message: sent, writes: asked, cause: world.row })
-  else transmit(world, node.index, receiver, sent, world.row)
+    node.outbox.push({ to: receiver, message, writes: asked, cause: world.row })
+  else transmit(world, node.index, receiver, message, world.row)
 }
 
 /** It leaves now; `cause` is the event that sent it, which a disk may have kept waiting. */

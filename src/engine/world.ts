@@ -17,7 +17,7 @@ import type { Json, Scalar } from './json.ts'
 import type { Conditions, LinkState, NetworkOptions, SentOn } from './network.ts'
 import { type Flight, Node } from './node.ts'
 import type { Observer, Operation, Report, Violation } from './observer.ts'
-import type { AnyProcess, Message, NodeId, NodeState, Order, Plan, Settings } from './process.ts'
+import type { AnyProcess, Message, NodeId, Order, Plan, Settings } from './process.ts'
 import { createStreams, type Streams } from './random.ts'
 import { restoreWorld, type Snapshot, snapshotWorld } from './snapshot.ts'
 import { completeSync } from './syncs.ts'
@@ -52,13 +52,8 @@ export interface WorldSpec {
   readonly interventions: readonly Intervention[]
 }
 
-// biome-ignore lint/suspicious/noExplicitAny: the state of any process
-type State = NodeState<any, any>
-
 export interface WorldOptions {
   readonly trace?: Trace | null
-  /** The microscope: runs a handler on a stand-in for the node's state. Messages sent then are copies. */
-  readonly around?: ((state: State, run: (state: State) => void) => void) | null
   readonly faultListener?: FaultListener | null
 }
 
@@ -78,7 +73,6 @@ export class World {
   readonly nodes: readonly Node[]
   readonly indexOf: Readonly<Record<NodeId, number>>
   readonly interventions: readonly Intervention[]
-  readonly around: WorldOptions['around']
   readonly faultListener: FaultListener | null
   readonly farthestUs: number
   readonly queue = new EventQueue()
@@ -123,7 +117,6 @@ export class World {
     this.spec = spec
     this.farthestUs = farthestUs(spec.nodes)
     this.trace = options.trace ?? null
-    this.around = options.around ?? null
     this.faultListener = options.faultListener ?? null
     this.settings = spec.settings
     this.broken = Object.fromEntries(spec.broken.map((rule) => [rule, true]))
@@ -227,20 +220,6 @@ export class World {
     this.observe(node)
   }
 
-  /** Runs a handler on the node's state, or under the microscope on its stand-in. */
-  handle(node: Node, run: (state: State) => void): void {
-    if (!this.around) {
-      run(node.state)
-      return
-    }
-    const real = node.state
-    this.around(real, (standIn) => {
-      node.state = standIn
-      run(standIn)
-    })
-    node.state = real
-  }
-
   observe(node: Node): void {
     const { observer } = this.spec
     if (observer !== null) observer.after(this.truth, this, node.index, this.report)
@@ -316,8 +295,7 @@ export class World {
     this.beginRow(atUs, ROW_DELIVER, node.index, queue.cause[slot]!, id, message.type)
     if (this.trace !== null) this.trace.delivered(id, this.row)
     queue.release(slot)
-    if (this.around) this.handle(node, (state) => node.code.onMessage(state, from, message, node.ctx))
-    else node.code.onMessage(node.state, from, message, node.ctx)
+    node.code.onMessage(node.state, from, message, node.ctx)
     this.observe(node)
     return true
   }
@@ -334,8 +312,7 @@ export class World {
     timer.isQueued = false
     node.lastTimer = queue.ref[slot]!
     this.beginRow(atUs, ROW_TIMER, node.index, timer.cause, node.lastTimer, timer.name)
-    if (this.around) this.handle(node, (state) => node.code.onTimer(state, timer.name, node.ctx))
-    else node.code.onTimer(node.state, timer.name, node.ctx)
+    node.code.onTimer(node.state, timer.name, node.ctx)
     this.observe(node)
     return true
   }
@@ -353,7 +330,7 @@ export class World {
     this.queue.release(slot)
     completeSync(this, node)
     if (node.code.onSynced === undefined) return
-    this.handle(node, (state) => node.code.onSynced?.(state, node.ctx))
+    node.code.onSynced(node.state, node.ctx)
     this.observe(node)
   }
 
@@ -367,7 +344,7 @@ export class World {
     const { id, order } = this.queue.payload[slot] as DeferredOrder
     this.beginRow(atUs, ROW_INTERVENTION, node.index, this.queue.cause[slot]!, -1, id)
     this.queue.release(slot)
-    this.handle(node, (state) => node.code.onOrder?.(state, order, node.ctx))
+    node.code.onOrder?.(node.state, order, node.ctx)
     this.observe(node)
   }
 

@@ -58,7 +58,12 @@ test('a stream that is not opened after a restore is carried on as it was', () =
   drawn(second, 'other', 9)
   const third = createStreams('7', LATEST_DICE, second.save())
   expect(drawn(third, 'early', 3)).toEqual(expected)
-  expect(Object.keys(third.save()).sort()).toEqual(['early', 'other'])
+  expect(
+    third
+      .save()
+      .map(({ name }) => name)
+      .sort(),
+  ).toEqual(['early', 'other'])
 })
 
 test('what the first dice draw is what seedrandom draws, also through a save', () => {

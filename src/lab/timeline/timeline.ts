@@ -17,8 +17,8 @@ export const MOST_ROWS = 2_000_000
 /** What a checkpoint costs, roughly: its nodes and streams, and a reference for each thing in a list. */
 const BYTES_OF_CHECKPOINT = 20_000
 const BYTES_OF_THING = 16
-/** Head and scratch, and one that looks at single events. */
-const WORLDS = 3
+/** Head and scratch. */
+const WORLDS = 2
 
 export interface Checkpoint extends Mark {
   readonly us: number
@@ -127,18 +127,13 @@ export class Timeline {
 
   /**
    * The world just after the event in `row` (-1: before the first), at `us` or, without it, at that event's time.
-   * It is lent until the next call.
+   * Valid until the next call; it may be stepped on, but not kept.
    */
   at(row: number, us?: number): World {
     this.standAt(row)
     const { scratch } = this
     if (us !== undefined && us > scratch.nowUs) scratch.advanceTo(us)
     return scratch
-  }
-
-  /** A copy of the world just after `row`, for another world of the same run. */
-  snapshotAt(row: number): Snapshot {
-    return this.at(row).snapshot()
   }
 
   /** Bytes that it holds, roughly; what is in `seen`, because others share it, only once. */
@@ -193,7 +188,7 @@ export class Timeline {
     const isExact = rows === 0 ? scratch.nowUs === 0 : scratch.nowUs === this.trace.atUs(rows - 1)
     if (scratch.rows === rows && isExact) return
     const checkpoint = this.checkpointBefore(rows)
-    const canGoOn = scratch.rows < rows && scratch.rows > checkpoint.rows
+    const canGoOn = scratch.rows < rows && scratch.rows >= checkpoint.rows
     if (!canGoOn) scratch.restore(checkpoint.snapshot)
     while (scratch.rows < rows) scratch.step()
   }

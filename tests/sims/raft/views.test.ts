@@ -7,7 +7,8 @@ import type { Settings } from '../../../src/engine/process.ts'
 import { createWorld } from '../../../src/engine/world.ts'
 import { FORMATS } from '../../../src/lab/export/format.ts'
 import { pictureView } from '../../../src/lab/frame/clusterOf.ts'
-import { clipped, Microscope } from '../../../src/lab/frame/inspect.ts'
+import { clipped } from '../../../src/lab/frame/inspect.ts'
+import { examineStep } from '../../../src/lab/frame/microscope.ts'
 import { createLocalLab } from '../../../src/lab/remote/local.ts'
 import { ownLink } from '../../../src/sim/stockLink.ts'
 import { specOf } from '../running.ts'
@@ -160,11 +161,10 @@ test.each(Array.from({ length: SEEDS }, (_, i) => String(i + 1)))(
   'the microscope shows what each event really changes, seed %s',
   (seed) => {
     const spec = operated(seed)
-    const [world, microscope] = [createWorld(spec), new Microscope(spec)]
+    const world = createWorld(spec)
     let checked = 0
     while (world.nowUs < 3_000_000) {
-      const changes = microscope.look(world.snapshot()).filter(({ path }) => path !== 'status')
-      world.step()
+      const changes = examineStep(world, world.nodes).changes.filter(({ path }) => path !== 'status')
       for (const { node, path, after } of changes) {
         const real = path.match(/[^.[\]]+/g)!.reduce<unknown>(
           (part, key) => Object(part)[key],
