@@ -131,7 +131,7 @@ export default defineConfig({
     // Modules keep nothing between tests: loading them once is enough.
     isolate: false,
     // Runs make many short-lived objects: a larger young generation is collected less often.
-    execArgv: ['--import', './tests/stripTypes.js', '--max-semi-space-size=64'],
+    execArgv: ['--import', './dev/stripTypes.js', '--max-semi-space-size=64'],
     server: { deps: { external: [/(?<!\/tests)\/(sims|src\/(engine|check|sim|lab))\/.*\.ts$/] } },
   },
 })

@@ -1,8 +1,10 @@
 // Builds the command line, and what `import 'netsplit'` gives, as plain JavaScript with all libraries inside, so that a
 // command begins to work at once and an installed package needs nothing else.
 import { defineConfig } from 'vite'
+import { quickSpreads } from './dev/spreads.js'
 
 export default defineConfig({
+  plugins: [quickSpreads],
   publicDir: false,
   ssr: { noExternal: true },
   build: {

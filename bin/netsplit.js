@@ -4,8 +4,7 @@
 import { existsSync } from 'node:fs'
 
 if (existsSync(new URL('../src', import.meta.url))) {
-  const { register } = await import('tsx/esm/api')
-  register()
+  await import('../dev/stripTypes.js')
   const { main } = await import('../src/cli/main.ts')
   await main(process.argv.slice(2))
 } else await import('../dist/node/netsplit.js')

@@ -51,7 +51,7 @@ const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
     'node:worker_threads',
     'cli-progress',
     'commander',
-    'tsx',
+    'dev/stripTypes.js',
   ],
   sims: ['src/engine', 'src/check', 'src/sim', 'xstate'],
 }

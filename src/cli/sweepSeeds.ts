@@ -57,7 +57,8 @@ function startWorker(job: SweepJob): Worker {
     return new Worker(new URL('./sweepWorker.js', import.meta.url), options)
   // Workers do not inherit the TypeScript loader, so each registers it for itself.
   const url = new URL('./sweepWorker.ts', import.meta.url).href
-  const boot = `import('tsx/esm/api').then(({ register }) => { register(); return import(${JSON.stringify(url)}) })`
+  const loader = JSON.stringify(new URL('../../dev/stripTypes.js', url))
+  const boot = `import(${loader}).then(({ install }) => { install(); return import(${JSON.stringify(url)}) })`
   return new Worker(boot, { ...options, eval: true })
 }
 

@@ -1,0 +1,4 @@
+import type { Plugin } from 'vite'
+
+export function withQuickSpreads(code: string): string
+export const quickSpreads: Plugin
