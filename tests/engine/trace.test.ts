@@ -1,5 +1,6 @@
 // The trace: causes, notes, messages packed and unpacked, and forgetting the end of it.
 
+import assert from 'node:assert/strict'
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import type { Intervention } from '../../src/engine/intervention.ts'
@@ -28,9 +29,9 @@ describe('causes', () => {
         const { trace } = recorded(list)
         for (let row = 0; row < trace.rows; row++) {
           const cause = trace.cause(row)
-          expect(cause).toBeLessThan(row)
+          assert.ok(cause < row, `${cause}`)
           if (cause === -1) expect(['boot', 'intervention']).toContain(trace.kind(row))
-          else expect(trace.atUs(cause)).toBeLessThanOrEqual(trace.atUs(row))
+          else assert.ok(trace.atUs(cause) <= trace.atUs(row), `${trace.atUs(cause)}`)
         }
       }),
     )
@@ -42,15 +43,15 @@ describe('causes', () => {
         const { trace } = recorded(list)
         for (let id = 0; id < trace.messages; id++) {
           const { sentRow, sentUs, endRow, fate } = trace.messageAt(id)
-          expect(trace.atUs(sentRow)).toBe(sentUs)
+          assert.equal(trace.atUs(sentRow), sentUs)
           const isByHand = endRow >= 0 && trace.kind(endRow) === 'intervention'
           if (fate === 'flying' || isByHand) continue
           const hasWaited = trace.kind(sentRow) === 'synced'
-          expect(trace.cause(endRow)).toBe(trace.sentBy(id))
-          if (hasWaited) expect(trace.sentBy(id)).toBeLessThan(sentRow)
-          else expect(trace.sentBy(id)).toBe(sentRow)
-          if (hasWaited) expect(trace.node(trace.cause(endRow))).toBe(trace.node(sentRow))
-          expect(trace.message(endRow)).toBe(id)
+          assert.equal(trace.cause(endRow), trace.sentBy(id))
+          if (hasWaited) assert.ok(trace.sentBy(id) < sentRow, `${trace.sentBy(id)}`)
+          else assert.equal(trace.sentBy(id), sentRow)
+          if (hasWaited) assert.equal(trace.node(trace.cause(endRow)), trace.node(sentRow))
+          assert.equal(trace.message(endRow), id)
         }
       }),
       { numRuns: 50 },
@@ -156,7 +157,7 @@ describe('messages', () => {
       fc.property(fc.array(message, { maxLength: 30 }), (list) => {
         const trace = new Trace(NODES)
         for (const [id, each] of list.entries()) trace.sent(id, 0, 1, id, 0, 0, 10, each)
-        for (const [id, each] of list.entries()) expect(trace.messageAt(id).message).toEqual(each)
+        for (const [id, each] of list.entries()) assert.deepEqual(trace.messageAt(id).message, each)
       }),
     )
   })

@@ -1,5 +1,6 @@
 // What the lab promises of every scenario there is: exact seeks, links that restore, sentences for all that happens.
 
+import assert from 'node:assert/strict'
 import fc from 'fast-check'
 import { beforeAll, describe, expect, test } from 'vitest'
 import { SIMS } from '../../src/app/registry.ts'
@@ -58,10 +59,10 @@ describe.each(all)('%s', (_id, place) => {
   test('every event has a sentence of at most 25 words, and a cause that came before it', () => {
     for (const line of session.feed(0, Math.min(session.state.frame.rows, MOST_TOLD))) {
       for (const text of [line.text, ...line.also]) {
-        expect(text).not.toMatch(/\{|undefined|\[object|[.!]$/)
-        expect([text, text.split(' ').length <= 25]).toEqual([text, true])
+        assert.doesNotMatch(text, /\{|undefined|\[object|[.!]$/)
+        assert.ok(text.split(' ').length <= 25, text)
       }
-      expect(line.cause ?? -1).toBeLessThan(line.row)
+      assert.ok((line.cause ?? -1) < line.row, `${line.cause ?? -1}`)
     }
   })
 
@@ -113,8 +114,8 @@ describe.each(all)('%s', (_id, place) => {
     for (let row = -1; row < session.state.frame.rows; row += apart) {
       session.seek({ row })
       const { frame } = session.state
-      expect(structuredClone(frame)).toEqual(frame)
-      expect(sizeOf(frame)).toBeLessThan(100_000)
+      assert.deepEqual(structuredClone(frame), frame)
+      assert.ok(sizeOf(frame) < 100_000, `${sizeOf(frame)}`)
     }
   })
 })

@@ -1,6 +1,7 @@
 // The columns of the space-time diagram: they say what the trace says, part by part and after every edit, and nothing
 // that may not be known yet.
 
+import assert from 'node:assert/strict'
 import { MessageChannel } from 'node:worker_threads'
 import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
@@ -60,25 +61,28 @@ describe.each(places.map((place) => [place.scenario.id, place] as const))('%s', 
     const { rows, messages } = columns
     for (const row of sampled(trace.rows)) {
       const said = [rows.atUs[row], ROW_KINDS[rows.kind[row]!], rows.cause[row], rows.message[row]]
-      expect(said).toEqual([trace.atUs(row), trace.kind(row), trace.cause(row), trace.message(row)])
-      if (rows.lane[row] !== NO_LANE) expect(rows.lane[row]).toBe(trace.node(row))
-      else expect(trace.kind(row)).toBe('intervention')
+      assert.deepEqual(said, [trace.atUs(row), trace.kind(row), trace.cause(row), trace.message(row)])
+      if (rows.lane[row] !== NO_LANE) assert.equal(rows.lane[row], trace.node(row))
+      else assert.equal(trace.kind(row), 'intervention')
     }
     for (const id of sampled(trace.messages)) {
       const message = trace.messageAt(id)
       const { from, to, sentRow, endRow, fate, sentUs, arrivesUs } = message
       const codes = { flying: FLYING, delivered: DELIVERED, lost: LOST_ON_THE_WAY }
-      expect([
-        columns.nodes[messages.from[id]!]?.id,
-        columns.nodes[messages.to[id]!]?.id,
-        messages.sentRow[id],
-        messages.endRow[id],
-        messages.fate[id],
-        messages.wayUs[id],
-      ]).toEqual([from, to, sentRow, endRow, codes[fate], arrivesUs - sentUs])
+      assert.deepEqual(
+        [
+          columns.nodes[messages.from[id]!]?.id,
+          columns.nodes[messages.to[id]!]?.id,
+          messages.sentRow[id],
+          messages.endRow[id],
+          messages.fate[id],
+          messages.wayUs[id],
+        ],
+        [from, to, sentRow, endRow, codes[fate], arrivesUs - sentUs],
+      )
       const look = place.sim.look(message.message)
       const mark = isQuietMessage(place.sim, trace, message) ? 'heartbeat' : look.mark
-      expect([MARKS[messages.mark[id]!], messages.hue[id]]).toEqual([mark, look.hue ?? 0])
+      assert.deepEqual([MARKS[messages.mark[id]!], messages.hue[id]], [mark, look.hue ?? 0])
     }
   })
 

@@ -1,5 +1,6 @@
 // Events as JSON Lines say what the trace says, and what the feed says of it.
 
+import assert from 'node:assert/strict'
 import { describe, expect, test } from 'vitest'
 import { SIMS } from '../../../src/app/registry.ts'
 import { exportRun } from '../../../src/lab/export/exportRun.ts'
@@ -22,14 +23,15 @@ describe.each(allRuns())('%s', (_name, make) => {
     events.forEach((event, row) => {
       const id = trace.message(row)
       const message = id < 0 ? null : trace.messageAt(id)
-      expect(event).toMatchObject({ row, atUs: trace.atUs(row), kind: trace.kind(row) })
-      expect(event.cause).toBe(trace.cause(row) < 0 ? null : trace.cause(row))
-      expect(event.message?.line ?? null).toBe(message === null ? null : sim.describe(message.message))
-      expect(event.message?.fate ?? null).toBe(message?.fate ?? null)
-      expect(event.notes).toEqual(
+      assert.deepEqual([event.row, event.atUs, event.kind], [row, trace.atUs(row), trace.kind(row)])
+      assert.equal(event.cause, trace.cause(row) < 0 ? null : trace.cause(row))
+      assert.equal(event.message?.line ?? null, message === null ? null : sim.describe(message.message))
+      assert.equal(event.message?.fate ?? null, message?.fate ?? null)
+      assert.deepEqual(
+        event.notes,
         trace.notes(row).map(({ node, code, params }) => ({ node: node || null, code, params })),
       )
-      expect(event.sentence).toMatch(/\S/)
+      assert.match(event.sentence, /\S/)
     })
   })
 })

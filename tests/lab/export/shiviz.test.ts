@@ -1,6 +1,7 @@
 // The ShiViz log, read back by the documented expression, has every event, and clocks that say exactly what the trace
 // says: what came before what, and what neither.
 
+import assert from 'node:assert/strict'
 import { describe, expect, test } from 'vitest'
 import type { TraceMessage } from '../../../src/engine/trace.ts'
 import { exportRun } from '../../../src/lab/export/exportRun.ts'
@@ -16,7 +17,7 @@ describe.each(allRuns())('%s', (_name, make) => {
     expect(file.split('\n')).toHaveLength(2 + 2 * events.length + 1)
     expect(events.length).toBe(eventCount(run))
     expect(matches(file.trim())).toEqual(events)
-    for (const { text } of events) expect(text).toMatch(/^\d+\.\d{3} ms \S.*\S$/)
+    for (const { text } of events) assert.match(text, /^\d+\.\d{3} ms \S.*\S$/)
   })
 
   test('the clocks are valid', () => {
@@ -25,11 +26,11 @@ describe.each(allRuns())('%s', (_name, make) => {
 
   test('a receive comes after its send, and a lost message has none', () => {
     for (const [send, receive] of pairs(run, events)) {
-      expect(send.host).not.toBe(receive.host)
+      assert.notEqual(send.host, receive.host)
       for (const [host, count] of Object.entries(send.clock))
-        expect(receive.clock[host], `${send.text} / ${receive.text}`).toBeGreaterThanOrEqual(count)
-      expect(receive.clock[send.host]).toBeGreaterThanOrEqual(send.own)
-      expect(send.clock[receive.host] ?? 0).toBeLessThan(receive.own)
+        assert.ok(receive.clock[host]! >= count, `${send.text} / ${receive.text}`)
+      assert.ok(receive.clock[send.host]! >= send.own, `${receive.clock[send.host]}`)
+      assert.ok((send.clock[receive.host] ?? 0) < receive.own, `${send.clock[receive.host] ?? 0}`)
     }
   })
 

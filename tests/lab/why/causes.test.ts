@@ -1,6 +1,7 @@
 // Every event has a chain of causes that ends where a person can begin: at a deed, or at a start. Chains lead to what
 // a person would name: the crash behind a silence, the cut behind a loss, the election behind a heartbeat.
 
+import assert from 'node:assert/strict'
 import { describe, expect, test } from 'vitest'
 import { sim as raft } from '../../../sims/raft/sim.ts'
 import { sim as skeleton } from '../../../sims/skeleton/sim.ts'
@@ -31,12 +32,12 @@ function expectRoots(run: CausalRun): void {
   for (const row of sampled(trace.rows)) {
     const chain = chainOf(run, row)
     const root = chain.at(-1)!
-    expect([row, trace.kind(root), trace.cause(root)]).toEqual([
-      row,
-      expect.stringMatching(/boot|intervention/),
-      -1,
-    ])
-    expect(chain.every((each, i) => i === 0 || each < chain[i - 1]!)).toBe(true)
+    assert.match(trace.kind(root), /boot|intervention/, `root of ${row}`)
+    assert.equal(trace.cause(root), -1, `root of ${row}`)
+    assert.equal(
+      chain.every((each, i) => i === 0 || each < chain[i - 1]!),
+      true,
+    )
   }
 }
 

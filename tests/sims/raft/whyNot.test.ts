@@ -1,5 +1,6 @@
 // What did not happen: each kind of question on a state made for it, and over whole runs its facts against the state.
 
+import assert from 'node:assert/strict'
 import { describe, expect, test } from 'vitest'
 import type { Entry } from '../../../sims/raft/state.ts'
 import type { Intervention } from '../../../src/engine/intervention.ts'
@@ -288,21 +289,18 @@ describe('over whole runs', () => {
   const look = (world: World): number => {
     const view = pictureView(world, null)
     const found = whyNot(view)
-    expect(new Set(found.map(({ id }) => id)).size).toBe(found.length)
+    assert.equal(new Set(found.map(({ id }) => id)).size, found.length)
     let read = 0
     for (const question of found) {
       const { say, facts } = question.answer
-      expect(facts.length, question.ask).toBeGreaterThan(0)
-      expect(new Set(facts.map(({ text }) => text)).size, say).toBe(facts.length)
+      assert.ok(facts.length > 0, question.ask)
+      assert.equal(new Set(facts.map(({ text }) => text)).size, facts.length, say)
       for (const text of [question.ask, say, ...facts.map((fact) => fact.text)]) {
         const words = text.split(' ').length
-        expect([text, words > 1 && words <= 25, CODE.test(text.replace('TimeoutNow', ''))]).toEqual([
-          text,
-          true,
-          false,
-        ])
+        assert.ok(words > 1 && words <= 25, text)
+        assert.doesNotMatch(text.replace('TimeoutNow', ''), CODE)
       }
-      expect(hasHappened(view, question), question.id).toBe(false)
+      assert.equal(hasHappened(view, question), false, question.id)
       read += expectFacts(view, question)
     }
     return read

@@ -1,6 +1,6 @@
 // Reads the answers of Raft as a person does, and holds each number and each name in them to the state.
 
-import { expect } from 'vitest'
+import assert from 'node:assert/strict'
 import { termAt } from '../../../sims/raft/log.ts'
 import type { Entry } from '../../../sims/raft/state.ts'
 import type { PictureView } from '../../../src/sim/define.ts'
@@ -129,7 +129,7 @@ export function expectFacts(view: PictureView, question: WhyNotQuestion): number
       const match = pattern.exec(text)
       if (match === null) continue
       read++
-      expect(isSo(view, match.slice(1), question), `${question.ask} ${text}`).toBe(true)
+      assert.equal(isSo(view, match.slice(1), question), true, `${question.ask} ${text}`)
     }
   }
   return read
