@@ -194,15 +194,27 @@ test('the palette has every command there is, whatever is selected', async ({ pa
     const wanted = [...actions.map(({ id }) => id), ...some, ...more]
     expect(wanted.length).toBeGreaterThan(60)
     const missing = async () => {
+      await page.locator('.palette-list').evaluate((list) => list.scrollTo(0, list.scrollHeight))
       const listed = await page
         .locator('.palette-menu [role=menuitem]')
         .evaluateAll((items) => items.map((item) => item.getAttribute('data-key')))
       return wanted.filter((id) => !listed.includes(id))
     }
-    await expect.poll(missing, { message: `with ${what} selected` }).toEqual([])
+    await expect.poll(missing, { message: `with ${what} selected`, intervals: [50] }).toEqual([])
     await page.keyboard.press('Escape')
     await expect(page.getByRole('dialog')).toHaveCount(0)
   }
+})
+
+test('arrows lead on beyond the commands that the palette lists at first', async ({ page }) => {
+  await openLab(page)
+  await page.keyboard.press('Control+k')
+  const items = page.locator('.palette-menu [role=menuitem]')
+  await expect(items).toHaveCount(20)
+  for (let n = 0; n < 6; n++) await press(page, ...Array(4).fill('ArrowDown'))
+  await expect(items.nth(23)).toHaveAttribute('data-focused')
+  await page.keyboard.type('ö')
+  await expect(items.first()).toBeInViewport()
 })
 
 const TYPED: readonly (readonly [string, (page: Page) => Promise<unknown>, unknown])[] = [

@@ -1,7 +1,7 @@
 // Find a command: everything that can be done now, filtered by what is typed.
 
-import { useEffect, useRef, useState } from 'react'
-import { Autocomplete, Input, Menu, MenuItem, SearchField, useFilter } from 'react-aria-components'
+import { type UIEvent, useEffect, useRef, useState } from 'react'
+import { Autocomplete, Input, Menu, MenuItem, SearchField } from 'react-aria-components'
 import { useShelves } from '../hooks/useShelves.ts'
 import { useOffers, useViewPart, useWorkspace, type Workspace } from '../hooks/workspace.ts'
 import type { Action } from './action.ts'
@@ -10,6 +10,9 @@ import { DialogFrame } from './Frame.tsx'
 import { printed } from './keys.ts'
 import { paletteActions } from './paletteActions.ts'
 import { lookUps, withTerms } from './terms.ts'
+
+/** More than fit. The rest of several hundred commands is listed as one scrolls, so that typing stays quick. */
+const AT_ONCE = 20
 
 export function Palette() {
   const workspace = useWorkspace()
@@ -45,26 +48,32 @@ function Finder({ title, hint, all, more }: FinderProps) {
   const workspace = useWorkspace()
   const [typed, setTyped] = useState('')
   const field = useTypedAhead(workspace)
-  const { contains } = useFilter({ sensitivity: 'base' })
-  const isFound = (action: Action) => wordsOf(typed).every((word) => contains(searchedText(action), word))
-  // Filtered here and not by the widget, which would first build an item for each of several hundred commands.
-  const actions = nearestFirst([...all, ...(more?.(typed) ?? [])].filter(isFound), typed)
+  const [most, setMost] = useState(AT_ONCE)
+  const actions = found([...all, ...(more?.(typed) ?? [])], typed)
+  const type = (text: string) => {
+    setTyped(text)
+    setMost(AT_ONCE)
+  }
+  const listMore = ({ currentTarget: list }: UIEvent) => {
+    const isNearEnd = list.scrollHeight - list.scrollTop < 1.5 * list.clientHeight
+    if (isNearEnd && most < actions.length) setMost(2 * most)
+  }
   const run = (id: string) => {
     workspace.view.set({ dialog: null })
     actions.find((action) => action.id === id)?.run()
   }
   return (
     <DialogFrame title={title} kind="palette">
-      <Autocomplete inputValue={typed} onInputChange={setTyped}>
+      <Autocomplete inputValue={typed} onInputChange={type}>
         <SearchField aria-label={title} autoFocus className="palette-field">
           <Input ref={field} placeholder={hint} />
         </SearchField>
         {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a scrolling region must be reachable by keyboard */}
-        <div className="palette-list" tabIndex={0}>
+        <div className="palette-list" tabIndex={0} onScroll={listMore}>
           <Menu
             aria-label="Commands"
             className="palette-menu"
-            items={actions}
+            items={actions.slice(0, most)}
             onAction={(key) => run(String(key))}
             renderEmptyState={() => (
               <p className="quiet palette-none">No command has these words. Try a node, or “cut”.</p>
@@ -101,13 +110,16 @@ function searchedText({ full, group, scope = '', id, also = '' }: Action): strin
   return `${full} ${group} ${scope} ${id} ${also}`
 }
 
-function wordsOf(typed: string): readonly string[] {
-  return typed.toLowerCase().split(/\s+/).filter(Boolean)
+/** Neither case nor accents count. */
+function plain(text: string): string {
+  return text.normalize('NFD').replace(/\p{M}/gu, '').toLowerCase()
 }
 
 /** Commands with all the words in their name come before those that only mention them: "cut n3 off" cuts n3 off. */
-function nearestFirst(actions: readonly Action[], typed: string): readonly Action[] {
-  const words = wordsOf(typed)
-  const isNamed = ({ full }: Action) => words.every((word) => full.toLowerCase().includes(word))
+function found(all: readonly Action[], typed: string): readonly Action[] {
+  const words = plain(typed).split(/\s+/)
+  const hasWords = (text: string) => words.every((word) => text.includes(word))
+  const actions = all.filter((action) => hasWords(plain(searchedText(action))))
+  const isNamed = ({ full }: Action) => hasWords(plain(full))
   return [...actions.filter(isNamed), ...actions.filter((action) => !isNamed(action))]
 }
