@@ -2,9 +2,9 @@
 // machine stay apart by their ports: PORT=4174 npm run -s test:browser
 
 import { defineConfig } from '@playwright/test'
-import { installedChromium, PLAIN_WINDOW } from './tests/e2e/chromium.js'
+import { installedChromium, PLAIN_WINDOW, SHELL } from './tests/e2e/chromium.js'
 
-const executablePath = installedChromium()
+const executablePath = installedChromium(SHELL)
 const PORT = Number(process.env.PORT ?? 4173)
 const FOLDER = `dist/under-test-${PORT}`
 // The tests that serve the page themselves find it here.
@@ -16,7 +16,8 @@ export default defineConfig({
   timeout: 60_000,
   // A busy machine may hold a page up once. What passes only the second time is listed as flaky.
   retries: 1,
-  workers: 2,
+  // A test waits for frames and timers part of the time: three keep two cores busy.
+  workers: 3,
   fullyParallel: true,
   reporter: [['list']],
   use: {
@@ -34,6 +35,10 @@ export default defineConfig({
         '--no-sandbox',
         PLAIN_WINDOW,
         '--disable-gpu',
+        // Letters are as wide in the shell as in a window.
+        '--font-render-hinting=none',
+        // Most pages live for a second or two, too short for early optimising to pay.
+        '--js-flags=--invocation-count-for-maglev=2000',
         '--disable-quic',
         '--no-first-run',
         '--disable-background-networking',

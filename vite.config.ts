@@ -90,6 +90,11 @@ function fileInWorker(id: string, graph: Rolldown.ChunkingContext): string | nul
 
 const target = Object.entries(OLDEST).map(([browser, version]) => `${browser}${version}`)
 
+/** Tests run much code for a short while each: left to itself, Node 20 spends a fifth of their time on optimising it. */
+const LESS_COMPILING = process.version.startsWith('v20.')
+  ? ['--interrupt-budget=600000', '--max-inlined-bytecode-size-cumulative=300']
+  : []
+
 export default defineConfig({
   base: './',
   plugins: [englishOnly, listed],
@@ -131,7 +136,7 @@ export default defineConfig({
     // Modules keep nothing between tests: loading them once is enough.
     isolate: false,
     // Runs make many short-lived objects: a larger young generation is collected less often.
-    execArgv: ['--import', './dev/stripTypes.js', '--max-semi-space-size=64'],
+    execArgv: ['--import', './dev/stripTypes.js', '--max-semi-space-size=64', ...LESS_COMPILING],
     server: { deps: { external: [/(?<!\/tests)\/(sims|src\/(engine|check|sim|lab))\/.*\.ts$/] } },
   },
 })

@@ -18,10 +18,16 @@ export function roleMoves(id: string, roles: readonly string[], moves: readonly 
     initial: roles[0]!,
     states: Object.fromEntries(roles.map((role) => [role, { on: movesFrom(role) }])),
   })
-  return (from: string, to: string): string | null => {
+  const eventBetween = (from: string, to: string): string | null => {
     const state: AnyMachineSnapshot = machine.resolveState({ value: from })
     const leads = (event: string) =>
       state.can({ type: event }) && getNextSnapshot(machine, state as never, { type: event }).value === to
     return machine.events.find(leads) ?? null
+  }
+  const known = new Map<string, string | null>()
+  return (from: string, to: string): string | null => {
+    const move = `${from} → ${to}`
+    if (!known.has(move)) known.set(move, eventBetween(from, to))
+    return known.get(move) ?? null
   }
 }

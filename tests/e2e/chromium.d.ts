@@ -1,3 +1,4 @@
 // Types of the helper that plain Node runs before anything is compiled.
 export const PLAIN_WINDOW: string
-export function installedChromium(): string | null
+export function installedChromium(...preferred: readonly string[]): string | null
+export const SHELL: string

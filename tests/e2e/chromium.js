@@ -1,7 +1,9 @@
 // The Chromium of the tests: where it stands, and what it does without.
 import { spawnSync } from 'node:child_process'
 
-const NAMES = ['chromium', 'chromium-browser', 'google-chrome-stable', 'google-chrome']
+/** The same engine without a window around it, which would be drawn for every test. */
+export const SHELL = 'chromium-headless-shell'
+const NAMES = ['chromium', 'chromium-browser', 'google-chrome-stable', 'google-chrome', SHELL]
 
 /**
  * Suggestions under the address bar are a page of the browser’s own, which takes as long to open as the lab, for every
@@ -27,8 +29,8 @@ export const PLAIN_WINDOW = `--disable-features=${[
 ].join(',')}`
 
 /** Null leaves the choice to Playwright. */
-export function installedChromium() {
-  for (const name of NAMES) {
+export function installedChromium(...preferred) {
+  for (const name of [...preferred, ...NAMES]) {
     const { status, stdout } = spawnSync('which', [name], { encoding: 'utf8' })
     if (status === 0) return stdout.trim()
   }

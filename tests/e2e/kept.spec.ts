@@ -80,15 +80,22 @@ test.describe('without its script', () => {
 
 test('futures whose worker ends say so, and can be run again', async ({ page }) => {
   await openLab(page)
-  // A long run, so that they are not done before their worker is ended.
   await page.evaluate(async () => {
     await window.netsplit.lab.predict('skip')
-    await window.netsplit.seek(10_000)
-    await window.netsplit.seek(430)
+    // The first workers never get their work, so that they are not done before one is ended.
+    window.Worker = class extends Worker {
+      override postMessage() {}
+    }
   })
-  const started = page.waitForEvent('worker')
   await page.keyboard.press('u')
-  await started
+  // The page watches a worker by waiting for its lock.
+  const watched = () => page.evaluate(async () => (await navigator.locks.query()).pending?.length)
+  await expect
+    .poll(async () => (await watched()) === page.workers().length && page.workers().length > 1)
+    .toBe(true)
+  await page.evaluate(() => {
+    window.Worker = Object.getPrototypeOf(Worker)
+  })
   await endWorker(page, 'futures')
   const dialog = page.getByRole('dialog', { name: 'Was it luck?' })
   await expect(dialog.getByRole('alert')).toContainText('ended the worker')

@@ -64,8 +64,12 @@ function goThere(hash: string): Promise<void> {
 }
 
 export async function ready(page: Page): Promise<void> {
-  await page.waitForFunction(() => window.netsplit?.lab.getState().status === 'ready')
-  await expect(page.getByRole('group', { name: 'Transport' })).toBeVisible()
+  // Asked in the page: a locator, or waitForFunction, would first load Playwright's own scripts into it.
+  await page.evaluate(async () => {
+    const isReady = () => window.netsplit?.lab.getState().status === 'ready'
+    const isShown = () => document.querySelector('[aria-label=Transport]')?.checkVisibility()
+    while (!isReady() || !isShown()) await new Promise((later) => setTimeout(later, 10))
+  })
   await settled(page)
 }
 
@@ -85,8 +89,9 @@ export async function unpainted(page: Page): Promise<void> {
   await page.addStyleTag({ content: '#root { content-visibility: hidden }' })
 }
 
-export function labState(page: Page): Promise<LabState> {
-  return page.evaluate(() => window.netsplit.lab.getState())
+/** As one text: Playwright is slow at carrying it value by value. */
+export async function labState(page: Page): Promise<LabState> {
+  return JSON.parse(await page.evaluate(() => JSON.stringify(window.netsplit.lab.getState())))
 }
 
 /** Where the playhead stands and what the run is up to there. */

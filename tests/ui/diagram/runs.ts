@@ -80,13 +80,13 @@ interface Sent {
 export function runOf(timed: readonly Timed[]): RunColumns {
   const rows: { atUs: number; lane: number; kind: number; cause: number; message: number }[] = []
   const sent: Sent[] = []
+  const flying: number[] = []
   let atUs = 0
   for (const { step, afterUs } of timed) {
     atUs += afterUs
     const row = rows.length
-    const flying = sent.flatMap(({ fate }, id) => (fate === FLYING ? [id] : []))
     const isEnd = step.kind === 'arrive' || step.kind === 'lose'
-    const id = isEnd ? (flying[step.which % Math.max(1, flying.length)] ?? -1) : -1
+    const id = isEnd ? (flying.splice(step.which % Math.max(1, flying.length), 1)[0] ?? -1) : -1
     const message = sent[id]
     if (isEnd && message !== undefined) {
       message.endRow = row
@@ -100,7 +100,9 @@ export function runOf(timed: readonly Timed[]): RunColumns {
       if (step.kind === 'send')
         for (const to of step.to)
           if (to !== own)
-            sent.push({ from: own, to, sentRow: row, endRow: -1, fate: FLYING, mark: step.mark })
+            flying.push(
+              sent.push({ from: own, to, sentRow: row, endRow: -1, fate: FLYING, mark: step.mark }) - 1,
+            )
     }
   }
   const columns = new RunColumns()
