@@ -24,7 +24,8 @@ export interface Size {
 }
 
 export function distance(a: Point, b: Point): number {
-  return Math.hypot(b.x - a.x, b.y - a.y)
+  // Math.hypot guards against overflow, at many times the cost.
+  return Math.sqrt((b.x - a.x) ** 2 + (b.y - a.y) ** 2)
 }
 
 /** The point a share of the way from `a` to `b`; 0 is `a`, 1 is `b`. */

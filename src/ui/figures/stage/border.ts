@@ -28,7 +28,8 @@ export function distanceTo({ discs, links, words }: Camp, p: Point): number {
 }
 
 function distanceToSegment({ from, to }: Segment, p: Point): number {
-  const [dx, dy] = [to.x - from.x, to.y - from.y]
+  const dx = to.x - from.x
+  const dy = to.y - from.y
   const along = ((p.x - from.x) * dx + (p.y - from.y) * dy) / Math.max(1e-9, dx * dx + dy * dy)
   const share = Math.max(0, Math.min(1, along))
   return distance(p, { x: from.x + dx * share, y: from.y + dy * share })
@@ -44,10 +45,15 @@ export function borderBetween(first: Camp, second: Camp, size: Size): readonly P
     x: EDGE_PX + (inner.width * i) / columns,
     y: EDGE_PX + (inner.height * j) / rows,
   })
-  const leaning = Array.from({ length: (columns + 1) * (rows + 1) }, (_, n) => {
-    const p = corner(n % (columns + 1), Math.floor(n / (columns + 1)))
-    return distanceTo(first, p) - distanceTo(second, p) || 1e-9
-  })
+  const leaning: number[] = []
+  for (let j = 0; j <= rows; j++)
+    for (let i = 0; i <= columns; ) {
+      const p = corner(i, j)
+      const lean = distanceTo(first, p) - distanceTo(second, p) || 1e-9
+      // Away from the line only the sign counts, and from corner to corner each distance changes by at most a cell.
+      const alike = Math.max(1, Math.floor(Math.abs(lean) / (2 * GRID_PX)) - 1)
+      for (const end = Math.min(columns + 1, i + alike); i < end; i++) leaning.push(lean)
+    }
   return chained(crossedCells(columns, rows, corner, leaning)).map((line) => even(smooth(line)))
 }
 
@@ -65,8 +71,8 @@ function crossedCells(
 ): readonly Crossed[] {
   const at = (i: number, j: number) => leaning[j * (columns + 1) + i]!
   const isMixed = (i: number, j: number) => {
-    const over = [at(i, j), at(i + 1, j), at(i, j + 1), at(i + 1, j + 1)].filter((value) => value > 0).length
-    return over > 0 && over < 4
+    const isOver = at(i, j) > 0
+    return isOver !== at(i + 1, j) > 0 || isOver !== at(i, j + 1) > 0 || isOver !== at(i + 1, j + 1) > 0
   }
   const cells: Crossed[] = []
   for (let j = 0; j < rows; j++)
