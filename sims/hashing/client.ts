@@ -127,16 +127,17 @@ function taskOf(order: Order, ctx: ClientCtx): Task | null {
 /** A read asks for one of a salted key's names, a write goes to all of them. */
 function keyTask(f: 'read' | 'write', key: string, value: number, ctx: ClientCtx): Task {
   const { salts, readFrom } = settingsOf(ctx)
-  const names = Array.from({ length: Math.min(salts, MOST_SALTS) }, (_, i) => salted(key, i))
-  const isSalted = names.length > 1 && isCelebrity(key, ctx)
-  const one = ctx.randomInteger('name', 0, names.length - 1)
+  const length = Math.min(salts, MOST_SALTS)
+  const isSalted = length > 1 && isCelebrity(key, ctx)
+  const names = isSalted ? Array.from({ length }, (_, i) => salted(key, i)) : [key]
+  const one = ctx.randomInteger('name', 0, length - 1)
   const start = ctx.random('copy')
   return {
     f,
     key,
     value,
     next: null,
-    names: !isSalted ? [key] : f === 'write' ? names : [names[one]!],
+    names: isSalted && f === 'read' ? [names[one]!] : names,
     step: f === 'write' && ctx.group('store').length === 0 ? 'put' : 'get',
     version: 0,
     heard: {},

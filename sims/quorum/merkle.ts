@@ -4,7 +4,8 @@
 import { hashOf } from './ring.ts'
 import type { Version } from './versions.ts'
 
-const FAN = 4
+const DIGITS = [0, 1, 2, 3]
+const FAN = DIGITS.length
 const DEPTH = 2
 
 export type Data = Readonly<Record<string, readonly Version[]>>
@@ -15,7 +16,7 @@ export function isLeaf(path: string): boolean {
 
 /** Paths of the places below one. */
 export function childrenOf(path: string): readonly string[] {
-  return Array.from({ length: FAN }, (_, i) => `${path}${i}`)
+  return DIGITS.map((digit) => `${path}${digit}`)
 }
 
 /** "31": the leaf under child 3 of the root, and under child 1 of that. */
@@ -36,9 +37,13 @@ export function hashesUnder(
   path: string,
   fingerprint: (key: string) => number,
 ): readonly number[] {
-  return childrenOf(path).map((child) =>
-    keysUnder(data, child).reduce((sum, key) => (sum + fingerprint(key)) >>> 0, 0),
-  )
+  const sums = DIGITS.map(() => 0)
+  for (const key of Object.keys(data)) {
+    const leaf = leafOf(key)
+    const child = Number(leaf[path.length])
+    if (leaf.startsWith(path)) sums[child] = (sums[child]! + fingerprint(key)) >>> 0
+  }
+  return sums
 }
 
 /** One number for a key and its versions. Hashes of keys are summed, so numbers of neighbours must have nothing in common. */

@@ -13,7 +13,7 @@ export function hashOf(text: string): number {
 /** The ring from the key's place on: the first `copies` keep it, the others may stand in, in this order. */
 function fromPlace(ring: readonly NodeId[], key: string): readonly NodeId[] {
   const place = hashOf(key) % ring.length
-  return [...ring.slice(place), ...ring.slice(0, place)]
+  return ring.map((_, i) => ring[(place + i) % ring.length]!)
 }
 
 /** §4.3: the nodes that keep the key. */

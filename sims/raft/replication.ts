@@ -18,7 +18,7 @@ export function appendToLog(state: State, command: Command, ctx: RaftCtx): void 
     memory.syncedIndex = lastLogIndex(disk)
     memory.syncingIndex = memory.syncedIndex + 1
   }
-  ctx.append('log', Object.freeze({ term: disk.currentTerm, ...command }))
+  ctx.append('log', { term: disk.currentTerm, ...command })
   persist(ctx)
 }
 

@@ -37,7 +37,7 @@ export function copiesOf(
   const levels = apart === null ? [] : LEVELS.slice(LEVELS.indexOf(apart))
   const chosen: number[] = []
   for (const offered of [replicas, order]) {
-    for (const level of levels) addApart(chosen, offered, placement, level)
+    for (const level of levels) if (chosen.length < count) addApart(chosen, offered, placement, level)
     chosen.push(...offered.filter((member) => !chosen.includes(member)))
   }
   return chosen.slice(0, count)
