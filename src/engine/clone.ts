@@ -2,19 +2,26 @@
 // messages are frozen when they are written or sent, so a checkpoint of a long log copies references only.
 
 export function clone<T>(value: T): T {
-  if (typeof value !== 'object' || value === null || Object.isFrozen(value)) return value
-  if (Array.isArray(value)) return cloneArray(value) as T
-  const copy: Record<string, unknown> = {}
-  const source = value as Record<string, unknown>
-  for (const key in source) copy[key] = clone(source[key])
-  return copy as T
+  if (!isMutable(value)) return value
+  return (Array.isArray(value) ? mappedItems(value, clone) : mapped(value, clone)) as T
 }
 
-function cloneArray(items: readonly unknown[]): unknown[] {
-  const copy = items.slice()
-  for (let i = 0; i < copy.length; i++) {
-    const item = copy[i]
-    if (typeof item === 'object' && item !== null && !Object.isFrozen(item)) copy[i] = clone(item)
+export function isMutable(value: unknown): value is Record<string, unknown> {
+  return typeof value === 'object' && value !== null && !Object.isFrozen(value)
+}
+
+export function mapped(record: Record<string, unknown>, copy: (value: unknown) => unknown): unknown {
+  const result: Record<string, unknown> = {}
+  for (const key in record) {
+    const value = record[key]
+    result[key] = typeof value === 'object' ? copy(value) : value
   }
-  return copy
+  return result
+}
+
+/** By `slice`, which copies a list of numbers in one piece. */
+export function mappedItems(list: readonly unknown[], copy: (value: unknown) => unknown): unknown[] {
+  const result = list.slice()
+  for (let i = 0; i < result.length; i++) if (typeof result[i] === 'object') result[i] = copy(result[i])
+  return result
 }

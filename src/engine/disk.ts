@@ -57,8 +57,13 @@ export function discardItems(disk: DiskState, record: Record_, key: string, coun
 
 /** What was written up to `writes` is durable: it can no longer be undone. */
 export function markDurable(disk: DiskState, writes: number): void {
-  const newer = disk.writes - writes
-  disk.journal = newer <= 0 ? [] : disk.journal.slice(Math.max(0, disk.journal.length - newer))
+  dropFirst(disk.journal, disk.journal.length - (disk.writes - writes))
+}
+
+/** A list that is emptied item by item keeps its room, which the next write needs again. */
+export function dropFirst(list: unknown[], count: number): void {
+  if (count < list.length) list.splice(0, count)
+  else while (list.length > 0) list.pop()
 }
 
 /** Power is lost: takes back every write that was not durable. Gives how many there were. */

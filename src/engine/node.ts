@@ -46,6 +46,7 @@ export class Node {
   readonly id: NodeId
   readonly index: number
   readonly code: AnyProcess
+  readonly process: string
   state: AnyState = { disk: {}, memory: null }
   /** Set once by the world, which the context belongs to. */
   ctx!: Ctx
@@ -79,14 +80,11 @@ export class Node {
     this.id = id
     this.index = index
     this.code = code
+    this.process = code.name
   }
 
   refreshPlain(): void {
     this.isPlain = this.up && !this.paused && this.serviceUs === 0 && this.code.serviceUs === undefined
-  }
-
-  get process(): string {
-    return this.code.name
   }
 
   // biome-ignore lint/suspicious/noExplicitAny: see AnyState

@@ -21,8 +21,7 @@ export class Pages<Page extends object> {
   /** The page that holds the row. No check of the range: callers count their rows. */
   of(row: number): Page {
     const at = row >> PAGE_BITS
-    while (at >= this.pages.length) this.pages.push(this.make())
-    return this.pages[at]!
+    return at < this.pages.length ? this.pages[at]! : this.grownTo(at)
   }
 
   /** The page that holds the row, to be written into: nobody else's from now on. */
@@ -67,6 +66,11 @@ export class Pages<Page extends object> {
     return sum
   }
 
+  private grownTo(at: number): Page {
+    while (at >= this.pages.length) this.pages.push(this.make())
+    return this.pages[at]!
+  }
+
   private copied(page: Page): Page {
     const copy = this.make()
     for (const [name, column] of Object.entries(page))
@@ -75,30 +79,30 @@ export class Pages<Page extends object> {
   }
 }
 
-/** A single column of whole numbers of 32 bits. */
-export class Numbers {
+/** A single column of whole numbers. */
+export abstract class Column<Values extends Int32Array | Uint8Array> {
   length = 0
-  private pages = new Pages(() => ({ values: new Int32Array(PAGE_ROWS) }))
+  protected pages: Pages<{ readonly values: Values }>
   /** The page that the next value goes to, unless that one begins a page. */
-  private tail = new Int32Array(0)
+  protected tail: Values
 
-  push(value: number): void {
+  constructor(Values: new (length: number) => Values) {
+    this.pages = new Pages(() => ({ values: new Values(PAGE_ROWS) }))
+    this.tail = new Values(0)
+  }
+
+  protected append(value: number): void {
     const at = this.length++ & IN_PAGE
     if (at === 0) this.tail = this.pages.of(this.length - 1).values
     this.tail[at] = value
   }
 
-  get(at: number): number {
-    return this.pages.of(at).values[at & IN_PAGE]!
-  }
-
-  /** Another column that begins with the same numbers. */
-  fork(): Numbers {
-    const fork = new Numbers()
-    fork.pages = this.pages.fork(this.length)
-    fork.length = this.length
-    fork.truncate(this.length)
-    return fork
+  /** Makes an empty column one that begins with the same numbers as another. */
+  protected beginAs({ pages, length }: Column<Values>): this {
+    this.pages = pages.fork(length)
+    this.length = length
+    this.truncate(length)
+    return this
   }
 
   truncate(length: number): void {
@@ -109,5 +113,24 @@ export class Numbers {
 
   bytes(seen?: Set<object>): number {
     return this.pages.bytes(seen)
+  }
+}
+
+/** Of 32 bits each. */
+export class Numbers extends Column<Int32Array> {
+  constructor() {
+    super(Int32Array)
+  }
+
+  push(value: number): void {
+    this.append(value)
+  }
+
+  get(at: number): number {
+    return this.pages.of(at).values[at & IN_PAGE]!
+  }
+
+  fork(): Numbers {
+    return new Numbers().beginAs(this)
   }
 }

@@ -1,6 +1,8 @@
 // State as a checkpoint holds it. It is a deep copy as in clone.ts, but a long list is held in chunks, and a chunk of frozen
 // items is shared with every other copy that has the same: logs and histories grow at their end, so most of them is.
 
+import { isMutable, mapped, mappedItems } from './clone.ts'
+
 const CHUNK = 128
 
 /** Stands in the place of a long list. No state has a key with a blank in front. */
@@ -45,24 +47,4 @@ function chunkOf(list: readonly unknown[], from: number): Chunk {
   const chunk = { items, isFrozen: true }
   if (items.length === CHUNK && typeof first === 'object' && first !== null) chunkFrom.set(first, chunk)
   return chunk
-}
-
-function isMutable(value: unknown): value is Record<string, unknown> {
-  return typeof value === 'object' && value !== null && !Object.isFrozen(value)
-}
-
-function mapped(record: Record<string, unknown>, copy: (value: unknown) => unknown): unknown {
-  const result: Record<string, unknown> = {}
-  for (const key in record) {
-    const value = record[key]
-    result[key] = typeof value === 'object' ? copy(value) : value
-  }
-  return result
-}
-
-/** By `slice`, which copies a list of numbers in one piece. */
-function mappedItems(list: readonly unknown[], copy: (value: unknown) => unknown): unknown[] {
-  const result = list.slice()
-  for (let i = 0; i < result.length; i++) if (typeof result[i] === 'object') result[i] = copy(result[i])
-  return result
 }

@@ -1,7 +1,7 @@
 // Plain values one behind the other, each in as few bytes as it needs: most are small numbers and well-known texts. A value
 // is a varint (seven bits a byte, the eighth says that more follow) whose lowest two bits say what kind it is.
 
-import { IN_PAGE, PAGE_ROWS, Pages } from './pages.ts'
+import { Column, IN_PAGE, PAGE_ROWS } from './pages.ts'
 
 const NATURAL = 0
 const NEGATIVE = 1
@@ -40,31 +40,21 @@ export class Texts {
   }
 }
 
-export class Scalars {
-  /** In bytes: where the next value begins. */
-  length = 0
+/** Its length is in bytes. */
+export class Scalars extends Column<Uint8Array> {
   /** Where `read` goes on. */
   cursor = 0
   private readonly texts: Texts
-  private pages = new Pages(() => ({ bytes: new Uint8Array(PAGE_ROWS) }))
-  /** The page that the next byte goes to, unless that one begins a page. */
-  private tail = new Uint8Array(0)
 
   constructor(texts: Texts) {
+    super(Uint8Array)
     this.texts = texts
   }
 
   /** A record becomes null. */
   push(value: unknown): void {
-    if (typeof value === 'number') this.pushNumber(value)
-    else if (typeof value === 'string') this.put(TEXT, this.texts.idOf(value))
-    else if (typeof value !== 'object') this.put(OTHER, value ? TRUE : FALSE)
-    else this.put(OTHER, Array.isArray(value) ? ARRAY + value.length : NULL)
-  }
-
-  pushNumber(value: number): void {
-    if ((value & (SMALL - 1)) === value) this.put(NATURAL, value)
-    else this.pushRare(value)
+    if (typeof value === 'number' && (value & (SMALL - 1)) === value) this.put(NATURAL, value)
+    else this.pushOther(value)
   }
 
   /** The value at the cursor, which moves on. An array has its length, and null for each item. */
@@ -91,28 +81,21 @@ export class Scalars {
 
   /** Others that begin with the same values. */
   fork(): Scalars {
-    const fork = new Scalars(this.texts)
-    fork.pages = this.pages.fork(this.length)
-    fork.length = this.length
-    fork.truncate(this.length)
-    return fork
+    return new Scalars(this.texts).beginAs(this)
   }
 
-  truncate(length: number): void {
-    this.length = Math.min(this.length, length)
-    this.pages.truncate(this.length)
-    if ((this.length & IN_PAGE) !== 0) this.tail = this.pages.of(this.length).bytes
-  }
-
-  bytes(seen?: Set<object>): number {
-    return this.pages.bytes(seen)
+  private pushOther(value: unknown): void {
+    if (typeof value === 'string') this.put(TEXT, this.texts.idOf(value))
+    else if (typeof value === 'number') this.pushRare(value)
+    else if (typeof value !== 'object') this.put(OTHER, value ? TRUE : FALSE)
+    else this.put(OTHER, Array.isArray(value) ? ARRAY + value.length : NULL)
   }
 
   private pushRare(value: number): void {
     if ((-value & (SMALL - 1)) === -value) return this.put(NEGATIVE, -value)
     this.put(OTHER, FLOAT)
     float[0] = value
-    for (const byte of floatBytes) this.putByte(byte)
+    for (const byte of floatBytes) this.append(byte)
   }
 
   private put(kind: number, value: number): void {
@@ -128,14 +111,8 @@ export class Scalars {
 
   private putAcrossPages(code: number): void {
     let rest = code
-    for (; rest >>> 7 !== 0; rest >>>= 7) this.putByte(rest | 0x80)
-    this.putByte(rest)
-  }
-
-  private putByte(byte: number): void {
-    const at = this.length++ & IN_PAGE
-    if (at === 0) this.tail = this.pages.of(this.length - 1).bytes
-    this.tail[at] = byte
+    for (; rest >>> 7 !== 0; rest >>>= 7) this.append(rest | 0x80)
+    this.append(rest)
   }
 
   private take(): number {
@@ -147,6 +124,6 @@ export class Scalars {
   }
 
   private takeByte(): number {
-    return this.pages.of(this.cursor).bytes[this.cursor++ & IN_PAGE]!
+    return this.pages.of(this.cursor).values[this.cursor++ & IN_PAGE]!
   }
 }

@@ -1,7 +1,7 @@
 // Making writes durable takes time. One sync runs at a time and covers all writes asked for when it began; messages
 // sent meanwhile wait for the sync that covers them, so that nothing is promised before it is on disk.
 
-import { markDurable } from './disk.ts'
+import { dropFirst, markDurable } from './disk.ts'
 import { sample } from './distribution.ts'
 import { SYNCED } from './eventQueue.ts'
 import { countWrites, faultOn } from './faultImpact.ts'
@@ -49,6 +49,6 @@ export function completeSync(world: World, node: Node): void {
     const waiting = outbox[released++]!
     transmit(world, node.index, waiting.to, waiting.message, waiting.cause)
   }
-  if (released > 0) node.outbox = released === outbox.length ? [] : outbox.slice(released)
+  if (released > 0) dropFirst(outbox, released)
   if (disk.asked > disk.synced) beginSync(world, node)
 }

@@ -155,9 +155,9 @@ export class Trace {
     page.fate[i] = FLYING
     page.fault[i] = -1
     page.fields[i] = values.length
-    values.pushNumber(row - by)
-    values.pushNumber(dueUs - this.atUs(row))
-    values.pushNumber(nth)
+    values.push(row - by)
+    values.push(dueUs - this.atUs(row))
+    values.push(nth)
     page.shape[i] = this.shapes.pack(message, values)
   }
 
@@ -241,7 +241,8 @@ export class Trace {
 
   notes(row: number): readonly TraceNote[] {
     const notes: TraceNote[] = []
-    for (let i = this.notesFrom(row); i < this.notesFrom(row + 1); i++) notes.push(this.noteAtIndex(i))
+    const end = this.notesFrom(row + 1)
+    for (let i = this.notesFrom(row); i < end; i++) notes.push(this.noteAtIndex(i))
     return notes
   }
 

@@ -292,7 +292,7 @@ export class World {
     const message = queue.payload[slot] as Message
     const id = queue.message[slot]!
     const from = this.nodes[queue.peer[slot]!]!.id
-    this.beginRow(atUs, ROW_DELIVER, node.index, queue.cause[slot]!, id, message.type)
+    this.beginRow(atUs, ROW_DELIVER, node.index, queue.cause[slot]!, id, '')
     if (this.trace !== null) this.trace.delivered(id, this.row)
     queue.release(slot)
     node.code.onMessage(node.state, from, message, node.ctx)

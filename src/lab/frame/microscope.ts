@@ -1,6 +1,7 @@
 // What one event changes in the nodes, field by field: their state is copied, the event runs, and the two are compared.
 // Handlers get no proxy that would note their writes: code that has met one runs at half its speed from then on.
 
+import { isMutable, mapped, mappedItems } from '../../engine/clone.ts'
 import type { Node } from '../../engine/node.ts'
 import type { World } from '../../engine/world.ts'
 import type { NodeView } from '../../sim/engineTypes.ts'
@@ -44,10 +45,9 @@ export function examineStep(world: World, nodes: readonly Node[]): Examined {
 }
 
 function copied<T>(value: T, originals: Originals): T {
-  if (typeof value !== 'object' || value === null || Object.isFrozen(value)) return value
-  const copy = Array.isArray(value)
-    ? value.map((item) => copied(item, originals))
-    : Object.fromEntries(Object.entries(value).map(([key, part]) => [key, copied(part, originals)]))
+  if (!isMutable(value)) return value
+  const copyPart = (part: unknown) => copied(part, originals)
+  const copy = Array.isArray(value) ? mappedItems(value, copyPart) : mapped(value, copyPart)
   originals.set(copy, value)
   return copy as T
 }

@@ -18,14 +18,15 @@ export function trailsOf(
   row: number,
   isServer: ReadonlySet<string>,
 ): readonly TrailPicture[] {
+  const { trace } = narrated
+  const serves = trace.nodeIds.map((id) => isServer.has(id))
   const loud: TrailPicture[] = []
   const quiet: TrailPicture[] = []
   const last = Math.max(0, world.messages - MOST_LOOKED_BACK)
   for (let id = world.messages - 1; id >= last && loud.length < MOST_LOUD; id--) {
-    const message = narrated.trace.messageAt(id)
-    const { from, to, endRow } = message
-    if (endRow < 0 || endRow > row || !isServer.has(from) || !isServer.has(to)) continue
-    const trail = trailOf(narrated, id, message)
+    const endRow = trace.endRow(id)
+    if (endRow < 0 || endRow > row || !serves[trace.senderOf(id)] || !serves[trace.receiverOf(id)]) continue
+    const trail = trailOf(narrated, id, trace.messageAt(id))
     if (trail.mark !== 'heartbeat') loud.push(trail)
     else if (quiet.length < MOST_QUIET) quiet.push(trail)
   }
@@ -37,8 +38,8 @@ function trailOf(narrated: Narrated, id: number, message: TraceMessage): TrailPi
   const { from, to, sentUs, arrivesUs, endRow, fate } = message
   const look = sim.look(message.message)
   const mark = isQuietMessage(sim, trace, message) ? 'heartbeat' : look.mark
-  const trail = { id, from, to, sentUs, endUs: trace.atUs(endRow), mark, hue: look.hue }
-  if (fate !== 'lost') return { ...trail, lost: null }
+  const trail = { id, from, to, sentUs, endUs: trace.atUs(endRow), mark, hue: look.hue, lost: null }
+  if (fate !== 'lost') return trail
   const share = arrivesUs > sentUs ? Math.min(1, (trail.endUs - sentUs) / (arrivesUs - sentUs)) : 1
   return { ...trail, lost: { share, reason: reasonLost(narrated, message) } }
 }

@@ -120,8 +120,8 @@ export class Chronicle {
   private readRow(row: number): void {
     const { trace } = this
     const kind = trace.kind(row)
-    const node = trace.nodeIds[trace.node(row)] ?? ''
-    if (kind === 'boot') this.changeLane(node, row, (now) => Object.assign(now, { style: 'follows' }))
+    if (kind === 'boot')
+      this.changeLane(trace.nodeIds[trace.node(row)]!, row, (now) => Object.assign(now, { style: 'follows' }))
     if (kind === 'intervention') this.readDeed(trace.label(row), row)
     for (const note of trace.notes(row)) {
       const { code, params } = note
