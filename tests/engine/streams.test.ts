@@ -97,3 +97,15 @@ test('a table that has grown keeps what stood in it', () => {
   for (let i = 0; i < 1_000; i++) streams.draw(`other ${i}`)
   expect([...first, ...drawn(streams, 'first', 3)]).toEqual(drawn(createStreams('7'), 'first', 6))
 })
+
+test('a stream that has rested catches up with its leader, also after a restore', () => {
+  const all = drawn(createStreams('7'), 'loss', 9)
+  const loss = (streams: Streams, more: number) => {
+    drawn(streams, 'latency', more)
+    return streams.inStepWith(streams.place('latency'), streams.place('loss'))
+  }
+  const first = createStreams('7')
+  expect([loss(first, 3), loss(first, 1)]).toEqual([all[2], all[3]])
+  drawn(first, 'latency', 2)
+  expect(loss(createStreams('7', LATEST_DICE, first.save()), 3)).toBe(all[8])
+})

@@ -4,6 +4,7 @@ import { createWorld } from '../../../src/engine/world.ts'
 import { firstChangeUs, Timeline } from '../../../src/lab/timeline/timeline.ts'
 import { startSettings, worldSpec } from '../../../src/sim/build.ts'
 import type { Intervention } from '../../../src/sim/engineTypes.ts'
+import { MOST_MARKS, markedAt } from '../../../src/sim/marks.ts'
 import { busy, ping, pingSim } from '../pingSim.ts'
 
 const specOf = (
@@ -121,4 +122,19 @@ test.each([
   expect(parts.end.fingerprint()).toBe(whole.end.fingerprint())
   for (let row = -1; row < whole.rows; row += 3)
     expect(parts.at(row).fingerprint()).toBe(whole.at(row).fingerprint())
+})
+
+test('the fingerprints kept on the way are those of their moments, after a fork and a cut too', () => {
+  const expectPrints = (one: Timeline) => {
+    const marks = Array.from({ length: MOST_MARKS }, (_, n) => markedAt(n)).filter((rows) => rows <= one.rows)
+    expect(one.prints).toEqual(marks.map((rows) => one.at(rows - 1).fingerprint()))
+  }
+  const timeline = new Timeline(specOf(busy))
+  timeline.extendTo(3_000_000)
+  const fork = timeline.fork(specOf(busy, [...busy.interventions, crash]))
+  fork.extendTo(3_000_000)
+  expect(fork.prints).not.toEqual(timeline.prints)
+  expectPrints(fork)
+  timeline.shortenTo(700_000)
+  expectPrints(timeline)
 })
