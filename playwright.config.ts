@@ -2,6 +2,8 @@
 // machine stay apart by their ports: PORT=4174 npm run -s test:browser
 
 import { defineConfig } from '@playwright/test'
+// The systems that tests import are compiled already, for the unit tests.
+import './dev/stripTypes.js'
 import { installedChromium, PLAIN_WINDOW, SHELL } from './tests/e2e/chromium.js'
 
 const executablePath = installedChromium(SHELL)
@@ -50,9 +52,9 @@ export default defineConfig({
     },
   },
   webServer: {
-    command: `npx vite build --logLevel error --outDir ${FOLDER} && npx tsx tests/e2e/host.ts ${FOLDER} ${PORT}`,
+    command: `node dev/fresh.js && npx tsx tests/e2e/host.ts ${FOLDER} ${PORT}`,
     port: PORT,
     reuseExistingServer: false,
-    timeout: 120_000,
+    timeout: 300_000,
   },
 })

@@ -21,7 +21,8 @@ for (const name of ['stripTypes.js', 'spreads.js', '../tsconfig.json', '../packa
   compiler.update(readFileSync(new URL(name, import.meta.url)))
 
 export async function load(url, context, nextLoad) {
-  if (!url.endsWith('.ts')) return nextLoad(url, context)
+  // Playwright compiles its own tests, so that it can name their lines.
+  if (!url.endsWith('.ts') || url.includes('/tests/e2e/')) return nextLoad(url, context)
   const path = fileURLToPath(url)
   const text = readFileSync(path, 'utf8')
   const kept = CACHE + compiler.copy().update(path).update(text).digest('hex')

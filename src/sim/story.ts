@@ -16,13 +16,17 @@ export function storyOf(
   worldAt: (row: Row) => World = replaying(world.spec),
   rows = trace.rows,
 ): Story {
-  const index = indexOf(trace, rows)
+  let known: Index | null = null
+  const index = () => {
+    known ??= indexOf(trace, rows)
+    return known
+  }
   const noteAt = (entry: Entry): StoryNote => {
     const { node, code, params } = trace.noteAtIndex(entry.note)
     return { row: entry.row, atUs: trace.atUs(entry.row), node, code, params }
   }
   const matching = (code: string, where: Where): StoryNote[] => {
-    const notes = (index.notes.get(code) ?? []).map(noteAt)
+    const notes = (index().notes.get(code) ?? []).map(noteAt)
     return where === undefined ? notes : notes.filter(where)
   }
   const leftOut = rulesLeftOut(world)
@@ -39,7 +43,7 @@ export function storyOf(
     },
     endUs,
     first(code, where, fromUs = 0) {
-      for (const entry of index.notes.get(code) ?? []) {
+      for (const entry of index().notes.get(code) ?? []) {
         if (trace.atUs(entry.row) < fromUs) continue
         const note = noteAt(entry)
         if (where === undefined || where(note)) return note
@@ -48,8 +52,8 @@ export function storyOf(
     },
     last: (code, where) => matching(code, where).at(-1) ?? null,
     count: (code, where) =>
-      where === undefined ? (index.notes.get(code)?.length ?? 0) : matching(code, where).length,
-    intervention: (id) => index.interventions.get(id) ?? null,
+      where === undefined ? (index().notes.get(code)?.length ?? 0) : matching(code, where).length,
+    intervention: (id) => index().interventions.get(id) ?? null,
     at: (us) => Math.min(trace.rowAt(us), rows - 1),
     node: (id, row) => {
       const node = worldAt(row).nodes.find((one) => one.id === id)

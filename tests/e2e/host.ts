@@ -1,7 +1,8 @@
 // The plainest host there is: the files of the built page as they are. Vite's own packs each of them for every visit,
-// which takes a fifth as long as opening the lab. Started by itself it serves the folder and port it is given.
+// which takes a fifth as long as opening the lab. Started by itself it serves a copy of dist/page, from the folder and
+// on the port that it is given.
 
-import { readFileSync } from 'node:fs'
+import { cpSync, readFileSync, rmSync } from 'node:fs'
 import { createServer, type ServerResponse } from 'node:http'
 import { extname, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
@@ -29,6 +30,8 @@ export function answer(response: ServerResponse, folder: string, path: string): 
 
 if (process.argv[1] === fileURLToPath(import.meta.url)) {
   const [folder = '', port] = process.argv.slice(2)
+  rmSync(join(folder, 'assets'), { recursive: true, force: true })
+  cpSync('dist/page', folder, { recursive: true })
   createServer(({ url = '/' }, response) => {
     const { pathname } = new URL(url, 'http://localhost')
     // Each test opens the page anew: what is named by its content is fetched and compiled once for all of them.

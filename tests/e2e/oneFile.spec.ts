@@ -1,8 +1,7 @@
 // The whole lab in one file: from a disk, in a frame that may do nothing but run scripts, and as a text inside another
 // page. There the leader dies as everywhere, bit for bit.
 
-import { execFileSync } from 'node:child_process'
-import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Frame, Page } from '@playwright/test'
 import { GOLDEN } from './golden.ts'
@@ -18,11 +17,10 @@ const FRAMES = {
 }
 
 test('one file is the lab, on a disk and in a sandbox', async ({ page }) => {
-  const folder = test.info().outputPath('file')
-  const options = ['--config', 'vite.file.config.ts', '--outDir', folder, '--logLevel', 'error']
-  execFileSync('npx', ['vite', 'build', ...options], { stdio: 'inherit' })
-  expect(readdirSync(folder)).toEqual(['netsplit.html'])
-  const lab = readFileSync(join(folder, 'netsplit.html'), 'utf8')
+  // Alone in its folder.
+  const folder = test.info().outputPath()
+  const lab = readFileSync('dist/netsplit.html', 'utf8')
+  writeFileSync(join(folder, 'netsplit.html'), lab)
 
   await page.goto(`file://${folder}/netsplit.html`)
   await leaderDies(page.mainFrame())

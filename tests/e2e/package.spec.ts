@@ -59,7 +59,8 @@ async function killsTheLeader(page: Page): Promise<void> {
 
 test('packed, it opens, runs, and is imported', async ({ page }) => {
   test.slow()
-  const { stdout } = await run('npm', ['pack', '--silent', '--pack-destination', folder])
+  // It was built before the tests began.
+  const { stdout } = await run('npm', ['pack', '--ignore-scripts', '--silent', '--pack-destination', folder])
   await install(join(folder, stdout.trim().split('\n').at(-1)!))
   await killsTheLeader(page)
 

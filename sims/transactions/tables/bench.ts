@@ -34,7 +34,10 @@ export interface Bench {
 const participant = siteNamed('participant')
 const coordinator = siteNamed('coordinator')
 
-export function benchWorld(bench: Bench): { readonly world: World; readonly trace: Trace } {
+export function benchWorld(
+  bench: Bench,
+  isRecorded = true,
+): { readonly world: World; readonly trace: Trace } {
   const { sites, coordinators = 1, isRefused = false, wish = 'order' } = bench
   const defaults = Object.fromEntries(specs.map((spec) => [spec.key, spec.default]))
   const latency: Distribution = { kind: 'constant', us: LATENCY_US }
@@ -64,7 +67,7 @@ export function benchWorld(bench: Bench): { readonly world: World; readonly trac
       observer,
       interventions: [asked, ...(bench.interventions ?? [])],
     },
-    { trace },
+    { trace: isRecorded ? trace : null },
   )
   return { world, trace }
 }

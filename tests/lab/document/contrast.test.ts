@@ -32,13 +32,16 @@ describe.each(contrasted.map((scenario) => [scenario.id, scenario] as const))('%
   /** With the change in it. Tests only seek and read there. */
   let changed: Lab
 
+  /** Tests leave it without the change. */
+  let lab: Lab
+
   beforeAll(async () => {
+    lab = await opened(id)
     changed = await opened(id)
     await changed.contrast()
   })
 
   test('opens at its beginning with the change in it, and undo gives back run and place', async () => {
-    const lab = await opened(id)
     const before = await lab.seek({ to: 'end' })
     const after = await lab.contrast()
     expect(after.isContrast).toBe(true)
@@ -69,7 +72,7 @@ describe.each(contrasted.map((scenario) => [scenario.id, scenario] as const))('%
     expect(arrived.frame.fingerprint).toBe(frame.fingerprint)
     const stock = await there.contrast(false)
     expect(stock.isContrast).toBe(false)
-    const plain = await (await opened(id)).seek({ row: stock.frame.row })
+    const plain = await lab.seek({ row: stock.frame.row })
     expect(stock.frame.fingerprint).toBe(plain.frame.fingerprint)
   })
 })

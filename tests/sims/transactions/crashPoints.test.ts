@@ -66,7 +66,7 @@ function death(node: string, atUs: number, after: number, awayUs: number): reado
 }
 
 function runOf(bench: Bench, interventions: readonly Intervention[]): World {
-  const { world } = benchWorld({ ...bench, interventions })
+  const { world } = benchWorld({ ...bench, interventions }, false)
   world.advanceTo(END_US)
   return world
 }
