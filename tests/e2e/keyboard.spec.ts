@@ -211,10 +211,18 @@ test('arrows lead on beyond the commands that the palette lists at first', async
   await page.keyboard.press('Control+k')
   const items = page.locator('.palette-menu [role=menuitem]')
   await expect(items).toHaveCount(20)
-  for (let n = 0; n < 6; n++) await press(page, ...Array(4).fill('ArrowDown'))
-  await expect(items.nth(23)).toHaveAttribute('data-focused')
-  await page.keyboard.type('ö')
+  await expect(page.getByRole('searchbox')).toBeFocused()
+  await page.keyboard.type('c')
+  await expect(items.first()).toHaveAttribute('data-focused')
+  // Stories are commands too, and come later.
+  await page.evaluate(() => window.netsplit.scenarios())
+  await press(page, 'ArrowUp')
+  expect(await items.count()).toBeGreaterThan(100)
+  await expect(items.last()).toHaveAttribute('data-focused')
+  await press(page, 'Backspace')
   await expect(items.first()).toBeInViewport()
+  await page.keyboard.insertText("Léader's own copy")
+  await expect(items.first()).toContainText('leader’s own copy')
 })
 
 const TYPED: readonly (readonly [string, (page: Page) => Promise<unknown>, unknown])[] = [

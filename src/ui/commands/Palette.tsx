@@ -1,7 +1,8 @@
 // Find a command: everything that can be done now, filtered by what is typed.
 
-import { type UIEvent, useEffect, useRef, useState } from 'react'
+import { type KeyboardEvent, useEffect, useRef, useState } from 'react'
 import { Autocomplete, Input, Menu, MenuItem, SearchField } from 'react-aria-components'
+import { flushSync } from 'react-dom'
 import { useShelves } from '../hooks/useShelves.ts'
 import { useOffers, useViewPart, useWorkspace, type Workspace } from '../hooks/workspace.ts'
 import type { Action } from './action.ts'
@@ -11,8 +12,9 @@ import { printed } from './keys.ts'
 import { paletteActions } from './paletteActions.ts'
 import { lookUps, withTerms } from './terms.ts'
 
-/** More than fit. The rest of several hundred commands is listed as one scrolls, so that typing stays quick. */
+/** More than fit. The rest of several hundred commands is listed once one browses, so that typing stays quick. */
 const AT_ONCE = 20
+const BROWSING = /^(Arrow|Page)(Up|Down)$|^End$/
 
 export function Palette() {
   const workspace = useWorkspace()
@@ -48,15 +50,22 @@ function Finder({ title, hint, all, more }: FinderProps) {
   const workspace = useWorkspace()
   const [typed, setTyped] = useState('')
   const field = useTypedAhead(workspace)
-  const [most, setMost] = useState(AT_ONCE)
+  const [isWhole, setWhole] = useState(false)
+  const list = useRef<HTMLDivElement>(null)
   const actions = found([...all, ...(more?.(typed) ?? [])], typed)
+  // One more for each letter: the menu focuses its first item only when that item or the number of items changes.
+  const listed = isWhole ? actions : actions.slice(0, AT_ONCE + typed.length)
   const type = (text: string) => {
     setTyped(text)
-    setMost(AT_ONCE)
+    setWhole(false)
+    list.current?.scrollTo(0, 0)
   }
-  const listMore = ({ currentTarget: list }: UIEvent) => {
-    const isNearEnd = list.scrollHeight - list.scrollTop < 1.5 * list.clientHeight
-    if (isNearEnd && most < actions.length) setMost(2 * most)
+  // Before the menu hears of the key, so that it wraps around at the real end.
+  const beforeKey = ({ key }: KeyboardEvent) => {
+    if (BROWSING.test(key) && actions.length > AT_ONCE) flushSync(() => setWhole(true))
+  }
+  const onScroll = () => {
+    if (list.current?.scrollTop) setWhole(true)
   }
   const run = (id: string) => {
     workspace.view.set({ dialog: null })
@@ -66,14 +75,14 @@ function Finder({ title, hint, all, more }: FinderProps) {
     <DialogFrame title={title} kind="palette">
       <Autocomplete inputValue={typed} onInputChange={type}>
         <SearchField aria-label={title} autoFocus className="palette-field">
-          <Input ref={field} placeholder={hint} />
+          <Input ref={field} placeholder={hint} onKeyDownCapture={beforeKey} />
         </SearchField>
         {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a scrolling region must be reachable by keyboard */}
-        <div className="palette-list" tabIndex={0} onScroll={listMore}>
+        <div className="palette-list" tabIndex={0} ref={list} onScroll={onScroll}>
           <Menu
             aria-label="Commands"
             className="palette-menu"
-            items={actions.slice(0, most)}
+            items={listed}
             onAction={(key) => run(String(key))}
             renderEmptyState={() => (
               <p className="quiet palette-none">No command has these words. Try a node, or “cut”.</p>
@@ -110,9 +119,9 @@ function searchedText({ full, group, scope = '', id, also = '' }: Action): strin
   return `${full} ${group} ${scope} ${id} ${also}`
 }
 
-/** Neither case nor accents count. */
+/** Case, accents and the kind of apostrophe do not count. */
 function plain(text: string): string {
-  return text.normalize('NFD').replace(/\p{M}/gu, '').toLowerCase()
+  return text.normalize('NFD').replace(/\p{M}/gu, '').replaceAll('’', "'").toLowerCase()
 }
 
 /** Commands with all the words in their name come before those that only mention them: "cut n3 off" cuts n3 off. */
