@@ -112,6 +112,11 @@ function openBetween(world: World, from: number, to: number): LinkState {
     sent,
     farUs(world.spec.nodes[from]!, world.spec.nodes[to]!),
   )
+  if (sent === 0) {
+    // Nodes adapt to a heal just before the links do. A link that they are the first to use is healed already.
+    configureLink(link, { network: world.network, faults: world.faults })
+    link.conditions = world.conditions
+  }
   world.links[from] ??= []
   world.links[from][to] = link
   return link

@@ -73,17 +73,31 @@ test('a checkpoint brings the options back', () => {
   expect(other.fingerprint()).toBe(world.fingerprint())
 })
 
-test('what a node sends as all is healed fares the same after a checkpoint', () => {
-  const process: typeof planned = { ...planned, onPlan: (_, ctx) => ctx.send('b', { type: 'Adapted' }) }
+function healedWith(process: typeof planned): WorldSpec {
   const faults = specWith([
     CHANGES[0]!,
     { id: 'loss', atUs: 20, do: { kind: 'loss', links: 'all', probability: 1 } },
     { id: 'heal', atUs: 40, do: { kind: 'heal' } },
   ])
-  const spec = { ...faults, nodes: faults.nodes.map((node) => ({ ...node, process })) }
+  return { ...faults, nodes: faults.nodes.map((node) => ({ ...node, process })) }
+}
+
+test('what a node sends as all is healed fares the same after a checkpoint', () => {
+  const process: typeof planned = { ...planned, onPlan: (_, ctx) => ctx.send('b', { type: 'Adapted' }) }
+  const spec = healedWith(process)
   const [straight, restored] = [createWorld(spec), createWorld(spec)]
   straight.advanceTo(30)
   restored.restore(straight.snapshot())
   for (const world of [straight, restored]) world.advanceTo(50)
   expect([restored.messages, restored.fingerprint()]).toEqual([2, straight.fingerprint()])
+})
+
+test('a link that is first used as all is healed knows nothing of the faults', () => {
+  const process: typeof planned = {
+    ...planned,
+    onPlan: (_, ctx) => void (ctx.now() === 40 && ctx.send('b', { type: 'Adapted' })),
+  }
+  const world = createWorld(healedWith(process))
+  world.advanceTo(40)
+  expect(world.inFlight()).toMatchObject([{ doom: null }])
 })
