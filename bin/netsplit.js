@@ -4,6 +4,7 @@
 import { existsSync } from 'node:fs'
 
 if (existsSync(new URL('../src', import.meta.url))) {
+  process.setSourceMapsEnabled(true)
   await import('../dev/stripTypes.js')
   const { main } = await import('../src/cli/main.ts')
   await main(process.argv.slice(2))

@@ -1,7 +1,7 @@
 // Builds the lab if it was never built, or if something has changed since: `npm start` and the browser tests need it.
 
 import { execSync } from 'node:child_process'
-import { readdirSync, statSync } from 'node:fs'
+import { readdirSync, statSync, utimesSync } from 'node:fs'
 import { join } from 'node:path'
 
 const SOURCES = ['src', 'sims', 'dev', 'oldest.ts', 'tsconfig.json', 'tsconfig.types.json', 'index.html', 'package.json', 'package-lock.json', 'vite.config.ts', 'vite.file.config.ts', 'vite.node.config.ts']
@@ -18,5 +18,8 @@ function changedMs(path) {
 const builtMs = Math.min(...BUILT.map(changedMs))
 if (SOURCES.some((path) => changedMs(path) > builtMs)) {
   console.log('Building the lab …')
+  const begun = new Date()
   execSync('npm run -s build', { stdio: ['ignore', 'ignore', 'inherit'] })
+  // What was saved meanwhile may not be in it.
+  utimesSync(BUILT[0], begun, begun)
 }

@@ -42,11 +42,11 @@ async function compiled(text, path) {
 function keep(path, source) {
   const partial = `${path}.${process.pid}.${threadId}`
   try {
-  mkdirSync(CACHE, { recursive: true })
-  writeFileSync(partial, source)
-  renameSync(partial, path)
- } catch {
- // A checkout that may not be written to is compiled every time.
-}
-return source
+    mkdirSync(CACHE, { recursive: true })
+    writeFileSync(partial, source)
+    renameSync(partial, path)
+  } catch {
+    // A checkout that may not be written to is compiled every time.
+  }
+  return source
 }

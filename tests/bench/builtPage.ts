@@ -57,7 +57,7 @@ export async function onBuiltPage<T>(
   const browser = await chromium.launch({ args: FLAGS, ...(executablePath !== null && { executablePath }) })
   try {
     const page = await browser.newPage({ viewport })
-    // What runs the benchmarks marks functions with their names, also those that are sent to the page.
+    // Under tsx, which takes the pictures, the loader marks functions with their names, also those that are sent to the page.
     await page.addInitScript('globalThis.__name = (it) => it')
     return await use(page, `http://localhost:${(server.address() as AddressInfo).port}/`)
   } finally {

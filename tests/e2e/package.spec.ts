@@ -59,7 +59,8 @@ async function killsTheLeader(page: Page): Promise<void> {
 
 test('packed, it opens, runs, and is imported', async ({ page }) => {
   test.slow()
-  // It was built before the tests began.
+  // Packing would run the build that ran before the tests began.
+  expect(JSON.parse(readFileSync('package.json', 'utf8')).scripts.prepare).toBe('npm run -s build')
   const { stdout } = await run('npm', ['pack', '--ignore-scripts', '--silent', '--pack-destination', folder])
   await install(join(folder, stdout.trim().split('\n').at(-1)!))
   await killsTheLeader(page)

@@ -1,13 +1,13 @@
 // A browser that a person has set up in their own way: large type, and every page darkened.
 
-import { installedChromium, PLAIN_WINDOW } from './chromium.js'
+import { installedChromium, PLAIN_WINDOW, SHELL } from './chromium.js'
 import { expect, openLab, test } from './page.ts'
 
-const executablePath = installedChromium()
+const executablePath = installedChromium(SHELL)
 const args = [
   '--no-sandbox',
   PLAIN_WINDOW,
-  '--blink-settings=defaultFontSize=24',
+  '--blink-settings=defaultFontSize=24,forceDarkModeEnabled=true',
   '--enable-features=WebContentsForceDark',
 ]
 test.use({

@@ -1,8 +1,10 @@
 // Snapshots, members and hand-over as a person meets them in the lab: actions, pictures, numbers and answers.
 
+import assert from 'node:assert/strict'
 import { expect, test } from 'vitest'
 import { sim } from '../../../sims/raft/sim.ts'
 import { SIMS } from '../../../src/app/registry.ts'
+import { clone } from '../../../src/engine/clone.ts'
 import type { Settings } from '../../../src/engine/process.ts'
 import { createWorld } from '../../../src/engine/world.ts'
 import { FORMATS } from '../../../src/lab/export/format.ts'
@@ -10,6 +12,7 @@ import { pictureView } from '../../../src/lab/frame/clusterOf.ts'
 import { clipped } from '../../../src/lab/frame/inspect.ts'
 import { examineStep } from '../../../src/lab/frame/microscope.ts'
 import { createLocalLab } from '../../../src/lab/remote/local.ts'
+import { isSameJson } from '../../../src/sim/sameJson.ts'
 import { ownLink } from '../../../src/sim/stockLink.ts'
 import { specOf } from '../running.ts'
 import { crash, isolate, restart, tell } from './cluster.ts'
@@ -164,15 +167,22 @@ test.each(Array.from({ length: SEEDS }, (_, i) => String(i + 1)))(
     const world = createWorld(spec)
     let checked = 0
     while (world.nowUs < 3_000_000) {
-      const changes = examineStep(world, world.nodes).changes.filter(({ path }) => path !== 'status')
-      for (const { node, path, after } of changes) {
-        const real = path.match(/[^.[\]]+/g)!.reduce<unknown>(
-          (part, key) => Object(part)[key],
-          world.nodes.find(({ id }) => id === node),
-        )
-        expect(after, `${world.row} ${node} ${path}`).toEqual(clipped(real))
+      const states = world.nodes.map(({ state }) => state)
+      const copies = clone(states)
+      const { changes } = examineStep(world, world.nodes)
+      // Copies from before the event, with the fields that are named put in, are the state after it.
+      for (const { node, path, before, after } of changes.filter(({ path }) => path !== 'status')) {
+        const keys = [world.indexOf[node]!, ...path.match(/[^.[\]]+/g)!]
+        const key = keys.pop()!
+        const [was, is] = [copies, states].map((all) => keys.reduce((part, each) => part[each], Object(all)))
+        assert.deepEqual([before, after], [clipped(was[key]), clipped(is[key])])
+        if (key in is) was[key] = is[key]
+        else delete was[key]
+        if (Array.isArray(was) && !(was.length - 1 in was)) was.length = is.length
         checked++
       }
+      for (const [i, { state }] of world.nodes.entries())
+        assert.ok(state !== states[i] || isSameJson(copies[i], state), `event ${world.row}`)
     }
     expect(checked).toBeGreaterThan(500)
   },
