@@ -5,6 +5,7 @@ import type { Plugin, Rolldown } from 'vite'
 import { defineConfig } from 'vitest/config'
 import { OLDEST } from './oldest.ts'
 import { HOME } from './src/app/home.ts'
+import { LongFirst } from './tests/longFirst.ts'
 
 const HOME_SYSTEM = HOME.split('/')[0]!
 
@@ -132,6 +133,7 @@ export default defineConfig({
     testTimeout: 300_000,
     // Both cores of a small machine; by itself it would leave one idle.
     maxWorkers: Math.max(2, availableParallelism() - 1),
+    sequence: { sequencer: LongFirst },
     setupFiles: ['tests/setup.ts'],
     // Modules keep nothing between tests: loading them once is enough.
     isolate: false,

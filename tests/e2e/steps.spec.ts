@@ -2,6 +2,7 @@
 // reasons are in sight. Elsewhere a sample of the stories is looked at; STEPS=all takes them all.
 
 import type { Page } from '@playwright/test'
+import { range } from 'd3-array'
 import { SIMS } from '../../src/app/registry.ts'
 import { stockLink } from '../../src/sim/stockLink.ts'
 import { isStory } from '../isStory.ts'
@@ -100,8 +101,17 @@ async function lookThrough(page: Page, stories: readonly string[], hasReasons: b
   return found
 }
 
-for (const { name, width, height, layout, stories } of PLACES)
-  test(`every step of a story is told well on ${name}`, async ({ page }) => {
+/** In parts, so that no worker is left with all of them when the others are done. */
+const AT_ONCE = 25
+const PARTS = PLACES.flatMap(({ stories, ...place }) =>
+  range(0, stories.length, AT_ONCE).map((from) => ({
+    ...place,
+    stories: stories.slice(from, from + AT_ONCE),
+  })),
+)
+
+for (const { name, width, height, layout, stories } of PARTS)
+  test(`every step of a story is told well on ${name}, from ${stories[0]} on`, async ({ page }) => {
     test.setTimeout(1_200_000)
     await page.setViewportSize({ width, height })
     await page.addInitScript((chosen) => {
