@@ -1,7 +1,6 @@
 // Our own ln and exp, and the distributions made of them. Math.log and Math.exp judge them here and nowhere else:
 // they are good to an ulp, but not the same in every engine, so no result is compared with them bit by bit.
 
-import assert from 'node:assert/strict'
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { type Distribution, LONGEST_SAMPLE_US, sample, typicalMaxUs } from '../../src/engine/distribution.ts'
@@ -124,7 +123,7 @@ function mean(values: readonly number[]): number {
 test('uniform reaches both bounds and nothing beyond', () => {
   const values = samplesOf({ kind: 'uniform', minUs: 7, maxUs: 11 })
   expect([...new Set(values)].sort((a, b) => a - b)).toEqual([7, 8, 9, 10, 11])
-  for (const value of [7, 8, 9, 10, 11]) assert.equal(values.filter((each) => each === value).length, 4000)
+  for (const value of [7, 8, 9, 10, 11]) expect(values.filter((each) => each === value).length).toBe(4000)
 })
 
 test('exponential has its minimum and its mean', () => {
@@ -198,6 +197,6 @@ test('the typical longest sample is longer than nearly all', () => {
   ]
   for (const distribution of kinds) {
     const longer = samplesOf(distribution).filter((us) => us > typicalMaxUs(distribution))
-    assert.ok(longer.length / EVENLY.length <= 0.0101, `${longer.length / EVENLY.length}`)
+    expect(longer.length / EVENLY.length).toBeLessThanOrEqual(0.0101)
   }
 })
