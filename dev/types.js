@@ -28,6 +28,6 @@ for (const { parentPath, name } of readdirSync(FOLDER, { recursive: true, withFi
 // The library is inside of what was built, and its types are of no use to whoever imports that.
 for (const file of needed) {
   const text = readFileSync(file, 'utf8')
-  const alone = text.replace(/^import .* from 'immer';$/m, 'type Draft<T> = T; type Patch = unknown;')
+  const alone = text.replace(/^import .* from 'immer';$/m, 'type Draft<T> = T;')
   if (alone !== text) writeFileSync(file, alone)
 }
