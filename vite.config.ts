@@ -91,7 +91,7 @@ function fileInWorker(id: string, graph: Rolldown.ChunkingContext): string | nul
 
 const target = Object.entries(OLDEST).map(([browser, version]) => `${browser}${version}`)
 
-/** Tests run much code for a short while each: left to itself, Node 20 spends a fifth of their time on optimising it. */
+/** Tests run much code for a short while each: left to itself, Node 20 spends more on optimising it than that saves. */
 const LESS_COMPILING = process.version.startsWith('v20.')
   ? ['--interrupt-budget=600000', '--max-inlined-bytecode-size-cumulative=300']
   : []

@@ -15,7 +15,7 @@ export function install() {
 if (isMainThread) install()
 
 const CACHE = fileURLToPath(new URL('../node_modules/.cache/stripped/', import.meta.url))
-/** All but its source that decides what becomes of a file. */
+/** A change to any of these files makes the cache stale. */
 const compiler = createHash('sha256')
 for (const name of ['stripTypes.js', 'spreads.js', '../tsconfig.json', '../package-lock.json'])
   compiler.update(readFileSync(new URL(name, import.meta.url)))

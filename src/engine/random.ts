@@ -71,10 +71,10 @@ export class Streams {
     return t - carry
   }
 
-  /** The nth number of a stream, where the one at `leader` has just given its nth. Those in between are skipped. */
-  inStepWith(leader: number, at: number): number {
+  /** The nth number of a stream, where the one at `ahead` has just given its nth. Those in between are skipped. */
+  inStepWith(ahead: number, at: number): number {
     const { table } = this
-    while (table[at + DRAWN]! < table[leader + DRAWN]! - 1) this.next(at)
+    while (table[at + DRAWN]! < table[ahead + DRAWN]! - 1) this.next(at)
     return this.next(at)
   }
 

@@ -114,6 +114,7 @@ function openBetween(world: World, from: number, to: number): LinkState {
   )
   if (sent === 0) {
     // Nodes adapt to a heal just before the links do. A link that they are the first to use is healed already.
+    // Healing all links first would be simpler, but would change the fingerprints of saved runs.
     configureLink(link, { network: world.network, faults: world.faults })
     link.conditions = world.conditions
   }

@@ -98,7 +98,7 @@ test('a table that has grown keeps what stood in it', () => {
   expect([...first, ...drawn(streams, 'first', 3)]).toEqual(drawn(createStreams('7'), 'first', 6))
 })
 
-test('a stream that has rested catches up with its leader, also after a restore', () => {
+test('a stream that has rested catches up with the one ahead, also after a restore', () => {
   const all = drawn(createStreams('7'), 'loss', 9)
   const loss = (streams: Streams, more: number) => {
     drawn(streams, 'latency', more)

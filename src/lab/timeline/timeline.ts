@@ -127,7 +127,7 @@ export class Timeline {
 
   /**
    * The world just after the event in `row` (-1: before the first), at `us` or, without it, at that event's time.
-   * Valid until the next call; it may be stepped on, but not kept.
+   * Valid until the next call; a caller may run it further, but not keep it.
    */
   at(row: number, us?: number): World {
     this.standAt(row)
