@@ -18,8 +18,9 @@ export default defineConfig({
   timeout: 60_000,
   // A busy machine may hold a page up once. What passes only the second time is listed as flaky.
   retries: 1,
-  // A test waits for frames and timers part of the time: three keep two cores busy.
-  workers: 3,
+  // The gallery loads every system, which takes a busy machine more than the default of five seconds.
+  expect: { timeout: 15_000 },
+  workers: 2,
   fullyParallel: true,
   reporter: [['list']],
   use: {
