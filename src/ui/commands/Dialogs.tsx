@@ -1,9 +1,9 @@
 // Whichever dialog is open. Each is loaded when it is first asked for.
 
-import { Suspense } from 'react'
 import { later } from '../hooks/later.ts'
 import { useView } from '../hooks/workspace.ts'
 import { Boundary } from '../shell/Boundary.tsx'
+import { WhenLoaded } from '../shell/WhenLoaded.tsx'
 
 const Palette = later(() => import('./Palette.tsx').then((m) => ({ default: m.Palette })))
 const ComparePalette = later(() => import('./Palette.tsx').then((m) => ({ default: m.ComparePalette })))
@@ -30,7 +30,7 @@ export function Dialogs() {
   if (dialog === null) return null
   return (
     <Boundary what="this dialog">
-      <Suspense fallback={null}>
+      <WhenLoaded>
         {dialog.kind === 'palette' && <Palette />}
         {dialog.kind === 'compare' && <ComparePalette />}
         {dialog.kind === 'keys' && <KeysSheet />}
@@ -46,7 +46,7 @@ export function Dialogs() {
         {dialog.kind === 'choice' && <ChoiceDialog item={dialog.item} />}
         {dialog.kind === 'fault' && <FaultDialog form={dialog.form} />}
         {dialog.kind === 'sheet' && <NodeSheet target={dialog.target} />}
-      </Suspense>
+      </WhenLoaded>
     </Boundary>
   )
 }

@@ -1,12 +1,13 @@
 // Where menus of actions hang: on a thing that was pointed at (right click, long press, Menu key, its actions button),
 // and on buttons of a toolbar. The menu itself is loaded apart.
 
-import { type ReactNode, Suspense, useEffect, useLayoutEffect, useRef, useState } from 'react'
+import { type ReactNode, useEffect, useLayoutEffect, useRef, useState } from 'react'
 import type { MenuItem as Offer } from '../../lab/frame.ts'
 import { later } from '../hooks/later.ts'
 import { shownOf } from '../hooks/shown.ts'
 import type { Selection } from '../hooks/view.ts'
 import { useLab, useView, useWorkspace, type Workspace } from '../hooks/workspace.ts'
+import { WhenLoaded } from '../shell/WhenLoaded.tsx'
 import type { Action } from './action.ts'
 import { actionsOn } from './faults.ts'
 import { flightOf, nodeOf } from './names.ts'
@@ -41,7 +42,7 @@ export function ThingMenu() {
   return (
     <>
       <span ref={anchor} className="menu-anchor" style={{ left: menu.x, top: menu.y }} />
-      <Suspense fallback={null}>
+      <WhenLoaded>
         <ActionMenu
           anchor={anchor}
           label={titleOf(workspace, menu.target)}
@@ -49,7 +50,7 @@ export function ThingMenu() {
           onClose={() => workspace.view.set({ menu: null })}
           isTitled
         />
-      </Suspense>
+      </WhenLoaded>
     </>
   )
 }
@@ -86,9 +87,9 @@ export function ActionsButton({ label, children, actions, className = 'btn' }: A
         {children}
       </button>
       {isOpen && (
-        <Suspense fallback={null}>
+        <WhenLoaded>
           <ActionMenu anchor={button} label={label} actions={actions()} onClose={() => setOpen(false)} />
-        </Suspense>
+        </WhenLoaded>
       )}
     </>
   )

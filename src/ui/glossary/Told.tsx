@@ -1,7 +1,7 @@
 // A sentence of a story. The terms in it can be looked up where they stand, as soon as the glossary is there.
 
-import { Suspense } from 'react'
 import { later, useAtRest } from '../hooks/later.ts'
+import { WhenLoaded } from '../shell/WhenLoaded.tsx'
 
 const Marked = later(() => import('./Marked.tsx').then((m) => ({ default: m.Marked })))
 
@@ -10,8 +10,8 @@ export function Told({ text }: { readonly text: string }) {
   const plain = <span>{text}</span>
   if (!isReady) return plain
   return (
-    <Suspense fallback={plain}>
+    <WhenLoaded fallback={plain}>
       <Marked text={text} />
-    </Suspense>
+    </WhenLoaded>
   )
 }

@@ -8,11 +8,26 @@ import { createStore, useStore } from './store.ts'
 const AT_REST_MS = 1500
 const parts: (() => Promise<unknown>)[] = []
 const rest = createStore({ isReached: false })
+const arrivals = createStore({ count: 0 })
 
-/** As `lazy`, and fetched ahead. */
+/** As `lazy`, and fetched ahead. Render it inside `WhenLoaded`. */
 export const later: typeof lazy = (load) => {
   parts.push(load)
-  return lazy(load)
+  return lazy(() => {
+    const part = load()
+    // React renders a microtask later, when `lazy` has heard of the part as well.
+    part.then(countArrival, countArrival)
+    return part
+  })
+}
+
+function countArrival(): void {
+  arrivals.set({ count: arrivals.get().count + 1 })
+}
+
+/** Renders anew whenever a part that was asked for has come, or has failed to. */
+export function useArrivals(): void {
+  useStore(arrivals)
 }
 
 /** Gives a function that calls it off. A part that does not come is asked for again when it is needed. */

@@ -1,9 +1,9 @@
 // The reasoning column: what is said and what to press stay put, what is below it is one of six tabs and scrolls.
 
-import { Suspense } from 'react'
 import { useWriting } from '../author/writing.ts'
 import { later } from '../hooks/later.ts'
 import { usePrefs, useViewPart, useWorkspace } from '../hooks/workspace.ts'
+import { WhenLoaded } from '../shell/WhenLoaded.tsx'
 import { StoryStep } from './StoryStep.tsx'
 
 const SideTabs = later(() => import('./SideTabs.tsx').then((m) => ({ default: m.SideTabs })))
@@ -24,9 +24,9 @@ export function Side() {
           </button>
         </p>
       ) : (
-        <Suspense fallback={null}>
+        <WhenLoaded>
           <SideTabs />
-        </Suspense>
+        </WhenLoaded>
       )}
     </aside>
   )

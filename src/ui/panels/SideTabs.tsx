@@ -1,6 +1,5 @@
 // The reasons, in tabs: what happened and why, each with a panel that is loaded when it is first seen.
 
-import { Suspense } from 'react'
 import { Tab, TabList, TabPanel, Tabs } from 'react-aria-components'
 import { useWriting } from '../author/writing.ts'
 import { SIDE_TABS } from '../commands/views.ts'
@@ -8,6 +7,7 @@ import { later } from '../hooks/later.ts'
 import type { SideTab } from '../hooks/view.ts'
 import { useLabPart, useViewPart, useWorkspace } from '../hooks/workspace.ts'
 import { Boundary } from '../shell/Boundary.tsx'
+import { WhenLoaded } from '../shell/WhenLoaded.tsx'
 import { Story } from './Story.tsx'
 
 const StoryEditor = later(() => import('../author/StoryEditor.tsx').then((m) => ({ default: m.StoryEditor })))
@@ -32,8 +32,7 @@ export function SideTabs() {
   const sideTab = useViewPart((state) => state.sideTab)
   const isSeen = useLabPart(({ seen }) => seen !== null)
   const isWriting = useWriting()
-  if (isSeen || isWriting)
-    return <Suspense fallback={null}>{isWriting ? <StoryEditor /> : <Knows />}</Suspense>
+  if (isSeen || isWriting) return <WhenLoaded>{isWriting ? <StoryEditor /> : <Knows />}</WhenLoaded>
   return (
     <Tabs
       className="side-tabs"
@@ -61,9 +60,9 @@ function Panel({ tab }: { tab: SideTab }) {
   const Content = PANELS[tab]
   return (
     <Boundary what="this panel">
-      <Suspense fallback={null}>
+      <WhenLoaded>
         <Content />
-      </Suspense>
+      </WhenLoaded>
     </Boundary>
   )
 }

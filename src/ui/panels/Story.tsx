@@ -1,6 +1,6 @@
 // The default tab: why this event happened, what it changed, and which promises hold.
 
-import { Suspense, useState } from 'react'
+import { useState } from 'react'
 import type { FeedLine, FieldChange } from '../../lab/frame.ts'
 import type { PromisePicture } from '../../sim/picture.ts'
 import { counted } from '../../sim/words.ts'
@@ -8,6 +8,7 @@ import { later } from '../hooks/later.ts'
 import { useChain } from '../hooks/useChain.ts'
 import { useShape } from '../hooks/useShape.ts'
 import { useLab, useLabPart, useWorkspace } from '../hooks/workspace.ts'
+import { WhenLoaded } from '../shell/WhenLoaded.tsx'
 import { WhyNot } from './WhyNot.tsx'
 import { clock, fieldName, fieldValue } from './words.ts'
 
@@ -24,15 +25,15 @@ export function Story() {
   return (
     <>
       {scenario.design !== null && (
-        <Suspense fallback={null}>
+        <WhenLoaded>
           <DesignPanel />
-        </Suspense>
+        </WhenLoaded>
       )}
       <Why />
       {frame.flow !== null && !isPhone && (
-        <Suspense fallback={null}>
+        <WhenLoaded>
           <OneRequest />
-        </Suspense>
+        </WhenLoaded>
       )}
       <WhyNot />
       <Changes changes={frame.changes} />

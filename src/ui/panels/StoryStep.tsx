@@ -1,7 +1,6 @@
 // What is said of this moment and the one thing to press, together and in the same place from the first step of a story to its
 // last. Where the story asks, a comparison or a task is open, that stands in the place of the button.
 
-import { Suspense } from 'react'
 import type { LabState } from '../../lab/lab.ts'
 import { WriteButton } from '../author/WriteButton.tsx'
 import { goOn } from '../commands/playing.ts'
@@ -10,6 +9,7 @@ import { isAsked } from '../hooks/player.ts'
 import { isAtOpening, isOver, isSummedUp } from '../hooks/storyEnd.ts'
 import { useLab, useView, useWorkspace } from '../hooks/workspace.ts'
 import { Sentence } from '../shell/Narration.tsx'
+import { WhenLoaded } from '../shell/WhenLoaded.tsx'
 import { ContrastButton } from './ContrastButton.tsx'
 
 const Compared = later(() => import('./Compared.tsx').then((m) => ({ default: m.Compared })))
@@ -29,10 +29,10 @@ export function StoryStep({ hasSentence = true }: { hasSentence?: boolean }) {
           <Sentence />
         </div>
       )}
-      <Suspense fallback={null}>{isOver(state) && <Played state={state} />}</Suspense>
-      <Suspense fallback={null}>
+      <WhenLoaded>{isOver(state) && <Played state={state} />}</WhenLoaded>
+      <WhenLoaded>
         <ToDo state={state} isEnd={isEnd} />
-      </Suspense>
+      </WhenLoaded>
     </div>
   )
 }

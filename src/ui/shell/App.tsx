@@ -1,6 +1,6 @@
 // The page: which route is open, the one keyboard, the dialogs and menus that float above it.
 
-import { Suspense, useEffect, useRef } from 'react'
+import { useEffect, useRef } from 'react'
 import { I18nProvider } from 'react-aria-components'
 import { Dialogs } from '../commands/Dialogs.tsx'
 import { ThingMenu } from '../commands/Menus.tsx'
@@ -24,6 +24,7 @@ import { Boundary } from './Boundary.tsx'
 import { LabPage, usePhoneLabAhead } from './LabPage.tsx'
 import { Loading } from './Loading.tsx'
 import { Printed } from './Printed.tsx'
+import { WhenLoaded } from './WhenLoaded.tsx'
 import './controls.css'
 import './compare.css'
 import './shell.css'
@@ -73,9 +74,9 @@ function Routed({ home }: { home: string }) {
   }, [route.page, title, isSpeaker])
   if (route.page !== 'audience') return <Page route={route} />
   return (
-    <Suspense fallback={null}>
+    <WhenLoaded>
       <AudiencePage talk={route.talk} />
-    </Suspense>
+    </WhenLoaded>
   )
 }
 
@@ -88,7 +89,7 @@ function Page({ route }: { route: Route }) {
   usePhoneLabAhead()
   return (
     <>
-      <Suspense fallback={null}>
+      <WhenLoaded>
         {route.page === 'gallery' ? (
           <Gallery system={route.system} />
         ) : route.page === 'glossary' ? (
@@ -100,7 +101,7 @@ function Page({ route }: { route: Route }) {
         ) : (
           <LabPage />
         )}
-      </Suspense>
+      </WhenLoaded>
       <ThingMenu />
       <Dialogs />
       {isLab && <Printed />}
@@ -118,7 +119,7 @@ function Kept({ isLab }: { isLab: boolean }) {
   useNoticeOfAside(workspace)
   useNoticeThatFades(workspace)
   const isOwn = useLabPart(({ line, isOwnStory, isHanded }) => !isHanded && (isOwnStory || line?.isOwn))
-  return <Suspense fallback={null}>{isOwn && <Keeper />}</Suspense>
+  return <WhenLoaded>{isOwn && <Keeper />}</WhenLoaded>
 }
 
 /** The first run has the line to itself, and a run that plays the processor. */

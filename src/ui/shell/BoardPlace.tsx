@@ -1,11 +1,11 @@
 // Where the board stands while a cluster is built, and the buttons that lead there. The board is loaded apart.
 
-import { Suspense } from 'react'
 import { waysToBoard } from '../commands/board.ts'
 import { later } from '../hooks/later.ts'
 import { isBuilding } from '../hooks/view.ts'
 import { useLabPart, useViewPart, useWorkspace } from '../hooks/workspace.ts'
 import { Boundary } from './Boundary.tsx'
+import { WhenLoaded } from './WhenLoaded.tsx'
 
 const Whiteboard = later(() => import('../board/Whiteboard.tsx').then((m) => ({ default: m.Whiteboard })))
 
@@ -19,9 +19,9 @@ export function BoardPlace() {
   const sim = useLabPart((state) => state.sim.id)
   return (
     <Boundary what="the board">
-      <Suspense fallback={null}>
+      <WhenLoaded>
         <Whiteboard key={sim} />
-      </Suspense>
+      </WhenLoaded>
     </Boundary>
   )
 }

@@ -1,12 +1,12 @@
 // Where charts over time go: in the place of the lanes, always for a system that is measured, and for others while somebody looks
 // at them. They are loaded apart.
 
-import { Suspense } from 'react'
 import { later } from '../hooks/later.ts'
 import { useLabPart, useViewPart, useWorkspace } from '../hooks/workspace.ts'
 import { Boundary } from './Boundary.tsx'
 import type { ChartsViewProps } from './ChartsView.tsx'
 import { ScrubView } from './Figures.tsx'
+import { WhenLoaded } from './WhenLoaded.tsx'
 
 const ChartsView = later(() => import('./ChartsView.tsx').then((m) => ({ default: m.ChartsView })))
 
@@ -28,9 +28,9 @@ export function ChartsPlace({ part, rowMost }: ChartsViewProps) {
   return (
     <div className="charts-place" data-measured={useMeasured() || undefined}>
       <Boundary what="the charts">
-        <Suspense fallback={null}>
+        <WhenLoaded>
           <ChartsView {...(part && { part })} {...(rowMost && { rowMost })} />
-        </Suspense>
+        </WhenLoaded>
       </Boundary>
     </div>
   )
@@ -41,9 +41,9 @@ export function TimeBar() {
   if (!useMeasured()) return <ScrubView />
   return (
     <div className="charts-bar">
-      <Suspense fallback={null}>
+      <WhenLoaded>
         <ChartsView part="first" />
-      </Suspense>
+      </WhenLoaded>
     </div>
   )
 }

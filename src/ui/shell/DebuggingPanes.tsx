@@ -1,7 +1,7 @@
 // The layout for finding out: the past takes the page, the cluster is small above the feed, and under it one node from
 // inside, or the logs. While a question is open they make room for it: what they show is a tab of the reasons as well.
 
-import { type ReactNode, Suspense, useRef } from 'react'
+import { type ReactNode, useRef } from 'react'
 import { Tab, TabList, TabPanel, Tabs } from 'react-aria-components'
 import { useBox } from '../figures/shared/useBox.ts'
 import { isAsked } from '../hooks/player.ts'
@@ -17,6 +17,7 @@ import type { PanesProps } from './panes.ts'
 import { SideSplitter } from './SideSplitter.tsx'
 import { Splitter } from './Splitter.tsx'
 import { STAGE_NAMES, StageInside, useClusterSwitch, useStage } from './StagePlace.tsx'
+import { WhenLoaded } from './WhenLoaded.tsx'
 
 const LEAST_PANE = 110
 
@@ -101,9 +102,9 @@ function DetailsPane({ spare, children }: DetailsPaneProps) {
 function LoadedNode() {
   return (
     <Boundary what="this panel">
-      <Suspense fallback={null}>
+      <WhenLoaded>
         <NodePanel />
-      </Suspense>
+      </WhenLoaded>
     </Boundary>
   )
 }

@@ -1,12 +1,12 @@
 // Where the space-time diagram goes when it is open, and the button that opens it. The diagram itself is loaded apart.
 
-import { Suspense } from 'react'
 import { openDiagram } from '../commands/diagram.ts'
 import { later } from '../hooks/later.ts'
 import { isDiagramOpen } from '../hooks/view.ts'
 import { useLabPart, useViewPart, useWorkspace } from '../hooks/workspace.ts'
 import { Boundary } from './Boundary.tsx'
 import { Enlarge } from './icons.tsx'
+import { WhenLoaded } from './WhenLoaded.tsx'
 
 const DiagramView = later(() => import('./DiagramView.tsx').then((m) => ({ default: m.DiagramView })))
 const DiagramSheet = later(() => import('./DiagramSheet.tsx').then((m) => ({ default: m.DiagramSheet })))
@@ -22,9 +22,9 @@ export function DiagramPlace() {
   return (
     <div className="area-stage area-diagram">
       <Boundary what="the space-time diagram">
-        <Suspense fallback={null}>
+        <WhenLoaded>
           <DiagramView />
-        </Suspense>
+        </WhenLoaded>
       </Boundary>
     </div>
   )
@@ -35,9 +35,9 @@ export function DiagramOnPhone() {
   // There it lies over all else, so it waits until it is asked for.
   if (!useViewPart(({ diagram }) => diagram.isOpen === true)) return null
   return (
-    <Suspense fallback={null}>
+    <WhenLoaded>
       <DiagramSheet />
-    </Suspense>
+    </WhenLoaded>
   )
 }
 

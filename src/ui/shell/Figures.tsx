@@ -1,6 +1,6 @@
 // The figures over the lab's state: each gets the moment, the selection, and what pointing does.
 
-import { type CSSProperties, Suspense, useMemo } from 'react'
+import { type CSSProperties, useMemo } from 'react'
 import type { FeedLine } from '../../lab/frame.ts'
 import type { LabState } from '../../lab/lab.ts'
 import type { MapPicture } from '../../sim/picture.ts'
@@ -20,6 +20,7 @@ import { useShape } from '../hooks/useShape.ts'
 import { isBuilding, isDiagramOpen, isPlacement, stageOf, stagesOf } from '../hooks/view.ts'
 import { useLab, useView, useWorkspace } from '../hooks/workspace.ts'
 import { count } from '../panels/words.ts'
+import { WhenLoaded } from './WhenLoaded.tsx'
 
 const KeysLine = later(() => import('../figures/keys/KeysLine.tsx').then((m) => ({ default: m.KeysLine })))
 const BranchTree = later(() =>
@@ -41,9 +42,9 @@ function AnyStage({ isOnShow = false, ...stage }: StageProps & { readonly isOnSh
   const { map } = isOnShow ? frame.cluster : stage.cluster
   if (map === undefined || !line?.isOwn || fitsRing(map)) return <Stage {...stage} />
   return (
-    <Suspense fallback={null}>
+    <WhenLoaded>
       <RegionStage {...stage} map={map} />
-    </Suspense>
+    </WhenLoaded>
   )
 }
 
@@ -144,9 +145,9 @@ export function BranchView() {
       <span className="quiet branches-name" aria-hidden>
         branches
       </span>
-      <Suspense fallback={null}>
+      <WhenLoaded>
         <BranchTree branches={branches} endUs={run.endUs} onShow={show} />
-      </Suspense>
+      </WhenLoaded>
     </div>
   )
 }
@@ -208,9 +209,9 @@ export function LogView() {
         onSelect={(id) => view.set({ selection: { kind: 'node', id } })}
       />
       {frame.keys.length > 0 && (
-        <Suspense fallback={null}>
+        <WhenLoaded>
           <KeysLine keys={frame.keys} />
-        </Suspense>
+        </WhenLoaded>
       )}
       {selectedRow >= 0 && <i className="row-bridge" style={{ '--row-at': selectedRow } as CSSProperties} />}
     </div>

@@ -1,11 +1,12 @@
 // The lab in one of its three shapes. Regions stand where the picture of the page puts them; what they hold is theirs.
 
-import { Suspense, useEffect } from 'react'
+import { useEffect } from 'react'
 import { later } from '../hooks/later.ts'
 import { useStore } from '../hooks/store.ts'
 import { useShape } from '../hooks/useShape.ts'
 import { useLabPart, useViewPart } from '../hooks/workspace.ts'
 import { speaking } from '../present/present.ts'
+import { WhenLoaded } from './WhenLoaded.tsx'
 import { WideLab } from './WideLab.tsx'
 
 const NarrowLab = later(() => import('./NarrowLab.tsx').then((m) => ({ default: m.NarrowLab })))
@@ -30,7 +31,7 @@ export function LabPage() {
   const isHanded = useLabPart((state) => state.isHanded)
   return (
     <>
-      <Suspense fallback={null}>{talk === null || isHanded ? <Lab /> : <SpeakerPage talk={talk} />}</Suspense>
+      <WhenLoaded>{talk === null || isHanded ? <Lab /> : <SpeakerPage talk={talk} />}</WhenLoaded>
       <Notice />
     </>
   )

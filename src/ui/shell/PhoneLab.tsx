@@ -2,7 +2,6 @@
 // opens its actions.
 
 import { ChevronLeft, Ellipsis } from 'lucide-react'
-import { Suspense } from 'react'
 import { Group, Tab, TabList, TabPanel, Tabs } from 'react-aria-components'
 import { authorActions } from '../author/writing.ts'
 import { action } from '../commands/action.ts'
@@ -34,6 +33,7 @@ import { StageKey } from './StageFoot.tsx'
 import { StageInside, useStage, useStageArea } from './StagePlace.tsx'
 import { Icon, PlayButton, Time } from './Transport.tsx'
 import { Trouble } from './Trouble.tsx'
+import { WhenLoaded } from './WhenLoaded.tsx'
 
 const OneRequest = later(() => import('../panels/OneRequest.tsx').then((m) => ({ default: m.OneRequest })))
 
@@ -109,7 +109,7 @@ export function PhoneLab() {
           </TabPanel>
           <TabPanel id="log" className="phone-panel">
             <Boundary what={isMeasured ? 'the request' : 'the log'}>
-              <Suspense fallback={null}>{isMeasured ? <OneRequest /> : <LogView />}</Suspense>
+              <WhenLoaded>{isMeasured ? <OneRequest /> : <LogView />}</WhenLoaded>
             </Boundary>
           </TabPanel>
           <TabPanel id="why" className="phone-panel">

@@ -1,12 +1,12 @@
 // The place of the selection's toolbar. That is loaded apart, with the widget library's handling of focus.
 
-import { Suspense } from 'react'
 import { later } from '../hooks/later.ts'
 import { useViewPart } from '../hooks/workspace.ts'
+import { WhenLoaded } from './WhenLoaded.tsx'
 
 const Toolbar = later(() => import('./SelectionToolbar.tsx').then((m) => ({ default: m.SelectionToolbar })))
 
 export function SelectionTools() {
   const selection = useViewPart((view) => view.selection)
-  return <Suspense fallback={null}>{selection !== null && <Toolbar selection={selection} />}</Suspense>
+  return <WhenLoaded>{selection !== null && <Toolbar selection={selection} />}</WhenLoaded>
 }

@@ -1,12 +1,12 @@
 // The stage: the cluster or, by what a run is about, another figure of it, with the switch between them in its corner. The
 // figures are loaded apart.
 
-import { Suspense } from 'react'
 import { later } from '../hooks/later.ts'
 import { isPlacement, type StageId, stageOf, stagesOf } from '../hooks/view.ts'
 import { useLabPart, useViewPart } from '../hooks/workspace.ts'
 import { Boundary } from './Boundary.tsx'
 import { Clusters } from './Figures.tsx'
+import { WhenLoaded } from './WhenLoaded.tsx'
 
 const Placement = later(() => import('./Placement.tsx').then((m) => ({ default: m.Placement })))
 const TransactionsPlace = later(() =>
@@ -62,12 +62,12 @@ export function StageInside() {
   return (
     <Boundary what={`the ${STAGE_NAMES[stage].toLowerCase()}`}>
       {stage === 'cluster' && <Clusters />}
-      <Suspense fallback={null}>
+      <WhenLoaded>
         {isPlacement(stage) && <Placement stage={stage} />}
         {stage === 'transactions' && <TransactionsPlace />}
         {stage === 'flow' && <FlowPlace />}
         {hasSwitch && <StageSwitch />}
-      </Suspense>
+      </WhenLoaded>
     </Boundary>
   )
 }
