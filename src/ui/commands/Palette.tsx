@@ -49,7 +49,7 @@ interface FinderProps {
 function Finder({ title, hint, all, more }: FinderProps) {
   const workspace = useWorkspace()
   const [typed, setTyped] = useState('')
-  const field = useTypedAhead(workspace)
+  const { field, insertions } = useTypedAhead(workspace)
   const [isWhole, setWhole] = useState(false)
   const list = useRef<HTMLDivElement>(null)
   const actions = found([...all, ...(more?.(typed) ?? [])], typed)
@@ -80,6 +80,9 @@ function Finder({ title, hint, all, more }: FinderProps) {
         {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a scrolling region must be reachable by keyboard */}
         <div className="palette-list" tabIndex={0} ref={list} onScroll={onScroll}>
           <Menu
+            // By itself it focuses its first item only for letters that reach the field.
+            key={insertions}
+            autoFocus={insertions > 0 && 'first'}
             aria-label="Commands"
             className="palette-menu"
             items={listed}
@@ -102,17 +105,19 @@ function Finder({ title, hint, all, more }: FinderProps) {
   )
 }
 
-/** Puts what was typed before the field was there into it: as typing, for the list follows only that. */
+/** Puts what was typed before the field was there into it, at the caret, and counts how often. */
 function useTypedAhead({ view }: Workspace) {
   const field = useRef<HTMLInputElement>(null)
+  const [insertions, setInsertions] = useState(0)
   const ahead = useViewPart(({ dialog }) => (dialog?.kind === 'palette' ? (dialog.typed ?? '') : ''))
   useEffect(() => {
     if (ahead === '') return
     view.set({ dialog: { kind: 'palette' } })
     field.current?.focus()
     document.execCommand('insertText', false, ahead)
+    setInsertions((count) => count + 1)
   }, [view, ahead])
-  return field
+  return { field, insertions }
 }
 
 function searchedText({ full, group, scope = '', id, also = '' }: Action): string {
