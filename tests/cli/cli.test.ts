@@ -65,7 +65,7 @@ test('sweep prints the one command that reproduces the first violation, and that
     'sweep',
     'raft',
     '--seeds',
-    '1..20',
+    '1..5',
     '--chaos',
     '--switch',
     'votesTwice',

@@ -1,6 +1,7 @@
 // axe finds nothing, on any page, in any state, in any look.
 
 import type { Page } from '@playwright/test'
+import { IS_LONG } from '../effort.ts'
 import { findings } from './axe.ts'
 import { expect, labState, node, openLab, settled, test } from './page.ts'
 
@@ -184,6 +185,11 @@ async function expectNothing(page: Page, { name, within }: State, others: readon
   await page.evaluate(() => document.documentElement.removeAttribute('data-theme'))
 }
 
+/** The gate looks at every second state in the dark, and at those between on a projector. */
+function isDue(look: Look, nth: number): boolean {
+  return IS_LONG || look === (nth % 2 === 1 ? DARK : PROJECTOR)
+}
+
 const DEVICES = [
   { device: 'a desk', viewport: { width: 1440, height: 900 }, hasTouch: false, others: [DARK, PROJECTOR] },
   { device: 'a phone', viewport: { width: 360, height: 740 }, hasTouch: true, others: [DARK] },
@@ -194,10 +200,14 @@ for (const { device, viewport, hasTouch, others } of DEVICES) {
     test.use({ viewport, hasTouch })
     test('axe finds nothing in any state', async ({ page }) => {
       test.setTimeout(300_000)
-      for (const state of STATES) {
+      for (const [nth, state] of STATES.entries()) {
         await test.step(state.name, async () => {
           await state.show(page)
-          await expectNothing(page, state, others)
+          await expectNothing(
+            page,
+            state,
+            others.filter((look) => isDue(look, nth)),
+          )
           await state.leave?.(page)
         })
       }

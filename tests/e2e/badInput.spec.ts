@@ -1,6 +1,7 @@
 // Whatever the address holds, there is a sentence that names the thing, the text as it came, and a page that works.
 
 import type { Page } from '@playwright/test'
+import { tries } from '../effort.ts'
 import { dice, mangled } from './mangled.ts'
 import { expect, labState, moment, openLab, press, ready, test, unpainted } from './page.ts'
 
@@ -80,7 +81,7 @@ test('a link that a person shortened by one letter is named too, and the next go
 })
 
 /** `npm run test:links` goes through ten thousand; the gate has no time for more than a sample. */
-const MANGLED = process.env.LINKS === 'all' ? 5_000 : 75
+const MANGLED = process.env.LINKS === 'all' ? 5_000 : tries(75)
 
 /** Changes the address of the open page to each in turn. Gives those after which the page was not whole. */
 async function walk(hashes: readonly string[]): Promise<{ readonly bad: string[]; readonly opened: number }> {

@@ -1,16 +1,19 @@
-// Every step of every story by Page Down alone, on a laptop: its sentence is told, the button stays where it is, no words lie over each other, who acts is lit, and the
-// reasons are in sight. Elsewhere a sample of the stories is looked at; STEPS=all takes them all.
+// Every step of a story by Page Down alone: its sentence is told, the button stays where it is, no words lie over each
+// other, who acts is lit, and the reasons are in sight. LONG=1 takes every story on a laptop, STEPS=all on every screen.
 
 import type { Page } from '@playwright/test'
 import { range } from 'd3-array'
 import { SIMS } from '../../src/app/registry.ts'
 import { stockLink } from '../../src/sim/stockLink.ts'
+import { someStories } from '../effort.ts'
 import { isStory } from '../isStory.ts'
 import { expect, openLab, test } from './page.ts'
 
-const STORIES = SIMS.flatMap(({ scenarios }) =>
-  scenarios.filter((scenario) => isStory(scenario) && !scenario.isRetired),
-).map(({ id }) => id)
+const BY_SYSTEM = SIMS.map(({ scenarios }) =>
+  scenarios.filter((scenario) => isStory(scenario) && !scenario.isRetired).map(({ id }) => id),
+)
+const STORIES = BY_SYSTEM.flat()
+const ON_LAPTOP = BY_SYSTEM.flatMap((ids) => someStories(ids, 0))
 /** Each of another kind: five servers, seven, two sides, a chain, caches, sites, read models, a lock. */
 const SAMPLE = [
   'raft/leader-dies',
@@ -24,7 +27,7 @@ const SAMPLE = [
 ]
 const isAll = process.env.STEPS === 'all'
 const PLACES = [
-  { name: 'a laptop', width: 1366, height: 657, layout: 'learning', stories: STORIES },
+  { name: 'a laptop', width: 1366, height: 657, layout: 'learning', stories: isAll ? STORIES : ON_LAPTOP },
   { name: 'a desk', width: 1440, height: 900, layout: 'learning', stories: isAll ? STORIES : SAMPLE },
   { name: 'a projector', width: 1280, height: 720, layout: 'presenting', stories: isAll ? STORIES : SAMPLE },
   { name: 'a phone', width: 390, height: 780, layout: 'learning', stories: isAll ? STORIES : SAMPLE },

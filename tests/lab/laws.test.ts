@@ -1,4 +1,4 @@
-// Laws of the timeline, for every scenario of every sim: a moment holds all of its future, what is taken out was never
+// Laws of the timeline, for the scenarios of every sim: a moment holds all of its future, what is taken out was never
 // there, and undo is exact, whichever branches it crosses.
 
 import fc from 'fast-check'
@@ -15,6 +15,7 @@ import { chaos } from '../../src/sim/chaos.ts'
 import type { Sim } from '../../src/sim/define.ts'
 import { interventionsOf, type Place } from '../../src/sim/document.ts'
 import type { Command, Intervention } from '../../src/sim/engineTypes.ts'
+import { someStories, tries } from '../effort.ts'
 import { isStory } from '../isStory.ts'
 import { specOf } from '../sims/running.ts'
 
@@ -22,6 +23,13 @@ const ALL: readonly Sim[] = [...SIMS, skeleton]
 const PLACES: readonly Place[] = ALL.flatMap((sim) =>
   sim.scenarios.filter(isStory).map((scenario) => ({ sim, scenario })),
 )
+const somePlaces = (quarter: 1 | 2): readonly Place[] =>
+  ALL.flatMap((sim) =>
+    someStories(
+      PLACES.filter((place) => place.sim === sim),
+      quarter,
+    ),
+  )
 /** By its id, so that a failure prints no more than that. */
 const aPlace = fc.constantFrom(...PLACES.map(({ scenario }) => scenario.id))
 const placeNamed = (id: string) => PLACES.find(({ scenario }) => scenario.id === id)!
@@ -34,7 +42,7 @@ function whole(world: World): string {
 }
 
 describe('a fork without a change equals the original, at many moments of', () => {
-  const stock = PLACES.map(({ sim, scenario }) => {
+  const stock = somePlaces(1).map(({ sim, scenario }) => {
     return [scenario.id, specOf(sim, scenario, scenario.seed), scenario.durationUs] as const
   })
   const chaotic = ALL.map((sim) => {
@@ -63,7 +71,7 @@ describe('a fork without a change equals the original, at many moments of', () =
   })
 })
 
-test.each(PLACES.map((place) => [place.scenario.id, place] as const))(
+test.each(somePlaces(2).map((place) => [place.scenario.id, place] as const))(
   '%s: a change at any moment equals a fresh run with it, and taken back the original',
   (_, { sim, scenario }) => {
     const spec = specOf(sim, scenario, scenario.seed)
@@ -137,7 +145,7 @@ test('leaving out k of n interventions, planned ones too, equals a fresh run tha
       expect(ids.toSorted()).toEqual(left.map(({ id }) => id).toSorted())
       expect(endPrint(session)).toBe(freshPrint(place, session))
     }),
-    { numRuns: 40 },
+    { numRuns: tries(40) },
   )
 })
 
@@ -176,6 +184,6 @@ test('n interventions and n undos give each branch’s run back, and n redos giv
       }
       expect(session.state.canRedo).toBe(false)
     }),
-    { numRuns: 40 },
+    { numRuns: tries(40) },
   )
 })

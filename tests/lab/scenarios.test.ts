@@ -9,6 +9,7 @@ import { createLocalLab } from '../../src/lab/remote/local.ts'
 import type { Session } from '../../src/lab/session/session.ts'
 import { sessionWith } from '../../src/lab/session/sessionWith.ts'
 import { startSettings, worldSpec } from '../../src/sim/build.ts'
+import { someStories, tries } from '../effort.ts'
 import { isStory } from '../isStory.ts'
 
 const all = SIMS.flatMap((sim) =>
@@ -52,7 +53,7 @@ describe.each(all)('%s', (_id, place) => {
         session.seek({ row })
         expect(session.fingerprint()).toBe(prints[row + 1])
       }),
-      { numRuns: 20, seed: 1 },
+      { numRuns: tries(20), seed: 1 },
     )
   })
 
@@ -90,25 +91,6 @@ describe.each(all)('%s', (_id, place) => {
     }
   })
 
-  test('a moment broken by hand comes back from its link', async () => {
-    const lab = createLocalLab(SIMS)
-    await lab.open(scenario.id)
-    await lab.seek({ us: Math.floor(scenario.durationUs / 3) })
-    const items = [...(await lab.menu(null)), ...(await lab.menu(scenario.topology[0]!.id))]
-    const most = scenario.sim === 'load' ? 2 : 6
-    for (const { command } of items.slice(0, most)) await lab.inject(command)
-    await lab.seek({ us: Math.floor(scenario.durationUs / 2) })
-    const { frame, trouble } = lab.getState()
-    expect(trouble).toBeNull()
-    const other = createLocalLab(SIMS)
-    const restored = await other.open(await lab.link())
-    expect([restored.trouble, restored.frame.row, restored.frame.fingerprint]).toEqual([
-      null,
-      frame.row,
-      frame.fingerprint,
-    ])
-  })
-
   test('moments from its start to its end can be drawn, and are plain data', () => {
     const apart = Math.max(10, Math.ceil(session.state.frame.rows / MOMENTS))
     for (let row = -1; row < session.state.frame.rows; row += apart) {
@@ -118,4 +100,27 @@ describe.each(all)('%s', (_id, place) => {
       assert.ok(sizeOf(frame) < 100_000, `${sizeOf(frame)}`)
     }
   })
+})
+
+const some = SIMS.flatMap(({ scenarios }) => someStories(scenarios.filter(isStory), 0)).map(
+  (scenario) => [scenario.id, scenario] as const,
+)
+
+test.each(some)('%s: a moment broken by hand comes back from its link', async (_id, scenario) => {
+  const lab = createLocalLab(SIMS)
+  await lab.open(scenario.id)
+  await lab.seek({ us: Math.floor(scenario.durationUs / 3) })
+  const items = [...(await lab.menu(null)), ...(await lab.menu(scenario.topology[0]!.id))]
+  const most = scenario.sim === 'load' ? 2 : 6
+  for (const { command } of items.slice(0, most)) await lab.inject(command)
+  await lab.seek({ us: Math.floor(scenario.durationUs / 2) })
+  const { frame, trouble } = lab.getState()
+  expect(trouble).toBeNull()
+  const other = createLocalLab(SIMS)
+  const restored = await other.open(await lab.link())
+  expect([restored.trouble, restored.frame.row, restored.frame.fingerprint]).toEqual([
+    null,
+    frame.row,
+    frame.fingerprint,
+  ])
 })

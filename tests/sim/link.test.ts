@@ -7,6 +7,7 @@ import { type RunDocument, stockDocument } from '../../src/sim/document.ts'
 import { readRun, writeFile, writeLink } from '../../src/sim/link.ts'
 import { seenIn } from '../../src/sim/see.ts'
 import { stockLink } from '../../src/sim/stockLink.ts'
+import { tries } from '../effort.ts'
 import { command, document, family, interventionsOf, place } from './documents.ts'
 
 const sims = [place.sim]
@@ -84,18 +85,18 @@ test('what is disabled must be there', async () => {
   ])
 })
 
-test('1,000 random documents come back from their links and files', async () => {
+test('random documents come back from their links and files', async () => {
   await fc.assert(
     fc.asyncProperty(document, async (each) => {
       const link = await writeLink(each, sims)
       expect(await read(link)).toEqual({ document: each, problem: null })
       expect(await read(writeFile(each))).toEqual({ document: each, problem: null })
     }),
-    { numRuns: 1_000, seed: 1 },
+    { numRuns: tries(1_000), seed: 1 },
   )
 })
 
-test('1,000 random trees of branches come back from their links, whichever is on show', async () => {
+test('random trees of branches come back from their links, whichever is on show', async () => {
   await fc.assert(
     fc.asyncProperty(family, fc.array(fc.string({ maxLength: 20 })), async (each, see) => {
       const { document: shown } = each.branches[each.shown]!
@@ -104,7 +105,7 @@ test('1,000 random trees of branches come back from their links, whichever is on
       expect(seenIn(link)).toEqual(see)
       expect(seenIn(`https://example.org/?see=no${link}`)).toEqual(see)
     }),
-    { numRuns: 1_000, seed: 5 },
+    { numRuns: tries(1_000), seed: 5 },
   )
 })
 
@@ -218,7 +219,7 @@ describe('bad input is a sentence that names the thing and the value', () => {
   })
 })
 
-test('10,000 mangled links never throw and always leave something to run', async () => {
+test('mangled links never throw and always leave something to run', async () => {
   const mangled = fc
     .tuple(
       document,
@@ -237,13 +238,13 @@ test('10,000 mangled links never throw and always leave something to run', async
       expect(found.sim).toBe('ping')
       expect(problem === null || problem.length > 0).toBe(true)
     }),
-    { numRuns: 8_000, seed: 3 },
+    { numRuns: tries(8_000), seed: 3 },
   )
   await fc.assert(
     fc.asyncProperty(fc.string({ unit: 'binary', maxLength: 200 }), async (text) => {
       expect((await read(text)).document.sim).toBe('ping')
       expect((await read(`#/ping/pings?x=${text}`)).document.scenario).toBe('ping/pings')
     }),
-    { numRuns: 2_000, seed: 4 },
+    { numRuns: tries(2_000), seed: 4 },
   )
 })

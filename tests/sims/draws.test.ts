@@ -10,9 +10,10 @@ import { Trace } from '../../src/engine/trace.ts'
 import { createWorld, type WorldSpec } from '../../src/engine/world.ts'
 import { trialSpec } from '../../src/lab/batch/trial.ts'
 import type { Sim } from '../../src/sim/define.ts'
+import { tries } from '../effort.ts'
 
 const END_US = 1_200_000
-const RUNS = 80
+const RUNS = tries(80)
 
 /** From some time on every kind of dice is thrown for every message; what was owed till then is drawn at once. */
 const ROUGH_FROM_US = 400_000

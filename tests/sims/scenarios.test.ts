@@ -1,4 +1,4 @@
-// A lesson never states what its run does not show: every claim of every scenario, on its seed and on 1 to 20; every
+// A lesson never states what its run does not show: every claim of every scenario, on its seed and on others; every
 // beat on its own seed; every prediction's answer read off the run; and the same run by every way to its end.
 
 import { beforeAll, describe, expect, test } from 'vitest'
@@ -7,13 +7,14 @@ import { REPLAY_CHECKS, straight } from '../../src/lab/batch/replayChecks.ts'
 import type { Sim } from '../../src/sim/define.ts'
 import type { Change, Claim, Scenario } from '../../src/sim/scenario.ts'
 import { momentOf, predictionOf } from '../../src/sim/telling.ts'
+import { tries } from '../effort.ts'
 import { isStory } from '../isStory.ts'
 import { EVERY_SIM } from './everySim.ts'
 import { specOf, told } from './running.ts'
 
-const MORE_SEEDS = Number(process.env.SEEDS ?? 20)
+const MORE_SEEDS = 20
 /** Runs under load have a hundred times as many events. */
-const MORE_UNDER_LOAD = Number(process.env.SEEDS ?? 4)
+const MORE_UNDER_LOAD = 4
 const MOST_WORDS = 25
 const MOST_BEATS = 15
 
@@ -27,8 +28,11 @@ function seedsOf(scenario: Scenario): readonly string[] {
   ]
 }
 
-function moreSeeds({ sim }: Scenario): number {
-  return sim === 'load' ? MORE_UNDER_LOAD : MORE_SEEDS
+function moreSeeds({ sim, claims, contrast }: Scenario): number {
+  const count = sim === 'load' ? MORE_UNDER_LOAD : MORE_SEEDS
+  // What usually holds may fail on one seed in ten: a few seeds cannot tell.
+  const needsAll = [...claims, ...(contrast?.claims ?? [])].some(({ isUsual }) => isUsual)
+  return Number(process.env.SEEDS ?? (needsAll ? count : tries(count)))
 }
 
 function seedsThatFail(

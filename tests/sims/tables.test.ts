@@ -4,6 +4,7 @@
 import { describe, expect, test } from 'vitest'
 import { TABLES } from '../../src/app/systems.ts'
 import { isWithin } from '../../src/sim/table.ts'
+import { tries } from '../effort.ts'
 
 describe.each(Object.entries(TABLES))('%s', (id, load) => {
   test('its figures are what is published', async () => {
@@ -13,6 +14,6 @@ describe.each(Object.entries(TABLES))('%s', (id, load) => {
     expect(rows.length).toBeGreaterThan(3)
     expect(rows.filter((row) => !isWithin(row))).toEqual([])
     const again = table.rows('short')[Symbol.iterator]()
-    for (const row of rows.slice(0, 3)) expect(again.next().value).toEqual(row)
+    for (const row of rows.slice(0, tries(3))) expect(again.next().value).toEqual(row)
   }, 60_000)
 })

@@ -20,11 +20,14 @@ import { Recording } from '../../../src/lab/session/recording.ts'
 import { type RunDocument, stockDocument } from '../../../src/sim/document.ts'
 import type { Command } from '../../../src/sim/engineTypes.ts'
 import { registryWith } from '../../../src/sim/registry.ts'
+import { someStories } from '../../effort.ts'
 import { isStory } from '../../isStory.ts'
 import { sampled } from '../../sampled.ts'
 import { busy, pingSim } from '../pingSim.ts'
 
-const places = SIMS.flatMap((sim) => sim.scenarios.filter(isStory).map((scenario) => ({ sim, scenario })))
+const places = SIMS.flatMap((sim) =>
+  someStories(sim.scenarios.filter(isStory), 3).map((scenario) => ({ sim, scenario })),
+)
 
 function wholeOf(recording: Recording) {
   return { rows: recording.timeline.rows, us: recording.timeline.endUs }

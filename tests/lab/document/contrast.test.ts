@@ -3,10 +3,13 @@ import { beforeAll, describe, expect, test } from 'vitest'
 import { SIMS } from '../../../src/app/registry.ts'
 import type { Lab } from '../../../src/lab/lab.ts'
 import { createLocalLab } from '../../../src/lab/remote/local.ts'
+import { someStories } from '../../effort.ts'
 
-const contrasted = SIMS.flatMap((sim) => sim.scenarios).filter(
-  ({ contrast, showsRule }) => contrast !== undefined && showsRule === undefined,
+const bySystem = SIMS.map(({ scenarios }) =>
+  scenarios.filter(({ contrast, showsRule }) => contrast !== undefined && showsRule === undefined),
 )
+const contrasted = bySystem.flat()
+const some = bySystem.flatMap((stories) => someStories(stories, 2))
 
 async function opened(id: string) {
   const lab = createLocalLab(SIMS)
@@ -27,8 +30,22 @@ test('what a story teaches is told of its own run alone', async () => {
   expect((await lab.setSeed('7')).run.learnt).toBeNull()
 })
 
-describe.each(contrasted.map((scenario) => [scenario.id, scenario] as const))('%s', (id, scenario) => {
-  const claims = scenario.contrast?.claims ?? []
+test.each(contrasted.map((scenario) => [scenario.id, scenario] as const))(
+  '%s tells its own run: first what was changed, where the two part, and each thing that the change shows',
+  async (id, scenario) => {
+    const claims = scenario.contrast?.claims ?? []
+    const lab = await opened(id)
+    const { run, prediction } = await lab.contrast()
+    const told = run.beats.map(({ say }) => say)
+    expect(told[0]).toContain(`${scenario.contrast?.say}.`)
+    for (const { text } of claims) expect(told.filter((say) => say.includes(`${text}.`))).toHaveLength(1)
+    expect(told.filter((say) => say.includes('From here on the two runs differ.')).length).toBeLessThan(2)
+    expect(run.beats.map(({ row }) => row)).toEqual(run.beats.map(({ row }) => row).sort((a, b) => a - b))
+    expect(prediction).toBeNull()
+  },
+)
+
+describe.each(some.map((scenario) => [scenario.id, scenario] as const))('%s', (id, scenario) => {
   /** With the change in it. Tests only seek and read there. */
   let changed: Lab
 
@@ -52,16 +69,6 @@ describe.each(contrasted.map((scenario) => [scenario.id, scenario] as const))('%
     expect(back.canUndo).toBe(false)
     expect(back.frame.row).toBe(before.frame.row)
     expect(back.frame.fingerprint).toBe(before.frame.fingerprint)
-  })
-
-  test('tells its own run: first what was changed, where the two part, and each thing that the change shows', async () => {
-    const { run, prediction } = changed.getState()
-    const told = run.beats.map(({ say }) => say)
-    expect(told[0]).toContain(`${scenario.contrast?.say}.`)
-    for (const { text } of claims) expect(told.filter((say) => say.includes(`${text}.`))).toHaveLength(1)
-    expect(told.filter((say) => say.includes('From here on the two runs differ.')).length).toBeLessThan(2)
-    expect(run.beats.map(({ row }) => row)).toEqual(run.beats.map(({ row }) => row).sort((a, b) => a - b))
-    expect(prediction).toBeNull()
   })
 
   test('survives in the link, and can be taken out of it', async () => {

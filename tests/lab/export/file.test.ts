@@ -5,9 +5,12 @@ import { SIMS } from '../../../src/app/registry.ts'
 import { createHandle } from '../../../src/lab/console/handle.ts'
 import { FORMATS, formatNamed } from '../../../src/lab/export/format.ts'
 import { createLocalLab } from '../../../src/lab/remote/local.ts'
+import { someStories } from '../../effort.ts'
 import { isStory } from '../../isStory.ts'
 
-const SCENARIOS = SIMS.flatMap(({ scenarios }) => scenarios.filter(isStory).map(({ id }) => id))
+const SCENARIOS = SIMS.flatMap(({ scenarios }) =>
+  someStories(scenarios.filter(isStory), 3).map(({ id }) => id),
+)
 
 async function broken(scenario: string) {
   const lab = createLocalLab(SIMS)

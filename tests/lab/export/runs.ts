@@ -10,6 +10,7 @@ import { doersOf } from '../../../src/lab/words/narrate.ts'
 import { startSettings, worldSpec } from '../../../src/sim/build.ts'
 import { type Place, stockDocument } from '../../../src/sim/document.ts'
 import type { Scenario } from '../../../src/sim/scenario.ts'
+import { someStories } from '../../effort.ts'
 import { isStory } from '../../isStory.ts'
 
 export interface TestRun {
@@ -31,7 +32,9 @@ function isTried(scenario: Scenario): boolean {
 
 /** Made anew each time: tests look at them one by one. */
 export function allRuns(): readonly (readonly [string, () => TestRun])[] {
-  const places = SIMS.flatMap((sim) => sim.scenarios.filter(isTried).map((scenario) => ({ sim, scenario })))
+  const places = SIMS.flatMap((sim) =>
+    someStories(sim.scenarios.filter(isTried), 1).map((scenario) => ({ sim, scenario })),
+  )
   const first = places[0]!
   return [
     ...places.map((place) => [place.scenario.id, () => stockRun(place)] as const),

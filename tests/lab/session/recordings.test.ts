@@ -8,6 +8,7 @@ import { Recording } from '../../../src/lab/session/recording.ts'
 import { Recordings } from '../../../src/lab/session/recordings.ts'
 import { type RunDocument, stockDocument } from '../../../src/sim/document.ts'
 import type { Command } from '../../../src/sim/engineTypes.ts'
+import { tries } from '../../effort.ts'
 import { busy, pingSim } from '../pingSim.ts'
 
 /** Some four thousand events at first. */
@@ -87,7 +88,7 @@ test.each([
           expect(recordings.bytes <= mostBytes || recordings.count === 1).toBe(true)
         }
       }),
-      { numRuns: 15 },
+      { numRuns: tries(15) },
     )
   },
   60_000,

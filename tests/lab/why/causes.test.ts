@@ -9,6 +9,7 @@ import { SIMS } from '../../../src/app/registry.ts'
 import type { Intervention } from '../../../src/engine/intervention.ts'
 import { ROW_KINDS, Trace } from '../../../src/engine/trace.ts'
 import { type CausalRun, causeOf, chainOf, effectOf } from '../../../src/lab/why/causes.ts'
+import { someStories } from '../../effort.ts'
 import { isStory } from '../../isStory.ts'
 import { sampled } from '../../sampled.ts'
 import { chaos, runChaos } from '../../sims/raft/chaos.ts'
@@ -43,7 +44,7 @@ function expectRoots(run: CausalRun): void {
 
 describe('every chain ends at a root', () => {
   const all = [...SIMS, skeleton].flatMap((sim) =>
-    sim.scenarios.filter(isStory).map((scenario) => ({ sim, scenario })),
+    someStories(sim.scenarios.filter(isStory), 1).map((scenario) => ({ sim, scenario })),
   )
   test.each(all.map(({ sim, scenario }) => [scenario.id, sim, scenario] as const))(
     '%s, and with its contrast',
