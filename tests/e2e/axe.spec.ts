@@ -1,4 +1,4 @@
-// axe finds nothing, on any page, in any state, in any look.
+// axe finds nothing, on any page, in any state, in any look. The gate samples the dark look and the projector’s.
 
 import type { Page } from '@playwright/test'
 import { IS_LONG } from '../effort.ts'

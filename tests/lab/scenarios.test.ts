@@ -1,4 +1,4 @@
-// What the lab promises of every scenario there is: exact seeks, links that restore, sentences for all that happens.
+// What the lab promises of a scenario: exact seeks, links that restore, sentences for all that happens.
 
 import assert from 'node:assert/strict'
 import fc from 'fast-check'

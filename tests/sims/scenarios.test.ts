@@ -15,6 +15,8 @@ import { specOf, told } from './running.ts'
 const MORE_SEEDS = 20
 /** Runs under load have a hundred times as many events. */
 const MORE_UNDER_LOAD = 4
+/** Seed 1 is often the story's own. */
+const FEWEST_SEEDS = 2
 const MOST_WORDS = 25
 const MOST_BEATS = 15
 
@@ -32,7 +34,7 @@ function moreSeeds({ sim, claims, contrast }: Scenario): number {
   const count = sim === 'load' ? MORE_UNDER_LOAD : MORE_SEEDS
   // What usually holds may fail on one seed in ten: a few seeds cannot tell.
   const needsAll = [...claims, ...(contrast?.claims ?? [])].some(({ isUsual }) => isUsual)
-  return Number(process.env.SEEDS ?? (needsAll ? count : tries(count)))
+  return Number(process.env.SEEDS ?? (needsAll ? count : Math.max(FEWEST_SEEDS, tries(count))))
 }
 
 function seedsThatFail(

@@ -153,7 +153,8 @@ test('columns kept through edits, in parts, are the columns read afresh', () => 
 })
 
 test('a horizon that comes and goes shows no event, end, answer or fault behind it', () => {
-  const place = places.find(({ scenario }) => scenario.id === 'raft/leader-dies')!
+  const sim = SIMS.find(({ id }) => id === 'raft')!
+  const place = { sim, scenario: sim.scenarios.find(({ id }) => id === 'raft/leader-dies')! }
   const recording = new Recording(place, stockDocument(place))
   const { trace } = recording.timeline
   const kept = new RunColumns()

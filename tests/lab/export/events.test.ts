@@ -5,7 +5,7 @@ import { describe, expect, test } from 'vitest'
 import { SIMS } from '../../../src/app/registry.ts'
 import { exportRun } from '../../../src/lab/export/exportRun.ts'
 import { createLocalLab } from '../../../src/lab/remote/local.ts'
-import { allRuns } from './runs.ts'
+import { testRuns } from './runs.ts'
 
 const linesOf = (text: string) =>
   text
@@ -13,7 +13,7 @@ const linesOf = (text: string) =>
     .split('\n')
     .map((line) => JSON.parse(line))
 
-describe.each(allRuns())('%s', (_name, make) => {
+describe.each(testRuns())('%s', (_name, make) => {
   const { recorded, trace } = make()
   const { sim } = recorded.narrated
 

@@ -12,7 +12,7 @@ import { meantFor } from '../../../src/lab/verdicts/beginning.ts'
 import { historyOf } from '../../../src/lab/verdicts/verdicts.ts'
 import type { Operation } from '../../../src/sim/engineTypes.ts'
 import { type Edn, readEdn } from './ednReader.ts'
-import { allRuns, stockRun } from './runs.ts'
+import { stockRun, testRuns } from './runs.ts'
 
 interface Op {
   readonly type: string
@@ -57,7 +57,7 @@ function completionOf({ f, outcome, result }: Operation): string {
   return f === 'cas' && outcome === 'ok' && result !== true ? 'fail' : outcome
 }
 
-describe.each(allRuns())('%s', (_name, make) => {
+describe.each(testRuns())('%s', (_name, make) => {
   const { recorded, world } = make()
   const ops = readHistory(recorded)
 
@@ -112,7 +112,7 @@ function judged({ f, key, input, output, outcome, calledAt, endedAt }: Judged) {
 const isKnown = ({ f }: Judged) => MODELS.kv.operations.includes(f)
 
 describe('read back by the checkers', () => {
-  test.each(allRuns())('%s is judged by what the page judges it by', (_name, make) => {
+  test.each(testRuns())('%s is judged by what the page judges it by', (_name, make) => {
     const { recorded, world } = make()
     const here = historyOf(meantFor(recorded.narrated.sim, world.history)).filter(isKnown).map(judged)
     if (here.length === 0) return
@@ -132,7 +132,7 @@ describe('read back by the checkers', () => {
 })
 
 test('every way an operation can end is among what was tested', () => {
-  const histories = allRuns().map(([, make]) => make().recorded)
+  const histories = testRuns().map(([, make]) => make().recorded)
   const outcomes = new Set(histories.flatMap(({ history }) => history.map(({ outcome }) => outcome)))
   expect([...outcomes].sort()).toEqual(['fail', 'ok', 'pending', 'unknown'])
   const processes = histories.flatMap((run) => readHistory(run).map(({ process }) => process))

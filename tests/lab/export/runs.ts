@@ -1,4 +1,4 @@
-// The runs that exports are tested on: every scenario as it stands, and scenarios under chaos with clients that never
+// The runs that exports are tested on: scenarios as they stand, and scenarios under chaos with clients that never
 // rest, so that there are crashes, duplicates, losses, unknown outcomes and operations that stay open.
 
 import { SIMS } from '../../../src/app/registry.ts'
@@ -31,7 +31,7 @@ function isTried(scenario: Scenario): boolean {
 }
 
 /** Made anew each time: tests look at them one by one. */
-export function allRuns(): readonly (readonly [string, () => TestRun])[] {
+export function testRuns(): readonly (readonly [string, () => TestRun])[] {
   const places = SIMS.flatMap((sim) =>
     someStories(sim.scenarios.filter(isTried), 1).map((scenario) => ({ sim, scenario })),
   )

@@ -5,10 +5,10 @@ import assert from 'node:assert/strict'
 import { describe, expect, test } from 'vitest'
 import type { TraceMessage } from '../../../src/engine/trace.ts'
 import { exportRun } from '../../../src/lab/export/exportRun.ts'
-import { allRuns, type TestRun } from './runs.ts'
+import { type TestRun, testRuns } from './runs.ts'
 import { clockProblems, type LogEvent, matches, readLog } from './shivizReader.ts'
 
-describe.each(allRuns())('%s', (_name, make) => {
+describe.each(testRuns())('%s', (_name, make) => {
   const run = make()
   const file = exportRun(run.recorded, 'shiviz').text
   const events = readLog(file)
@@ -60,7 +60,7 @@ describe.each(allRuns())('%s', (_name, make) => {
 })
 
 test('a node that crashes counts on from where it was', () => {
-  const seen = allRuns().flatMap(([, make]) => {
+  const seen = testRuns().flatMap(([, make]) => {
     const events = readLog(exportRun(make().recorded, 'shiviz').text)
     const crashes = events.filter(({ text }) => /crash/.test(text) && !/receive|send/.test(text))
     return crashes.filter(({ host, own }) =>
@@ -72,7 +72,7 @@ test('a node that crashes counts on from where it was', () => {
 
 test('messages that were doubled or lost are among what was tested', () => {
   const fates = { doubled: 0, lost: 0 }
-  for (const [, make] of allRuns()) {
+  for (const [, make] of testRuns()) {
     const messages = messagesOf(make())
     fates.lost += messages.filter(({ fate }) => fate === 'lost').length
     fates.doubled += messages.length - new Set(messages.map(nameOf)).size
