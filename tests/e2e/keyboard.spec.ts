@@ -3,9 +3,9 @@
 
 import type { Page } from '@playwright/test'
 import { actionsNow } from '../../src/ui/commands/registry.ts'
-import type { Offers } from '../../src/ui/hooks/offers.ts'
-import { createView, type Selection } from '../../src/ui/hooks/view.ts'
 import type { Workspace } from '../../src/ui/hooks/workspace.ts'
+import type { Offers } from '../../src/ui/state/offers.ts'
+import { createView, type Selection } from '../../src/ui/state/view.ts'
 import { expect, labState, moment, node, openLab, press, settled, statusOf, test } from './page.ts'
 
 /** What has the focus, in words; the page itself is nothing. */

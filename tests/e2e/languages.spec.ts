@@ -1,7 +1,7 @@
 // The page is in English whatever the browser speaks: every dialog and every menu opens there too, from left to right.
 
 import type { Page } from '@playwright/test'
-import type { OpenDialog } from '../../src/ui/hooks/view.ts'
+import type { OpenDialog } from '../../src/ui/state/view.ts'
 import { expect, node, openLab, settled, test } from './page.ts'
 
 async function choose(page: Page, menu: string | RegExp, item: string): Promise<void> {

@@ -10,7 +10,7 @@ import {
   sizeAfterDrag,
   sizeAfterKey,
   within,
-} from '../../src/ui/hooks/layout.ts'
+} from '../../src/ui/state/layout.ts'
 
 const RANGE = { least: 300, most: 600 }
 const grows = fc.constantFrom<Grows>('left', 'up', 'down')

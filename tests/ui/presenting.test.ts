@@ -3,7 +3,6 @@
 import { afterAll, beforeEach, expect, test, vi } from 'vitest'
 import { SIMS } from '../../src/app/registry.ts'
 import { createLocalLab } from '../../src/lab/remote/local.ts'
-import { openLink } from '../../src/ui/hooks/openLink.ts'
 import { createWorkspace } from '../../src/ui/hooks/workspace.ts'
 import { cueOf } from '../../src/ui/present/cue.ts'
 import { createFollower } from '../../src/ui/present/follow.ts'
@@ -13,6 +12,7 @@ import { readSetList, writeSetList } from '../../src/ui/setList/setList.ts'
 import { keepEdits } from '../../src/ui/shelf/keeping.ts'
 import { EMPTY, writeShelf } from '../../src/ui/shelf/shelf.ts'
 import { importShelf, keep, shelved } from '../../src/ui/shelf/storage.ts'
+import { openLink } from '../../src/ui/state/openLink.ts'
 
 const stored = vi.hoisted(() => {
   const items = new Map<string, string>()

@@ -2,8 +2,8 @@
 
 import { useState } from 'react'
 import { Group, Input, Label, NumberField, Slider, SliderThumb, SliderTrack } from 'react-aria-components'
-import type { FaultForm } from '../hooks/view.ts'
 import { useWorkspace } from '../hooks/workspace.ts'
+import type { FaultForm } from '../state/view.ts'
 import { DialogFrame } from './Frame.tsx'
 import { type Field, formSpec } from './faultForms.ts'
 import { inject } from './faults.ts'

@@ -2,8 +2,8 @@
 
 import { useEffect, useState } from 'react'
 import type { MenuItem } from '../../lab/frame.ts'
-import type { Selection } from '../hooks/view.ts'
 import { useLab, useWorkspace } from '../hooks/workspace.ts'
+import type { Selection } from '../state/view.ts'
 import { DialogFrame } from './Frame.tsx'
 import { actionsOn } from './faults.ts'
 import { titleOf } from './Menus.tsx'

@@ -2,11 +2,11 @@
 // open another one.
 
 import { useEffect, useState } from 'react'
-import { linkHere } from '../hooks/openLink.ts'
 import { isCurtained } from '../hooks/player.ts'
 import { goTo } from '../hooks/useRoute.ts'
 import { useLab, useWorkspace } from '../hooks/workspace.ts'
 import { clock } from '../panels/words.ts'
+import { linkHere } from '../state/openLink.ts'
 import { diagramSaveActions } from './diagram.ts'
 import { DialogFrame } from './Frame.tsx'
 import { openFileAction, openText, saveActions } from './files.ts'

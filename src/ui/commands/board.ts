@@ -3,9 +3,9 @@
 import type { LabState } from '../../lab/lab.ts'
 import { ownLink } from '../../sim/stockLink.ts'
 import { goTo } from '../hooks/useRoute.ts'
-import { hasBoard, isBuilding } from '../hooks/view.ts'
 import type { Workspace } from '../hooks/workspace.ts'
 import { speaking } from '../present/present.ts'
+import { hasBoard, isBuilding } from '../state/view.ts'
 import { type Action, action } from './action.ts'
 
 export const lentActions = new WeakMap<Workspace, () => readonly Action[]>()

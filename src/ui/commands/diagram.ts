@@ -1,7 +1,7 @@
 // The diagram of the whole run: opened, closed, and saved as a picture. What makes pictures is loaded when one is asked for.
 
-import { isDiagramOpen } from '../hooks/view.ts'
 import type { Workspace } from '../hooks/workspace.ts'
+import { isDiagramOpen } from '../state/view.ts'
 import { type Action, action } from './action.ts'
 
 const KEY = 's'

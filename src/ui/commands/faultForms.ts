@@ -1,7 +1,7 @@
 // Faults that come with numbers: which numbers, in which range, and the command they make.
 
 import type { Command } from '../../sim/engineTypes.ts'
-import type { FaultForm } from '../hooks/view.ts'
+import type { FaultForm } from '../state/view.ts'
 
 export interface Field {
   readonly key: string

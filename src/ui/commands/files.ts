@@ -3,9 +3,9 @@
 
 import { FORMAT_TITLES, FORMATS, type Format } from '../../lab/export/format.ts'
 import { fileText } from '../../sim/fileText.ts'
-import { linkHere, openLink } from '../hooks/openLink.ts'
 import { goToLab } from '../hooks/useRoute.ts'
 import type { Workspace } from '../hooks/workspace.ts'
+import { linkHere, openLink } from '../state/openLink.ts'
 import { type Action, action } from './action.ts'
 
 /** A saved run is some kilobytes; nothing near this is one. A shelf may be as large as a browser's storage. */

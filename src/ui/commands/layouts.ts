@@ -1,11 +1,11 @@
 // Layouts: choosing one, resizing its panes, and giving them back the sizes they had.
 
 import { authorActions } from '../author/writing.ts'
-import { LAYOUTS, type LayoutId, type SplitId } from '../hooks/layout.ts'
 import { routeOf } from '../hooks/useRoute.ts'
-import type { SideTab } from '../hooks/view.ts'
 import type { Workspace } from '../hooks/workspace.ts'
 import { endTalk, present, speaking } from '../present/present.ts'
+import { LAYOUTS, type LayoutId, type SplitId } from '../state/layout.ts'
+import type { SideTab } from '../state/view.ts'
 import { type Action, action } from './action.ts'
 
 /** The reasons that a layout opens with. */

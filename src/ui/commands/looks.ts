@@ -1,7 +1,7 @@
 // How the page looks: themes and the size of text.
 
-import type { Theme } from '../hooks/prefs.ts'
 import type { Workspace } from '../hooks/workspace.ts'
+import type { Theme } from '../state/prefs.ts'
 import { type Action, action } from './action.ts'
 
 const THEMES: readonly (readonly [Theme, string])[] = [

@@ -1,10 +1,10 @@
 // Commands that only the palette lists. They have no keys, so they are loaded with it.
 
 import { stockLink } from '../../sim/stockLink.ts'
-import type { Offers } from '../hooks/offers.ts'
 import { isCurtained } from '../hooks/player.ts'
 import { goTo } from '../hooks/useRoute.ts'
 import type { Workspace } from '../hooks/workspace.ts'
+import type { Offers } from '../state/offers.ts'
 import { type Action, action } from './action.ts'
 import { everyBranchAction } from './branches.ts'
 import { compareActions } from './compare.ts'

@@ -2,9 +2,9 @@
 
 import { stockLink } from '../../sim/stockLink.ts'
 import { RATES } from '../hooks/player.ts'
-import { isOver, isSummedUp } from '../hooks/storyEnd.ts'
 import type { Workspace } from '../hooks/workspace.ts'
 import { running, turnTo } from '../setList/running.ts'
+import { isOver, isSummedUp } from '../state/storyEnd.ts'
 import { type Action, action } from './action.ts'
 
 export function playingActions(workspace: Workspace): readonly Action[] {

@@ -2,10 +2,10 @@
 // nothing can be done in one place only.
 
 import { glossaryLink } from '../glossary/link.ts'
-import type { Offers } from '../hooks/offers.ts'
 import { goTo } from '../hooks/useRoute.ts'
-import { LONGEST_SPAN_US, SHORTEST_SPAN_US } from '../hooks/view.ts'
 import type { Workspace } from '../hooks/workspace.ts'
+import type { Offers } from '../state/offers.ts'
+import { LONGEST_SPAN_US, SHORTEST_SPAN_US } from '../state/view.ts'
 import { type Action, action } from './action.ts'
 import { boardActions } from './board.ts'
 import { branchKeys } from './branches.ts'

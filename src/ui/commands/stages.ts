@@ -2,8 +2,8 @@
 // key goes on to the next, and each has its command.
 
 import type { Measure } from '../figures/ring/model.ts'
-import { type StageId, stageOf, stagesOf } from '../hooks/view.ts'
 import type { Workspace } from '../hooks/workspace.ts'
+import { type StageId, stageOf, stagesOf } from '../state/view.ts'
 import { type Action, action } from './action.ts'
 
 export const STAGE_TITLES: Readonly<Record<StageId, string>> = {

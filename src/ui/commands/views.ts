@@ -1,7 +1,7 @@
 // Which view comes next on V: tabs of the reasoning column on a wide page, tabs of the phone on a narrow one.
 
-import type { PhoneTab, SideTab } from '../hooks/view.ts'
 import type { Workspace } from '../hooks/workspace.ts'
+import type { PhoneTab, SideTab } from '../state/view.ts'
 
 export const SIDE_TABS: readonly (readonly [SideTab, string])[] = [
   ['story', 'Story'],

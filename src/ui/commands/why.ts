@@ -2,8 +2,8 @@
 
 import type { Asked } from '../../lab/why/why.ts'
 import { isAlong, pastOf } from '../hooks/useChain.ts'
-import type { AskedChain, Selection } from '../hooks/view.ts'
 import type { Workspace } from '../hooks/workspace.ts'
+import type { AskedChain, Selection } from '../state/view.ts'
 import { type Action, action } from './action.ts'
 import { flightName, flightOf } from './names.ts'
 

@@ -4,8 +4,8 @@
 import { useEffect, useState } from 'react'
 import type { FeedLine } from '../../lab/frame.ts'
 import type { LabState } from '../../lab/lab.ts'
+import type { AskedChain } from '../state/view.ts'
 import { usePlaying } from './player.ts'
-import type { AskedChain } from './view.ts'
 import { useLab, useLabPart, useViewPart, useWorkspace } from './workspace.ts'
 
 export interface ShownChain {

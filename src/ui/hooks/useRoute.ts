@@ -4,10 +4,10 @@
 import { useEffect, useState } from 'react'
 import type { Lab } from '../../lab/lab.ts'
 import { type Kept, keptOf } from '../../lab/session/kept.ts'
-import { linkHere, openLink } from './openLink.ts'
+import { linkHere, openLink } from '../state/openLink.ts'
+import { writeView } from '../state/viewParts.ts'
 import { usePlaying } from './player.ts'
 import { fillShelves } from './useShelves.ts'
-import { writeView } from './viewParts.ts'
 import { useLab, useView, type Workspace } from './workspace.ts'
 
 export type Route =

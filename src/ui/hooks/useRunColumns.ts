@@ -3,7 +3,7 @@
 
 import { useEffect, useState } from 'react'
 import type { RunColumns } from '../../lab/diagram/columns.ts'
-import { fillColumns, keptColumns } from './runColumns.ts'
+import { fillColumns, keptColumns } from '../state/runColumns.ts'
 import { useLab, useWorkspace } from './workspace.ts'
 
 export interface ShownColumns {

@@ -3,12 +3,12 @@
 import { createContext, use, useSyncExternalStore } from 'react'
 import type { GallerySection, Lab, LabState } from '../../lab/lab.ts'
 import type { WorkerWire } from '../../lab/remote/wire.ts'
-import { NO_OFFERS, type Offers } from './offers.ts'
+import { NO_OFFERS, type Offers } from '../state/offers.ts'
+import { createPrefs, type Prefs } from '../state/prefs.ts'
+import { shownOf } from '../state/shown.ts'
+import { createView, type View } from '../state/view.ts'
 import { createPlayer, type Player } from './player.ts'
-import { createPrefs, type Prefs } from './prefs.ts'
-import { shownOf } from './shown.ts'
 import { createStore, type Store, useStore } from './store.ts'
-import { createView, type View } from './view.ts'
 
 export interface Workspace {
   readonly lab: Lab

@@ -9,8 +9,8 @@ import type { CellPicture, TablePicture } from '../../sim/tablePicture.ts'
 import { keyWord } from '../figures/logTable/logTable.ts'
 import { heldWords } from '../figures/stage/words.ts'
 import { thingKey } from '../figures/thing.ts'
-import type { Selection } from '../hooks/view.ts'
 import { useLab, useView, useWorkspace } from '../hooks/workspace.ts'
+import type { Selection } from '../state/view.ts'
 import { clock, count } from './words.ts'
 
 interface Branch {

@@ -4,10 +4,10 @@ import { Tab, TabList, TabPanel, Tabs } from 'react-aria-components'
 import { useWriting } from '../author/writing.ts'
 import { SIDE_TABS } from '../commands/views.ts'
 import { later } from '../hooks/later.ts'
-import type { SideTab } from '../hooks/view.ts'
 import { useLabPart, useViewPart, useWorkspace } from '../hooks/workspace.ts'
 import { Boundary } from '../shell/Boundary.tsx'
 import { WhenLoaded } from '../shell/WhenLoaded.tsx'
+import type { SideTab } from '../state/view.ts'
 import { Story } from './Story.tsx'
 
 const StoryEditor = later(() => import('../author/StoryEditor.tsx').then((m) => ({ default: m.StoryEditor })))

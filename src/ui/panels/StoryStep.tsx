@@ -6,10 +6,10 @@ import { WriteButton } from '../author/WriteButton.tsx'
 import { goOn } from '../commands/playing.ts'
 import { later } from '../hooks/later.ts'
 import { isAsked } from '../hooks/player.ts'
-import { isAtOpening, isOver, isSummedUp } from '../hooks/storyEnd.ts'
 import { useLab, useView, useWorkspace } from '../hooks/workspace.ts'
 import { Sentence } from '../shell/Narration.tsx'
 import { WhenLoaded } from '../shell/WhenLoaded.tsx'
+import { isAtOpening, isOver, isSummedUp } from '../state/storyEnd.ts'
 import { ContrastButton } from './ContrastButton.tsx'
 
 const Compared = later(() => import('./Compared.tsx').then((m) => ({ default: m.Compared })))

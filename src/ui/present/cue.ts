@@ -2,11 +2,11 @@
 // and the answer has one only at the end of the story.
 
 import type { LabState } from '../../lab/lab.ts'
-import type { Theme } from '../hooks/prefs.ts'
-import { isSummedUp } from '../hooks/storyEnd.ts'
-import type { View } from '../hooks/view.ts'
 import type { Workspace } from '../hooks/workspace.ts'
 import { placeText, running } from '../setList/running.ts'
+import type { Theme } from '../state/prefs.ts'
+import { isSummedUp } from '../state/storyEnd.ts'
+import type { View } from '../state/view.ts'
 
 export interface Cue {
   /** The audience's version of the run. */

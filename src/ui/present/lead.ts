@@ -1,9 +1,9 @@
 // The speaker's end of a talk: sends a cue whenever something changes, and carries out what the audience's window asks.
 
-import { opened } from '../hooks/openLink.ts'
 import type { Workspace } from '../hooks/workspace.ts'
 import { running } from '../setList/running.ts'
 import { contentOf } from '../shelf/content.ts'
+import { opened } from '../state/openLink.ts'
 import { cueOf } from './cue.ts'
 import { HELLO_MS, listen, post } from './messages.ts'
 import { move } from './moves.ts'

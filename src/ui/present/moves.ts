@@ -3,9 +3,9 @@
 
 import { NEXT } from '../../lab/words/next.ts'
 import { isAsked } from '../hooks/player.ts'
-import { isOver, isSummedUp } from '../hooks/storyEnd.ts'
 import type { Workspace } from '../hooks/workspace.ts'
 import { running, turnTo } from '../setList/running.ts'
+import { isOver, isSummedUp } from '../state/storyEnd.ts'
 import type { Move } from './messages.ts'
 
 let latest: Promise<unknown> = Promise.resolve()

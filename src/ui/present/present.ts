@@ -2,8 +2,8 @@
 // because browsers open a window only in the same moment as the click.
 
 import { createStore } from '../hooks/store.ts'
-import { OPENING_VIEW } from '../hooks/view.ts'
 import type { Workspace } from '../hooks/workspace.ts'
+import { OPENING_VIEW } from '../state/view.ts'
 import type { Timer } from './timer.ts'
 
 export interface Talk {

@@ -3,10 +3,10 @@
 
 import type { LabState } from '../../lab/lab.ts'
 import type { Kept } from '../../lab/session/kept.ts'
-import { opened, openLink } from '../hooks/openLink.ts'
 import { writeAddress } from '../hooks/useRoute.ts'
 import type { Workspace } from '../hooks/workspace.ts'
 import { speaking } from '../present/present.ts'
+import { opened, openLink } from '../state/openLink.ts'
 import { running } from './running.ts'
 import { answerIn, type SetList, writeSetList } from './setList.ts'
 

@@ -2,8 +2,8 @@
 
 import { waysToBoard } from '../commands/board.ts'
 import { later } from '../hooks/later.ts'
-import { isBuilding } from '../hooks/view.ts'
 import { useLabPart, useViewPart, useWorkspace } from '../hooks/workspace.ts'
+import { isBuilding } from '../state/view.ts'
 import { Boundary } from './Boundary.tsx'
 import { WhenLoaded } from './WhenLoaded.tsx'
 

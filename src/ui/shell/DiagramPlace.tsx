@@ -2,8 +2,8 @@
 
 import { openDiagram } from '../commands/diagram.ts'
 import { later } from '../hooks/later.ts'
-import { isDiagramOpen } from '../hooks/view.ts'
 import { useLabPart, useViewPart, useWorkspace } from '../hooks/workspace.ts'
+import { isDiagramOpen } from '../state/view.ts'
 import { Boundary } from './Boundary.tsx'
 import { Enlarge } from './icons.tsx'
 import { WhenLoaded } from './WhenLoaded.tsx'

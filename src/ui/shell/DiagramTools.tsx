@@ -26,9 +26,9 @@ import { converted } from '../figures/diagram/moves.ts'
 import { Plate } from '../figures/glyphs/Plate.tsx'
 import { PLATE_WORDS, plateSize } from '../figures/glyphs/plate.ts'
 import { useSizes } from '../figures/shared/sizes.ts'
-import type { DiagramSettings } from '../hooks/view.ts'
 import { useLab, useView, useWorkspace } from '../hooks/workspace.ts'
 import { count } from '../panels/words.ts'
+import type { DiagramSettings } from '../state/view.ts'
 
 const MARK_NAMES: Readonly<Record<Mark, string>> = {
   request: 'Requests',

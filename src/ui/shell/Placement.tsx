@@ -11,11 +11,11 @@ import { Ruler } from '../figures/ring/Ruler.tsx'
 import { useLook } from '../figures/shared/look.ts'
 import { isCurtained } from '../hooks/player.ts'
 import { type Shape, useShape } from '../hooks/useShape.ts'
-import type { StageId } from '../hooks/view.ts'
 import { useLab, useView, useWorkspace } from '../hooks/workspace.ts'
 import { PlacementNumbers } from '../panels/PlacementNumbers.tsx'
 import { PlacementTable } from '../panels/PlacementTable.tsx'
 import { Schemes } from '../panels/Schemes.tsx'
+import type { StageId } from '../state/view.ts'
 import { StageSwitch } from './StageSwitch.tsx'
 
 type FigureId = Exclude<StageId, 'cluster' | 'transactions' | 'flow'>

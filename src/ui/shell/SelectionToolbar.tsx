@@ -6,8 +6,8 @@ import { actionsOn } from '../commands/faults.ts'
 import { printed } from '../commands/keys.ts'
 import { ActionsButton } from '../commands/Menus.tsx'
 import { usePlaying } from '../hooks/player.ts'
-import type { Selection } from '../hooks/view.ts'
 import { useLab, useOffers, useWorkspace } from '../hooks/workspace.ts'
+import type { Selection } from '../state/view.ts'
 
 export function SelectionToolbar({ selection }: { selection: Selection }) {
   const workspace = useWorkspace()

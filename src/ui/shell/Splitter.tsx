@@ -3,8 +3,8 @@
 
 import { type KeyboardEvent, type PointerEvent, useRef } from 'react'
 import { askedSize, resize } from '../commands/layouts.ts'
-import { type Grows, type Range, type SplitId, sizeAfterDrag, sizeAfterKey, within } from '../hooks/layout.ts'
 import { useWorkspace } from '../hooks/workspace.ts'
+import { type Grows, type Range, type SplitId, sizeAfterDrag, sizeAfterKey, within } from '../state/layout.ts'
 
 interface Props {
   /** What it resizes: "Width of the reasons". */

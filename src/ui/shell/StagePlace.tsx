@@ -2,8 +2,8 @@
 // figures are loaded apart.
 
 import { later } from '../hooks/later.ts'
-import { isPlacement, type StageId, stageOf, stagesOf } from '../hooks/view.ts'
 import { useLabPart, useViewPart } from '../hooks/workspace.ts'
+import { isPlacement, type StageId, stageOf, stagesOf } from '../state/view.ts'
 import { Boundary } from './Boundary.tsx'
 import { Clusters } from './Figures.tsx'
 import { WhenLoaded } from './WhenLoaded.tsx'

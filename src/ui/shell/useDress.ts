@@ -2,8 +2,8 @@
 // person chose one. Gone again with the page that asked for them.
 
 import { useLayoutEffect } from 'react'
-import type { LayoutId } from '../hooks/layout.ts'
 import { useLabPart } from '../hooks/workspace.ts'
+import type { LayoutId } from '../state/layout.ts'
 
 /** More servers than this have low rows in a low window. */
 const FEW = 6

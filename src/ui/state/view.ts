@@ -6,8 +6,8 @@ import type { Link } from '../../sim/engineTypes.ts'
 import type { Mark } from '../../sim/picture.ts'
 import type { Measure } from '../figures/ring/model.ts'
 import type { Thing } from '../figures/thing.ts'
+import { createStore, type Store } from '../hooks/store.ts'
 import type { LayoutId } from './layout.ts'
-import { createStore, type Store } from './store.ts'
 
 /** What is selected: the same things that can be pointed at on the stage. */
 export type Selection = Thing
