@@ -38,7 +38,7 @@ import '../panels/lists.css'
 import '../panels/why.css'
 import '../commands/commands.css'
 
-const Gallery = later(() => import('./Gallery.tsx').then((m) => ({ default: m.Gallery })))
+const Gallery = later(() => import('../gallery/Gallery.tsx').then((m) => ({ default: m.Gallery })))
 const Glossary = later(() => import('../glossary/Glossary.tsx').then((m) => ({ default: m.Glossary })))
 const AudiencePage = later(() =>
   import('../present/AudiencePage.tsx').then((m) => ({ default: m.AudiencePage })),

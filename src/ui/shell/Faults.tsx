@@ -5,9 +5,9 @@ import { openImpact } from '../commands/impact.ts'
 import { printed } from '../commands/keys.ts'
 import { ActionsButton } from '../commands/Menus.tsx'
 import { useLab, useLabPart, useOffers, useWorkspace } from '../hooks/workspace.ts'
-import { BoardButton } from './BoardPlace.tsx'
 import { ChevronDown, X } from './icons.tsx'
 import { SeenBar } from './SeenBar.tsx'
+import { BoardButton } from './stage/BoardPlace.tsx'
 
 export function Faults() {
   const workspace = useWorkspace()

@@ -6,11 +6,11 @@ import { useStore } from '../hooks/store.ts'
 import { useShape } from '../hooks/useShape.ts'
 import { useLabPart, useViewPart } from '../hooks/workspace.ts'
 import { speaking } from '../present/present.ts'
+import { WideLab } from './layouts/WideLab.tsx'
 import { WhenLoaded } from './WhenLoaded.tsx'
-import { WideLab } from './WideLab.tsx'
 
-const NarrowLab = later(() => import('./NarrowLab.tsx').then((m) => ({ default: m.NarrowLab })))
-const PhoneLab = later(() => import('./PhoneLab.tsx').then((m) => ({ default: m.PhoneLab })))
+const NarrowLab = later(() => import('./layouts/NarrowLab.tsx').then((m) => ({ default: m.NarrowLab })))
+const PhoneLab = later(() => import('./layouts/PhoneLab.tsx').then((m) => ({ default: m.PhoneLab })))
 const SpeakerPage = later(() =>
   import('../present/SpeakerPage.tsx').then((m) => ({ default: m.SpeakerPage })),
 )
@@ -21,7 +21,7 @@ const LABS = { wide: WideLab, narrow: NarrowLab, phone: PhoneLab }
 export function usePhoneLabAhead(): void {
   const isPhone = useShape() === 'phone'
   useEffect(() => {
-    if (isPhone) import('./PhoneLab.tsx').catch(() => {})
+    if (isPhone) import('./layouts/PhoneLab.tsx').catch(() => {})
   }, [isPhone])
 }
 

@@ -1,12 +1,12 @@
 // Where the space-time diagram goes when it is open, and the button that opens it. The diagram itself is loaded apart.
 
-import { openDiagram } from '../commands/diagram.ts'
-import { later } from '../hooks/later.ts'
-import { useLabPart, useViewPart, useWorkspace } from '../hooks/workspace.ts'
-import { isDiagramOpen } from '../state/view.ts'
-import { Boundary } from './Boundary.tsx'
-import { Enlarge } from './icons.tsx'
-import { WhenLoaded } from './WhenLoaded.tsx'
+import { openDiagram } from '../../commands/diagram.ts'
+import { later } from '../../hooks/later.ts'
+import { useLabPart, useViewPart, useWorkspace } from '../../hooks/workspace.ts'
+import { isDiagramOpen } from '../../state/view.ts'
+import { Boundary } from '../Boundary.tsx'
+import { Enlarge } from '../icons.tsx'
+import { WhenLoaded } from '../WhenLoaded.tsx'
 
 const DiagramView = later(() => import('./DiagramView.tsx').then((m) => ({ default: m.DiagramView })))
 const DiagramSheet = later(() => import('./DiagramSheet.tsx').then((m) => ({ default: m.DiagramSheet })))

@@ -1,13 +1,13 @@
 // Where the board stands while a cluster is built, and the buttons that lead there. The board is loaded apart.
 
-import { waysToBoard } from '../commands/board.ts'
-import { later } from '../hooks/later.ts'
-import { useLabPart, useViewPart, useWorkspace } from '../hooks/workspace.ts'
-import { isBuilding } from '../state/view.ts'
-import { Boundary } from './Boundary.tsx'
-import { WhenLoaded } from './WhenLoaded.tsx'
+import { waysToBoard } from '../../commands/board.ts'
+import { later } from '../../hooks/later.ts'
+import { useLabPart, useViewPart, useWorkspace } from '../../hooks/workspace.ts'
+import { isBuilding } from '../../state/view.ts'
+import { Boundary } from '../Boundary.tsx'
+import { WhenLoaded } from '../WhenLoaded.tsx'
 
-const Whiteboard = later(() => import('../board/Whiteboard.tsx').then((m) => ({ default: m.Whiteboard })))
+const Whiteboard = later(() => import('../../board/Whiteboard.tsx').then((m) => ({ default: m.Whiteboard })))
 
 export function useBuilding(): boolean {
   const isBoardOpen = useViewPart((view) => view.isBoardOpen)

@@ -1,11 +1,11 @@
 // The space-time diagram on a phone: all of the screen, with the sentence of the moment under it.
 
 import { Dialog, Modal, ModalOverlay } from 'react-aria-components'
-import { closeDiagram } from '../commands/diagram.ts'
-import { useWorkspace } from '../hooks/workspace.ts'
-import { Boundary } from './Boundary.tsx'
+import { closeDiagram } from '../../commands/diagram.ts'
+import { useWorkspace } from '../../hooks/workspace.ts'
+import { Boundary } from '../Boundary.tsx'
+import { Sentence } from '../Narration.tsx'
 import { DiagramView } from './DiagramView.tsx'
-import { Sentence } from './Narration.tsx'
 
 export function DiagramSheet() {
   const workspace = useWorkspace()

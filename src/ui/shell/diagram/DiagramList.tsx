@@ -1,12 +1,12 @@
 // What the diagram shows, in words: all of its events in order. The line that keys have come to is lit in the picture,
 // and Enter moves the playhead there. It stands beside the picture when asked for, or as long as it has the focus.
 
-import { ask } from '../commands/why.ts'
-import type { Pointed } from '../figures/diagram/Diagram.tsx'
-import { useFeed } from '../hooks/useFeed.ts'
-import { useLab, useWorkspace } from '../hooks/workspace.ts'
-import { EventList } from '../panels/EventList.tsx'
-import { count } from '../panels/words.ts'
+import { ask } from '../../commands/why.ts'
+import type { Pointed } from '../../figures/diagram/Diagram.tsx'
+import { useFeed } from '../../hooks/useFeed.ts'
+import { useLab, useWorkspace } from '../../hooks/workspace.ts'
+import { EventList } from '../../panels/EventList.tsx'
+import { count } from '../../panels/words.ts'
 
 interface Props {
   /** Events that may be known. */

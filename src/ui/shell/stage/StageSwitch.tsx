@@ -1,8 +1,8 @@
 // Which figure stands on the stage, in its corner.
 
-import { STAGE_TITLES, showStage } from '../commands/stages.ts'
-import { useLabPart, useWorkspace } from '../hooks/workspace.ts'
-import { stagesOf } from '../state/view.ts'
+import { STAGE_TITLES, showStage } from '../../commands/stages.ts'
+import { useLabPart, useWorkspace } from '../../hooks/workspace.ts'
+import { stagesOf } from '../../state/view.ts'
 import { useStage } from './StagePlace.tsx'
 import './placement.css'
 

@@ -1,8 +1,8 @@
 // How transactions stand, over the lab's state: of this run, or of the two that are compared.
 
-import { useShape } from '../hooks/useShape.ts'
-import { useLab } from '../hooks/workspace.ts'
-import { Transactions } from '../panels/Transactions.tsx'
+import { useShape } from '../../hooks/useShape.ts'
+import { useLab } from '../../hooks/workspace.ts'
+import { Transactions } from '../../panels/Transactions.tsx'
 import { StageSwitch } from './StageSwitch.tsx'
 import './transactions.css'
 

@@ -1,10 +1,10 @@
 // Under the stage: what its symbols mean, and what can be done to the selection, and how the past below it is shown.
 
 import type { ReactNode } from 'react'
-import { arc } from '../figures/glyphs/paths.ts'
-import { useLabPart, useViewPart } from '../hooks/workspace.ts'
+import { arc } from '../../figures/glyphs/paths.ts'
+import { useLabPart, useViewPart } from '../../hooks/workspace.ts'
+import { SelectionTools } from '../SelectionTools.tsx'
 import { BoardButton } from './BoardPlace.tsx'
-import { SelectionTools } from './SelectionTools.tsx'
 import { useStage } from './StagePlace.tsx'
 
 export function StageFoot({ children }: { readonly children?: ReactNode }) {

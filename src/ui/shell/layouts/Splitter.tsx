@@ -2,9 +2,16 @@
 // dragging; Enter or two clicks give the size back to the page.
 
 import { type KeyboardEvent, type PointerEvent, useRef } from 'react'
-import { askedSize, resize } from '../commands/layouts.ts'
-import { useWorkspace } from '../hooks/workspace.ts'
-import { type Grows, type Range, type SplitId, sizeAfterDrag, sizeAfterKey, within } from '../state/layout.ts'
+import { askedSize, resize } from '../../commands/layouts.ts'
+import { useWorkspace } from '../../hooks/workspace.ts'
+import {
+  type Grows,
+  type Range,
+  type SplitId,
+  sizeAfterDrag,
+  sizeAfterKey,
+  within,
+} from '../../state/layout.ts'
 
 interface Props {
   /** What it resizes: "Width of the reasons". */

@@ -1,12 +1,12 @@
 // The stage: the cluster or, by what a run is about, another figure of it, with the switch between them in its corner. The
 // figures are loaded apart.
 
-import { later } from '../hooks/later.ts'
-import { useLabPart, useViewPart } from '../hooks/workspace.ts'
-import { isPlacement, type StageId, stageOf, stagesOf } from '../state/view.ts'
-import { Boundary } from './Boundary.tsx'
-import { Clusters } from './Figures.tsx'
-import { WhenLoaded } from './WhenLoaded.tsx'
+import { later } from '../../hooks/later.ts'
+import { useLabPart, useViewPart } from '../../hooks/workspace.ts'
+import { isPlacement, type StageId, stageOf, stagesOf } from '../../state/view.ts'
+import { Boundary } from '../Boundary.tsx'
+import { Clusters } from '../Figures.tsx'
+import { WhenLoaded } from '../WhenLoaded.tsx'
 
 const Placement = later(() => import('./Placement.tsx').then((m) => ({ default: m.Placement })))
 const TransactionsPlace = later(() =>

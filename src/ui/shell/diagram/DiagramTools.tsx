@@ -16,19 +16,19 @@ import {
   ToggleButtonGroup,
   Toolbar,
 } from 'react-aria-components'
-import { HEARTBEAT, MARKS } from '../../lab/diagram/part.ts'
-import type { Mark } from '../../sim/picture.ts'
-import { closeDiagram, diagramSaveActions } from '../commands/diagram.ts'
-import { ActionsButton } from '../commands/Menus.tsx'
-import type { DiagramHandle } from '../figures/diagram/Diagram.tsx'
-import type { Model } from '../figures/diagram/model.ts'
-import { converted } from '../figures/diagram/moves.ts'
-import { Plate } from '../figures/glyphs/Plate.tsx'
-import { PLATE_WORDS, plateSize } from '../figures/glyphs/plate.ts'
-import { useSizes } from '../figures/shared/sizes.ts'
-import { useLab, useView, useWorkspace } from '../hooks/workspace.ts'
-import { count } from '../panels/words.ts'
-import type { DiagramSettings } from '../state/view.ts'
+import { HEARTBEAT, MARKS } from '../../../lab/diagram/part.ts'
+import type { Mark } from '../../../sim/picture.ts'
+import { closeDiagram, diagramSaveActions } from '../../commands/diagram.ts'
+import { ActionsButton } from '../../commands/Menus.tsx'
+import type { DiagramHandle } from '../../figures/diagram/Diagram.tsx'
+import type { Model } from '../../figures/diagram/model.ts'
+import { converted } from '../../figures/diagram/moves.ts'
+import { Plate } from '../../figures/glyphs/Plate.tsx'
+import { PLATE_WORDS, plateSize } from '../../figures/glyphs/plate.ts'
+import { useSizes } from '../../figures/shared/sizes.ts'
+import { useLab, useView, useWorkspace } from '../../hooks/workspace.ts'
+import { count } from '../../panels/words.ts'
+import type { DiagramSettings } from '../../state/view.ts'
 
 const MARK_NAMES: Readonly<Record<Mark, string>> = {
   request: 'Requests',

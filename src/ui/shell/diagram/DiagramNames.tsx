@@ -1,8 +1,8 @@
 // The names at the left of their lanes: pressing one selects it, as on the stage.
 
 import type { CSSProperties } from 'react'
-import type { DiagramGeometry } from '../figures/diagram/geometry.ts'
-import { useView, useWorkspace } from '../hooks/workspace.ts'
+import type { DiagramGeometry } from '../../figures/diagram/geometry.ts'
+import { useView, useWorkspace } from '../../hooks/workspace.ts'
 
 /** As high as a name needs, or as a thumb does, where lanes are that far apart. */
 const MOST_PX = matchMedia('(pointer: coarse)').matches ? 44 : 28

@@ -1,13 +1,13 @@
 // What happened in the event that is pointed at, beside it. The same words are in the list, where they can be heard.
 
 import { type CSSProperties, useEffect, useState } from 'react'
-import type { FeedLine } from '../../lab/frame.ts'
-import type { Pointed } from '../figures/diagram/Diagram.tsx'
-import { pointOf } from '../figures/diagram/drawOverlay.ts'
-import type { DiagramGeometry } from '../figures/diagram/geometry.ts'
-import type { Model } from '../figures/diagram/model.ts'
-import { useWorkspace } from '../hooks/workspace.ts'
-import { clock, count } from '../panels/words.ts'
+import type { FeedLine } from '../../../lab/frame.ts'
+import type { Pointed } from '../../figures/diagram/Diagram.tsx'
+import { pointOf } from '../../figures/diagram/drawOverlay.ts'
+import type { DiagramGeometry } from '../../figures/diagram/geometry.ts'
+import type { Model } from '../../figures/diagram/model.ts'
+import { useWorkspace } from '../../hooks/workspace.ts'
+import { clock, count } from '../../panels/words.ts'
 
 /** Pointing at many events on the way to one asks for none of them. */
 const WAIT_MS = 60
