@@ -4,7 +4,7 @@
 import { SIMS } from '../app/registry.ts'
 import { createWorld } from '../engine/world.ts'
 import { scenarioOf } from '../sim/document.ts'
-import { partingWords } from '../sim/marks.ts'
+import { partingWords } from '../sim/links/marks.ts'
 import { printReport, reportOf } from './report.ts'
 import { documentFrom, nameFor, runToPlayhead, specOf, withChanges } from './source.ts'
 

@@ -13,8 +13,8 @@ import {
   stockDocument,
   stockPlaceOf,
 } from '../sim/document.ts'
-import { readRun } from '../sim/link.ts'
-import { markedAt, markOf } from '../sim/marks.ts'
+import { readRun } from '../sim/links/link.ts'
+import { markedAt, markOf } from '../sim/links/marks.ts'
 import { quoted } from '../sim/result.ts'
 import { BadInput } from './badInput.ts'
 import { changesFrom, placeNamed, seedFrom } from './choices.ts'

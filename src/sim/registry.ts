@@ -1,7 +1,7 @@
 // The systems there are, each fetched when a run first needs it: who came for one need not wait for the others.
 
 import type { Sim } from './define.ts'
-import { asWritten } from './pasted.ts'
+import { asWritten } from './links/pasted.ts'
 
 export interface Registry {
   /** What reading this text needs: the system it names, or, where it names an unknown one, all, to say what there is. */

@@ -6,7 +6,7 @@ import type { Distribution } from '../engine/distribution.ts'
 import type { Command, Intervention } from '../engine/intervention.ts'
 import type { Json } from '../engine/json.ts'
 import type { Order, Plan } from '../engine/process.ts'
-import { MOST_MARKS } from './marks.ts'
+import { MOST_MARKS } from './links/marks.ts'
 
 /** No run is simulated further than ten minutes: a mangled time must not run for an hour. */
 export const LONGEST_US = 600_000_000

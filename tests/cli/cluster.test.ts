@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
 import { runNamed } from '../../src/cli/source.ts'
-import { writeFile } from '../../src/sim/link.ts'
+import { writeFile } from '../../src/sim/links/link.ts'
 import { netsplit } from './netsplit.ts'
 
 const LINE = 'eu[n1 + c1] -40ms- us[n*3]'

@@ -4,8 +4,8 @@ import { readFileSync } from 'node:fs'
 import { OPTIONS, type OptionSpec } from '../../sims/load/text/options.ts'
 import { switchesOf } from '../../src/lab/frame/cards.ts'
 import type { Sim } from '../../src/sim/define.ts'
+import { switchLink } from '../../src/sim/links/stockLink.ts'
 import { writePhrase } from '../../src/sim/phrase.ts'
-import { switchLink } from '../../src/sim/stockLink.ts'
 
 export function scenariosPage(sims: readonly Sim[]): string {
   const sections = sims.map(({ title, id, scenarios }) => {

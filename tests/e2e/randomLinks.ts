@@ -5,8 +5,8 @@ import { SIMS } from '../../src/app/registry.ts'
 import { LATEST_DICE } from '../../src/engine/dice.ts'
 import { createLocalLab } from '../../src/lab/remote/local.ts'
 import { chaos } from '../../src/sim/chaos.ts'
+import { stockLink } from '../../src/sim/links/stockLink.ts'
 import type { Scenario } from '../../src/sim/scenario.ts'
-import { stockLink } from '../../src/sim/stockLink.ts'
 import { dice } from './mangled.ts'
 
 const TABS = ['feed', 'node', 'rules', 'outline']

@@ -4,8 +4,8 @@ import { SIMS } from '../../src/app/registry.ts'
 import type { Command } from '../../src/engine/intervention.ts'
 import { chaos } from '../../src/sim/chaos.ts'
 import { readDocument, stockDocument } from '../../src/sim/document.ts'
-import { writeLink } from '../../src/sim/link.ts'
-import { handId } from '../../src/sim/pack.ts'
+import { writeLink } from '../../src/sim/links/link.ts'
+import { handId } from '../../src/sim/links/pack.ts'
 import { place } from './documents.ts'
 
 const servers = ['n1', 'n2', 'n3']

@@ -3,8 +3,8 @@ import fc from 'fast-check'
 import type { DiceVersion } from '../../src/engine/dice.ts'
 import { type RunDocument, stockDocument, withoutPlayhead } from '../../src/sim/document.ts'
 import type { Command, Distribution, Intervention, Link, Links } from '../../src/sim/engineTypes.ts'
-import type { Family, Relative } from '../../src/sim/family.ts'
-import { handId } from '../../src/sim/pack.ts'
+import type { Family, Relative } from '../../src/sim/links/family.ts'
+import { handId } from '../../src/sim/links/pack.ts'
 import { ping, pingSim } from '../lab/pingSim.ts'
 
 export const place = { sim: pingSim, scenario: ping }

@@ -5,10 +5,10 @@ import { readFileSync } from 'node:fs'
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { SIMS } from '../../src/app/registry.ts'
-import { readRun, writeFile, writeLink } from '../../src/sim/link.ts'
-import { asWritten } from '../../src/sim/pasted.ts'
+import { readRun, writeFile, writeLink } from '../../src/sim/links/link.ts'
+import { asWritten } from '../../src/sim/links/pasted.ts'
+import { seenIn } from '../../src/sim/links/see.ts'
 import { registryOf } from '../../src/sim/registry.ts'
-import { seenIn } from '../../src/sim/see.ts'
 import { document, place } from './documents.ts'
 
 const FORMS = new Map(

@@ -3,7 +3,7 @@
 import fc from 'fast-check'
 import { beforeAll, describe, expect, test } from 'vitest'
 import type { LabState } from '../../src/lab/lab.ts'
-import { seenIn } from '../../src/sim/see.ts'
+import { seenIn } from '../../src/sim/links/see.ts'
 import { BARS } from '../../src/ui/commands/stages.ts'
 import { PHONE_TABS, SIDE_TABS } from '../../src/ui/commands/views.ts'
 import { LAYOUTS } from '../../src/ui/state/layout.ts'

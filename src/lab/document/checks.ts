@@ -3,7 +3,7 @@
 import type { World } from '../../engine/world.ts'
 import { commandProblem, type Place, type RunDocument } from '../../sim/document.ts'
 import type { Command, Intervention } from '../../sim/engineTypes.ts'
-import { handId } from '../../sim/pack.ts'
+import { handId } from '../../sim/links/pack.ts'
 import type { Scenario } from '../../sim/scenario.ts'
 import { complaint, parseIntervention } from '../../sim/schema.ts'
 import { crowdProblem } from '../words/limits.ts'

@@ -2,7 +2,7 @@
 // somebody first practises. It is read off a run once, not at each moment: a step costs nothing more.
 
 import { type Place, type RunDocument, stockDocument, withoutPlayhead } from '../../sim/document.ts'
-import type { LinkReading } from '../../sim/link.ts'
+import type { LinkReading } from '../../sim/links/link.ts'
 import type { GoalPart, Practice } from '../../sim/practice.ts'
 import { isSameJson } from '../../sim/sameJson.ts'
 import type { Story } from '../../sim/scenario.ts'

@@ -3,7 +3,7 @@
 
 import type { Sim } from '../../sim/define.ts'
 import { defaultPlace, type RunDocument, readDocument, scenarioOf } from '../../sim/document.ts'
-import { type LinkReading, readRun } from '../../sim/link.ts'
+import { type LinkReading, readRun } from '../../sim/links/link.ts'
 import type { Registry } from '../../sim/registry.ts'
 import { isSameJson } from '../../sim/sameJson.ts'
 import { scenarioCard, simCard } from '../frame/cards.ts'

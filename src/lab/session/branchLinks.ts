@@ -2,8 +2,8 @@
 // the way back: the branches of a link are planted in the tree, those that are there already are found again.
 
 import { type RunDocument, withoutPlayhead } from '../../sim/document.ts'
-import type { Beside, Family, Relative } from '../../sim/family.ts'
-import type { LinkReading } from '../../sim/link.ts'
+import type { Beside, Family, Relative } from '../../sim/links/family.ts'
+import type { LinkReading } from '../../sim/links/link.ts'
 import { isSameJson } from '../../sim/sameJson.ts'
 import type { Scenario } from '../../sim/scenario.ts'
 import { Branches } from './branches.ts'

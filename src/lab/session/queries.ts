@@ -4,7 +4,7 @@
 import type { Sim } from '../../sim/define.ts'
 import { type Place, type RunDocument, withStory } from '../../sim/document.ts'
 import type { LoadPoint } from '../../sim/knee.ts'
-import { writeLink } from '../../sim/link.ts'
+import { writeLink } from '../../sim/links/link.ts'
 import { type OwnQuestion, withoutNotes } from '../../sim/ownStory.ts'
 import type { PlacingAsk, PlacingPicture } from '../../sim/placing.ts'
 import type { WhyNotQuestion } from '../../sim/question.ts'

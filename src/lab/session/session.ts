@@ -10,7 +10,7 @@ import {
   withoutPlayhead,
 } from '../../sim/document.ts'
 import type { Command, Intervention } from '../../sim/engineTypes.ts'
-import type { LinkReading } from '../../sim/link.ts'
+import type { LinkReading } from '../../sim/links/link.ts'
 import { type OwnStory, readStory } from '../../sim/ownStory.ts'
 import { isSameJson } from '../../sim/sameJson.ts'
 import { deedsHere, problemWithAll, problemWithStart, type StartChange } from '../document/checks.ts'

@@ -2,7 +2,7 @@
 // makes another version of the tree, and undo goes back to the one before.
 
 import type { RunDocument } from '../../sim/document.ts'
-import { MOST_BRANCHES } from '../../sim/family.ts'
+import { MOST_BRANCHES } from '../../sim/links/family.ts'
 import type { OwnStory } from '../../sim/ownStory.ts'
 import type { Playhead } from '../timeline/seek.ts'
 

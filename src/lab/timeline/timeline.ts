@@ -8,7 +8,7 @@ import type { Snapshot } from '../../engine/snapshot.ts'
 import { Trace } from '../../engine/trace.ts'
 import { createWorld, type World, type WorldSpec } from '../../engine/world.ts'
 import type { Sim } from '../../sim/define.ts'
-import { markedAt } from '../../sim/marks.ts'
+import { markedAt } from '../../sim/links/marks.ts'
 import { type Mark, spacing, thinned } from './checkpoints.ts'
 import { Sampled } from './sampled.ts'
 

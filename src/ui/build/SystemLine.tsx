@@ -3,7 +3,7 @@
 
 import { type FormEvent, useEffect, useRef, useState } from 'react'
 import type { LineProblem } from '../../lab/lab.ts'
-import { ownLink } from '../../sim/stockLink.ts'
+import { ownLink } from '../../sim/links/stockLink.ts'
 import { goTo } from '../hooks/useRoute.ts'
 import { useLabPart, useWorkspace } from '../hooks/workspace.ts'
 import './build.css'

@@ -1,7 +1,7 @@
 // The ways to the board. Its own commands are loaded with it, and it lends them to the registry while it is open.
 
 import type { LabState } from '../../lab/lab.ts'
-import { ownLink } from '../../sim/stockLink.ts'
+import { ownLink } from '../../sim/links/stockLink.ts'
 import { goTo } from '../hooks/useRoute.ts'
 import type { Workspace } from '../hooks/workspace.ts'
 import { speaking } from '../present/present.ts'

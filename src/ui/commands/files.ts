@@ -2,7 +2,7 @@
 // read by the lab, which says in a sentence what is wrong with it.
 
 import { FORMAT_TITLES, FORMATS, type Format } from '../../lab/export/format.ts'
-import { fileText } from '../../sim/fileText.ts'
+import { fileText } from '../../sim/links/fileText.ts'
 import { goToLab } from '../hooks/useRoute.ts'
 import type { Workspace } from '../hooks/workspace.ts'
 import { linkHere, openLink } from '../state/openLink.ts'

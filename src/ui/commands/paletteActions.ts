@@ -1,6 +1,6 @@
 // Commands that only the palette lists. They have no keys, so they are loaded with it.
 
-import { stockLink } from '../../sim/stockLink.ts'
+import { stockLink } from '../../sim/links/stockLink.ts'
 import { isCurtained } from '../hooks/player.ts'
 import { goTo } from '../hooks/useRoute.ts'
 import type { Workspace } from '../hooks/workspace.ts'

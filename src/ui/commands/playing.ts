@@ -1,6 +1,6 @@
 // Commands that move the playhead, and the sentences that go with them.
 
-import { stockLink } from '../../sim/stockLink.ts'
+import { stockLink } from '../../sim/links/stockLink.ts'
 import { RATES } from '../hooks/player.ts'
 import type { Workspace } from '../hooks/workspace.ts'
 import { running, turnTo } from '../setList/running.ts'

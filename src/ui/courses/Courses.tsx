@@ -1,7 +1,7 @@
 // The courses in the gallery: one line each, with how far one is. An open one shows its stories, by their questions.
 
 import { useState } from 'react'
-import { stockLink } from '../../sim/stockLink.ts'
+import { stockLink } from '../../sim/links/stockLink.ts'
 import { useStore } from '../hooks/store.ts'
 import { useShownAt } from '../hooks/useShownAt.ts'
 import { KeptLine } from '../progress/KeptLine.tsx'

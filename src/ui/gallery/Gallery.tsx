@@ -4,7 +4,7 @@
 import { Plus } from 'lucide-react'
 import { type ReactNode, useLayoutEffect, useRef, useState } from 'react'
 import type { GallerySection, ScenarioCard } from '../../lab/lab.ts'
-import { stockLink } from '../../sim/stockLink.ts'
+import { stockLink } from '../../sim/links/stockLink.ts'
 import { Courses } from '../courses/Courses.tsx'
 import { courseNamed } from '../courses/course.ts'
 import { COURSES } from '../courses/courses.ts'

@@ -1,7 +1,7 @@
 // The short runs of a system, one for each rule switch, as a compact list: as cards they would bury its stories.
 
 import type { GallerySection } from '../../lab/lab.ts'
-import { stockLink } from '../../sim/stockLink.ts'
+import { stockLink } from '../../sim/links/stockLink.ts'
 import { useStore } from '../hooks/store.ts'
 import { kept } from '../progress/kept.ts'
 import { OutcomeMark } from '../progress/OutcomeMark.tsx'

@@ -1,7 +1,7 @@
 // The glossary: what each term means, by what else it is called, and the stories that show it.
 
 import { useState } from 'react'
-import { stockLink } from '../../sim/stockLink.ts'
+import { stockLink } from '../../sim/links/stockLink.ts'
 import { useShelves } from '../hooks/useShelves.ts'
 import { useShownAt } from '../hooks/useShownAt.ts'
 import { PageBar } from '../shell/Bar.tsx'

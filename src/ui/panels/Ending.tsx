@@ -3,7 +3,7 @@
 
 import { type ReactNode, useEffect, useRef } from 'react'
 import type { LabState } from '../../lab/lab.ts'
-import { stockLink } from '../../sim/stockLink.ts'
+import { stockLink } from '../../sim/links/stockLink.ts'
 import { WriteButton } from '../author/WriteButton.tsx'
 import { uncapitalised } from '../commands/contrast.ts'
 import { COURSES } from '../courses/courses.ts'

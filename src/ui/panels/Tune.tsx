@@ -3,7 +3,7 @@
 
 import { Group, Input, Label, NumberField, Switch } from 'react-aria-components'
 import type { RuleSwitch, SettingSpec } from '../../sim/define.ts'
-import { switchLink } from '../../sim/stockLink.ts'
+import { switchLink } from '../../sim/links/stockLink.ts'
 import { milliseconds } from '../../sim/words.ts'
 import { compareRule, compareSetting } from '../commands/compare.ts'
 import { uncapitalised } from '../commands/contrast.ts'

@@ -1,7 +1,7 @@
 // What this browser remembers of one's progress, and what can be done with it: save, read, erase.
 
 import { useRef, useState } from 'react'
-import { fileText } from '../../sim/fileText.ts'
+import { fileText } from '../../sim/links/fileText.ts'
 import { download } from '../commands/files.ts'
 import { useStore } from '../hooks/store.ts'
 import { useWorkspace } from '../hooks/workspace.ts'

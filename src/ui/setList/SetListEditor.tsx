@@ -2,7 +2,7 @@
 
 import { ArrowDown, ArrowUp, X } from 'lucide-react'
 import { useRef, useState } from 'react'
-import { stockLink } from '../../sim/stockLink.ts'
+import { stockLink } from '../../sim/links/stockLink.ts'
 import { DialogFrame } from '../commands/Frame.tsx'
 import { useStore } from '../hooks/store.ts'
 import { goTo, routeOf } from '../hooks/useRoute.ts'

@@ -2,8 +2,8 @@
 
 import * as v from 'valibot'
 import type { Lab, LabState } from '../../lab/lab.ts'
-import { bytesToText, fromBase64Url, pack, textToBytes, toBase64Url, unpack } from '../../sim/codec.ts'
-import { asWritten } from '../../sim/pasted.ts'
+import { bytesToText, fromBase64Url, pack, textToBytes, toBase64Url, unpack } from '../../sim/links/codec.ts'
+import { asWritten } from '../../sim/links/pasted.ts'
 import { quoted, type Result } from '../../sim/result.ts'
 
 const VERSION = '1'

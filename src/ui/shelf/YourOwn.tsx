@@ -2,7 +2,7 @@
 
 import { Pencil, Plus, X } from 'lucide-react'
 import { useEffect, useRef, useState } from 'react'
-import { stockLink } from '../../sim/stockLink.ts'
+import { stockLink } from '../../sim/links/stockLink.ts'
 import { download, openFileAction } from '../commands/files.ts'
 import { useStore } from '../hooks/store.ts'
 import { useShelves } from '../hooks/useShelves.ts'

@@ -3,8 +3,8 @@
 
 import type { LabState } from '../../lab/lab.ts'
 import type { Kept } from '../../lab/session/kept.ts'
+import { seenIn } from '../../sim/links/see.ts'
 import { oneSentence } from '../../sim/result.ts'
-import { seenIn } from '../../sim/see.ts'
 import { createStore } from '../hooks/store.ts'
 import type { Workspace } from '../hooks/workspace.ts'
 import { OPENING_VIEW } from './view.ts'

@@ -10,7 +10,7 @@ import { sessionWith } from '../../../src/lab/session/sessionWith.ts'
 import { startSettings, worldSpec } from '../../../src/sim/build.ts'
 import { interventionsOf, type RunDocument } from '../../../src/sim/document.ts'
 import type { Command, Intervention } from '../../../src/sim/engineTypes.ts'
-import { readRun, writeFile, writeLink } from '../../../src/sim/link.ts'
+import { readRun, writeFile, writeLink } from '../../../src/sim/links/link.ts'
 import { ping, pingSim } from '../pingSim.ts'
 
 const PLACE = { sim: pingSim, scenario: ping }

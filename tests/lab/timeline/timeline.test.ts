@@ -4,7 +4,7 @@ import { createWorld } from '../../../src/engine/world.ts'
 import { firstChangeUs, Timeline } from '../../../src/lab/timeline/timeline.ts'
 import { startSettings, worldSpec } from '../../../src/sim/build.ts'
 import type { Intervention } from '../../../src/sim/engineTypes.ts'
-import { MOST_MARKS, markedAt } from '../../../src/sim/marks.ts'
+import { MOST_MARKS, markedAt } from '../../../src/sim/links/marks.ts'
 import { busy, ping, pingSim } from '../pingSim.ts'
 
 const specOf = (

@@ -1,7 +1,7 @@
 // The link to a scenario as it stands. Apart from what writes and reads all other links, so that the page can offer a
 // hundred of these before it has loaded that.
 
-import { type DiceVersion, LATEST_DICE } from '../engine/dice.ts'
+import { type DiceVersion, LATEST_DICE } from '../../engine/dice.ts'
 
 /** With another seed than the scenario's, if one is named. */
 export function stockLink(scenario: string, seed: string | null = null, dice: DiceVersion = LATEST_DICE) {

@@ -1,9 +1,9 @@
 // A short spelling of interventions for links: times as differences, fields in a fixed order without their names,
 // links grouped by sender. Unpacking promises nothing: what comes out is judged by the schema like anything else.
 
-import type { CommandKind, Intervention, Link } from '../engine/intervention.ts'
-import type { Json } from '../engine/json.ts'
-import { between, oneWay } from './shapes.ts'
+import type { CommandKind, Intervention, Link } from '../../engine/intervention.ts'
+import type { Json } from '../../engine/json.ts'
+import { between, oneWay } from '../shapes.ts'
 
 /** Fields of each command in the order in which they are packed. Append only: old links count on it. */
 const FIELDS: Readonly<Record<CommandKind, readonly string[]>> & Readonly<Record<string, readonly string[]>> =

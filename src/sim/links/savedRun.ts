@@ -1,9 +1,9 @@
 // The text of a saved run, read. Files that look like one and are something else are told apart, because people have those
 // too: histories, lists of events, settings of other programs.
 
-import type { Sim } from './define.ts'
-import { type Reading, readDocument, unread } from './document.ts'
-import { quoted } from './result.ts'
+import type { Sim } from '../define.ts'
+import { type Reading, readDocument, unread } from '../document.ts'
+import { quoted } from '../result.ts'
 
 /** Whatever it is given, the answer can be run. */
 export function readSavedRun(text: string, sims: readonly Sim[]): Reading {

@@ -1,14 +1,14 @@
 // The runs that travel with the one a link opens: what it came from, by name, and what it is compared with. Each is
 // written as its difference from the run on show, so a branch of a stock run costs a few characters.
 
-import type { Intervention } from '../engine/intervention.ts'
-import type { Json } from '../engine/json.ts'
-import type { Settings } from '../engine/process.ts'
-import type { Sim } from './define.ts'
-import { type RunDocument, readDocument } from './document.ts'
+import type { Intervention } from '../../engine/intervention.ts'
+import type { Json } from '../../engine/json.ts'
+import type { Settings } from '../../engine/process.ts'
+import type { Sim } from '../define.ts'
+import { type RunDocument, readDocument } from '../document.ts'
+import { isSameJson } from '../sameJson.ts'
+import { LONGEST_US } from '../schema.ts'
 import { packInterventions, unpackInterventions } from './pack.ts'
-import { isSameJson } from './sameJson.ts'
-import { LONGEST_US } from './schema.ts'
 
 /** Of a branch; most are named after what was done first on it. */
 const LONGEST_NAME = 200

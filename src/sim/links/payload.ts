@@ -1,12 +1,12 @@
 // The packed part of a link: interventions by hand, edits of the planned ones, the branches beside the run, a story
 // of one's own and a long line, as JSON, deflated, in the characters of a link. What comes out is not judged here.
 
-import type { Json } from '../engine/json.ts'
+import type { Json } from '../../engine/json.ts'
+import type { RunDocument } from '../document.ts'
+import { quoted } from '../result.ts'
 import { bytesToText, fromBase64Url, pack, textToBytes, toBase64Url, unpack } from './codec.ts'
-import type { RunDocument } from './document.ts'
 import { type Family, packFamily } from './family.ts'
 import { packInterventions } from './pack.ts'
-import { quoted } from './result.ts'
 
 interface Payload {
   readonly planned: unknown

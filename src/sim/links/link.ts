@@ -2,9 +2,9 @@
 // readable; interventions by hand and other branches travel in `x`, packed and compressed. Works in browsers and in
 // Node; never throws. Links of every earlier version are read: tests/lab/testdata holds some.
 
-import { type DiceVersion, LATEST_DICE } from '../engine/dice.ts'
-import { readSetting, readTimeUs } from './build.ts'
-import type { Sim } from './define.ts'
+import { type DiceVersion, LATEST_DICE } from '../../engine/dice.ts'
+import { readSetting, readTimeUs } from '../build.ts'
+import type { Sim } from '../define.ts'
 import {
   defaultPlace,
   findPlace,
@@ -18,15 +18,15 @@ import {
   unknownScenario,
   unread,
   withoutPlayhead,
-} from './document.ts'
+} from '../document.ts'
+import { oneSentence, quoted } from '../result.ts'
+import { LONGEST_US } from '../schema.ts'
 import { type Family, unpackFamily } from './family.ts'
 import { readMarks } from './marks.ts'
 import { isPackedBySides, unpackInterventions } from './pack.ts'
 import { asWritten } from './pasted.ts'
 import { ownPartOf, payloadOf, readPayload, writePayload } from './payload.ts'
-import { oneSentence, quoted } from './result.ts'
 import { readSavedRun } from './savedRun.ts'
-import { LONGEST_US } from './schema.ts'
 
 /**
  * What may stand in a link. Version 1 had no `see`, no `w`, and in `x` no branches; until version 3 there were only the

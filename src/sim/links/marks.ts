@@ -1,7 +1,7 @@
 // Marks along a run: how its fingerprint begins after 8, 12, 16, 24, 32 … events. Runs that part have the same marks
 // until they do, so a link written by another version can say from where on it differs.
 
-import { grouped } from './result.ts'
+import { grouped } from '../result.ts'
 
 /** Base64 digits of one mark: of 260,000 different runs, one is taken for the same. */
 const LENGTH = 3
