@@ -72,7 +72,7 @@ export class Session extends SessionQueries {
   async seeAs(node: string | null): Promise<void> {
     const problem = node === null ? null : nodeProblem(this.recording.place.scenario, node)
     if (problem !== null) return this.refuse(problem, String(node))
-    const { LocalView } = await import('../seen/localView.ts')
+    const { LocalView } = await import('../localView/localView.ts')
     this.localView = node === null ? null : await LocalView.of(node, this.recording.place.sim)
     this.shown = null
   }

@@ -1,6 +1,6 @@
 // What a node knows, in words: itself, and of each other node its last message and how long ago that came.
 
-import type { Acquaintance } from '../../lab/seen/picture.ts'
+import type { Acquaintance } from '../../lab/localView/picture.ts'
 import { useLab, useWorkspace } from '../hooks/workspace.ts'
 import { clock } from './words.ts'
 import './knows.css'

@@ -7,12 +7,12 @@ const shown = new WeakMap<LabState, LabState>()
 
 export function shownOf(state: LabState): LabState {
   if (state.seen === null) return state
-  const known = shown.get(state) ?? withEyesOf(state, state.seen)
+  const known = shown.get(state) ?? withLocalView(state, state.seen)
   shown.set(state, known)
   return known
 }
 
-function withEyesOf(state: LabState, seen: NonNullable<LabState['seen']>): LabState {
+function withLocalView(state: LabState, seen: NonNullable<LabState['seen']>): LabState {
   const { frame, run } = state
   return {
     ...state,
