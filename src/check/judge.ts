@@ -1,7 +1,7 @@
 // The one entry: holds a history against a consistency, by its name.
 
 import { fail } from '../engine/assert.ts'
-import { causality, guarantee } from './bySight.ts'
+import { causality, guarantee } from './causalCheckers.ts'
 import { convergence } from './convergence.ts'
 import type { History } from './history.ts'
 import { linearizable, sequential } from './inOrder.ts'
