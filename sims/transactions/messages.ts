@@ -63,7 +63,7 @@ export interface Work {
   /** All others have done their part: it need not be asked to prepare. */
   readonly isLast: boolean
   /** Under Paxos Commit. */
-  readonly council?: Council
+  readonly council?: AcceptorGroup
 }
 
 export interface Worked {
@@ -126,7 +126,7 @@ export interface Inquiry {
   readonly tx: string
   readonly presumption: Presumption
   readonly asks: 'coordinator' | 'peer'
-  readonly council?: Council
+  readonly council?: AcceptorGroup
 }
 
 /** "I voted yes too, and know no more than you." */
@@ -194,7 +194,7 @@ export interface StateTell {
 // Paxos Commit. Ballots are numbers here; ballot 0 is that of the participants themselves.
 
 /** Who votes, each in an instance of Paxos of its own, and who keeps the votes. The first acceptor leads to begin with. */
-export interface Council {
+export interface AcceptorGroup {
   readonly members: readonly NodeId[]
   readonly acceptors: readonly NodeId[]
 }
@@ -211,7 +211,7 @@ export interface Claim {
   readonly type: 'Claim'
   readonly tx: string
   readonly ballot: number
-  readonly council: Council
+  readonly council: AcceptorGroup
 }
 
 /** Phase 1b: "This, and from now on nothing in a lower ballot." */
@@ -227,7 +227,7 @@ export interface Propose {
   readonly type: 'Propose'
   readonly tx: string
   readonly ballot: number
-  readonly council: Council
+  readonly council: AcceptorGroup
   readonly kept: readonly Kept[]
 }
 

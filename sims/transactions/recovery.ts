@@ -3,7 +3,7 @@
 // and aborts what it had begun and not decided.
 
 import { acceptanceFrom } from './paxosCommit/acceptor.ts'
-import { freshLead } from './paxosCommit/council.ts'
+import { freshLead } from './paxosCommit/acceptorGroup.ts'
 import { recovered } from './payment/charge.ts'
 import { recoveredHold, resumeHold } from './payment/hold.ts'
 import type { PaymentRecord } from './payment/paymentState.ts'

@@ -4,7 +4,7 @@
 import type { Json } from '../../src/engine/json.ts'
 import type { NodeId } from '../../src/engine/process.ts'
 import type { IsAnswer } from '../../src/sim/answers.ts'
-import type { Council, Op, Part, Seen } from './messages.ts'
+import type { AcceptorGroup, Op, Part, Seen } from './messages.ts'
 import type { TransactionSettings } from './settings.ts'
 import { isSagaIn } from './state.ts'
 
@@ -135,6 +135,6 @@ export function copyOfSeen(values: readonly Seen[]): readonly Seen[] {
 }
 
 /** Copies: what is on a log shares nothing with what may still change. */
-export function copyOfCouncil({ members, acceptors }: Council): Council {
+export function copyOfAcceptorGroup({ members, acceptors }: AcceptorGroup): AcceptorGroup {
   return { members: [...members], acceptors: [...acceptors] }
 }

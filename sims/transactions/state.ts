@@ -3,8 +3,8 @@
 
 import type { Ctx, NodeId, NodeState } from '../../src/engine/process.ts'
 import type {
+  AcceptorGroup,
   Choice,
-  Council,
   Event,
   Kept,
   Op,
@@ -45,7 +45,7 @@ export interface CoordinatorRecord {
   readonly sites: readonly NodeId[]
   /** What its client is told was read. */
   readonly values: readonly Seen[]
-  readonly council?: Council
+  readonly council?: AcceptorGroup
 }
 
 /** What a participant logs. */
@@ -61,7 +61,7 @@ export interface ParticipantRecord {
   readonly effects: readonly Effect[]
   /** Rows that must stay as they are until the end, where that is known only at the vote. */
   readonly reads?: readonly string[]
-  readonly council?: Council
+  readonly council?: AcceptorGroup
 }
 
 /** What an acceptor of Paxos Commit logs: what it holds of a transaction from now on, in all instances. */
@@ -72,7 +72,7 @@ export interface AcceptorRecord {
   readonly isForced: boolean
   /** It takes part in no lower one. */
   readonly ballot: number
-  readonly council: Council
+  readonly council: AcceptorGroup
   readonly kept: readonly Kept[]
 }
 
@@ -147,7 +147,7 @@ export interface Task {
   /** Which versions it saw, by row, if it took no locks before its vote. */
   versions?: Readonly<Record<string, string>>
   /** Under Paxos Commit; and acceptors that told it themselves that they have all votes. */
-  readonly council?: Council
+  readonly council?: AcceptorGroup
   heard?: Record<NodeId, true>
   /** Whose probes have come by while it waits. */
   probedBy?: readonly string[]
@@ -179,7 +179,7 @@ export interface Transaction {
   queue: NodeId[]
   acks: Record<NodeId, true>
   /** Under Paxos Commit. */
-  readonly council?: Council
+  readonly council?: AcceptorGroup
   lead?: Lead
   readonly sinceUs: number
   dueUs: number
@@ -201,7 +201,7 @@ export interface Lead {
 /** What an acceptor of Paxos Commit holds of a transaction. */
 export interface Acceptance {
   readonly tx: string
-  readonly council: Council
+  readonly council: AcceptorGroup
   /** It takes part in no lower ballot. */
   promised: number
   /** By site: what it accepted in its instance. */

@@ -4,7 +4,7 @@
 
 import type { NodeId } from '../../../src/engine/process.ts'
 import type { Ack, Inquiry, Order, Part, Presumption, Vote, Worked } from '../messages.ts'
-import { councilFor, freshLead } from '../paxosCommit/council.ts'
+import { acceptorGroupFor, freshLead } from '../paxosCommit/acceptorGroup.ts'
 import { claim, learnsByAck, onDoubt, onRefusal } from '../paxosCommit/leader.ts'
 import { tellOutcome } from '../phases/outcome.ts'
 import { isPaxosCommit, isReplicated, isThreePhase } from '../phases/protocol.ts'
@@ -26,7 +26,7 @@ export function onOrder(state: State, from: NodeId, m: Order, ctx: SiteCtx): voi
   const presumption = isThreePhase(ctx) || isPaxosCommit(ctx) ? 'nothing' : settingsOf(ctx).presumption
   const tx = freshName(state, m.request)
   const sinceUs = ctx.now()
-  const council = councilFor(m.parts, ctx)
+  const council = acceptorGroupFor(m.parts, ctx)
   const transaction = freshTransaction(
     { tx, request: m.request, client: from, presumption, parts: m.parts },
     sinceUs,

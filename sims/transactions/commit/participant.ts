@@ -4,7 +4,7 @@
 
 import type { NodeId } from '../../../src/engine/process.ts'
 import type { Abort, Cancel, Commit, Prepare, Vote, Work } from '../messages.ts'
-import { firstAcceptors } from '../paxosCommit/council.ts'
+import { firstAcceptors } from '../paxosCommit/acceptorGroup.ts'
 import { proposeOwn } from '../paxosCommit/voter.ts'
 import { isAuthorised } from '../payment/hold.ts'
 import { isThreePhase } from '../phases/protocol.ts'

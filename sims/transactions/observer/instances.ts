@@ -3,7 +3,7 @@
 // instance, and no leader commits what is not chosen.
 
 import type { NodeView, Report, WorldView } from '../../../src/engine/observer.ts'
-import { majorityOf } from '../paxosCommit/council.ts'
+import { majorityOf } from '../paxosCommit/acceptorGroup.ts'
 import type { AcceptorRecord, Disk, Memory, Transaction } from '../state.ts'
 import type { Fate, Instances, NodeMemo, Truth } from './truth.ts'
 import { fateOf } from './truth.ts'

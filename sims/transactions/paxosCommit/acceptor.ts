@@ -2,13 +2,13 @@
 // promised itself to, and says nothing that is not on its disk. It keeps all instances of a transaction in one record.
 
 import type { NodeId } from '../../../src/engine/process.ts'
-import type { Accepted, Claim, Council, Kept, Propose } from '../messages.ts'
-import { copyOfCouncil } from '../requests.ts'
+import type { Accepted, AcceptorGroup, Claim, Kept, Propose } from '../messages.ts'
+import { copyOfAcceptorGroup } from '../requests.ts'
 import { log, post, touch } from '../site/siteLog.ts'
 import { type Acceptance, type AcceptorRecord, type SiteCtx, type State, settingsOf } from '../state.ts'
 import { onEarlyVote } from './earlyVotes.ts'
 
-function acceptanceOf({ memory }: State, tx: string, council: Council): Acceptance {
+function acceptanceOf({ memory }: State, tx: string, council: AcceptorGroup): Acceptance {
   memory.acceptances[tx] ??= { tx, council, promised: 0, kept: {}, whole: -1, after: 0 }
   return memory.acceptances[tx]
 }
@@ -114,7 +114,7 @@ function recordOf(acceptance: Acceptance, kind: AcceptorRecord['kind']): Accepto
     tx,
     isForced: true,
     ballot: promised,
-    council: copyOfCouncil(council),
+    council: copyOfAcceptorGroup(council),
     kept,
   }
 }

@@ -1,12 +1,12 @@
 // A coordinator of Paxos Commit is an acceptor as well: so it hears votes before anybody tells it that they were accepted.
 
-import type { Council, Kept } from '../messages.ts'
+import type { AcceptorGroup, Kept } from '../messages.ts'
 import { isLastVoter } from '../phases/transaction.ts'
 import { prepare } from '../phases/twoPhases.ts'
 import type { Lead, SiteCtx, State, Transaction } from '../state.ts'
 
 /** Under Paxos Commit, and not decided yet. */
-export type Open = Transaction & { readonly council: Council; lead: Lead }
+export type Open = Transaction & { readonly council: AcceptorGroup; lead: Lead }
 
 export function openTransaction({ memory }: State, tx: string): Open | null {
   const transaction = memory.deals[tx]

@@ -4,14 +4,14 @@
 // unless it owes a client an answer; and it waits longer each time, so that two do not outbid each other for ever.
 
 import type { NodeId } from '../../../src/engine/process.ts'
-import type { Accepted, Council, Inquiry, Kept, Outbid, Promised, Settled, Vote } from '../messages.ts'
+import type { Accepted, AcceptorGroup, Inquiry, Kept, Outbid, Promised, Settled, Vote } from '../messages.ts'
 import { tellOutcome } from '../phases/outcome.ts'
 import { freshTransaction, recordOf, settle, writersOf } from '../phases/transaction.ts'
 import { tellFirst } from '../phases/twoPhases.ts'
 import { log, post, touch, watch } from '../site/siteLog.ts'
 import { type Outcome, type SiteCtx, type State, settingsOf, type Transaction } from '../state.ts'
 import { onClaim } from './acceptor.ts'
-import { ballotAbove, freshLead, majorityOf } from './council.ts'
+import { ballotAbove, freshLead, majorityOf } from './acceptorGroup.ts'
 import { type Open, openTransaction } from './earlyVotes.ts'
 
 // Ballot 0, which the participants lead.
@@ -64,7 +64,7 @@ export function learnsByAck(state: State, transaction: Transaction, from: NodeId
 // Higher ballots, which coordinators lead.
 
 /** Somebody in doubt asks. Whoever knows says it; whoever leads goes on; anybody else takes over. */
-export function onDoubt(state: State, from: NodeId, m: Inquiry, council: Council, ctx: SiteCtx): void {
+export function onDoubt(state: State, from: NodeId, m: Inquiry, council: AcceptorGroup, ctx: SiteCtx): void {
   const { memory } = state
   const { tx } = m
   if (openTransaction(state, tx) !== null) return ctx.note('undecided', from, tx)
@@ -74,7 +74,7 @@ export function onDoubt(state: State, from: NodeId, m: Inquiry, council: Council
   tellOutcome(state, from, m, outcome, ctx)
 }
 
-function takeOver(state: State, from: NodeId, tx: string, council: Council, ctx: SiteCtx): void {
+function takeOver(state: State, from: NodeId, tx: string, council: AcceptorGroup, ctx: SiteCtx): void {
   const unknown = { tx, request: '', client: null, presumption: 'nothing', parts: [] } as const
   const transaction: Open = Object.assign(freshTransaction(unknown, ctx.now()), {
     council,
@@ -115,7 +115,7 @@ export function claim(state: State, transaction: Transaction, ctx: SiteCtx): voi
 const GROWTH = [1, 2, 4]
 
 /** Each place has a time of its own, and it grows. */
-function patienceUs(tries: number, { acceptors }: Council, ctx: SiteCtx): number {
+function patienceUs(tries: number, { acceptors }: AcceptorGroup, ctx: SiteCtx): number {
   const base = settingsOf(ctx).resendUs * GROWTH[Math.min(tries, GROWTH.length - 1)]!
   return base + Math.floor((base * acceptors.indexOf(ctx.id)) / acceptors.length)
 }

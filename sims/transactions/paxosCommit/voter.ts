@@ -2,17 +2,17 @@
 // (faster Paxos Commit), sees for itself that a majority has accepted a yes of all.
 
 import type { NodeId } from '../../../src/engine/process.ts'
-import type { Accepted, Choice, Council } from '../messages.ts'
+import type { Accepted, AcceptorGroup, Choice } from '../messages.ts'
 import { conclude, recordOf } from '../phases/task.ts'
 import { log, post } from '../site/siteLog.ts'
 import { type SiteCtx, type State, settingsOf } from '../state.ts'
-import { majorityOf } from './council.ts'
+import { majorityOf } from './acceptorGroup.ts'
 
 /** Only what its disk will hold it to. */
 export function proposeOwn(
   state: State,
   tx: string,
-  council: Council,
+  council: AcceptorGroup,
   vote: Choice,
   to: readonly NodeId[],
   ctx: SiteCtx,

@@ -4,7 +4,7 @@
 import type { NodeId } from '../../../src/engine/process.ts'
 import type { Presumption } from '../messages.ts'
 import { closeHold } from '../payment/hold.ts'
-import { copyOfCouncil } from '../requests.ts'
+import { copyOfAcceptorGroup } from '../requests.ts'
 import { apply, letGo } from '../site/rows.ts'
 import { log, touch } from '../site/siteLog.ts'
 import type { Outcome, ParticipantRecord, SiteCtx, State, Task } from '../state.ts'
@@ -60,6 +60,6 @@ export function recordOf(task: Task, kind: ParticipantRecord['kind'], isForced: 
   return {
     ...record,
     ...(reads !== undefined && { reads }),
-    ...(council !== undefined && { council: copyOfCouncil(council) }),
+    ...(council !== undefined && { council: copyOfAcceptorGroup(council) }),
   }
 }

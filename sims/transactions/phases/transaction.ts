@@ -2,7 +2,7 @@
 
 import type { NodeId } from '../../../src/engine/process.ts'
 import type { Part } from '../messages.ts'
-import { copyOfCouncil } from '../requests.ts'
+import { copyOfAcceptorGroup } from '../requests.ts'
 import {
   type CoordinatorRecord,
   type Outcome,
@@ -79,5 +79,5 @@ export function recordOf(
   const values = transaction.values.map(({ key, value }) => ({ key, value }))
   const role = 'coordinator'
   const record = { role, kind, tx, isForced, presumption, request, sites: [...sites], values } as const
-  return council === undefined ? record : { ...record, council: copyOfCouncil(council) }
+  return council === undefined ? record : { ...record, council: copyOfAcceptorGroup(council) }
 }

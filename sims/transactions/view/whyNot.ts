@@ -7,7 +7,7 @@ import type { PictureView } from '../../../src/sim/define.ts'
 import { haltOf, isApart, timerIn } from '../../../src/sim/obstacles.ts'
 import { type Fact, noAnswerQuestions, type WhyNotQuestion } from '../../../src/sim/question.ts'
 import type { ClientMemory } from '../client.ts'
-import type { Council } from '../messages.ts'
+import type { AcceptorGroup } from '../messages.ts'
 import { requestOf } from '../observer/truth.ts'
 import { waitsIn } from '../site/locks.ts'
 import { type Memory, settingsOf, type Task, type Transaction } from '../state.ts'
@@ -125,7 +125,7 @@ function transactionAnswer(view: PictureView, coordinator: NodeId, transaction: 
 }
 
 /** All that it has heard say yes, so it is not a vote that is missing. */
-function isVoted({ phase, votes }: Transaction, { members }: Council): boolean {
+function isVoted({ phase, votes }: Transaction, { members }: AcceptorGroup): boolean {
   return phase !== 'votes' || members.every((site) => votes[site] !== undefined)
 }
 

@@ -5,8 +5,8 @@ import type { PictureView } from '../../../src/sim/define.ts'
 import { haltOf, isApart, listed, timerIn } from '../../../src/sim/obstacles.ts'
 import type { Fact, WhyNotQuestion } from '../../../src/sim/question.ts'
 import { counted } from '../../../src/sim/words.ts'
-import type { Council } from '../messages.ts'
-import { majorityOf } from '../paxosCommit/council.ts'
+import type { AcceptorGroup } from '../messages.ts'
+import { majorityOf } from '../paxosCommit/acceptorGroup.ts'
 import type { Memory, Task, Transaction } from '../state.ts'
 
 type Answer = WhyNotQuestion['answer']
@@ -14,7 +14,7 @@ type Answer = WhyNotQuestion['answer']
 const RULE = 'Gray and Lamport 2006'
 
 /** Of a participant that has voted yes. */
-export function doubtUnderPaxos(view: PictureView, id: NodeId, { tx }: Task, council: Council): Answer {
+export function doubtUnderPaxos(view: PictureView, id: NodeId, { tx }: Task, council: AcceptorGroup): Answer {
   const away = awayFrom(view, id, council)
   const again = timerIn(view, id, 'tick')
   const facts: Fact[] = [
@@ -25,7 +25,7 @@ export function doubtUnderPaxos(view: PictureView, id: NodeId, { tx }: Task, cou
   return { say: `${id} has voted yes, and ${doubtText(council, away)}`, facts, rule: RULE }
 }
 
-function doubtText(council: Council, away: readonly NodeId[]): string {
+function doubtText(council: AcceptorGroup, away: readonly NodeId[]): string {
   const { acceptors } = council
   const missing = majorityOf(council) - (acceptors.length - away.length)
   if (missing > 0)
@@ -40,7 +40,7 @@ export function openAtLeader(
   view: PictureView,
   leader: NodeId,
   { tx, phase }: Transaction,
-  council: Council,
+  council: AcceptorGroup,
 ): Answer {
   const away = awayFrom(view, leader, council)
   const facts = council.acceptors.map((acceptor) => acceptorFact(view, leader, acceptor, tx, council))
@@ -58,7 +58,7 @@ const WAITS: Partial<Record<Transaction['phase'], string>> = {
   proposes: 'leads a ballot, and waits until a majority of acceptors has accepted its proposal',
 }
 
-function awayFrom(view: PictureView, id: NodeId, { acceptors }: Council): readonly NodeId[] {
+function awayFrom(view: PictureView, id: NodeId, { acceptors }: AcceptorGroup): readonly NodeId[] {
   return acceptors.filter((one) => one !== id && (haltOf(view, one) !== null || isApart(view, id, one)))
 }
 
@@ -67,7 +67,7 @@ function acceptorFact(
   id: NodeId,
   acceptor: NodeId,
   tx: string,
-  { members }: Council,
+  { members }: AcceptorGroup,
 ): Fact {
   const halt = haltOf(view, acceptor)
   if (halt !== null) return { holds: false, text: `${acceptor}, an acceptor, ${halt}` }

@@ -22,13 +22,13 @@
 // aborts at once. (A reader leaves nothing on its log. Its no is chosen in a higher ballot, in case it had voted before.)
 
 import type { NodeId } from '../../../src/engine/process.ts'
-import type { Council, Part } from '../messages.ts'
+import type { AcceptorGroup, Part } from '../messages.ts'
 import { isPaxosCommit } from '../phases/protocol.ts'
 import { writersOf } from '../phases/transaction.ts'
 import { type Lead, type SiteCtx, settingsOf } from '../state.ts'
 
 /** Who votes and who keeps the votes; undefined where the protocol is another, or where all only read and may leave. */
-export function councilFor(parts: readonly Part[], ctx: SiteCtx): Council | undefined {
+export function acceptorGroupFor(parts: readonly Part[], ctx: SiteCtx): AcceptorGroup | undefined {
   if (!isPaxosCommit(ctx) || (settingsOf(ctx).readOnly && writersOf(parts).length === 0)) return undefined
   return { members: parts.map(({ site }) => site), acceptors: acceptorsFor(ctx) }
 }
@@ -42,17 +42,17 @@ function acceptorsFor(ctx: SiteCtx): readonly NodeId[] {
   return [...all.slice(from), ...all.slice(0, from)].slice(0, most - 1 + (most % 2))
 }
 
-export function majorityOf({ acceptors }: Council): number {
+export function majorityOf({ acceptors }: AcceptorGroup): number {
   return Math.floor(acceptors.length / 2) + 1
 }
 
 /** A majority, to which votes are sent first. */
-export function firstAcceptors(council: Council): readonly NodeId[] {
+export function firstAcceptors(council: AcceptorGroup): readonly NodeId[] {
   return council.acceptors.slice(0, majorityOf(council))
 }
 
 /** Each acceptor has ballots of its own, so that no two lead the same. */
-export function ballotAbove(highest: number, leader: NodeId, { acceptors }: Council): number {
+export function ballotAbove(highest: number, leader: NodeId, { acceptors }: AcceptorGroup): number {
   const round = Math.floor(highest / acceptors.length) + 1
   return round * acceptors.length + acceptors.indexOf(leader)
 }
