@@ -164,7 +164,7 @@ async function registry(page: Page, selection: Selection | null) {
     player: { getPlaying: () => ({ isPlaying: false, direction: 1, rate: 3 }), seek: nothingDone },
     view,
     prefs: { get: () => ({ theme: 'system', isLarge: false, keysOn: true, sizes: {} }) },
-    shelves: { get: () => ({ list: [] }) },
+    catalogue: { get: () => ({ list: [] }) },
   } as unknown as Workspace
   return actionsNow(workspace, offers)
 }

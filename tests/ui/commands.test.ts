@@ -36,7 +36,7 @@ function workspace(): Workspace {
       layout: 'learning' as const,
       sizes: {},
     }) as unknown as Workspace['prefs'],
-    shelves: createStore({ list: [] }),
+    catalogue: createStore({ list: [] }),
     offers: createStore(NO_OFFERS),
     startFutures: () => [],
     startSpare: () => ({ lab, end: () => {} }),

@@ -3,7 +3,7 @@
 import { type KeyboardEvent, useEffect, useRef, useState } from 'react'
 import { Autocomplete, Input, Menu, MenuItem, SearchField } from 'react-aria-components'
 import { flushSync } from 'react-dom'
-import { useShelves } from '../hooks/useShelves.ts'
+import { useCatalogue } from '../hooks/useCatalogue.ts'
 import { useOffers, useViewPart, useWorkspace, type Workspace } from '../hooks/workspace.ts'
 import type { Action } from './action.ts'
 import { compareActions } from './compare.ts'
@@ -19,7 +19,7 @@ const BROWSING = /^(Arrow|Page)(Up|Down)$|^End$/
 export function Palette() {
   const workspace = useWorkspace()
   // Stories are among the actions.
-  useShelves()
+  useCatalogue()
   const actions = withTerms(paletteActions(workspace, useOffers()))
   return (
     <Finder

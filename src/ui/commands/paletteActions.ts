@@ -66,7 +66,7 @@ function settingActions(workspace: Workspace): readonly Action[] {
 function scenarioActions(workspace: Workspace): readonly Action[] {
   // What is said of a story in the gallery may answer its question.
   if (isCurtained(workspace.lab.getState())) return []
-  return workspace.shelves.get().list.flatMap(({ scenarios }) =>
+  return workspace.catalogue.get().list.flatMap(({ scenarios }) =>
     scenarios.map((card) =>
       action({
         id: `open.${card.id}`,

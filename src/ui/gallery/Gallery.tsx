@@ -14,7 +14,7 @@ import { Hero, Thumb } from '../figures/thumbs/Thumb.tsx'
 import { glossaryLink } from '../glossary/link.ts'
 import type { Term } from '../glossary/term.ts'
 import { useStore } from '../hooks/store.ts'
-import { useShelves } from '../hooks/useShelves.ts'
+import { useCatalogue } from '../hooks/useCatalogue.ts'
 import { useShownAt } from '../hooks/useShownAt.ts'
 import { kept } from '../progress/kept.ts'
 import { OutcomeMark } from '../progress/OutcomeMark.tsx'
@@ -27,16 +27,16 @@ import './gallery.css'
 
 /** `system`: the one to begin at, or the course to open; null for the top. */
 export function Gallery({ system }: { readonly system: string | null }) {
-  const shelves = withoutBoards(useShelves())
+  const catalogue = withoutBoards(useCatalogue())
   const [sought, setSought] = useState('')
-  const found = answersTo(shelves, sought)
+  const found = answersTo(catalogue, sought)
   const { progress } = useStore(kept)
   const course = courseNamed(system)
   const wanted = storyToGoOnWith(COURSES, progress)
-  const cards = shelves.flatMap(({ scenarios }) => scenarios)
+  const cards = catalogue.flatMap(({ scenarios }) => scenarios)
   const first = cards.find(({ id }) => id === wanted) ?? cards[0]
   const titles = new Map(cards.map(({ id, title }) => [id, title]))
-  useShownAt(system === null || course !== null ? null : `group-${system}`, shelves.length > 0)
+  useShownAt(system === null || course !== null ? null : `group-${system}`, catalogue.length > 0)
   return (
     <div className="gallery">
       <PageBar>
@@ -56,10 +56,10 @@ export function Gallery({ system }: { readonly system: string | null }) {
           </div>
           <Hero />
         </section>
-        {shelves.length > 0 && <Courses open={course} titles={titles} />}
-        {shelves.length > 0 && <YourOwn />}
-        {shelves.length > 0 && (
-          <div className="shelves">
+        {catalogue.length > 0 && <Courses open={course} titles={titles} />}
+        {catalogue.length > 0 && <YourOwn />}
+        {catalogue.length > 0 && (
+          <div className="catalogue">
             <Contents found={found} sought={sought} seek={setSought} />
             {found.answers.map((answer) => (
               <Meant key={answer.term.id} answer={answer} titles={titles} />

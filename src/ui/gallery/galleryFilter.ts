@@ -22,13 +22,13 @@ export interface Answers {
 /** While it is not clear which term is meant, no more than these are told with their stories. */
 const MOST_UNSURE = 2
 
-export function answersTo(shelves: readonly GallerySection[], sought: string): Answers {
+export function answersTo(catalogue: readonly GallerySection[], sought: string): Answers {
   const { terms, by } = lookUp(sought)
-  const having = matching(shelves, sought, by === 'name')
+  const having = matching(catalogue, sought, by === 'name')
   // What is typed was found as it stands: nothing needs to be guessed.
   if (by === 'guess' && having.length > 0) return { answers: [], others: [], rest: having }
   const told = by === 'name' ? terms : terms.slice(0, MOST_UNSURE)
-  const cards = new Map(shelves.flatMap(({ scenarios }) => scenarios.map((card) => [card.id, card])))
+  const cards = new Map(catalogue.flatMap(({ scenarios }) => scenarios.map((card) => [card.id, card])))
   const answers = told.map((term) => ({
     term,
     stories: term.stories.flatMap((id) => cards.get(id) ?? []),
@@ -43,13 +43,13 @@ export function answersTo(shelves: readonly GallerySection[], sought: string): A
 
 /** Words may stand anywhere, in any order, and be half typed unless only whole ones count. All, if nothing is sought. */
 export function matching(
-  shelves: readonly GallerySection[],
+  catalogue: readonly GallerySection[],
   sought: string,
   isWhole = false,
 ): readonly GallerySection[] {
   const words = wordsOf(sought).map(stem)
-  if (words.length === 0) return shelves
-  return only(shelves, ({ sim }, card) => {
+  if (words.length === 0) return catalogue
+  return only(catalogue, ({ sim }, card) => {
     const { id, title, blurb, question, switches = [] } = card
     const own = wordsOf([id, title, blurb, question, ...switches, sim.title].join(' ')).map(stem)
     return words.every((word) => own.some((each) => (isWhole ? each === word : each.startsWith(word))))
@@ -57,15 +57,15 @@ export function matching(
 }
 
 /** A board tells no story, so it has a link and no card. */
-export function withoutBoards(shelves: readonly GallerySection[]): readonly GallerySection[] {
-  return only(shelves, ({ sim }, card) => sim.kit === null || card.id !== `${sim.id}/own`)
+export function withoutBoards(catalogue: readonly GallerySection[]): readonly GallerySection[] {
+  return only(catalogue, ({ sim }, card) => sim.kit === null || card.id !== `${sim.id}/own`)
 }
 
 function only(
-  shelves: readonly GallerySection[],
+  catalogue: readonly GallerySection[],
   isWanted: (shelf: GallerySection, card: ScenarioCard) => boolean,
 ): readonly GallerySection[] {
-  return shelves
+  return catalogue
     .map((shelf) => ({ ...shelf, scenarios: shelf.scenarios.filter((card) => isWanted(shelf, card)) }))
     .filter(({ scenarios }) => scenarios.length > 0)
 }

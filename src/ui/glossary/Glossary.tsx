@@ -2,7 +2,7 @@
 
 import { useState } from 'react'
 import { stockLink } from '../../sim/links/stockLink.ts'
-import { useShelves } from '../hooks/useShelves.ts'
+import { useCatalogue } from '../hooks/useCatalogue.ts'
 import { useShownAt } from '../hooks/useShownAt.ts'
 import { PageBar } from '../shell/Bar.tsx'
 import { GLOSSARY } from './glossary.ts'
@@ -12,9 +12,9 @@ import './glossary.css'
 
 /** `named`: any name of the term to show, as it stands in an address; null for the top. */
 export function Glossary({ named }: { readonly named: string | null }) {
-  const shelves = useShelves()
+  const catalogue = useCatalogue()
   const [sought, setSought] = useState('')
-  const titles = new Map(shelves.flatMap(({ scenarios }) => scenarios.map(({ id, title }) => [id, title])))
+  const titles = new Map(catalogue.flatMap(({ scenarios }) => scenarios.map(({ id, title }) => [id, title])))
   const asked = named === null ? null : (lookUp(decoded(named)).terms[0]?.id ?? null)
   const found = sought.trim() === '' ? null : lookUp(sought).terms
   const topics = GLOSSARY.map(({ title, terms }) => ({

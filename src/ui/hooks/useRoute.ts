@@ -7,7 +7,7 @@ import { type Kept, keptOf } from '../../lab/session/kept.ts'
 import { linkHere, openLink } from '../state/openLink.ts'
 import { writeView } from '../state/viewParts.ts'
 import { usePlaying } from './player.ts'
-import { fillShelves } from './useShelves.ts'
+import { fetchCatalogue } from './useCatalogue.ts'
 import { useLab, useView, type Workspace } from './workspace.ts'
 
 export type Route =
@@ -85,7 +85,7 @@ export function useRoute(workspace: Workspace, home: string): Route {
     void openLink(workspace, text, keptHere())
   }, [workspace, text])
   useEffect(() => {
-    if (page === 'gallery' || page === 'glossary') fillShelves(workspace)
+    if (page === 'gallery' || page === 'glossary') fetchCatalogue(workspace)
   }, [workspace, page])
   return route
 }

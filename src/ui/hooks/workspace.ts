@@ -16,7 +16,7 @@ export interface Workspace {
   readonly view: Store<View>
   readonly prefs: Store<Prefs>
   /** Everything that can be opened; empty until the lab has said so. */
-  readonly shelves: Store<{ readonly list: readonly GallerySection[] }>
+  readonly catalogue: Store<{ readonly list: readonly GallerySection[] }>
   readonly offers: Store<Offers>
   /** Starts one worker for each core, to run futures. */
   readonly startFutures: () => readonly WorkerWire[]
@@ -35,7 +35,7 @@ export function createWorkspace(
   startFutures: Workspace['startFutures'] = () => [],
   startSpare: Workspace['startSpare'] = () => ({ lab, end: () => {} }),
 ): Workspace {
-  const shelves = createStore<{ readonly list: readonly GallerySection[] }>({ list: [] })
+  const catalogue = createStore<{ readonly list: readonly GallerySection[] }>({ list: [] })
   const say = (notice: string) => view.set({ notice })
   const prefs = createPrefs(say)
   const view = createView(prefs.get().layout)
@@ -44,7 +44,7 @@ export function createWorkspace(
   lab.subscribe(() => {
     if (lab.getState().stopped !== null) player.pause()
   })
-  return { lab, player, view, prefs, shelves, offers: createStore(NO_OFFERS), startFutures, startSpare }
+  return { lab, player, view, prefs, catalogue, offers: createStore(NO_OFFERS), startFutures, startSpare }
 }
 
 export const WorkspaceContext = createContext<Workspace | null>(null)

@@ -10,8 +10,8 @@ import { COURSES } from '../courses/courses.ts'
 import { wayThrough } from '../courses/wayOn.ts'
 import { Told } from '../glossary/Told.tsx'
 import { useStore } from '../hooks/store.ts'
+import { useCatalogue } from '../hooks/useCatalogue.ts'
 import { useFocusIfLost } from '../hooks/useFocusIfLost.ts'
-import { useShelves } from '../hooks/useShelves.ts'
 import { useWorkspace } from '../hooks/workspace.ts'
 import { Offer } from '../practice/Offer.tsx'
 import { outcomeOf } from '../progress/endOf.ts'
@@ -102,7 +102,7 @@ function AfterOwn({ state: { isHanded, run } }: { state: LabState }) {
 /** `isMain`: there is nothing else to do here. */
 function WayOn({ story, isMain }: { story: string; isMain: boolean }) {
   const { progress } = useStore(kept)
-  const list = useShelves()
+  const list = useCatalogue()
   const way = wayThrough(COURSES, story, progress.course)
   const titleOf = (id: string) =>
     list.flatMap(({ scenarios }) => scenarios).find((card) => card.id === id)?.title ?? 'Open it'

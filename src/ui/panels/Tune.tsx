@@ -8,7 +8,7 @@ import { milliseconds } from '../../sim/words.ts'
 import { compareRule, compareSetting } from '../commands/compare.ts'
 import { uncapitalised } from '../commands/contrast.ts'
 import { inject } from '../commands/faults.ts'
-import { useShelves } from '../hooks/useShelves.ts'
+import { useCatalogue } from '../hooks/useCatalogue.ts'
 import { useLab, useWorkspace } from '../hooks/workspace.ts'
 import { CompareButton } from './CompareButton.tsx'
 import { ContrastButton } from './ContrastButton.tsx'
@@ -76,7 +76,7 @@ function Rules() {
 /** Most switches do harm only under a schedule that is made for them. */
 function RunLink({ rule }: { rule: RuleSwitch }) {
   const { sim, task, isHanded } = useLab()
-  const list = useShelves()
+  const list = useCatalogue()
   const cards = list.find((shelf) => shelf.sim.id === sim.id)?.scenarios
   const card = cards?.find(({ switches }) => switches?.includes(rule.id))
   if (card === undefined || task !== null || isHanded) return null

@@ -5,8 +5,8 @@ import { useRef, useState } from 'react'
 import { stockLink } from '../../sim/links/stockLink.ts'
 import { DialogFrame } from '../commands/Frame.tsx'
 import { useStore } from '../hooks/store.ts'
+import { useCatalogue } from '../hooks/useCatalogue.ts'
 import { goTo, routeOf } from '../hooks/useRoute.ts'
-import { useShelves } from '../hooks/useShelves.ts'
 import { useWorkspace } from '../hooks/workspace.ts'
 import { beginTalk } from '../present/present.ts'
 import { type Draft, listOf, moved, nameOf, newId } from '../shelf/shelf.ts'
@@ -101,7 +101,7 @@ function Row({ title, at, count, remove }: { title: string; at: number; count: n
 }
 
 function Add() {
-  const sections = useShelves()
+  const sections = useCatalogue()
   const runs = useStore(shelved).shelf.entries.filter(({ link }) => routeOf(link).page === 'lab')
   const groups = [
     {

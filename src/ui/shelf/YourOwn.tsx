@@ -5,7 +5,7 @@ import { useEffect, useRef, useState } from 'react'
 import { stockLink } from '../../sim/links/stockLink.ts'
 import { download, openFileAction } from '../commands/files.ts'
 import { useStore } from '../hooks/store.ts'
-import { useShelves } from '../hooks/useShelves.ts'
+import { useCatalogue } from '../hooks/useCatalogue.ts'
 import { useWorkspace } from '../hooks/workspace.ts'
 import { SetListEditor } from '../setList/SetListEditor.tsx'
 import { type Entry, nameOf, withEntry, withoutEntry, writeShelf } from './shelf.ts'
@@ -13,7 +13,7 @@ import { change, shelved } from './storage.ts'
 import './shelf.css'
 
 export function YourOwn() {
-  const list = useShelves()
+  const list = useCatalogue()
   const buildable = list.filter(
     ({ sim, scenarios }) => sim.kit !== null || scenarios.some(({ id }) => id === `${sim.id}/own`),
   )

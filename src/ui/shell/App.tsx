@@ -9,9 +9,9 @@ import { useOffersKept } from '../commands/useOffersKept.ts'
 import { fetchAtRest, later, useAtRest } from '../hooks/later.ts'
 import { usePlaying } from '../hooks/player.ts'
 import { useStore } from '../hooks/store.ts'
+import { fetchCatalogue } from '../hooks/useCatalogue.ts'
 import { useDroppedFiles } from '../hooks/useDroppedFiles.ts'
 import { type Route, useAddress, useRoute } from '../hooks/useRoute.ts'
-import { fillShelves } from '../hooks/useShelves.ts'
 import {
   useLabPart,
   useViewPart,
@@ -127,7 +127,7 @@ function useFetchAtRest(workspace: Workspace): void {
   const isShown = useLabPart(({ status }) => status === 'ready')
   const { isPlaying } = usePlaying(workspace.player)
   const isDue = !useAtRest() && isShown && !isPlaying
-  useEffect(() => (isDue ? fetchAtRest(() => fillShelves(workspace)) : undefined), [workspace, isDue])
+  useEffect(() => (isDue ? fetchAtRest(() => fetchCatalogue(workspace)) : undefined), [workspace, isDue])
 }
 
 /** A branch that made room for another says where it is. */

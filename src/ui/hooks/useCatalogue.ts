@@ -8,22 +8,22 @@ import { useLabPart, useWorkspace, type Workspace } from './workspace.ts'
 const asked = new WeakSet<Lab>()
 
 /** The lab itself reports a failure; whoever wants the list next asks again. */
-export function fillShelves({ lab, shelves }: Workspace): void {
+export function fetchCatalogue({ lab, catalogue }: Workspace): void {
   if (asked.has(lab)) return
   asked.add(lab)
   lab.gallery().then(
-    (list) => shelves.set({ list }),
+    (list) => catalogue.set({ list }),
     () => asked.delete(lab),
   )
 }
 
 /** Empty until the lab has answered. */
-export function useShelves(): readonly GallerySection[] {
+export function useCatalogue(): readonly GallerySection[] {
   const workspace = useWorkspace()
   // Asking begins a session, which would take the place of the one that a set list is about to resume.
   const isReady = useLabPart(({ status }) => status === 'ready')
   useEffect(() => {
-    if (isReady) fillShelves(workspace)
+    if (isReady) fetchCatalogue(workspace)
   }, [workspace, isReady])
-  return useStore(workspace.shelves).list
+  return useStore(workspace.catalogue).list
 }
