@@ -9,7 +9,7 @@ import type { WorkerMemory } from './boxes/worker.ts'
 import { add, has } from './parts/marks.ts'
 import { queuePlan } from './plan.ts'
 import type { QueueDisk } from './queue/disk.ts'
-import { idOf, placeOf, queueOf, queuesOf as queuesIn } from './queue/ids.ts'
+import { idOf, queueOf, queuePlaceOf, queuesOf as queuesIn } from './queue/ids.ts'
 
 export interface JobsSeen {
   /** Jobs that a worker has finished. */
@@ -142,5 +142,5 @@ function requestOf(world: WorldView, job: number): number {
   const { process, disk, plan } = world.nodes.find((node) => node.id === id)!
   const groups = process === 'log' ? Object.keys(queuePlan({ plan }).calls).length : 1
   const { jobs }: QueueDisk | LogDisk = disk
-  return jobs[Math.floor(placeOf(queues, job) / groups)]?.n ?? 0
+  return jobs[Math.floor(queuePlaceOf(queues, job) / groups)]?.n ?? 0
 }

@@ -18,7 +18,7 @@ import {
   take,
 } from '../queue/cells.ts'
 import { cellsFrom, emptyDisk, type QueueDisk } from '../queue/disk.ts'
-import { idOf, placeOf, queuesOf } from '../queue/ids.ts'
+import { idOf, queuePlaceOf, queuesOf } from '../queue/ids.ts'
 import { givenOf, POLL_US, type Take } from '../queue/messages.ts'
 
 /** Somebody who takes jobs, and how many more there is room for. */
@@ -117,7 +117,7 @@ function onTake({ takers }: QueueMemory, from: NodeId, { round, more }: Take, ct
 
 /** It counts whoever says it, even if somebody else has the job by now. */
 function onDone({ disk, memory }: State, from: NodeId, job: number, ctx: QueueCtx): void {
-  const at = placeOf(queuesOf(ctx), job)
+  const at = queuePlaceOf(queuesOf(ctx), job)
   const { n } = disk.jobs[at]!
   if (!remove(memory.cells, at)) return ctx.note('deletedBefore', n, from)
   ctx.append('done', at)
@@ -126,7 +126,7 @@ function onDone({ disk, memory }: State, from: NodeId, job: number, ctx: QueueCt
 }
 
 function onExtend({ cells }: QueueMemory, job: number, ctx: QueueCtx): void {
-  extend(cells, placeOf(queuesOf(ctx), job), ctx.now() + queuePlan(ctx).visibleUs)
+  extend(cells, queuePlaceOf(queuesOf(ctx), job), ctx.now() + queuePlan(ctx).visibleUs)
 }
 
 /** Whoever had these jobs has not finished them in time. */

@@ -2,7 +2,7 @@
 // version a key is at least, so that an answer that was on its way for long brings no older one back.
 
 import type { Found } from './about.ts'
-import { add, countOf, emptyLru, type Lru, placeOf, remove, touch } from './lru.ts'
+import { add, countOf, emptyLru, type Lru, remove, slotOf, touch } from './lru.ts'
 
 export interface Entry extends Found {
   /** How long it took to get it. */
@@ -38,7 +38,7 @@ export function raiseFloor(entries: Entries, key: number, version: number): void
 
 /** What is kept under a key, valid or not. */
 export function entryOf({ order, list }: Entries, key: number): Entry | null {
-  const place = placeOf(order, key)
+  const place = slotOf(order, key)
   return place < 0 ? null : list[place]!
 }
 
@@ -47,13 +47,13 @@ export function isValid({ asOfUs, isUnsaved }: Entry, ttlUs: number, nowUs: numb
 }
 
 export function used({ order }: Entries, key: number): void {
-  touch(order, placeOf(order, key))
+  touch(order, slotOf(order, key))
 }
 
 /** Keeps it, as the one used last. Gives the key that had to make room for it; null if none had to. `size` 0: all fit. */
 export function keep(entries: Entries, key: number, entry: Entry, size: number): number | null {
   const { order, list } = entries
-  const known = placeOf(order, key)
+  const known = slotOf(order, key)
   const last = known < 0 && size > 0 && countOf(order) >= size ? order.keys[order.oldest]! : null
   if (last !== null) drop(entries, last)
   const place = known < 0 ? add(order, key) : known
@@ -63,7 +63,7 @@ export function keep(entries: Entries, key: number, entry: Entry, size: number):
 }
 
 export function drop({ order, list }: Entries, key: number): void {
-  const place = placeOf(order, key)
+  const place = slotOf(order, key)
   if (place < 0) return
   remove(order, place)
   list[place] = null

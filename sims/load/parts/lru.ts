@@ -24,7 +24,7 @@ export function countOf({ keys, free }: Lru): number {
 }
 
 /** -1 where it has none. */
-export function placeOf({ places }: Lru, key: number): number {
+export function slotOf({ places }: Lru, key: number): number {
   return places[key] ?? NONE
 }
 

@@ -16,7 +16,7 @@ export function idOf(queues: Queues, queue: NodeId, at: number): number {
 }
 
 /** Its place among all jobs of its queue. */
-export function placeOf(queues: Queues, id: number): number {
+export function queuePlaceOf(queues: Queues, id: number): number {
   return Math.floor(id / queues.length) - 1
 }
 

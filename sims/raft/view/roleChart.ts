@@ -65,7 +65,7 @@ const MEMBER_MOVES: readonly Move<Place>[] = [
   { from: 'leader', to: 'nonVoter', event: 'LEAVE', label: 'commits its own removal' },
 ]
 
-function placeOf(node: NodeView): Place {
+function chartPlaceOf(node: NodeView): Place {
   const role = roleOf(node)
   return role === 'follower' && !isVoter(node.memory.configuration, node.id) ? 'nonVoter' : role
 }
@@ -97,7 +97,7 @@ export function chartOf(
     states: roles.map((role) => ({
       id: role,
       title: TITLES[role],
-      nodes: servers.filter((node) => placeOf(node) === role).map(({ id }) => id),
+      nodes: servers.filter((node) => chartPlaceOf(node) === role).map(({ id }) => id),
     })),
     arrows: arrowsBetween(roles, servers, settings).map((arrow) => ({
       ...arrow,
@@ -111,7 +111,7 @@ export function moveMade(
   before: NodeView,
   after: NodeView,
 ): { readonly from: Place; readonly to: Place } | null {
-  const [from, to] = [placeOf(before), placeOf(after)]
+  const [from, to] = [chartPlaceOf(before), chartPlaceOf(after)]
   const standsAgain = from === 'candidate' && to === from && after.disk.currentTerm > before.disk.currentTerm
   return from === to && !standsAgain ? null : { from, to }
 }

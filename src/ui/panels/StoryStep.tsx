@@ -16,7 +16,9 @@ const Compared = later(() => import('./Compared.tsx').then((m) => ({ default: m.
 const Ending = later(() => import('./Ending.tsx').then((m) => ({ default: m.Ending })))
 const Played = later(() => import('./Ending.tsx').then((m) => ({ default: m.Played })))
 const Practising = later(() => import('../practice/Practising.tsx').then((m) => ({ default: m.Practising })))
-const Prediction = later(() => import('./Prediction.tsx').then((m) => ({ default: m.Prediction })))
+const PredictionPanel = later(() =>
+  import('./PredictionPanel.tsx').then((m) => ({ default: m.PredictionPanel })),
+)
 
 /** `hasSentence`: false where the layout has the sentence elsewhere. */
 export function StoryStep({ hasSentence = true }: { hasSentence?: boolean }) {
@@ -46,7 +48,7 @@ function standing(state: LabState, isEnd: boolean): string | undefined {
 }
 
 function ToDo({ state, isEnd }: { state: LabState; isEnd: boolean }) {
-  if (isAsked(state)) return <Prediction key={state.run.predict?.question} state={state} />
+  if (isAsked(state)) return <PredictionPanel key={state.run.predict?.question} state={state} />
   if (state.compare !== null) return <Compared />
   if (state.task !== null) return <Practising />
   return isEnd ? <Ending state={state} /> : <GoOn state={state} />

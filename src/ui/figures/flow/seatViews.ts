@@ -33,18 +33,18 @@ export interface SeatView {
 
 export const MOST_CELLS = 20
 
-export interface Moment {
+export interface FlowMoment {
   readonly flow: FlowPicture
   readonly cluster: Pick<ClusterPicture, 'nodes'>
   readonly acting: Acting | null
   readonly sizes: FigureSizes
 }
 
-export function seatViews(seats: readonly Seat[], moment: Moment): readonly SeatView[] {
+export function seatViews(seats: readonly Seat[], moment: FlowMoment): readonly SeatView[] {
   return seats.map((seat) => seatView(seat, moment))
 }
 
-function seatView(seat: Seat, { flow, cluster, acting, sizes }: Moment): SeatView {
+function seatView(seat: Seat, { flow, cluster, acting, sizes }: FlowMoment): SeatView {
   const boxes = flow.boxes.filter(({ node }) => seat.nodes.includes(node))
   const lines = linesOf(seat, boxes, flow.wires)
   return {
@@ -63,7 +63,7 @@ function seatView(seat: Seat, { flow, cluster, acting, sizes }: Moment): SeatVie
 }
 
 /** Of a group also whose they are. */
-function badgesOf({ nodes }: Seat, all: Moment['cluster']['nodes']): readonly string[] {
+function badgesOf({ nodes }: Seat, all: FlowMoment['cluster']['nodes']): readonly string[] {
   return all.flatMap(({ id, badges }) =>
     nodes.includes(id) ? badges.map((badge) => (nodes.length > 1 ? `${id} ${badge}` : badge)) : [],
   )

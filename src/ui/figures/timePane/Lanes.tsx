@@ -49,7 +49,7 @@ export function OnGround({
   )
 }
 
-export function Operation({ view, truthY }: { readonly view: OperationView; readonly truthY: number }) {
+export function OperationBar({ view, truthY }: { readonly view: OperationView; readonly truthY: number }) {
   const { y, x1, x2, isOpen, isBroken, label, answer } = view
   const style = isBroken ? 'op bad' : isOpen ? 'op open' : 'op'
   return (

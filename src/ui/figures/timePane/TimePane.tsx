@@ -11,7 +11,7 @@ import { useBox } from '../shared/useBox.ts'
 import { Chain } from './Chain.tsx'
 import type { ChainMark } from './chain.ts'
 import { Hold, LogRecord } from './Holds.tsx'
-import { LaneBeginning, LaneFlight, LaneLine, Operation, Span, Trail, Truth, Word } from './Lanes.tsx'
+import { LaneBeginning, LaneFlight, LaneLine, OperationBar, Span, Trail, Truth, Word } from './Lanes.tsx'
 import { type TimePaneGeometry, type TimePaneInput, timePaneGeometry } from './timePane.ts'
 import { trailPaths } from './trailPaths.ts'
 
@@ -120,7 +120,7 @@ function Drawing({
         <Truth key={view.x1} view={view} y={g.truthY} />
       ))}
       {g.operations.map((view) => (
-        <Operation key={view.id} view={view} truthY={g.truthY} />
+        <OperationBar key={view.id} view={view} truthY={g.truthY} />
       ))}
       {g.spans.map((view) => (
         <Span key={view.key} view={view} />

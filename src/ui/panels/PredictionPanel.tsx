@@ -8,7 +8,7 @@ import { Told } from '../glossary/Told.tsx'
 import { useFocusIfLost } from '../hooks/useFocusIfLost.ts'
 import { useWorkspace } from '../hooks/workspace.ts'
 
-export function Prediction({ state }: { state: LabState }) {
+export function PredictionPanel({ state }: { state: LabState }) {
   const { lab, player } = useWorkspace()
   const [choice, setChoice] = useState<string | null>(null)
   const asked = useRef<HTMLHeadingElement>(null)
