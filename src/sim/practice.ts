@@ -1,8 +1,8 @@
 // What can be practised on the run of a story: a task that the run itself decides. A goal is asked of the run and never
 // compared with a solution, so any way that leads there counts.
 
-import { MS } from './deeds.ts'
 import type { InvariantSpec } from './define.ts'
+import { MS } from './interventionBuilders.ts'
 import type { Change, Row, Story, ToldMoment } from './scenario.ts'
 
 /** What a goal asks of the run. Most goals ask for one thing only. */

@@ -1,10 +1,10 @@
-// What scenarios of the log have in common: who takes part, what there is at the start, and the usual deeds.
+// What scenarios of the log have in common: who takes part, what there is at the start, and the usual interventions.
 
 import type { Intervention } from '../../../src/engine/intervention.ts'
 import type { Json } from '../../../src/engine/json.ts'
 import type { Operation } from '../../../src/engine/observer.ts'
 import { nodeNamed } from '../../../src/sim/claims.ts'
-import { MS, tell } from '../../../src/sim/deeds.ts'
+import { MS, tell } from '../../../src/sim/interventionBuilders.ts'
 import type { Row, ScenarioNode, Story, StoryNote } from '../../../src/sim/scenario.ts'
 import { type Event, folded } from '../log.ts'
 import type { ReadModel } from '../readModel.ts'
@@ -12,7 +12,7 @@ import { type ProjectorDisk, shownBy } from '../state.ts'
 import { type WriterDisk, withEvent } from '../writer.ts'
 
 export { breaks, by, isOk, nodeNamed, operation, promisesHold } from '../../../src/sim/claims.ts'
-export { crash, MS, restart, tell } from '../../../src/sim/deeds.ts'
+export { crash, MS, restart, tell } from '../../../src/sim/interventionBuilders.ts'
 
 /** The writer, read models and idle clients; the first client reads the first model, the second the second. */
 export function topology(projectors: number, clients: number, log: readonly Event[] = []): ScenarioNode[] {
@@ -67,7 +67,7 @@ export function drop(id: string, atMs: number, from: string, to: string, nth: nu
   return { id, atUs: atMs * MS, do: { kind: 'message', act: 'drop', message: { from, to, nth } } }
 }
 
-/** Messages take about 10 ms, so that deeds between them can be timed in every seed. */
+/** Messages take about 10 ms, so that interventions between them can be timed in every seed. */
 export const STEADY = { latencyMinUs: 9_500, latencyMaxUs: 10_500 } as const
 
 /** Syncs take so long that a crash fits between two of them. */

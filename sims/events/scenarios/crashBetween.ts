@@ -27,7 +27,7 @@ const CRASH_MS = 180
 /** In one record, nothing is there yet; and an offset that goes first is. */
 const EARLY_MS = 165
 
-function deeds(crashMs: number) {
+function interventions(crashMs: number) {
   return [
     deposit('first', 100, 'c1', 100),
     crash('crash', crashMs, 'r1'),
@@ -86,7 +86,7 @@ export const offsetFirst = scenario({
   learnt:
     'Committing the consumer offset before the work means at-most-once delivery: a crash can lose an event.',
   settings: { ...SLOW_DISK, commit: 'before' },
-  interventions: deeds(CRASH_MS),
+  interventions: interventions(CRASH_MS),
   beats: [
     first,
     {
@@ -143,7 +143,7 @@ export const offsetAfter = scenario({
   learnt:
     'Committing the consumer offset after the work means at-least-once delivery: a crash can apply an event twice.',
   settings: { ...SLOW_DISK, commit: 'after', looksAtNumber: false },
-  interventions: deeds(CRASH_MS),
+  interventions: interventions(CRASH_MS),
   beats: [
     first,
     {
@@ -200,7 +200,7 @@ export const oneRecord = scenario({
   learnt:
     'If the consumer offset and the result are stored in one record, each event takes effect exactly once.',
   settings: { ...SLOW_DISK, commit: 'together', looksAtNumber: false },
-  interventions: deeds(EARLY_MS),
+  interventions: interventions(EARLY_MS),
   beats: [
     first,
     {

@@ -1,15 +1,15 @@
-// What scenarios of the lock have in common: who takes part, the usual deeds, and how a story is asked.
+// What scenarios of the lock have in common: who takes part, the usual interventions, and how a story is asked.
 
 import type { Intervention } from '../../../src/engine/intervention.ts'
 import type { Operation } from '../../../src/engine/observer.ts'
 import { nodeNamed } from '../../../src/sim/claims.ts'
-import { MS } from '../../../src/sim/deeds.ts'
+import { MS } from '../../../src/sim/interventionBuilders.ts'
 import type { Beat, Row, ScenarioNode, Story, StoryNote, ToldMoment } from '../../../src/sim/scenario.ts'
 import type { LockDisk } from '../lockServer.ts'
 import { fileIn, type StorageDisk } from '../storage.ts'
 
 export { breaks, nodeNamed, promisesHold } from '../../../src/sim/claims.ts'
-export { MS } from '../../../src/sim/deeds.ts'
+export { MS } from '../../../src/sim/interventionBuilders.ts'
 
 /** The lock has been given before: the next tokens are 33 and 34, as in the drawing that made them known. */
 const BEFORE: LockDisk = { token: 32, ttlUs: 0 }
@@ -25,7 +25,7 @@ export function topology(workers: number): ScenarioNode[] {
   ]
 }
 
-/** Messages take about 10 ms, so that deeds between them can be timed in every seed. */
+/** Messages take about 10 ms, so that interventions between them can be timed in every seed. */
 export const STEADY = { latencyMinUs: 9_500, latencyMaxUs: 10_500 } as const
 
 export function add(id: string, atMs: number, node: string, count = 1): Intervention {

@@ -4,7 +4,7 @@
 import { power } from '../../../src/sim/power.ts'
 import type { Table, TableRow } from '../../../src/sim/table.ts'
 import type { ServiceMemory } from '../boxes/service.ts'
-import { bench, type Deed, memoryOf } from './bench.ts'
+import { bench, memoryOf, type TimedCommand } from './bench.ts'
 import { erlangC } from './queues.ts'
 import { batched, mean, timesOf } from './times.ts'
 
@@ -60,7 +60,7 @@ function twoChoices(load: number): number {
 
 /** By turns, even a server that fails at once gets no more than its part. */
 function turnsRow(): TableRow {
-  const faulty: Deed = [0, { kind: 'degrade', name: 'faulty', node: 'api3', plan: { errors: 1 } }]
+  const faulty: TimedCommand = [0, { kind: 'degrade', name: 'faulty', node: 'api3', plan: { errors: 1 } }]
   const world = bench('users(70/s) -> lb(by turns) -> api*10(1 worker, 100ms)', '1', [faulty])
   timesOf(world, 10_000)
   const { came } = memoryOf<ServiceMemory>(world, 'lb')

@@ -8,18 +8,18 @@ import { boxes } from '../text/nodes.ts'
 
 export const S = 1_000_000
 
-export type Deed = readonly [atUs: number, command: Command]
+export type TimedCommand = readonly [atUs: number, command: Command]
 
-/** A fault is healed by its place among the deeds. */
+/** A fault is healed by its place among the commands. */
 export function bench(
   text: string,
   seed: string,
-  deeds: readonly Deed[] = [],
+  commands: readonly TimedCommand[] = [],
   broken: readonly string[] = [],
 ): World {
   const scenario = { ...sim.scenarios[0]!, topology: boxes(text) }
   const settings = { ...defaultSettings(sim), latencyMinUs: 0, latencyMaxUs: 0 }
-  const interventions = deeds.map(([atUs, command], i) => ({ id: String(i), atUs, do: command }))
+  const interventions = commands.map(([atUs, command], i) => ({ id: String(i), atUs, do: command }))
   return createWorld({ ...worldSpec(sim, scenario, seed, settings, broken, interventions), observer: null })
 }
 

@@ -3,7 +3,7 @@
 import type { Table, TableRow } from '../../../src/sim/table.ts'
 import type { ServiceMemory } from '../boxes/service.ts'
 import type { UsersMemory } from '../boxes/users.ts'
-import { bench, type Deed, memoryOf, S } from './bench.ts'
+import { bench, memoryOf, S, type TimedCommand } from './bench.ts'
 
 const MS = 1_000
 
@@ -53,7 +53,9 @@ function asked(limiter: string, burst: number, times: readonly number[]) {
   return bench(text, '1', [
     [0, { kind: 'plan', name: 'burst', nodes: ['gate'], plan: { burst } }],
     // All nodes have started when the first one asks.
-    ...times.map((ms): Deed => [ms * MS + 1, { kind: 'tell', node: 'users', order: { name: 'ask' } }]),
+    ...times.map(
+      (ms): TimedCommand => [ms * MS + 1, { kind: 'tell', node: 'users', order: { name: 'ask' } }],
+    ),
   ])
 }
 

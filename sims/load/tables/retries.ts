@@ -6,7 +6,7 @@ import { power } from '../../../src/sim/power.ts'
 import type { Table, TableRow } from '../../../src/sim/table.ts'
 import type { ServiceMemory } from '../boxes/service.ts'
 import type { UsersMemory } from '../boxes/users.ts'
-import { bench, type Deed, memoryOf, S } from './bench.ts'
+import { bench, memoryOf, S, type TimedCommand } from './bench.ts'
 import { timesOf } from './times.ts'
 
 export const retries: Table = {
@@ -30,7 +30,7 @@ export const retries: Table = {
   },
 }
 
-function fault(name: string, atS: number, node: string, plan: Plan): Deed {
+function fault(name: string, atS: number, node: string, plan: Plan): TimedCommand {
   return [atS * S, { kind: 'degrade', name, node, plan }]
 }
 
@@ -72,9 +72,9 @@ function layersRow(layers: number, tries: number): TableRow {
   const line = ['users(0/s, 100s timeout)', 'layer0(1ms, 100s timeout)']
   for (let layer = 1; layer <= layers; layer++) line.push(`layer${layer}(1ms, 100s timeout, ${tries} tries)`)
   const last = `layer${layers}`
-  const ask: Deed = [S, { kind: 'tell', node: 'users', order: { name: 'ask' } }]
-  const deeds = [fault('faulty', 0, last, { errors: 1 }), ask]
-  const world = bench(line.join(' -> '), '1', deeds, ['retriesFreely'])
+  const ask: TimedCommand = [S, { kind: 'tell', node: 'users', order: { name: 'ask' } }]
+  const commands = [fault('faulty', 0, last, { errors: 1 }), ask]
+  const world = bench(line.join(' -> '), '1', commands, ['retriesFreely'])
   world.advanceTo(10 * S)
   const label = `${layers === 1 ? 'one layer' : `${layers} layers`}, ${tries} tries each: requests`
   return exactly(label, asked(world, last), power(tries, layers))
@@ -99,7 +99,7 @@ const WELL = 15
 
 function outage(line: string): World {
   const hangs = fault('hangs', HANGS, 'db', { hangs: true })
-  const well: Deed = [WELL * S, { kind: 'heal', fault: '0' }]
+  const well: TimedCommand = [WELL * S, { kind: 'heal', fault: '0' }]
   return bench(line, '1', [hangs, well], ['retriesFreely', 'servesExpired'])
 }
 

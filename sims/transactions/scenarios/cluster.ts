@@ -1,15 +1,15 @@
-// What scenarios of transactions have in common: who takes part, what rows hold, and the usual deeds.
+// What scenarios of transactions have in common: who takes part, what rows hold, and the usual interventions.
 
 import type { Intervention } from '../../../src/engine/intervention.ts'
 import type { Json } from '../../../src/engine/json.ts'
 import type { Operation } from '../../../src/engine/observer.ts'
 import { nodeNamed } from '../../../src/sim/claims.ts'
-import { MS, tell } from '../../../src/sim/deeds.ts'
+import { MS, tell } from '../../../src/sim/interventionBuilders.ts'
 import type { Beat, Row as RunRow, ScenarioNode, Story, StoryNote } from '../../../src/sim/scenario.ts'
 import { type Disk, isSite, type Memory, type Row } from '../state.ts'
 
 export { breaks, by, isOk, nodeNamed, operation, promisesHold } from '../../../src/sim/claims.ts'
-export { crash, MS, restart, tell } from '../../../src/sim/deeds.ts'
+export { crash, MS, restart, tell } from '../../../src/sim/interventionBuilders.ts'
 
 /** Everybody has its epoch on disk by then. */
 export const READY_MS = 20
@@ -64,7 +64,7 @@ export function onMessage(
   return { id, atUs: atMs * MS, do: { kind: 'message', act, message: { from, to, nth } } }
 }
 
-/** Messages take about 10 ms, so that deeds between them can be timed in every seed. */
+/** Messages take about 10 ms, so that interventions between them can be timed in every seed. */
 export const STEADY = { latencyMinUs: 9_500, latencyMaxUs: 10_500 } as const
 
 /** Nobody loses patience before the one who died is back. */

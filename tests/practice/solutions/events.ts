@@ -1,6 +1,6 @@
 // One way to solve each task on the stories about event sourcing.
 
-import { crash, MS, restart, tell } from '../../../src/sim/deeds.ts'
+import { crash, MS, restart, tell } from '../../../src/sim/interventionBuilders.ts'
 import type { Change } from '../../../src/sim/scenario.ts'
 
 const crashBetween = crash('u1', 180, 'r1')

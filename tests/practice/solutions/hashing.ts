@@ -1,6 +1,6 @@
 // One way to solve each task on the stories about sharding.
 
-import { tell } from '../../../src/sim/deeds.ts'
+import { tell } from '../../../src/sim/interventionBuilders.ts'
 import type { Change } from '../../../src/sim/scenario.ts'
 
 export const HASHING: Readonly<Record<string, Change>> = {

@@ -1,6 +1,6 @@
 // One way to solve each task on the stories about a distributed lock.
 
-import { crash, MS, restart } from '../../../src/sim/deeds.ts'
+import { crash, MS, restart } from '../../../src/sim/interventionBuilders.ts'
 import type { Change } from '../../../src/sim/scenario.ts'
 
 const paused = (fromMs: number, untilMs: number): Change => ({

@@ -1,6 +1,6 @@
 // One way to solve each task on the stories about leaderless replication.
 
-import { MS, tell } from '../../../src/sim/deeds.ts'
+import { MS, tell } from '../../../src/sim/interventionBuilders.ts'
 import type { Change } from '../../../src/sim/scenario.ts'
 import { between } from '../../../src/sim/shapes.ts'
 

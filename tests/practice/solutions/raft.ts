@@ -1,6 +1,6 @@
 // One way to solve each task on Raft's stories.
 
-import { crash, MS, restart, tell } from '../../../src/sim/deeds.ts'
+import { crash, MS, restart, tell } from '../../../src/sim/interventionBuilders.ts'
 import type { Change } from '../../../src/sim/scenario.ts'
 import { alone } from '../../../src/sim/shapes.ts'
 

@@ -1,7 +1,7 @@
 // One way to solve each task on the stories about transactions.
 
 import type { Intervention, MessageAct } from '../../../src/engine/intervention.ts'
-import { crash, MS, restart } from '../../../src/sim/deeds.ts'
+import { crash, MS, restart } from '../../../src/sim/interventionBuilders.ts'
 import type { Change } from '../../../src/sim/scenario.ts'
 import { between } from '../../../src/sim/shapes.ts'
 

@@ -1,6 +1,6 @@
 // A follower returns when the 500 entries that it missed are compacted. It gets their result in one message.
 
-import { tell } from '../../../../src/sim/deeds.ts'
+import { tell } from '../../../../src/sim/interventionBuilders.ts'
 import { isSameJson } from '../../../../src/sim/sameJson.ts'
 import { type Claim, type Story, type StoryNote, scenario } from '../../../../src/sim/scenario.ts'
 import { lastLogIndex } from '../../log.ts'

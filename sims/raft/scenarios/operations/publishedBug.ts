@@ -2,7 +2,7 @@
 // their majorities no longer overlap. It needs exact timing: latency is fixed, and elections start when they are ordered.
 
 import { by } from '../../../../src/sim/claims.ts'
-import { tell } from '../../../../src/sim/deeds.ts'
+import { tell } from '../../../../src/sim/interventionBuilders.ts'
 import { type Row, type Story, type StoryNote, scenario } from '../../../../src/sim/scenario.ts'
 import { split } from '../../../../src/sim/shapes.ts'
 import { breaks, MS, promisesHold, read, servers, stores, timeout, withSpares, write } from '../cluster.ts'

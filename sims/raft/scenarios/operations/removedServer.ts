@@ -1,7 +1,7 @@
 // A server is removed while it is cut off, so it never learns of it. When it is back, it asks for votes in ever higher terms.
 
 import { by } from '../../../../src/sim/claims.ts'
-import { tell } from '../../../../src/sim/deeds.ts'
+import { tell } from '../../../../src/sim/interventionBuilders.ts'
 import { type Story, type StoryNote, scenario, type ToldMoment } from '../../../../src/sim/scenario.ts'
 import { alone } from '../../../../src/sim/shapes.ts'
 import { breaks, leads, MS, nodeNamed, onLeader, promisesHold, servers, withSpares } from '../cluster.ts'

@@ -1,6 +1,6 @@
 // A cluster of one adds a voter that nobody can reach. From then on every decision needs both, even the decision to undo it.
 
-import { tell } from '../../../../src/sim/deeds.ts'
+import { tell } from '../../../../src/sim/interventionBuilders.ts'
 import { type Story, type StoryNote, scenario } from '../../../../src/sim/scenario.ts'
 import { alone } from '../../../../src/sim/shapes.ts'
 import { breaks, MS, n1Stands, promisesHold, servers, withSpares, write } from '../cluster.ts'

@@ -3,7 +3,7 @@
 
 import type { Command, Intervention } from '../../../../src/engine/intervention.ts'
 import type { NodeId, Order } from '../../../../src/engine/process.ts'
-import { MS } from '../../../../src/sim/deeds.ts'
+import { MS } from '../../../../src/sim/interventionBuilders.ts'
 import { between, oneWay } from '../../../../src/sim/shapes.ts'
 
 export const STEADY_NETWORK = { latencyMinUs: 10 * MS, latencyMaxUs: 10 * MS }
