@@ -19,10 +19,10 @@ import { scenarios } from './scenarios/index.ts'
 import { settings } from './settings.ts'
 import { nodesOf } from './text/nodes.ts'
 import { comeback, timeCharts } from './view/charts.ts'
-import { deeds } from './view/deeds.ts'
 import { ending } from './view/ending.ts'
 import { gauges } from './view/gauges.ts'
 import { metrics } from './view/metrics.ts'
+import { nodeActions } from './view/nodeActions.ts'
 import { picture } from './view/picture.ts'
 import { underLoad } from './view/underLoad.ts'
 import { arrival, describe, look, operation, words } from './view/words.ts'
@@ -85,7 +85,7 @@ export const sim = defineSim({
       order: () => ({ name: 'ask', isBroken: true }),
     },
   ],
-  deeds,
+  nodeActions,
   words,
   landmarks: { gaveUp: 'client error' },
   describe,

@@ -20,9 +20,9 @@ import { rules } from './rules.ts'
 import { topology, withSpares } from './scenarios/cluster.ts'
 import { leaderDies } from './scenarios/leaderDies.ts'
 import { settings } from './settings.ts'
-import { deeds } from './view/deeds.ts'
 import { arrival, describe, look } from './view/describe.ts'
 import { COUNTED_NOTES, metrics } from './view/metrics.ts'
+import { nodeActions } from './view/nodeActions.ts'
 import { answer, label, picture } from './view/picture.ts'
 import { words } from './view/words.ts'
 
@@ -139,7 +139,7 @@ export const sim = defineSim({
   observer,
   chaosOrders: [{ name: 'timeout' }],
   actions,
-  deeds,
+  nodeActions,
   metrics,
   keptNotes: [...ELECTORATE_NOTES, ...COUNTED_NOTES],
   words,

@@ -90,7 +90,7 @@ export interface ActionSpec {
 }
 
 /** Something a person can do to a node in the terms of its system: a fault, or an option. */
-export interface Deed {
+export interface NodeAction {
   readonly id: string
   /** "Make it five times slower" */
   readonly title: string
@@ -106,7 +106,7 @@ export interface NodeChoice {
   readonly among: readonly NodeId[]
 }
 
-export type DeedsView = Pick<PictureView, 'history' | 'settings' | 'broken'> & {
+export type NodeActionsView = Pick<PictureView, 'history' | 'settings' | 'broken'> & {
   readonly nodes: readonly NodeView[]
 }
 
@@ -229,7 +229,7 @@ export interface Sim {
   readonly chaosOperations?: FaultPlan['steps']
   readonly actions: readonly ActionSpec[]
   /** What can be done to a node besides what can be done to every one. Nothing when left out. */
-  readonly deeds?: (node: NodeView, view: DeedsView) => readonly Deed[]
+  readonly nodeActions?: (node: NodeView, view: NodeActionsView) => readonly NodeAction[]
   readonly words: Words
   /** Notes worth stopping at. */
   readonly landmarks: Readonly<Record<string, 'election' | 'commit' | 'change' | 'client error'>>

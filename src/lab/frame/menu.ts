@@ -61,7 +61,7 @@ function nodeMenu(
   return [
     ...tellItems(sim, world, node),
     ...powerItems(node),
-    ...(sim.deeds?.(node, world) ?? []).map((deed) => ({ ...deed, key: null })),
+    ...(sim.nodeActions?.(node, world) ?? []).map((action) => ({ ...action, key: null })),
     item('slow', 'Slow it down to 5 ms an event', { kind: 'slow', node: id, serviceUs: SLOW_US }),
     item('slow-disk', 'Slow its disk to 50 ms a sync', { kind: 'slowDisk', node: id, syncUs: SLOW_SYNC_US }),
     item('lying-disk', 'Let its disk lie about syncs', { kind: 'lyingDisk', node: id }),

@@ -3,29 +3,29 @@
 import type { NodeView } from '../../../src/engine/observer.ts'
 import type { Order } from '../../../src/engine/process.ts'
 import { nextRead } from '../../../src/sim/clientActions.ts'
-import type { Deed, DeedsView } from '../../../src/sim/define.ts'
+import type { NodeAction, NodeActionsView } from '../../../src/sim/define.ts'
 import { isBarred, isMember } from '../configuration.ts'
 import type { Members } from '../state.ts'
 import { isDiskFull, latestConfiguration, serversIn } from './members.ts'
 
-type Request = Omit<Deed, 'command'> & { readonly order: Order }
+type Request = Omit<NodeAction, 'command'> & { readonly order: Order }
 
-export function deeds(node: NodeView, view: DeedsView): readonly Deed[] {
+export function nodeActions(node: NodeView, view: NodeActionsView): readonly NodeAction[] {
   if (node.process !== 'server') return []
   const client = view.nodes.find(({ process, up, paused }) => process === 'client' && up && !paused)
   const asked = client === undefined ? [] : requests(node, view).map((request) => told(client, request))
   return [...asked, ...(node.up && isUsable(node, view) ? onDisk(node) : [])]
 }
 
-function told({ id }: NodeView, { order, ...deed }: Request): Deed {
-  return { ...deed, command: { kind: 'tell', node: id, order } }
+function told({ id }: NodeView, { order, ...action }: Request): NodeAction {
+  return { ...action, command: { kind: 'tell', node: id, order } }
 }
 
-function isUsable({ disk, plan }: NodeView, { broken }: DeedsView): boolean {
+function isUsable({ disk, plan }: NodeView, { broken }: NodeActionsView): boolean {
   return !isBarred(disk, { plan, broken })
 }
 
-function onDisk(node: NodeView): readonly Deed[] {
+function onDisk(node: NodeView): readonly NodeAction[] {
   const { id, disk, memory } = node
   const snapshot = told(node, { id: 'compact', title: 'Take a snapshot', order: { name: 'compact' } })
   const command = {
@@ -41,7 +41,7 @@ function onDisk(node: NodeView): readonly Deed[] {
   ]
 }
 
-function requests(node: NodeView, view: DeedsView): readonly Request[] {
+function requests(node: NodeView, view: NodeActionsView): readonly Request[] {
   const { id } = node
   const servers = serversIn(view.nodes)
   const members = latestConfiguration(servers)

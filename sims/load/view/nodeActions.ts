@@ -4,29 +4,29 @@
 import type { Command } from '../../../src/engine/intervention.ts'
 import type { NodeView } from '../../../src/engine/observer.ts'
 import type { Plan } from '../../../src/engine/process.ts'
-import type { Deed } from '../../../src/sim/define.ts'
+import type { NodeAction } from '../../../src/sim/define.ts'
 import { type BoxPlan, boxPlan, type UsersPlan, usersPlan } from '../plan.ts'
-import { queueDeeds, scalerDeeds } from './jobDeeds.ts'
-import { cacheDeeds, limiterDeeds } from './keyDeeds.ts'
+import { queueActions, scalerActions } from './jobActions.ts'
+import { cacheActions, limiterActions } from './keyActions.ts'
 
 /** More come to nobody, and no run would get anywhere. */
 const MOST_RATE = 20_000
 
-export function deeds(node: NodeView): readonly Deed[] {
-  if (node.process === 'users') return usersDeeds(node.id, usersPlan(node))
-  if (node.process === 'queue') return queueDeeds(node)
-  if (node.process === 'scaler') return scalerDeeds(node)
+export function nodeActions(node: NodeView): readonly NodeAction[] {
+  if (node.process === 'users') return usersActions(node.id, usersPlan(node))
+  if (node.process === 'queue') return queueActions(node)
+  if (node.process === 'scaler') return scalerActions(node)
   const plan = boxPlan(node)
   return [
     ...faults(node.id, plan),
     ...serving(node.id, plan),
     ...balancing(node, plan),
-    ...limiterDeeds(node, plan),
-    ...(node.process === 'cache' ? cacheDeeds(node) : []),
+    ...limiterActions(node, plan),
+    ...(node.process === 'cache' ? cacheActions(node) : []),
   ]
 }
 
-function usersDeeds(id: string, { rate }: UsersPlan): readonly Deed[] {
+function usersActions(id: string, { rate }: UsersPlan): readonly NodeAction[] {
   if (rate === 0) return []
   return [
     degrade(id, 'more', 'Let ten times as many users come', 'ten times as many', {
@@ -37,7 +37,7 @@ function usersDeeds(id: string, { rate }: UsersPlan): readonly Deed[] {
 }
 
 /** Only a box that serves requests knows these options. */
-function faults(id: string, { workers, errors }: BoxPlan): readonly Deed[] {
+function faults(id: string, { workers, errors }: BoxPlan): readonly NodeAction[] {
   if (errors === undefined) return []
   return [
     ...(workers > 0
@@ -48,7 +48,7 @@ function faults(id: string, { workers, errors }: BoxPlan): readonly Deed[] {
   ]
 }
 
-function serving(id: string, { workers, order }: BoxPlan): readonly Deed[] {
+function serving(id: string, { workers, order }: BoxPlan): readonly NodeAction[] {
   if (order === undefined || workers === 0) return []
   return [
     option(id, 'newest', 'Serve the newest request first', 'newest first', { order: 'newest' }),
@@ -64,11 +64,11 @@ const CHOICES = [
 ] as const
 
 /** Whoever chooses between servers. */
-function balancing({ id, process }: NodeView, { calls }: BoxPlan): readonly Deed[] {
+function balancing({ id, process }: NodeView, { calls }: BoxPlan): readonly NodeAction[] {
   const box = Object.keys(calls ?? {}).find((name) => calls[name]!.to.length > 1)
   if (process !== 'balancer' || box === undefined) return []
-  const asks = (deed: string, title: string, name: string, call: Plan) =>
-    option(id, deed, title, name, { calls: { [box]: call } })
+  const asks = (action: string, title: string, name: string, call: Plan) =>
+    option(id, action, title, name, { calls: { [box]: call } })
   return [
     ...CHOICES.map(([choose, title, name]) => asks(choose, title, name, { choose })),
     asks('ejects', 'Take a server out after five errors in a row', 'outlier ejection', { ejectAfter: 5 }),
@@ -78,14 +78,14 @@ function balancing({ id, process }: NodeView, { calls }: BoxPlan): readonly Deed
   ]
 }
 
-function degrade(node: string, id: string, title: string, name: string, plan: Plan): Deed {
-  return deed(id, title, { kind: 'degrade', name, node, plan })
+function degrade(node: string, id: string, title: string, name: string, plan: Plan): NodeAction {
+  return action(id, title, { kind: 'degrade', name, node, plan })
 }
 
-function option(node: string, id: string, title: string, name: string, plan: Plan): Deed {
-  return deed(id, title, { kind: 'plan', name: `${node} to ${name}`, nodes: [node], plan })
+function option(node: string, id: string, title: string, name: string, plan: Plan): NodeAction {
+  return action(id, title, { kind: 'plan', name: `${node} to ${name}`, nodes: [node], plan })
 }
 
-function deed(id: string, title: string, command: Command): Deed {
+function action(id: string, title: string, command: Command): NodeAction {
   return { id, title, command }
 }

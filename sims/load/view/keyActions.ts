@@ -2,10 +2,10 @@
 
 import type { NodeView } from '../../../src/engine/observer.ts'
 import type { Plan } from '../../../src/engine/process.ts'
-import type { Deed } from '../../../src/sim/define.ts'
+import type { NodeAction } from '../../../src/sim/define.ts'
 import { type BoxPlan, cachePlan, type LimiterKind } from '../plan.ts'
 
-export function cacheDeeds(node: NodeView): readonly Deed[] {
+export function cacheActions(node: NodeView): readonly NodeAction[] {
   const { ttlUs, oneFill, beta } = cachePlan(node)
   return [
     ...(oneFill
@@ -29,7 +29,10 @@ const LIMITERS: readonly (readonly [kind: LimiterKind, title: string, name: stri
   ['leaky', 'Limit by a leaky bucket', 'a leaky bucket'],
 ]
 
-export function limiterDeeds(node: NodeView, { limit, limiter, undelayed }: BoxPlan): readonly Deed[] {
+export function limiterActions(
+  node: NodeView,
+  { limit, limiter, undelayed }: BoxPlan,
+): readonly NodeAction[] {
   // Who knows no limit has none to change.
   if (!(limit > 0)) return []
   return [
@@ -42,6 +45,6 @@ export function limiterDeeds(node: NodeView, { limit, limiter, undelayed }: BoxP
   ]
 }
 
-function option({ id: node }: NodeView, id: string, title: string, name: string, plan: Plan): Deed {
+function option({ id: node }: NodeView, id: string, title: string, name: string, plan: Plan): NodeAction {
   return { id, title, command: { kind: 'plan', name: `${node} to ${name}`, nodes: [node], plan } }
 }

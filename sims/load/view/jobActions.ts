@@ -2,10 +2,10 @@
 
 import type { NodeView } from '../../../src/engine/observer.ts'
 import type { Plan } from '../../../src/engine/process.ts'
-import type { Deed } from '../../../src/sim/define.ts'
+import type { NodeAction } from '../../../src/sim/define.ts'
 import { queuePlan, scalerPlan } from '../plan.ts'
 
-export function queueDeeds({ id, plan }: NodeView): readonly Deed[] {
+export function queueActions({ id, plan }: NodeView): readonly NodeAction[] {
   const { visibleUs, mostReceives } = queuePlan({ plan })
   return [
     option(id, 'longer', 'Give workers three times as long for a job', 'a longer visibility timeout', {
@@ -17,7 +17,7 @@ export function queueDeeds({ id, plan }: NodeView): readonly Deed[] {
   ]
 }
 
-export function scalerDeeds({ id, plan }: NodeView): readonly Deed[] {
+export function scalerActions({ id, plan }: NodeView): readonly NodeAction[] {
   const { to } = scalerPlan({ plan })
   return [
     option(id, 'all', 'Keep all servers on', 'all servers', { min: to.length }),
@@ -25,6 +25,6 @@ export function scalerDeeds({ id, plan }: NodeView): readonly Deed[] {
   ]
 }
 
-function option(node: string, id: string, title: string, name: string, plan: Plan): Deed {
+function option(node: string, id: string, title: string, name: string, plan: Plan): NodeAction {
   return { id, title, command: { kind: 'plan', name: `${node} to ${name}`, nodes: [node], plan } }
 }
