@@ -8,7 +8,7 @@ import { onBuiltPage } from '../tests/bench/builtPage.ts'
 const SIZE = { width: 1120, height: 630 }
 const FRAME_MS = 125
 /** What a newcomer presses, and how long they look at what it does. */
-const DEEDS = [
+const ACTIONS = [
   { look: 1500, press: 'Kill the leader' },
   { look: 1750, press: 'It survives, and takes effect once' },
   { look: 500, press: 'Lock in and continue' },
@@ -26,7 +26,7 @@ async function take(page: Page, address: string): Promise<void> {
   await isReady(page)
   const drawing = await page.context().browser()!.newPage()
   await startDrawing(drawing)
-  for (const { look, press } of DEEDS) {
+  for (const { look, press } of ACTIONS) {
     for (let ms = 0; ms < look; ms += FRAME_MS) {
       await page.clock.runFor(FRAME_MS)
       await page.waitForFunction(() => !window.netsplit.lab.isBusy(), undefined, { polling: 5 })

@@ -65,10 +65,10 @@ interface Page {
 export function createHandle(lab: Lab, page: Page = lab): Netsplit {
   const sure = <T>(answer: Promise<T>) => unlessStopped(lab, answer)
   /** Trouble from before says nothing of this. */
-  async function taken(deed: () => Promise<LabState>): Promise<Glance> {
+  async function taken(action: () => Promise<LabState>): Promise<Glance> {
     page.pause?.()
     lab.dismiss()
-    const state = await sure(deed())
+    const state = await sure(action())
     if (state.trouble !== null) throw new Error(state.trouble.sentence)
     return glance(state)
   }

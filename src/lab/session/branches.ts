@@ -1,5 +1,5 @@
 // What is done to the tree of runs. Nothing is discarded by acting: where the future was already seen, and on the main
-// line, a deed leaves that run as it is and goes on in a branch of its own. Everything done can be taken back, in the
+// line, an edit leaves that run as it is and goes on in a branch of its own. Everything done can be taken back, in the
 // order in which it was done.
 
 import { produce } from 'immer'
@@ -25,7 +25,7 @@ import {
 
 const LONGEST_NAME = 60
 /** What was done before these can be edited, but no longer undone. */
-const MOST_DEEDS = 500
+const MOST_UNDO_ENTRIES = 500
 
 /** A branch as the page lists and draws it. */
 export interface BranchPicture {
@@ -170,13 +170,13 @@ export class Branches {
     this.amend({ after: { branch: this.tree.current, playhead } })
   }
 
-  /** Another story over all runs. Without a title it is part of the latest deed, and undone with it. */
+  /** Another story over all runs. Without a title it is part of the latest edit, and undone with it. */
   tell(story: OwnStory | null, title: string | null): void {
     if (title !== null) this.did(title, this.all)
     this.amend({ story })
   }
 
-  /** Takes the latest deed back. Gives where to stand, null where nothing moves. */
+  /** Takes the latest edit back. Gives where to stand, null where nothing moves. */
   undo(): Playhead | null {
     if (!this.canUndo) return null
     const { before } = this.version
@@ -232,7 +232,7 @@ export class Branches {
     return this.version.branches
   }
 
-  /** The latest deed edited the list of the run on show. */
+  /** The latest edit edited the list of the run on show. */
   private get isListing(): boolean {
     return this.version.of === 'list' && this.version.after?.branch === this.tree.current
   }
@@ -284,7 +284,7 @@ export class Branches {
     const before =
       after === null && !isGone ? null : { branch: current, playhead: after?.playhead ?? this.playhead }
     const version = { title, branches, story: this.story, of, before, after }
-    const latest = [...versions.slice(0, at + 1), version].slice(-MOST_DEEDS - 1)
+    const latest = [...versions.slice(0, at + 1), version].slice(-MOST_UNDO_ENTRIES - 1)
     this.change({ versions: latest, at: latest.length - 2 })
     this.redo()
   }

@@ -1,4 +1,4 @@
-// The tree of runs of one session as plain data, which can be kept outside the worker. Branches never change: each deed
+// The tree of runs of one session as plain data, which can be kept outside the worker. Branches never change: each edit
 // makes another version of the tree, and undo goes back to the one before.
 
 import type { RunDocument } from '../../sim/document.ts'
@@ -36,7 +36,7 @@ export interface Stand {
   readonly playhead: Playhead
 }
 
-/** The tree as one deed made it. */
+/** The tree as one edit made it. */
 export interface Version {
   /** In the order in which they were made, the main line first. */
   readonly branches: readonly Branch[]

@@ -1,3 +1,3 @@
-// The label of the one thing to press wherever a story has no deed of its own to offer. The page tells by it where one stands.
+// The label of the one thing to press wherever a story has no action of its own to offer. The page tells by it where one stands.
 
 export const NEXT = 'Next'

@@ -1,5 +1,5 @@
 // Keys may come faster than the lab answers. What a key does is decided by what is on the screen when its turn comes:
-// it waits until everything before it is answered, so that Undo undoes the deed of the key before it.
+// it waits until everything before it is answered, so that Undo undoes the action of the key before it.
 
 import type { Offers } from '../state/offers.ts'
 import type { Action } from './action.ts'
