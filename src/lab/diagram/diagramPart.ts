@@ -60,7 +60,7 @@ function rowColumns({ narrated }: KnownRun, from: number, to: number): RowColumn
   return { atUs, lane, kind, cause, message }
 }
 
-/** A deed that is about no single node has no lane. */
+/** An intervention that is about no single node has no lane. */
 function laneOf({ trace, interventionOf }: Narrated, row: number): number {
   if (trace.kind(row) !== 'intervention') return trace.node(row)
   const found = interventionOf(trace.label(row))
@@ -88,7 +88,8 @@ function isOpenAt(trace: Trace, id: number, row: number): boolean {
 
 function circumstancesOf(run: KnownRun): Circumstances {
   const { chronicle, faults, rows } = run
-  const rowOf = (id: string | undefined) => (id === undefined ? undefined : chronicle.deeds.get(id))
+  const rowOf = (id: string | undefined) =>
+    id === undefined ? undefined : chronicle.interventionRows.get(id)
   return {
     stretches: stretchColumns(run),
     faults: faults.flatMap(({ fault, end }) => {

@@ -6,7 +6,7 @@ import type { Mark } from '../../sim/picture.ts'
 /** Codes of the kinds of row, in `rows.kind`: the order of the engine's ROW_KINDS. */
 export const DELIVER = 1
 export const LOST = 2
-export const DEED = 5
+export const INTERVENTION = 5
 
 /** In `rows.lane`: about no node in particular. */
 export const NO_LANE = 255

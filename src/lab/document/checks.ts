@@ -42,18 +42,18 @@ export function problemWithStart(
 }
 
 /** What is done at this moment of a run, as interventions; what is wrong with it where it cannot be done. */
-export function deedsHere(
+export function interventionsHere(
   place: Place,
   document: RunDocument,
   world: World,
   commands: readonly Command[],
 ): readonly Intervention[] | string {
-  const deeds: Intervention[] = []
+  const interventions: Intervention[] = []
   for (const command of commands) {
-    const id = freshId({ ...document, added: [...document.added, ...deeds] }, place.scenario)
-    deeds.push({ id, ...placeHere(world), do: command })
+    const id = freshId({ ...document, added: [...document.added, ...interventions] }, place.scenario)
+    interventions.push({ id, ...placeHere(world), do: command })
   }
-  return problemWithAll(place, deeds, document.added.length) ?? deeds
+  return problemWithAll(place, interventions, document.added.length) ?? interventions
 }
 
 /** After all that has happened at this microsecond. */

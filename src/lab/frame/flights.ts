@@ -44,21 +44,25 @@ export function lostLately(narrated: Narrated, world: World): FlightPicture[] {
 
 function lostIds({ trace }: Narrated, world: World): number[] {
   const ids: number[] = []
-  const deeds = new Set<number>()
+  const interventionRows = new Set<number>()
   for (let row = world.rows - 1; row >= 0 && row > world.rows - MOST_LOOKED_BACK; row--) {
     if (trace.atUs(row) < world.nowUs - LINGER_US) break
     if (trace.kind(row) === 'lost') ids.push(trace.message(row))
-    if (trace.kind(row) === 'intervention') deeds.add(row)
+    if (trace.kind(row) === 'intervention') interventionRows.add(row)
   }
-  return deeds.size === 0 ? ids : [...ids, ...lostByDeeds(trace, world, deeds)]
+  return interventionRows.size === 0 ? ids : [...ids, ...lostByInterventions(trace, world, interventionRows)]
 }
 
-/** Messages that a person's deed ended: dropped by hand, or waiting at a node that was crashed. */
-function lostByDeeds(trace: Narrated['trace'], world: World, deeds: ReadonlySet<number>): number[] {
+/** Messages that a person's intervention ended: dropped by hand, or waiting at a node that was crashed. */
+function lostByInterventions(
+  trace: Narrated['trace'],
+  world: World,
+  interventionRows: ReadonlySet<number>,
+): number[] {
   const ids: number[] = []
   for (let id = world.messages - 1; id >= 0 && id > world.messages - MOST_LOOKED_BACK; id--) {
     const { fate, endRow } = trace.messageAt(id)
-    if (fate === 'lost' && deeds.has(endRow)) ids.push(id)
+    if (fate === 'lost' && interventionRows.has(endRow)) ids.push(id)
   }
   return ids
 }

@@ -28,7 +28,7 @@ interface Opened {
 /** null for what is no fault, and for one that has not happened yet. */
 export function impactOf(timeline: Timeline, run: KnownRun, id: string): ImpactPicture | null {
   const command = run.narrated.interventionOf(id)?.intervention.do
-  const row = run.chronicle.deeds.get(id)
+  const row = run.chronicle.interventionRows.get(id)
   if (command === undefined || row === undefined || row >= run.rows || !isFault(command)) return null
   const opened: Opened = { run, command, row, touched: touchedBy(timeline, id, row, run) }
   // What a client felt comes first, and the many messages last.

@@ -74,7 +74,7 @@ function lineOf({ scenario: { line, isOwn } }: Place): LabState['line'] {
   return line === undefined ? null : { text: line, isOwn: isOwn === true }
 }
 
-/** Where a story opens before its first deed, the event of that moment is none of the story. */
+/** Where a story opens before its first intervention, the event of that moment is none of the story. */
 function sayAt({ beats, openingRow }: Telling, row: number, press: LabState['press']): string | null {
   const beat = beats.find((each) => each.row === row)
   if (beat !== undefined) return beat.say

@@ -236,7 +236,7 @@ export class Recording {
     return whyOf(this.narrated(), this.causal(), this.timeline, asked, row)
   }
 
-  /** The deed that an event goes back to; null for none. */
+  /** The intervention that an event goes back to; null for none. */
   rootOf(row: number): string | null {
     const { trace } = this.timeline
     if (row >= trace.rows) return null
@@ -271,7 +271,7 @@ export class Recording {
     return {
       trace: timeline.trace,
       waits: new Set(place.sim.waits),
-      rowOfDeed: (id) => chronicle.deeds.get(id) ?? null,
+      rowOfIntervention: (id) => chronicle.interventionRows.get(id) ?? null,
       commandOf: (id) => interventionOf(id)?.intervention.do ?? null,
     }
   }

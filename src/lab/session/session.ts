@@ -13,7 +13,7 @@ import type { Command, Intervention } from '../../sim/engineTypes.ts'
 import type { LinkReading } from '../../sim/links/link.ts'
 import { type OwnStory, readStory } from '../../sim/ownStory.ts'
 import { isSameJson } from '../../sim/sameJson.ts'
-import { deedsHere, problemWithAll, problemWithStart, type StartChange } from '../document/checks.ts'
+import { interventionsHere, problemWithAll, problemWithStart, type StartChange } from '../document/checks.ts'
 import { hasContrast } from '../document/contrast.ts'
 import type { InterventionEdit } from '../document/interventionEdits.ts'
 import { contrastRecipe, lineRecipe, listRecipe, type Recipe, startRecipe } from '../document/recipes.ts'
@@ -88,16 +88,16 @@ export class Session extends SessionQueries {
   injectAll(title: string | null, commands: readonly Command[]): void {
     const { recording, document } = this
     const { sim, scenario } = recording.place
-    const deeds =
-      recording.fullAt(this.playhead) ?? deedsHere(recording.place, document, this.world(), commands)
-    if (typeof deeds === 'string')
-      return this.refuse(deeds, commands.map((one) => JSON.stringify(one)).join('\n'))
-    const last = deeds.at(-1)
+    const interventions =
+      recording.fullAt(this.playhead) ?? interventionsHere(recording.place, document, this.world(), commands)
+    if (typeof interventions === 'string')
+      return this.refuse(interventions, commands.map((one) => JSON.stringify(one)).join('\n'))
+    const last = interventions.at(-1)
     if (last === undefined) return
     this.edit(title ?? titleFor(sim, last.do, interventionsOf(document, scenario)), (draft) => {
-      draft.added.push(...(structuredClone(deeds) as never[]))
+      draft.added.push(...(structuredClone(interventions) as never[]))
     })
-    const row = this.recording.chronicle.deeds.get(last.id)
+    const row = this.recording.chronicle.interventionRows.get(last.id)
     if (row === undefined) return
     this.playhead = { row, us: last.atUs }
     this.branches.arrivedAt(this.playhead)
@@ -314,7 +314,7 @@ export class Session extends SessionQueries {
   /** As it was left. */
   private goOn(kept: Kept, reading: LinkReading, original: string): void {
     const { playhead, seenUs, prediction, against } = kept
-    // The link may be older than the latest deed, and then says nothing of this run.
+    // The link may be older than the latest intervention, and then says nothing of this run.
     const isOfThis = isSameJson(withoutPlayhead(reading.document), this.document)
     const reason = isOfThis ? arrivalOf(this.recording, reading, playhead).reason : reading.problem
     this.prediction = prediction ?? UNASKED

@@ -32,7 +32,7 @@ function runBefore({ row, atUs }: Curtain, recording: Recording): RunInfo {
   const run = recording.info()
   const isPast = (one: { readonly row: number }) => one.row <= row
   const interventions = run.interventions.filter(
-    ({ id }) => (recording.chronicle.deeds.get(id) ?? row + 1) <= row,
+    ({ id }) => (recording.chronicle.interventionRows.get(id) ?? row + 1) <= row,
   )
   return {
     ...run,

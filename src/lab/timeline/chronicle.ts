@@ -36,7 +36,7 @@ interface Mark {
   readonly truths: number
   readonly marks: number
   readonly notes: number
-  readonly deeds: number
+  readonly interventionRows: number
   readonly faults: readonly ActiveFault[]
   /** Each with the place of its open stretch among the lanes, -1 without one. */
   readonly nodes: readonly (Omit<NodeNow, 'open'> & { readonly id: string; readonly openAt: number })[]
@@ -51,7 +51,7 @@ export class Chronicle {
   readonly marks: Landmark[] = []
   readonly notes: KeptNote[] = []
   /** Row of each intervention. */
-  readonly deeds = new Map<string, number>()
+  readonly interventionRows = new Map<string, number>()
   private rows = 0
   private readonly nodes = new Map<string, NodeNow>()
   private readonly saved: Mark[] = []
@@ -83,7 +83,7 @@ export class Chronicle {
   }
 
   private save(): void {
-    const { rows, lanes, truths, marks, deeds, faults } = this
+    const { rows, lanes, truths, marks, interventionRows, faults } = this
     const nodes = [...this.nodes].map(([id, { open, ...now }]) => {
       return { id, ...now, openAt: open === null ? -1 : lanes.lastIndexOf(open) }
     })
@@ -93,7 +93,7 @@ export class Chronicle {
       truths: truths.length,
       marks: marks.length,
       notes: this.notes.length,
-      deeds: deeds.size,
+      interventionRows: interventionRows.size,
       faults,
       nodes,
     })
@@ -108,7 +108,8 @@ export class Chronicle {
     for (const truth of other.truths.slice(0, mark.truths)) this.truths.push(truth)
     for (const each of other.marks.slice(0, mark.marks)) this.marks.push(each)
     for (const note of other.notes.slice(0, mark.notes)) this.notes.push(note)
-    for (const [id, row] of [...other.deeds].slice(0, mark.deeds)) this.deeds.set(id, row)
+    for (const [id, row] of [...other.interventionRows].slice(0, mark.interventionRows))
+      this.interventionRows.set(id, row)
     for (const { id, openAt, ...now } of mark.nodes) {
       const lane = this.lanes[openAt]
       const open = lane === undefined ? null : { ...lane, untilUs: null, untilRow: null }
@@ -122,7 +123,7 @@ export class Chronicle {
     const kind = trace.kind(row)
     if (kind === 'boot')
       this.changeLane(trace.nodeIds[trace.node(row)]!, row, (now) => Object.assign(now, { style: 'follows' }))
-    if (kind === 'intervention') this.readDeed(trace.label(row), row)
+    if (kind === 'intervention') this.readIntervention(trace.label(row), row)
     for (const note of trace.notes(row)) {
       const { code, params } = note
       const lane = note.node === '' ? null : this.sim.lane(code, params)
@@ -136,9 +137,9 @@ export class Chronicle {
     }
   }
 
-  private readDeed(id: string, row: number): void {
-    if (this.deeds.has(id)) return
-    this.deeds.set(id, row)
+  private readIntervention(id: string, row: number): void {
+    if (this.interventionRows.has(id)) return
+    this.interventionRows.set(id, row)
     const intervention = this.interventions.get(id)
     if (intervention === undefined) return
     const { kind } = intervention.do

@@ -62,20 +62,20 @@ function isOwnExperiment({ added, disabled }: RunDocument, { press }: Scenario, 
   return added.some((one) => !disabled.includes(one.id) && !isOfStory(one))
 }
 
-/** What the first thing to press promises is yet to be done: where the scenario opens on that very deed, the run stands before it. */
+/** What the first thing to press promises is yet to be done: where the scenario opens on that very intervention, the run stands before it. */
 function openingOf({ opensAt, press }: Scenario, story: Story, { trace, spec }: Timeline): number {
   const opening = opensAt(story) ?? -1
   let row = opening
   for (let at = opening; at >= 0 && trace.atUs(at) === trace.atUs(opening); at--) {
-    const deed = spec.interventions.find(
+    const intervention = spec.interventions.find(
       ({ id }) => trace.kind(at) === 'intervention' && id === trace.label(at),
     )
-    if (deed !== undefined && isPromised(press.label, deed.do)) row = at - 1
+    if (intervention !== undefined && isPromised(press.label, intervention.do)) row = at - 1
   }
   return row
 }
 
-/** In a changed run the deed that the button stands for may have been left out. */
+/** In a changed run the intervention that the button stands for may have been left out. */
 function keepsPromise({ interventions, press }: Scenario, { spec }: Timeline, openingUs: number): boolean {
   const promised = interventions.find(
     ({ atUs, do: command }) => atUs >= openingUs && isPromised(press.label, command),
@@ -136,11 +136,13 @@ export function runInfoOf(
 /** Whoever steps through a story does not step over what they did themselves. */
 function stopsOf(
   { beats, predict, isOwn }: Telling,
-  { deeds }: Chronicle,
+  { interventionRows }: Chronicle,
   interventions: RunInfo['interventions'],
   { trace }: Timeline,
 ): RunInfo['stops'] {
-  const own = interventions.flatMap(({ id, isPlanned }) => (isPlanned ? [] : (deeds.get(id) ?? [])))
+  const own = interventions.flatMap(({ id, isPlanned }) =>
+    isPlanned ? [] : (interventionRows.get(id) ?? []),
+  )
   const rows = new Set([...beats.map(({ row }) => row), ...own])
   if (isOwn && predict !== null) rows.add(predict.row)
   return [...rows].sort((a, b) => a - b).map((row) => ({ row, atUs: row < 0 ? 0 : trace.atUs(row) }))

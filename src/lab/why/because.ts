@@ -32,11 +32,11 @@ export function differencesOf(
     ...settingTexts(place, mine.settings, other.settings),
     ...ruleTexts(place, mine.broken, other.broken),
   ].map((text): Difference => ({ id: null, atUs: 0, text }))
-  const deeds = deedDifferences(enabled(place, mine), enabled(place, other), there)
-  return [...start, ...deeds].sort((a, b) => a.atUs - b.atUs)
+  const interventions = interventionDifferences(enabled(place, mine), enabled(place, other), there)
+  return [...start, ...interventions].sort((a, b) => a.atUs - b.atUs)
 }
 
-/** What made them part: a deed that the event goes back to, or else the earliest of what differs; '' for nothing. */
+/** What made them part: an intervention that the event goes back to, or else the earliest of what differs; '' for nothing. */
 export function becauseText(differences: readonly Difference[], roots: readonly (string | null)[]): string {
   const found = differences.find(({ id }) => id !== null && roots.includes(id)) ?? differences[0]
   if (found === undefined) return ''
@@ -64,7 +64,7 @@ function enabled(place: Place, document: RunDocument): readonly ListedInterventi
   return listOf(place, document).filter(({ isDisabled }) => !isDisabled)
 }
 
-function deedDifferences(
+function interventionDifferences(
   mine: readonly ListedIntervention[],
   other: readonly ListedIntervention[],
   there: string,
@@ -75,12 +75,12 @@ function deedDifferences(
     where: string,
   ) =>
     list
-      .filter((one) => !rest.some((each) => isSameDeed(one, each)))
+      .filter((one) => !rest.some((each) => isSameIntervention(one, each)))
       .map(({ id, atUs, title }): Difference => ({ id, atUs, text: `“${title}” is done only ${where}` }))
   return doneOnly(mine, other, 'here').concat(doneOnly(other, mine, `in ${there}`))
 }
 
-function isSameDeed(a: ListedIntervention, b: ListedIntervention): boolean {
+function isSameIntervention(a: ListedIntervention, b: ListedIntervention): boolean {
   return (
     a.atUs === b.atUs && (a.after ?? 0) === (b.after ?? 0) && JSON.stringify(a.do) === JSON.stringify(b.do)
   )

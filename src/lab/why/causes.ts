@@ -1,4 +1,4 @@
-// Why an event happened: back from one event to the next, to a root that a person knows: their own deed, a planned
+// Why an event happened: back from one event to the next, to a root that a person knows: their own intervention, a planned
 // one, or a start. A loss leads to the fault that made it, a wait in vain to what kept the answer from coming, and a
 // timer that arms itself again and again to what first set it going.
 
@@ -10,7 +10,7 @@ export interface CausalRun {
   readonly trace: Trace
   /** Timers that run out because something did not come. */
   readonly waits: ReadonlySet<string>
-  readonly rowOfDeed: (id: string) => number | null
+  readonly rowOfIntervention: (id: string) => number | null
   readonly commandOf: (id: string) => Command | null
 }
 
@@ -42,10 +42,10 @@ export function causeOf(run: CausalRun, row: number): number {
   return trace.cause(row)
 }
 
-function lossCause({ trace, rowOfDeed }: CausalRun, row: number): number {
+function lossCause({ trace, rowOfIntervention }: CausalRun, row: number): number {
   const { fault } = trace.messageAt(trace.message(row))
-  const deed = fault === null ? null : rowOfDeed(fault)
-  return deed !== null && deed < row ? deed : trace.cause(row)
+  const intervention = fault === null ? null : rowOfIntervention(fault)
+  return intervention !== null && intervention < row ? intervention : trace.cause(row)
 }
 
 /** A timer of long runs was set again by itself many thousand times. */

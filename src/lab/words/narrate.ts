@@ -1,5 +1,5 @@
 // One plain sentence for every event, with the reason. Notes speak first, because a protocol says there why it did
-// what it did; without one, the arrival, the timer, the loss or the person's deed is told.
+// what it did; without one, the arrival, the timer, the loss or the person's intervention is told.
 
 import type { Trace, TraceMessage } from '../../engine/trace.ts'
 import type { SettingValue } from '../../sim/build.ts'
@@ -8,7 +8,7 @@ import type { Command, Intervention, Scalar } from '../../sim/engineTypes.ts'
 import type { Hue } from '../../sim/picture.ts'
 import { fill, milliseconds } from '../../sim/words.ts'
 import type { FeedLine, Landmark } from '../frame.ts'
-import { type Doer, deedSentence, disturbance, type Names } from './titles.ts'
+import { type Doer, disturbance, interventionSentence, type Names } from './titles.ts'
 
 /** What narration needs to know about a run. */
 export interface Narrated {
@@ -46,8 +46,8 @@ export function narrate(run: Narrated, row: number): FeedLine {
   const notes = inOrderOfWeight(sim, trace.notes(row))
   const said = notes.map((note) => sentence(sim, note))
   const plain = plainSentence(run, row, message)
-  const isDeed = kind === 'intervention' || kind === 'lost'
-  const [text = '', ...also] = isDeed || said.length === 0 ? [plain, ...said] : said
+  const isFromOutside = kind === 'intervention' || kind === 'lost'
+  const [text = '', ...also] = isFromOutside || said.length === 0 ? [plain, ...said] : said
   const cause = trace.cause(row)
   return {
     row,
@@ -71,7 +71,7 @@ function inOrderOfWeight(sim: Sim, notes: readonly Note[]): Note[] {
   return [...notes].sort((a, b) => weight(a) - weight(b))
 }
 
-/** Where it happened; nowhere in particular for a deed that is about no single node. */
+/** Where it happened; nowhere in particular for an intervention that is about no single node. */
 function nodeOfRow({ trace, interventionOf }: Narrated, row: number): string {
   const found = trace.kind(row) === 'intervention' ? interventionOf(trace.label(row)) : null
   const isNowhere = found !== null && !('node' in found.intervention.do)
@@ -103,7 +103,7 @@ function plainSentence(run: Narrated, row: number, message: TraceMessage | null)
     case 'synced':
       return `The writes of ${node} are on disk now`
     case 'intervention':
-      return deedOf(run, row, node)
+      return interventionText(run, row, node)
   }
 }
 
@@ -114,12 +114,12 @@ function timerSentence({ words }: Sim, timer: string, node: string): string {
     : fill(template, [], node, words.reasons)
 }
 
-/** A deed has no cause in the run; a node that hears of one later, because it was paused, has. */
-function deedOf(run: Narrated, row: number, node: string): string {
+/** An intervention has no cause in the run; a node that hears of one later, because it was paused, has. */
+function interventionText(run: Narrated, row: number, node: string): string {
   const found = run.interventionOf(run.trace.label(row))
   return found === null || run.trace.cause(row) >= 0
     ? `${node} continues, and carries out the orders that it got while it was paused`
-    : deedSentence(found.intervention.do, found.doer, namesOf(run))
+    : interventionSentence(found.intervention.do, found.doer, namesOf(run))
 }
 
 function namesOf({ sim, interventionOf }: Narrated): Names {

@@ -30,7 +30,7 @@ export function actionTitle(command: Command): string {
 }
 
 /** "You crash n1"; "The scenario crashes n1". */
-export function deedSentence(command: Command, doer: Doer, names: Names = IDS_ALONE): string {
+export function interventionSentence(command: Command, doer: Doer, names: Names = IDS_ALONE): string {
   return doer === 'you' ? `You ${phrase(command, '', names)}` : `The scenario ${phrase(command, 's', names)}`
 }
 

@@ -34,7 +34,7 @@ export function QuestionEditor({ draft }: { draft: Draft }) {
         value={question.text}
         onChange={(text) => change('Write the question', { text }, true)}
       />
-      {story.question !== null && <LaterDeed at={question.at} change={change} />}
+      {story.question !== null && <LaterIntervention at={question.at} change={change} />}
       <Options question={question} byRun={result?.answer ?? null} change={change} />
       <ProbeEditor
         question={question}
@@ -83,11 +83,11 @@ export function QuestionEditor({ draft }: { draft: Draft }) {
 }
 
 /** Whoever types first and breaks later would hand over a question about a fault that nobody sees. */
-function LaterDeed({ at, change }: { at: StoryMoment; change: Change }) {
-  const deeds = useLabPart(({ run }) => run.interventions).filter(({ isDisabled }) => !isDisabled)
-  const later = deeds.find((one) => !one.isPlanned && isLater(one, at))
+function LaterIntervention({ at, change }: { at: StoryMoment; change: Change }) {
+  const interventions = useLabPart(({ run }) => run.interventions).filter(({ isDisabled }) => !isDisabled)
+  const later = interventions.find((one) => !one.isPlanned && isLater(one, at))
   if (later === undefined) return null
-  const after = momentAfter(deeds, later.atUs)
+  const after = momentAfter(interventions, later.atUs)
   return (
     <p className="soft">
       “{later.title}” comes after the question, and is hidden until they answer.{' '}

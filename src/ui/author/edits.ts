@@ -12,9 +12,9 @@ export function questionAt(at: StoryMoment): OwnQuestion {
   return { at, text: '', options: [], answer: null, probe: null, probeAfterUs: PROBE_AFTER_US }
 }
 
-/** The moment just after some deeds of one microsecond, each of which is an event itself. */
-export function momentAfter(deeds: readonly Intervention[], us: number): StoryMoment {
-  const here = deeds.filter(({ atUs }) => atUs === us)
+/** The moment just after some interventions of one microsecond, each of which is an event itself. */
+export function momentAfter(interventions: readonly Intervention[], us: number): StoryMoment {
+  const here = interventions.filter(({ atUs }) => atUs === us)
   return { us, after: here.reduce((events, { after = 0 }) => Math.max(events, after) + 1, 0) }
 }
 

@@ -126,7 +126,7 @@ function Row({ title, count, of, number, isBroken = false }: RowProps) {
   )
 }
 
-/** A future is this run with one deed more, so opening it is doing that deed. */
+/** A future is this run with one intervention more, so opening it adds that one. */
 function OpenButton({ number, label }: { number: number; label: string }) {
   const { lab, view } = useWorkspace()
   const open = () => {

@@ -16,7 +16,7 @@ const PLACE = { sim: pingSim, scenario: { ...busy, durationUs: 600_000 } }
 const STOCK = stockDocument(PLACE)
 const LONG_US = 1_500_000
 
-function withDeed(document: RunDocument, atUs: number, command: Command): RunDocument {
+function withIntervention(document: RunDocument, atUs: number, command: Command): RunDocument {
   const id = `h${document.added.length + 1}`
   return { ...document, added: [...document.added, { id, atUs, do: command }] }
 }
@@ -26,14 +26,14 @@ const CRASH: Command = { kind: 'crash', node: 'n2' }
 /** All that is shown of a run at a moment, and all that is told of it as a whole. */
 function shown(recording: Recording, us: number) {
   const playhead = recording.seek({ us }, { row: -1, us: 0 })
-  const { lanes, truths, deeds } = recording.chronicle
+  const { lanes, truths, interventionRows } = recording.chronicle
   return JSON.parse(
     JSON.stringify([
       recording.frame(playhead),
       recording.marks(playhead.row + 1),
       lanes,
       truths,
-      [...deeds],
+      [...interventionRows],
       recording.info().landmarks,
     ]),
   )
@@ -78,7 +78,11 @@ test.each([
         recordings.of(STOCK).extendTo(LONG_US)
         for (const { to, atUs, command, isOtherSeed, lookUs } of deeds) {
           const from = documents[to % documents.length]!
-          const document = withDeed(isOtherSeed ? { ...from, seed: `${from.seed}!` } : from, atUs, command)
+          const document = withIntervention(
+            isOtherSeed ? { ...from, seed: `${from.seed}!` } : from,
+            atUs,
+            command,
+          )
           documents.push(document)
           const forked = whole(recordings.of(document), LONG_US)
           const fresh = whole(new Recording(PLACE, document), forked.endUs)
@@ -97,9 +101,9 @@ test.each([
 test('a run that is kept is shown again as it is, also for a document that only looks the same', () => {
   const recordings = new Recordings(PLACE)
   const main = recordings.of(STOCK)
-  const branch = recordings.of(withDeed(STOCK, 300_000, CRASH))
+  const branch = recordings.of(withIntervention(STOCK, 300_000, CRASH))
   expect(recordings.of(structuredClone(STOCK))).toBe(main)
-  expect(recordings.of(withDeed(STOCK, 300_000, CRASH))).toBe(branch)
+  expect(recordings.of(withIntervention(STOCK, 300_000, CRASH))).toBe(branch)
   expect(recordings.count).toBe(2)
 })
 
@@ -107,7 +111,7 @@ test('a fork records no further than its scenario, and reaches as far as the run
   const recordings = new Recordings(PLACE)
   const main = recordings.of(STOCK)
   main.extendTo(4 * LONG_US)
-  const branch = recordings.of(withDeed(STOCK, 3 * LONG_US, CRASH))
+  const branch = recordings.of(withIntervention(STOCK, 3 * LONG_US, CRASH))
   expect(branch.endUs).toBe(main.endUs)
   expect(branch.timeline.endUs).toBeLessThan(3 * LONG_US)
   expect(branch.info()).toMatchObject({ endUs: main.endUs, isWhole: false })
@@ -119,7 +123,7 @@ test('a fork records no further than its scenario, and reaches as far as the run
 test('an event that is not recorded yet but within reach is stood on', () => {
   const recordings = new Recordings(PLACE)
   recordings.of(STOCK).extendTo(4 * LONG_US)
-  const document = withDeed(STOCK, 700_000, CRASH)
+  const document = withIntervention(STOCK, 700_000, CRASH)
   const branch = recordings.of(document)
   const fresh = new Recording(PLACE, document)
   fresh.extendTo(4 * LONG_US)
@@ -130,10 +134,10 @@ test('an event that is not recorded yet but within reach is stood on', () => {
 
 test('a run beside the one on show is never the same object', () => {
   const recordings = new Recordings(PLACE)
-  const branch = recordings.of(withDeed(STOCK, 300_000, CRASH))
+  const branch = recordings.of(withIntervention(STOCK, 300_000, CRASH))
   const main = recordings.of(STOCK)
   expect(recordings.beside(STOCK)).not.toBe(main)
-  expect(recordings.beside(withDeed(STOCK, 300_000, CRASH))).toBe(branch)
+  expect(recordings.beside(withIntervention(STOCK, 300_000, CRASH))).toBe(branch)
   expect(recordings.count).toBe(2)
 })
 

@@ -23,7 +23,7 @@ function causal(trace: Trace, interventions: readonly Intervention[], waits: rea
   return {
     trace,
     waits: new Set(waits),
-    rowOfDeed: (id) => deeds.get(id) ?? null,
+    rowOfIntervention: (id) => deeds.get(id) ?? null,
     commandOf: (id) => interventions.find((one) => one.id === id)?.do ?? null,
   }
 }

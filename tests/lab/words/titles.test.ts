@@ -1,6 +1,6 @@
 // Every command in words: as a button, as a sentence in the feed, and as a chip while it is in force.
 import { expect, test } from 'vitest'
-import { actionTitle, deedSentence, effectText, faultTitle } from '../../../src/lab/words/titles.ts'
+import { actionTitle, effectText, faultTitle, interventionSentence } from '../../../src/lab/words/titles.ts'
 import type { Command } from '../../../src/sim/engineTypes.ts'
 
 const all: readonly [Command, string, string | null][] = [
@@ -93,8 +93,8 @@ test.each(all)('%j', (command, action, fault) => {
 
 test('the person is you, and the scenario is the scenario', () => {
   const crash: Command = { kind: 'crash', node: 'n1', loseDisk: true }
-  expect(deedSentence(crash, 'you')).toBe('You crash n1 and lose its disk')
-  expect(deedSentence(crash, 'scenario')).toBe('The scenario crashes n1 and loses its disk')
+  expect(interventionSentence(crash, 'you')).toBe('You crash n1 and lose its disk')
+  expect(interventionSentence(crash, 'scenario')).toBe('The scenario crashes n1 and loses its disk')
 })
 
 test('where the run knows what an id stands for, the sentence says it', () => {
@@ -108,7 +108,7 @@ test('where the run knows what an id stands for, the sentence says it', () => {
           ? { kind: 'cut', name: 'n5 cut off', links: [['n1', 'n5']] }
           : null,
   }
-  const says = (command: Command) => deedSentence(command, 'scenario', names)
+  const says = (command: Command) => interventionSentence(command, 'scenario', names)
   expect(says({ kind: 'set', key: 'preVote', value: true })).toBe('The scenario sets “PreVote” to on')
   expect(says({ kind: 'rule', rule: 'votesTwice', broken: true })).toBe(
     'The scenario leaves out a rule: Votes twice in a term',
@@ -120,7 +120,7 @@ test('where the run knows what an id stands for, the sentence says it', () => {
 
 test('no sentence has more than 25 words', () => {
   for (const [command] of all) {
-    expect(deedSentence(command, 'scenario').split(' ').length).toBeLessThanOrEqual(25)
+    expect(interventionSentence(command, 'scenario').split(' ').length).toBeLessThanOrEqual(25)
   }
 })
 

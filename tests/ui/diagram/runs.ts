@@ -4,11 +4,11 @@ import * as fc from 'fast-check'
 import { RunColumns } from '../../../src/lab/diagram/columns.ts'
 import { diagramPart } from '../../../src/lab/diagram/diagramPart.ts'
 import {
-  DEED,
   DELIVER,
   DELIVERED,
   type DiagramPart,
   FLYING,
+  INTERVENTION,
   LOST,
   LOST_ON_THE_WAY,
   NO_LANE,
@@ -93,7 +93,8 @@ export function runOf(timed: readonly Timed[]): RunColumns {
       message.fate = step.kind === 'arrive' ? DELIVERED : LOST_ON_THE_WAY
       const kind = step.kind === 'arrive' ? DELIVER : LOST
       rows.push({ atUs, lane: message.to, kind, cause: message.sentRow, message: id })
-    } else if (step.kind === 'deed') rows.push({ atUs, lane: NO_LANE, kind: DEED, cause: -1, message: -1 })
+    } else if (step.kind === 'deed')
+      rows.push({ atUs, lane: NO_LANE, kind: INTERVENTION, cause: -1, message: -1 })
     else {
       const own = step.kind === 'send' || step.kind === 'local' ? step.lane : 0
       rows.push({ atUs, lane: own, kind: TIMER, cause: row > 0 ? row - 1 : -1, message: -1 })

@@ -12,7 +12,7 @@ import {
 } from './drawLives.ts'
 import { drawAggregates, drawCrosses, drawLines } from './drawMessages.ts'
 import type { DiagramGeometry } from './geometry.ts'
-import type { DeedMark, Dot, RailMark } from './marks.ts'
+import type { Dot, InterventionMark, RailMark } from './marks.ts'
 
 export interface DrawOptions {
   /** Id of the selected node or client: its row is washed. */
@@ -33,7 +33,7 @@ export function draw(pen: Pen, geometry: DiagramGeometry, look: Look, { selected
   drawBars(pen, look, geometry.bars)
   drawDots(pen, look, geometry.dots)
   drawBeginnings(pen, look, stretches)
-  drawDeeds(pen, look, geometry.deeds)
+  drawInterventions(pen, look, geometry.interventions)
   drawViolations(pen, geometry, look)
   for (const mark of geometry.rail) drawRailMark(pen, look, mark, layout.railY)
   drawAxis(pen, geometry, look)
@@ -73,8 +73,8 @@ function drawDots(pen: Pen, look: Look, dots: readonly Dot[]): void {
 }
 
 /** A small hatched square: you did this. */
-function drawDeeds(pen: Pen, look: Look, deeds: readonly DeedMark[]): void {
-  for (const { x, y } of deeds) {
+function drawInterventions(pen: Pen, look: Look, interventions: readonly InterventionMark[]): void {
+  for (const { x, y } of interventions) {
     if (y === null) continue
     const top = y - 15
     pen.fillStyle = look.paper

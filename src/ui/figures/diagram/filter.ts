@@ -2,7 +2,7 @@
 // what each event is then: hidden, local to its node, or one that is told in its own right.
 
 import type { RunColumns } from '../../../lab/diagram/columns.ts'
-import { DEED, DELIVER, LOST } from '../../../lab/diagram/part.ts'
+import { DELIVER, INTERVENTION, LOST } from '../../../lab/diagram/part.ts'
 
 export interface Filter {
   /** Places in MARKS. */
@@ -43,7 +43,7 @@ export function classify(
   for (let row = 0; row < rowCount; row++) {
     const kind = rows.kind[row]!
     if (filter.hiddenLanes.has(rows.lane[row]!) || kind === DELIVER || kind === LOST) continue
-    classes[row] = kind === DEED ? TOLD : LOCAL
+    classes[row] = kind === INTERVENTION ? TOLD : LOCAL
   }
   for (const id of shown) {
     classes[messages.sentRow[id]!] = TOLD

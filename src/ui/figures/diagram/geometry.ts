@@ -7,7 +7,14 @@ import { type AxisTick, axisTicks } from './axis.ts'
 import { type FaultView, faultRowsOf, faultViews } from './faultViews.ts'
 import { type Layout, layoutOf } from './layout.ts'
 import { type BarView, barsOf, type StretchView, stretchesOf } from './lives.ts'
-import { type DeedMark, type Dot, deedMarks, dotsOf, type RailMark, railMarks } from './marks.ts'
+import {
+  type Dot,
+  dotsOf,
+  type InterventionMark,
+  interventionMarks,
+  type RailMark,
+  railMarks,
+} from './marks.ts'
 import { type Messages, messagesOf } from './messages.ts'
 import type { Model } from './model.ts'
 import { type Mode, type Scale, type Span, scaleOf } from './scale.ts'
@@ -31,7 +38,7 @@ export interface DiagramGeometry {
   readonly bars: readonly BarView[]
   readonly messages: Messages
   readonly dots: readonly Dot[]
-  readonly deeds: readonly DeedMark[]
+  readonly interventions: readonly InterventionMark[]
   readonly rail: readonly RailMark[]
   /** Where the run begins, and where what is known of it ends. */
   readonly startX: number
@@ -54,7 +61,7 @@ export function diagramGeometry(model: Model, window: Window, sizes: FigureSizes
     bars: barsOf(model, scale, layout, sizes),
     messages: messagesOf(model, scale, layout),
     dots: dotsOf(model, scale, layout),
-    deeds: deedMarks(model, scale, layout),
+    interventions: interventionMarks(model, scale, layout),
     rail: railMarks(model, scale),
     startX: mode === 'time' ? scale.x(-1) : -scale.span.from / scale.perPx,
     endX: mode === 'time' ? scale.xAt(-1, columns.knownUs) : (slots.count - scale.span.from) / scale.perPx,

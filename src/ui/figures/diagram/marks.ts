@@ -25,7 +25,7 @@ export interface Dot {
   readonly count: number
 }
 
-export interface DeedMark {
+export interface InterventionMark {
   readonly x: number
   /** null for one that is about no single node. */
   readonly y: number | null
@@ -87,12 +87,16 @@ export function dotsOf({ columns, classes }: Model, scale: Scale, layout: Layout
   return [...dots.values()]
 }
 
-export function deedMarks({ columns, deeds }: Model, scale: Scale, layout: Layout): readonly DeedMark[] {
-  const first = firstAtLeast(deeds, scale.rowFrom(0), 0, deeds.length)
-  const marks: DeedMark[] = []
+export function interventionMarks(
+  { columns, interventionRows }: Model,
+  scale: Scale,
+  layout: Layout,
+): readonly InterventionMark[] {
+  const first = firstAtLeast(interventionRows, scale.rowFrom(0), 0, interventionRows.length)
+  const marks: InterventionMark[] = []
   let last = Number.NEGATIVE_INFINITY
-  for (let i = first; i < deeds.length; i++) {
-    const row = deeds[i]!
+  for (let i = first; i < interventionRows.length; i++) {
+    const row = interventionRows[i]!
     const x = scale.x(row)
     if (x > scale.width) break
     if (x - last < 1) continue

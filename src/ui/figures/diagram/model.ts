@@ -3,7 +3,7 @@
 
 import { group } from 'd3-array'
 import type { RunColumns } from '../../../lab/diagram/columns.ts'
-import { DEED } from '../../../lab/diagram/part.ts'
+import { INTERVENTION } from '../../../lab/diagram/part.ts'
 import type { Landmark } from '../../../lab/frame.ts'
 import { Crossing } from './crossing.ts'
 import { classify, type Filter, shownMessages } from './filter.ts'
@@ -26,7 +26,7 @@ export interface Model {
   readonly crossing: Crossing
   readonly tallies: Tallies
   /** What people and scenarios did. */
-  readonly deeds: Int32Array
+  readonly interventionRows: Int32Array
   /** For each lane the places of its stretches, in order. */
   readonly stretchesOf: readonly Int32Array[]
   /** For each lane the numbers of its operations, in order. */
@@ -53,16 +53,16 @@ export function modelOf(columns: RunColumns, landmarks: readonly Landmark[], opt
     slots: slotsOf(classes, options.isCollapsed),
     crossing: new Crossing(columns, shown),
     tallies: new Tallies(columns, shown),
-    deeds: deedsOf(columns),
+    interventionRows: interventionRowsOf(columns),
     stretchesOf: byLane(columns, stretches.lane, stretches.lane.length),
     operationsOf: byLane(columns, columns.operations.lane, columns.operationCount),
   }
 }
 
-function deedsOf({ rows, rowCount }: RunColumns): Int32Array {
-  const deeds: number[] = []
-  for (let row = 0; row < rowCount; row++) if (rows.kind[row] === DEED) deeds.push(row)
-  return Int32Array.from(deeds)
+function interventionRowsOf({ rows, rowCount }: RunColumns): Int32Array {
+  const interventionRows: number[] = []
+  for (let row = 0; row < rowCount; row++) if (rows.kind[row] === INTERVENTION) interventionRows.push(row)
+  return Int32Array.from(interventionRows)
 }
 
 function byLane({ nodes }: RunColumns, lanes: Uint8Array, count: number): readonly Int32Array[] {
