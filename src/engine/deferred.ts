@@ -34,7 +34,7 @@ export function isDeferred(world: World, slot: number, atUs: number): boolean {
   }
 }
 
-/** Puts a leftover where it belongs: later, aside, or away. */
+/** Puts a deferred event where it belongs: later, aside, or away. */
 export function settle(world: World, slot: number, atUs: number): void {
   const { queue } = world
   const node = world.nodes[queue.node[slot]!]!

@@ -260,7 +260,7 @@ export class World {
     applyIntervention(this, intervention)
   }
 
-  /** Makes one queue entry happen; false if it was a leftover and nothing happened. */
+  /** Makes one queue entry happen; false if it was deferred or out of date, and nothing happened. */
   private happen(slot: number, atUs: number): boolean {
     const kind = this.queue.kind[slot]!
     if (kind === DELIVER) return this.deliver(slot, atUs)

@@ -2,6 +2,7 @@
 // brings back what was found. Requests without any of this are as small as if there were none of it.
 
 import type { Ctx } from '../../../src/engine/process.ts'
+import { firstWhere } from '../../../src/sim/firstWhere.ts'
 import type { UsersPlan } from '../plan.ts'
 import type { About, Answer, Ask, Why } from './messages.ts'
 
@@ -36,13 +37,7 @@ function sharesOf(keys: number): Float64Array {
 function keyAt(u: number, keys: number): number {
   tables[keys] ??= sharesOf(keys)
   const shares = tables[keys]
-  let [low, high] = [0, keys - 1]
-  while (low < high) {
-    const middle = (low + high) >> 1
-    if (shares[middle]! > u) high = middle
-    else low = middle + 1
-  }
-  return low + 1
+  return firstWhere(keys - 1, (i) => shares[i]! > u) + 1
 }
 
 export function aboutOf(ask: Ask): About | null {

@@ -1,6 +1,8 @@
 // How long people waited, counted in classes that are each a seventh wider than the last, so that a minute's worth of answers is a
 // handful of numbers, and a percentile of any stretch of time the difference of two counts.
 
+import { firstWhere } from '../../../src/sim/firstWhere.ts'
+
 const FIRST_US = 100
 const WIDER = 8 / 7
 const CLASSES = 110
@@ -19,13 +21,7 @@ export function noLatencies(): number[] {
 }
 
 export function classOf(us: number): number {
-  let [low, high] = [0, CLASSES - 1]
-  while (low < high) {
-    const middle = (low + high) >> 1
-    if (bounds[middle]! < us) low = middle + 1
-    else high = middle
-  }
-  return low
+  return firstWhere(CLASSES - 1, (i) => bounds[i]! >= us)
 }
 
 /** The time within which that share was answered, to a seventh; null where nobody was. */

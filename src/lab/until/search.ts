@@ -44,7 +44,7 @@ const ROWS_A_LOOK = 10_000
 export const FARTHEST_ROWS = 200_000
 export const FARTHEST_US = 60_000_000
 
-interface Errand {
+interface SearchTask {
   readonly begun: Begun
   readonly recording: Recording
   readonly sought: Sought
@@ -74,9 +74,9 @@ export function look(
   const problem =
     unread ?? (search.begun === null ? problemWith(recording, sought, untils, playhead, search.step) : null)
   if (problem !== null) return { kind: 'problem', says: problem }
-  const errand = { recording, sought, untils, begun }
-  if (search.isGivenUp === true) return nothingOn(errand, begun.at, begun.endUs)
-  return search.step === 1 ? lookOn(errand) : lookBack(errand)
+  const task = { recording, sought, untils, begun }
+  if (search.isGivenUp === true) return nothingOn(task, begun.at, begun.endUs)
+  return search.step === 1 ? lookOn(task) : lookBack(task)
 }
 
 function asRead(value: Until) {
@@ -109,30 +109,30 @@ function partingProblem({ timeline, partingRow }: Sought, playhead: number, step
   return `the runs part only once, at ${milliseconds(timeline.trace.atUs(row))} ms`
 }
 
-function lookOn(errand: Errand): Looked {
-  const { recording, sought, untils, begun } = errand
+function lookOn(task: SearchTask): Looked {
+  const { recording, sought, untils, begun } = task
   const { timeline } = recording
   const { from, at } = begun
   const untilUs = (from < 0 ? 0 : timeline.trace.atUs(from)) + FARTHEST_US
   const isQuestion = onRows((row) => row === sought.questionRow)
   for (let seen = at; seen - at < ROWS_A_LOOK; ) {
     if (seen + 1 >= timeline.rows) {
-      if (!canGoOn(recording, untilUs)) return nothingOn(errand, seen, timeline.endUs)
+      if (!canGoOn(recording, untilUs)) return nothingOn(task, seen, timeline.endUs)
       recording.extendTo(Math.min(untilUs, timeline.endUs + 1))
     }
     const last = Math.min(at + ROWS_A_LOOK, from + FARTHEST_ROWS, timeline.rows - 1)
     const conditions = [...untils.map((until) => conditionOf(sought, until)), isQuestion]
     const match = matchAmong(timeline, conditions, seen + 1, last, 'first')
-    if (match !== null) return found(errand, match.row, untils[match.which])
+    if (match !== null) return found(task, match.row, untils[match.which])
     seen = last
-    if (seen >= from + FARTHEST_ROWS) return nothingOn(errand, seen, timeline.trace.atUs(seen))
+    if (seen >= from + FARTHEST_ROWS) return nothingOn(task, seen, timeline.trace.atUs(seen))
   }
   const reached = at + ROWS_A_LOOK
   return { kind: 'further', begun: { ...begun, at: reached }, us: timeline.trace.atUs(reached) }
 }
 
 /** What was recorded in vain is forgotten. */
-function nothingOn({ recording, untils, begun }: Errand, seen: number, us: number): Looked {
+function nothingOn({ recording, untils, begun }: SearchTask, seen: number, us: number): Looked {
   recording.shortenTo(begun.endUs)
   return { kind: 'nothing', says: nothingText(untils[0]!, seen - begun.from, us) }
 }
@@ -144,20 +144,20 @@ function canGoOn({ timeline }: Recording, untilUs: number): boolean {
 }
 
 /** The event the playhead stands on is not looked at. */
-function lookBack(errand: Errand): Looked {
-  const { recording, sought, untils, begun } = errand
+function lookBack(task: SearchTask): Looked {
+  const { recording, sought, untils, begun } = task
   const { timeline } = recording
   const { from, at } = begun
   const first = Math.max(0, at - ROWS_A_LOOK)
   const conditions = untils.map((until) => conditionOf(sought, until))
   const match = matchAmong(timeline, conditions, first, at - 1, 'last')
-  if (match !== null) return found(errand, match.row, untils[match.which])
+  if (match !== null) return found(task, match.row, untils[match.which])
   if (first > 0) return { kind: 'further', begun: { ...begun, at: first }, us: timeline.trace.atUs(first) }
   const us = from < 0 ? 0 : timeline.trace.atUs(from)
   return { kind: 'nothing', says: nothingBackText(untils[0]!, us) }
 }
 
-function found({ recording, sought, begun }: Errand, row: number, until: Until | undefined): Looked {
+function found({ recording, sought, begun }: SearchTask, row: number, until: Until | undefined): Looked {
   const says =
     until === undefined
       ? `A question comes first, at ${milliseconds(sought.timeline.trace.atUs(row))} ms: what do you expect?`
