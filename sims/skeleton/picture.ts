@@ -22,7 +22,7 @@ function server({ disk, memory }: View, view: PictureView): DrawnNode {
   const isBroken = version < view.truth.acknowledged
   return {
     ...PLAIN,
-    glyph: 'leader',
+    glyph: 'follower',
     letter: 'R',
     hue: 1,
     isBroken,

@@ -49,7 +49,7 @@ export const sim = defineSim({
   describe,
   look,
   arrival,
-  glyphs: ['leader', 'client'],
+  glyphs: ['follower', 'client'],
   symbols: { letters: { R: 'register', C: 'client' } },
   picture,
   whyNot: () => import('./whyNot.ts').then(({ whyNot }) => whyNot),

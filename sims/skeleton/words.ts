@@ -44,9 +44,9 @@ export function arrival(message: Message, from: NodeId, to: NodeId): string {
   return `${to} hears from ${from}, which ${m.type === 'Write' ? `writes ${m.value}` : 'reads'}`
 }
 
-/** SKELETON: which notes begin another stretch of a node's lane. */
+/** SKELETON: which notes begin another stretch of a node's lane. `follows` is the plain one; `leads` is for a leader. */
 export function lane(code: string): Pick<LanePicture, 'style' | 'hue'> | null {
-  return code === 'stored' || code === 'restarted' ? { style: 'leads', hue: 1 } : null
+  return code === 'stored' || code === 'restarted' ? { style: 'follows', hue: 1 } : null
 }
 
 export function operation({ f, value, outcome, result }: Operation): {

@@ -12,6 +12,7 @@ export function hueOf(term: number): Hue {
   return term < 1 ? null : ((((term - 1) % 4) + 1) as Hue)
 }
 
+/** How a node is drawn. `follower` is the plain server, also in a system without a leader. */
 export type Glyph =
   | 'leader'
   | 'follower'
