@@ -3,7 +3,7 @@
 import type { Page } from '@playwright/test'
 import { IS_LONG } from '../effort.ts'
 import { findings } from './axe.ts'
-import { expect, labState, node, openLab, settled, test } from './page.ts'
+import { closeDialog, expect, labState, node, openLab, settled, test } from './page.ts'
 
 interface State {
   readonly name: string
@@ -14,10 +14,6 @@ interface State {
   readonly within?: string
 }
 
-const closeDialog = async (page: Page) => {
-  await page.keyboard.press('Escape')
-  await expect(page.getByRole('dialog')).toHaveCount(0)
-}
 const dialogBy = (name: string, key: string): State => ({
   name,
   show: async (page) => {

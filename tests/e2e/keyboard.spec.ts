@@ -6,7 +6,18 @@ import { actionsNow } from '../../src/ui/commands/registry.ts'
 import type { Workspace } from '../../src/ui/hooks/workspace.ts'
 import type { Offers } from '../../src/ui/state/offers.ts'
 import { createView, type Selection } from '../../src/ui/state/view.ts'
-import { expect, labState, moment, node, openLab, press, settled, statusOf, test } from './page.ts'
+import {
+  closeDialog,
+  expect,
+  labState,
+  moment,
+  node,
+  openLab,
+  press,
+  settled,
+  statusOf,
+  test,
+} from './page.ts'
 
 /** What has the focus, in words; the page itself is nothing. */
 function focused(page: Page): Promise<string> {
@@ -133,8 +144,7 @@ test('every dialog gives the focus back to where it was', async ({ page }) => {
     await page.keyboard.press(key)
     await expect(page.getByRole('dialog')).toBeVisible()
     await expect.poll(() => focused(page)).not.toBe('nothing')
-    await page.keyboard.press('Escape')
-    await expect(page.getByRole('dialog')).toHaveCount(0)
+    await closeDialog(page)
     await expect.poll(() => focused(page)).toBe('node n2')
   }
 })
@@ -201,8 +211,7 @@ test('the palette has every command there is, whatever is selected', async ({ pa
       return wanted.filter((id) => !listed.includes(id))
     }
     await expect.poll(missing, { message: `with ${what} selected`, intervals: [50] }).toEqual([])
-    await page.keyboard.press('Escape')
-    await expect(page.getByRole('dialog')).toHaveCount(0)
+    await closeDialog(page)
   }
 })
 

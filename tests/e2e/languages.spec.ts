@@ -2,7 +2,7 @@
 
 import type { Page } from '@playwright/test'
 import type { OpenDialog } from '../../src/ui/state/view.ts'
-import { expect, node, openLab, settled, test } from './page.ts'
+import { closeDialog, expect, node, openLab, settled, test } from './page.ts'
 
 async function choose(page: Page, menu: string | RegExp, item: string): Promise<void> {
   await page.getByRole('button', { name: menu }).click()
@@ -55,8 +55,7 @@ async function openEveryDialog(page: Page): Promise<void> {
       await open(page)
       // The first of them may still be on its way from the server.
       await expect(dialog).toHaveCSS('direction', 'ltr', { timeout: 20_000 })
-      await page.keyboard.press('Escape')
-      await expect(dialog).toHaveCount(0)
+      await closeDialog(page)
     })
   }
 }
@@ -65,7 +64,7 @@ test.use({ locale: 'ar-EG', viewport: { width: 1440, height: 900 } })
 
 test('every menu and every dialog opens', async ({ page }) => {
   test.slow()
-  await openLab(page, '#/raft/leader-dies?layout=debugging')
+  await openLab(page, '#/raft/leader-dies?see=layout:debugging')
   await page.evaluate(() => window.netsplit.inject({ kind: 'crash', node: 'n1' }))
   await settled(page)
   await openEveryMenu(page)

@@ -5,7 +5,7 @@ import { createServer, type Server } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import type { Page } from '@playwright/test'
 import { answer } from './host.ts'
-import { expect, openLab, ready, test, visitor, watch } from './page.ts'
+import { closeDialog, expect, openLab, ready, test, visitor, watch } from './page.ts'
 
 /** A host of the built page, until something else is put there. */
 function serve(): Promise<{ server: Server; put: (page: string) => void }> {
@@ -26,7 +26,7 @@ async function useAll(page: Page): Promise<void> {
     await page.getByRole('tab', { name, exact: true }).click()
   await page.getByRole('button', { name: 'Share' }).click()
   await expect(page.getByRole('dialog')).toBeVisible()
-  await page.keyboard.press('Escape')
+  await closeDialog(page)
   const sizes = await page.evaluate(async () => {
     const { load, seek, scenarios, export: save } = window.netsplit
     const firsts = new Map((await scenarios()).map((id) => [id.split('/')[0], id]))

@@ -117,6 +117,13 @@ export async function press(page: Page, ...keys: readonly string[]): Promise<voi
   await settled(page)
 }
 
+/** By Escape, once it has the focus, which comes about a frame after it is shown. */
+export async function closeDialog(page: Page): Promise<void> {
+  await expect(page.locator('[role=dialog]:focus-within')).toBeVisible()
+  await page.keyboard.press('Escape')
+  await expect(page.getByRole('dialog')).toHaveCount(0)
+}
+
 /** A thing on the stage: a node by its id, or a message or link by what it is called. */
 export function node(page: Page, id: string) {
   return page.locator(`.stage [data-key="node ${id}"]`)

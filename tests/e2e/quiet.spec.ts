@@ -6,7 +6,7 @@ import type { Page } from '@playwright/test'
 import { stockLink } from '../../src/sim/links/stockLink.ts'
 import { GOLDEN } from './golden.ts'
 import { answer } from './host.ts'
-import { expect, labState, openLab, press, ready, settled, test } from './page.ts'
+import { closeDialog, expect, labState, openLab, press, ready, settled, test } from './page.ts'
 
 test.use({ savesData: false })
 
@@ -101,8 +101,7 @@ test('nothing is asked of any other place, and once the page is at rest of none 
   for (const key of ['Control+k', '?', 'y', 'g']) {
     await page.keyboard.press(key)
     await expect(page.getByRole('dialog')).toBeVisible()
-    await page.keyboard.press('Escape')
-    await expect(page.getByRole('dialog')).toHaveCount(0)
+    await closeDialog(page)
   }
   await page.getByRole('button', { name: 'Choose a fault' }).click()
   await page.getByRole('menuitem', { name: /^Lose messages everywhere/ }).click()
@@ -141,7 +140,7 @@ test('it works from any folder of a static host', async ({ page }) => {
   expect(end.fingerprint).toBe(GOLDEN.find(({ id }) => id === 'raft/split-vote')?.fingerprint)
   await press(page, '?')
   await expect(page.getByRole('dialog')).toBeVisible()
-  await page.keyboard.press('Escape')
+  await closeDialog(page)
   await press(page, 'y')
   await expect(page.getByRole('textbox', { name: 'From the start' })).toHaveValue(address)
   expect(strays).toEqual([])

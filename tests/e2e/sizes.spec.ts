@@ -2,7 +2,7 @@
 // sideways at 320 px.
 
 import type { Page } from '@playwright/test'
-import { expect, node, openLab, press, settled, test } from './page.ts'
+import { closeDialog, expect, node, openLab, press, settled, test } from './page.ts'
 
 const TARGETS =
   'button, a[href], input, select, textarea, summary, [role=tab], [role=slider], [role=menuitem], [role=option], [role=radio], [role=switch]'
@@ -79,8 +79,7 @@ test('at a desk every control is 24 px or more', async ({ page }) => {
     await page.keyboard.press(key)
     await expect(page.getByRole('dialog')).toBeVisible()
     expect.soft(await tooSmall(page, 24), key).toEqual([])
-    await page.keyboard.press('Escape')
-    await expect(page.getByRole('dialog')).toHaveCount(0)
+    await closeDialog(page)
   }
   await page.goto('./#/gallery')
   await expect(page.getByRole('heading', { name: 'Consensus (Raft)', exact: true })).toBeVisible()
