@@ -232,7 +232,7 @@ export class Branches {
     return this.version.branches
   }
 
-  /** The latest edit edited the list of the run on show. */
+  /** The latest edit changed the list of the run on show. */
   private get isListing(): boolean {
     return this.version.of === 'list' && this.version.after?.branch === this.tree.current
   }

@@ -36,7 +36,7 @@ interface Mark {
   readonly truths: number
   readonly marks: number
   readonly notes: number
-  readonly interventionRows: number
+  readonly interventionCount: number
   readonly faults: readonly ActiveFault[]
   /** Each with the place of its open stretch among the lanes, -1 without one. */
   readonly nodes: readonly (Omit<NodeNow, 'open'> & { readonly id: string; readonly openAt: number })[]
@@ -93,7 +93,7 @@ export class Chronicle {
       truths: truths.length,
       marks: marks.length,
       notes: this.notes.length,
-      interventionRows: interventionRows.size,
+      interventionCount: interventionRows.size,
       faults,
       nodes,
     })
@@ -108,7 +108,7 @@ export class Chronicle {
     for (const truth of other.truths.slice(0, mark.truths)) this.truths.push(truth)
     for (const each of other.marks.slice(0, mark.marks)) this.marks.push(each)
     for (const note of other.notes.slice(0, mark.notes)) this.notes.push(note)
-    for (const [id, row] of [...other.interventionRows].slice(0, mark.interventionRows))
+    for (const [id, row] of [...other.interventionRows].slice(0, mark.interventionCount))
       this.interventionRows.set(id, row)
     for (const { id, openAt, ...now } of mark.nodes) {
       const lane = this.lanes[openAt]

@@ -80,7 +80,7 @@ function Finder({ title, hint, all, more }: FinderProps) {
         {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a scrolling region must be reachable by keyboard */}
         <div className="palette-list" tabIndex={0} ref={list} onScroll={onScroll}>
           <Menu
-            // By itself it focuses its first item only for letters that reach the field.
+            // Mounted anew after letters typed ahead: by itself it focuses its first item only for real typing.
             key={insertions}
             autoFocus={insertions > 0 && 'first'}
             aria-label="Commands"
