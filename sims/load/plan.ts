@@ -159,6 +159,8 @@ export interface BoxPlan extends DoorPlan, WorkPlan {
     readonly isFenced: boolean
     readonly members: readonly NodeId[]
   }
+  /** Added to every request, without keeping a worker busy. */
+  readonly latencyUs?: number
   /** Left out where all servers are always on. */
   readonly scaled?: ScaledPlan
   readonly calls: Readonly<Record<string, CallPlan>>
@@ -217,6 +219,8 @@ export interface CachePlan extends BoxPlan {
   readonly origins?: readonly NodeId[]
   /** No database is behind it, so responses carry no version, and it caches any successful one. */
   readonly isUnversioned?: boolean
+  /** The share of reads that hit at most. */
+  readonly hitRate?: number
 }
 
 export interface ScalerPlan {

@@ -49,12 +49,16 @@ export interface CacheMemory extends ServiceMemory {
   // Running totals of reads: answered from here, or not.
   hits: number
   misses: number
+  /** With a configured hit rate: how many misses it is short of that rate. */
+  missesDue?: number
   /** The latest value that was answered from here; null if it was never saved. */
   told: { readonly key: number; readonly version: number } | null
   /** The latest read that it could not answer. */
   missed: { readonly n: number; readonly key: number; readonly why: Missing } | null
   receipts: Receipts
 }
+
+const MAX_MISSES_AHEAD = 10
 
 const box = serving<CacheMemory>('cache', { begin: lookUp, done: over }, (_disk, ctx) => ({
   entries: noEntries(),
@@ -91,10 +95,12 @@ function lookUp(memory: CacheMemory, at: number, ctx: LoadCtx): void {
   const plan = cachePlan(ctx)
   if (key === undefined || (writes && plan.policy !== 'back')) return goOn(memory, at, ctx, over)
   if (writes) return writeHere(memory, at, key, plan, ctx)
+  if (plan.hitRate !== undefined) memory.missesDue = (memory.missesDue ?? 0) + 1 - plan.hitRate
   const entry = entryOf(memory.entries, key)
   if (entry === null)
     return miss(memory, at, key, floorOf(memory.entries, key) > 0 ? 'written' : 'absent', ctx)
   if (!isValid(entry, plan.ttlUs, ctx.now())) return miss(memory, at, key, 'stale', ctx)
+  if ((memory.missesDue ?? 0) >= 1 && !entry.isUnsaved) return miss(memory, at, key, 'longTail', ctx)
   if (refreshesEarly(entry, plan, ctx) && memory.fills[nameOf(key)] === undefined)
     return refresh(memory, at, key, ctx)
   hit(memory, at, key, entry, ctx)
@@ -114,7 +120,7 @@ function hit(memory: CacheMemory, at: number, key: number, entry: Entry, ctx: Lo
 
 function miss(memory: CacheMemory, at: number, key: number, why: Missing, ctx: LoadCtx): void {
   const { n } = memory.jobs.list[at]!
-  memory.misses++
+  countMiss(memory)
   memory.missed = { n, key, why }
   if (cachePlan(ctx).origins !== undefined) return reportMiss(memory, at, key, why, ctx)
   const fill = memory.fills[nameOf(key)]
@@ -124,6 +130,12 @@ function miss(memory: CacheMemory, at: number, key: number, why: Missing, ctx: L
   }
   ctx.note('miss', n, key, why)
   ask(memory, at, key, ctx)
+}
+
+/** Real misses count toward the configured rate, but a cold start must not buy a long run of hits afterwards. */
+function countMiss(memory: CacheMemory): void {
+  memory.misses++
+  if (memory.missesDue !== undefined) memory.missesDue = Math.max(-MAX_MISSES_AHEAD, memory.missesDue - 1)
 }
 
 function reportMiss(memory: CacheMemory, at: number, key: number, why: Missing, ctx: LoadCtx): void {
@@ -164,7 +176,7 @@ function refreshesEarly(
 }
 
 function refresh(memory: CacheMemory, at: number, key: number, ctx: LoadCtx): void {
-  memory.misses++
+  countMiss(memory)
   ctx.note('refreshes', memory.jobs.list[at]!.n, key)
   ask(memory, at, key, ctx)
 }

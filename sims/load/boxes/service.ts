@@ -139,13 +139,12 @@ function onAsk<Memory extends ServiceMemory>(
   const waiting = { ask: m, from, atUs: ctx.now() }
   memory.came++
   const decision = decide(memory, waiting, ctx)
-  if (decision === 'refused') refuse(memory, waiting, 'limit', kind, ctx)
-  else if (decision === 0) enter(memory, waiting, kind, ctx)
-  else {
-    ctx.note('delayed', m.n, decision)
-    schedule(memory.delayed, { atUs: ctx.now() + decision, waiting })
-    ctx.setTimer('delay', memory.delayed[0]!.atUs - ctx.now())
-  }
+  if (decision === 'refused') return refuse(memory, waiting, 'limit', kind, ctx)
+  if (decision > 0) ctx.note('delayed', m.n, decision)
+  const delayUs = decision + (boxPlan(ctx).latencyUs ?? 0)
+  if (delayUs === 0) return enter(memory, waiting, kind, ctx)
+  schedule(memory.delayed, { atUs: ctx.now() + delayUs, waiting })
+  ctx.setTimer('delay', memory.delayed[0]!.atUs - ctx.now())
 }
 
 /** Its own limiter decides, unless somebody counts for it and its like. */

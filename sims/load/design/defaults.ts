@@ -113,6 +113,8 @@ const BY_KIND: Partial<Record<Kind, Options>> = {
 }
 export const IMPLIED_WORKLOAD = { keys: 100, writes: 0.1 }
 const CHECK_US = S
+/** Expiry must not keep a cache from reaching its stated hit rate. */
+const LONG_TTL_US = 3_600 * S
 /** Short enough that requests in flight can still reach the origin within the default timeout. */
 const INLINE_CACHE_CHECKS = { healthCheckUs: 200_000, unhealthyThreshold: 2 }
 const LOOKUP_TIMEOUT_US = 50_000
@@ -136,6 +138,7 @@ export function optionsInEffect(component: Component, wired: Wired): Options {
     ),
     ...(routings.find((routing) => 'healthCheckUs' in routing) ?? routings[0]),
     ...BY_KIND[kind],
+    ...('hitRate' in options && { ttlUs: LONG_TTL_US }),
     ...(kind === 'users' && workloadDefaults(component, wired)),
     ...(kind === 'store' && databaseDefaults(component, wired)),
     ...(kind === 'service' && { leaderElection: isElected(component) }),
@@ -175,10 +178,16 @@ function workloadDefaults(users: Component, { wires }: Wired): Options {
     ...('concurrentUsers' in options && options.concurrentUsers !== 0 && { rate: 0 }),
     ...(needsKeys && { keys: IMPLIED_WORKLOAD.keys }),
     // "100 keys" in front of a cache has always meant a read-only workload.
-    ...(needsKeys && (needsWrites || !('keys' in options)) && { writes: IMPLIED_WORKLOAD.writes }),
+    ...(needsKeys && (needsWrites || !('keys' in options)) && { writes: impliedWrites(reached) }),
     // A job that must run on one server has an effect every time.
     ...(reached.some(isElected) && { writes: 1 }),
   }
+}
+
+/** Every write causes a miss. To reach the hit rates that a design states, writes may use up only half of the misses. */
+function impliedWrites(reached: readonly Component[]): number {
+  const missRate = reached.reduce((rate, { options }) => rate * (1 - Number(options.hitRate ?? 0)), 1)
+  return Math.min(IMPLIED_WORKLOAD.writes, Number((missRate / 2).toPrecision(2)))
 }
 
 /** A service passes its idempotency keys on to every database behind it. */

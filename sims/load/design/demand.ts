@@ -108,12 +108,13 @@ export class Estimates {
     const entries = this.number(cache, 'entries') * cache.count || demand.keys
     const expiries = S / this.number(cache, 'ttlUs')
     const writes = (cache.options.writePolicy ?? 'aside') === 'aside' ? demand.writes : 0
-    return keyShares(demand.keys)
+    const reachable = keyShares(demand.keys)
       .slice(0, entries)
       .reduce(
         (sum, share) => sum + (share * share * demand.reads) / (share * (demand.reads + writes) + expiries),
         0,
       )
+    return Math.min(reachable, Number(cache.options.hitRate ?? 1))
   }
 
   /** The share of a sharded database's requests that its busiest shard gets. */
@@ -160,7 +161,8 @@ export class Estimates {
     const steps: number[] = []
     for (const wire of wiresFrom(this.wired.wires, component).filter(isAwaited))
       steps[wire.step] = Math.max(steps[wire.step] ?? 0, this.latencyUs(wire))
-    const us = steps.reduce((sum, each) => sum + each, this.number(component, 'serviceUs'))
+    const ownUs = this.number(component, 'serviceUs') + this.number(component, 'latencyUs')
+    const us = steps.reduce((sum, each) => sum + each, ownUs)
     this.latencies.set(component, us)
     return us
   }

@@ -104,6 +104,7 @@ function buildPlan(component: Component, region: string | null, wired: Wired): P
   return {
     box: name,
     ...(toPlan(planTemplateOf(kind), optionsInEffect(component, wired)) as Plan),
+    ...pickOptionalFields(component),
     ...(isCacheKind(kind) && describeOrigins(component, wired)),
     ...describeDeduplication(component, wired),
     ...describeElection(component, wired),
@@ -113,6 +114,10 @@ function buildPlan(component: Component, region: string | null, wired: Wired): P
 }
 
 /** A field appears only where it makes a difference, so other designs keep the plans of grammar 1. */
+function pickOptionalFields({ options: { hitRate, latencyUs } }: Component): Plan {
+  return { ...(hitRate !== undefined && { hitRate }), ...(latencyUs !== undefined && { latencyUs }) }
+}
+
 function describeDeduplication(component: Component, wired: Wired): Plan {
   const { design, wires } = wired
   const hasKeys = (each: Component) => each.kind === 'store' && optionsInEffect(each, wired).idempotencyKeys

@@ -11,6 +11,7 @@ import {
   type Notice,
   note,
   warning,
+  wordsOf,
 } from '../../../src/kit/design/index.ts'
 import { countUnits } from './databases.ts'
 import { callOptionsInEffect, distanceUs, type Wired } from './defaults.ts'
@@ -33,9 +34,12 @@ type Rule = (subject: Subject) => readonly (string | false)[]
 const S = 1_000_000
 /** Below this a cache only adds a hop. */
 const MIN_HIT_RATE = 0.1
+/** Relative to the misses that a stated hit rate allows. */
+const MAX_EXTRA_MISSES = 1.2
 const formatTime = (us: number) =>
   formatQuantity('time', us < 1_000 ? Math.round(us) : Math.round(us / 1_000) * 1_000)
-const percent = (share: number) => `${Math.round(share * 100)}%`
+/** Above 99%, the decimals are what matters. */
+const percent = (share: number) => `${Number((share * 100).toFixed(share > 0.99 ? 2 : 0))}%`
 const namesOf = (wires: readonly Wire[]) => wires.flatMap(({ targets }) => targets.map(({ name }) => name))
 
 const checkReach: Rule = ({ component, name, incoming, outgoing, wired: { wires } }) => {
@@ -135,6 +139,12 @@ const checkCache: Rule = ({ component, name, incoming, outgoing, estimates }) =>
   if (demand.keys === 0 && totalOf(demand) > 0) return [`${name} cannot hit: its requests have no keys.`]
   if (demand.reads === 0) return [`${name} cannot hit: no reads reach it.`]
   const hitRate = estimates.hitRateOf(component)
+  const stated = component.options.hitRate as number | undefined
+  if (stated !== undefined)
+    return [
+      1 - hitRate > MAX_EXTRA_MISSES * (1 - stated) &&
+        `${name} will hit about ${percent(hitRate)} of reads, not ${formatQuantity('share', stated)}. Writes or its TTL of ${ttl} remove entries too soon.`,
+    ]
   return [
     hitRate < MIN_HIT_RATE &&
       `${name} will hit at most ${percent(hitRate)} of reads with a TTL of ${ttl} and ${demand.keys} keys.`,
@@ -213,13 +223,18 @@ const checkName: Rule = ({ component, incoming, outgoing }) =>
 const explainCalls: Rule = ({ component, name, outgoing, wired: { wires } }) => {
   const { kind } = component
   const calls = namesOf(outgoing.filter((wire) => wire.role === 'call' && carriesRequests(wire)))
+  const stemOf = (each: string) => each.replace(/-?(?:\d+|\b[a-z])$/i, '')
   const siblings = calls.filter((each) =>
-    calls.some(
-      (other) =>
-        other !== each &&
-        other.replace(/-?(?:\d+|\b[a-z])$/i, '') === each.replace(/-?(?:\d+|\b[a-z])$/i, ''),
-    ),
+    calls.some((other) => other !== each && stemOf(other) === stemOf(each)),
   )
+  const balanced = outgoing
+    .filter(
+      ({ role, connections }) =>
+        role === 'balanced' && !connections.some(({ options }) => 'share' in options),
+    )
+    .flatMap(({ targets }) =>
+      targets.filter(({ placement }) => placement.length === 0).map((each) => each.name),
+    )
   const drawn = outgoing.filter(
     ({ role, connections }) => role === 'fallback' && connections[0]!.from === name,
   )
@@ -234,6 +249,9 @@ const explainCalls: Rule = ({ component, name, outgoing, wired: { wires } }) => 
       `${name} reaches ${namesOf(drawn).join(' and ')} through its cache, and directly only while the cache is down.`,
     siblings.length > 1 &&
       `${name} calls each of ${siblings.join(', ')} for every request. Put a load balancer in between to pick one.`,
+    isRouterKind(kind) &&
+      new Set(balanced.map((each) => wordsOf(each)[0])).size > 1 &&
+      `${name} sends each request to any one of ${balanced.join(', ')}. It does not route by path.`,
     kind === 'store' && calls.length > 0 && `${name} waits for ${calls.join(' and ')} on every request.`,
     kind === 'queue' &&
       outgoing.length > 1 &&
@@ -262,7 +280,7 @@ const explainDefaults: Rule = ({ component, name, estimates }) => {
     kind === 'users' &&
       keys > 0 &&
       !('keys' in options) &&
-      `Workload of ${name}: ${keys} keys, ${percent(writes)} writes.`,
+      `Workload of ${name}: ${keys} keys, ${formatQuantity('share', writes)} writes.`,
     kind === 'limiter' &&
       !('rateLimit' in options) &&
       `${name} admits ${formatRate(estimates.number(component, 'rateLimit'))}.`,

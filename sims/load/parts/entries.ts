@@ -20,7 +20,7 @@ export interface Entries {
 }
 
 /** Why a key cannot be answered from here. */
-export type Missing = 'absent' | 'stale' | 'written'
+export type Missing = 'absent' | 'stale' | 'written' | 'longTail'
 
 export function noEntries(): Entries {
   return { order: emptyLru(), list: [], floors: [] }

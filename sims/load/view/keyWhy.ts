@@ -31,4 +31,6 @@ const REASONS: Readonly<Record<Missing, (node: string, key: number, plan: CacheP
   stale: (_, key, { ttlUs }) =>
     `The entry for key ${key} was older than its TTL of ${milliseconds(ttlUs)} ms`,
   written: (node, key) => `A write invalidated key ${key} in ${node}`,
+  longTail: (node, _, { hitRate = 1 }) =>
+    `${node} is set to hit ${Number((hitRate * 100).toFixed(2))}% of reads, and this was one of the others`,
 }

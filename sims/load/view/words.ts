@@ -96,6 +96,7 @@ const ownWords = defineWords({
     absent: 'the key is not cached',
     stale: 'the entry has expired',
     written: 'a write invalidated the entry',
+    longTail: 'the cache is at its configured hit rate',
     half: 'the circuit breaker is half-open',
     closed: 'the circuit breaker is closed',
   },
@@ -113,7 +114,7 @@ const ownWords = defineWords({
   },
   timers: {
     next: 'A user sends a request',
-    delay: 'The rate limiter releases a delayed request',
+    delay: 'A delayed request continues',
     save: 'The cache flushes its dirty entries',
     again: 'A backoff or hedging delay ends',
     think: 'A user’s think time ends',

@@ -1,5 +1,7 @@
 // The kinds of components, and the kind that a name implies.
 
+import { editsBetween } from '../util/suggestions.ts'
+
 export type Kind = 'users' | 'balancer' | 'service' | 'cache' | 'store' | 'queue' | 'log' | 'cdn' | 'limiter'
 
 export interface KindSpec {
@@ -27,8 +29,8 @@ export const KINDS: readonly KindSpec[] = [
     'balancer',
     'Load balancer',
     'lb',
-    'lb balancer loadbalancer proxy ingress dns gslb',
-    'nginx haproxy envoy traefik caddy alb elb nlb glb f5 route53 pgbouncer',
+    'lb balancer loadbalancer proxy ingress dns gslb router balancing',
+    'nginx haproxy envoy traefik caddy alb elb nlb glb f5 route53 pgbouncer slb gclb frontdoor trafficmanager netscaler proxysql pgpool',
   ),
   defineKind(
     'service',
@@ -43,7 +45,7 @@ export const KINDS: readonly KindSpec[] = [
     'Cache',
     'cache',
     'cache',
-    'redis memcached memcache valkey elasticache hazelcast varnish',
+    'redis memcached memcache valkey elasticache hazelcast varnish memorystore dragonfly upstash ehcache caffeine dax',
   ),
   defineKind(
     'store',
@@ -53,14 +55,16 @@ export const KINDS: readonly KindSpec[] = [
     'postgres postgresql pg mysql mariadb sqlite oracle mssql sqlserver rds aurora mongo mongodb cassandra scylla ' +
       'scylladb dynamo dynamodb ddb cosmos cosmosdb spanner cockroach cockroachdb tidb yugabyte vitess bigtable hbase ' +
       'firestore couchbase couchdb riak neo4j elasticsearch opensearch solr clickhouse influxdb timescaledb bigquery ' +
-      'redshift s3 gcs minio hdfs etcd zookeeper consul',
+      'redshift s3 gcs minio hdfs etcd zookeeper consul druid pinot snowflake planetscale supabase neon alloydb cloudsql ' +
+      'db2 aerospike foundationdb documentdb neptune timescale influx prometheus victoriametrics timestream pinecone ' +
+      'milvus weaviate qdrant pgvector algolia meilisearch lucene elastic ceph r2 efs nfs citus singlestore postgis',
   ),
   defineKind(
     'queue',
     'Queue',
     'queue',
     'queue jobs log topic inbox mq broker bus',
-    'sqs rabbitmq rabbit activemq nats zeromq beanstalkd servicebus',
+    'sqs rabbitmq rabbit activemq nats zeromq beanstalkd servicebus bullmq mqtt mosquitto nsq cloudtasks',
   ),
   defineKind(
     'log',
@@ -69,7 +73,7 @@ export const KINDS: readonly KindSpec[] = [
     'stream pubsub',
     'kafka kinesis pulsar redpanda msk sns eventhub eventbridge',
   ),
-  defineKind('cdn', 'CDN', 'cdn', 'cdn', 'cloudfront cloudflare akamai fastly'),
+  defineKind('cdn', 'CDN', 'cdn', 'cdn', 'cloudfront cloudflare akamai fastly bunny'),
   defineKind('limiter', 'Rate limiter', 'rate-limiter', 'limiter ratelimiter ratelimit throttle throttler'),
 ]
 
@@ -122,13 +126,30 @@ function lookUp(word: string): Kind | undefined {
   return find(word) ?? (word === 'logs' ? undefined : find(word.replace(/s$/, '')))
 }
 
+/** Common words that no other English word is one letter away from. */
+const OFTEN_MISSPELLED = [
+  'cache',
+  'database',
+  'loadbalancer',
+  'postgres',
+  'kafka',
+  'queue',
+  'cassandra',
+  'memcached',
+]
+
+function lookUpMisspelled(word: string): Kind | undefined {
+  const meant = OFTEN_MISSPELLED.find((each) => editsBetween(word, each) === 1)
+  return meant === undefined ? undefined : lookUp(meant)
+}
+
 /** The last word decides, as in English: "user-db" is a database and "db-proxy" a balancer. Null if it implies no kind. */
 export function kindOfName(name: string): Kind | null {
   const words = wordsOf(name).filter((word) => !GENERIC_WORD.test(word) && !REPLICA_WORD.test(word))
   const last = words.at(-1) ?? ''
   const product = words.map((word) => BY_PRODUCT.get(word)).findLast((kind) => kind !== undefined)
   const joined = lookUp(words.slice(-2).join('')) ?? lookUp(name.toLowerCase().replace(/[-_ ]/g, ''))
-  const head = joined ?? lookUp(last) ?? (/.db$/.test(last) ? 'store' : undefined)
+  const head = joined ?? lookUp(last) ?? (/.db$/.test(last) ? 'store' : lookUpMisspelled(last))
   // "kafka topic" is a log, and "redis primary" a cache.
   if (head === 'queue' && product === 'log') return 'log'
   if (product !== undefined && /^(?:primary|master|shards?)$/.test(last)) return product

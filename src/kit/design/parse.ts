@@ -6,15 +6,14 @@ import { type Notice, note, ParseError, tryParse, warning } from '../topology/gr
 import { type Distance, MAX_LINE_LENGTH, type Span, type TextReading } from '../topology/topology.ts'
 import { grouped } from '../util/result.ts'
 import { type Component, type Connection, type Design, normalize, regionsOf } from './design.ts'
-import { optionsOfKind } from './options/catalog.ts'
-import { matchOptions } from './options/match.ts'
 import { buildComponent } from './text/component.ts'
 import { buildConnections } from './text/connections.ts'
 import { type Draft, emptyDraft } from './text/draft.ts'
 import { inferKind } from './text/inferKind.ts'
+import { moveLabels, takePurposes } from './text/labels.ts'
 import { isMermaid, parseMermaid } from './text/mermaid.ts'
 import { parseStatements } from './text/statements.ts'
-import { buildGraph, type Call, type Graph } from './text/subjects.ts'
+import { buildGraph } from './text/subjects.ts'
 
 export interface ParsedDesign {
   readonly design: Design
@@ -46,7 +45,7 @@ function parse(text: string): ParsedDesign {
   const source = { text: text.replace(/[\r\t\u00a0]/g, ' '), from: 0, to: text.length }
   if (isMermaid(source.text)) parseMermaid(source, draft)
   else parseStatements(source, draft)
-  const graph = moveRateLabels(buildGraph(draft))
+  const graph = moveLabels(buildGraph({ ...draft, ...takePurposes(draft.mentions, draft.arrows) }))
   const { notices } = draft
   const types = new Map(graph.subjects.map((subject) => [subject, inferKind(subject, graph)]))
   const components = [...types].map(([subject, typed]) => buildComponent(subject, typed, graph, notices))
@@ -66,21 +65,6 @@ function parse(text: string): ParsedDesign {
       (notice, i) => notices.findIndex(({ text: other }) => other === notice.text) === i,
     ),
   }
-}
-
-/** In `users -->|500 rps| lb` the label belongs to the users. */
-function moveRateLabels(graph: Graph): Graph {
-  const isRate = ({ from, label }: Call) =>
-    label !== null &&
-    graph.calls.filter((call) => call.from === from || call.to === from).length === 1 &&
-    matchOptions(label.text, optionsOfKind('users'))?.[0]?.spec.key === 'rate'
-  const calls = graph.calls.map((call) => {
-    if (!isRate(call)) return call
-    const { mentions } = call.from
-    mentions[0] = { ...mentions[0]!, options: [...mentions[0]!.options, call.label!] }
-    return { ...call, label: null }
-  })
-  return { ...graph, calls }
 }
 
 /** Clients send idempotency keys, but the databases behind them check the keys. */

@@ -91,9 +91,10 @@ function writeOptions(options: Options, specs: readonly OptionSpec[]): string[] 
 
 function declare({ name, kind, count, placement, options }: Component, { connections }: Design): string {
   const isCalled = connections.some(({ to }) => to === name)
+  const callees = connections.filter(({ from }) => from === name).map(({ to }) => to)
   const isCountImplied =
     count === 1 || (kind === 'store' && ('shards' in options || groupSizeOf(options) !== null))
-  const head = `${name}${isKindImplied(name, kind, isCalled) ? '' : `:${kind}`}${isCountImplied ? '' : ` x${count}`}`
+  const head = `${name}${isKindImplied(name, kind, isCalled, callees) ? '' : `:${kind}`}${isCountImplied ? '' : ` x${count}`}`
   const sites = placement.map(
     ({ region, count: servers }) => `${placement.length > 1 ? `${servers} ` : ''}in ${region}`,
   )

@@ -14,7 +14,7 @@ export function nearest(typed: string, names: readonly string[], most: number): 
 }
 
 /** Letters to put in, take out or change (Levenshtein). */
-function editsBetween(a: string, b: string): number {
+export function editsBetween(a: string, b: string): number {
   let above = Array.from({ length: b.length + 1 }, (_, i) => i)
   for (let row = 1; row <= a.length; row++) {
     const here = [row]

@@ -105,7 +105,7 @@ export const CALL_OPTIONS = forKinds(CALLERS, [
     'retries',
     'Retries',
     'count',
-    '# retries|max # retries|retry # times|up to # retries',
+    '# retries|max # retries|retry # times|retry x #|up to # retries',
     'Attempts after the first',
     {
       max: 99,

@@ -30,6 +30,14 @@ export const CACHE_OPTIONS = forKinds(
         basicFor: ['cache', 'cdn'],
       },
     ),
+    numberOption(
+      'hitRate',
+      'Hit rate',
+      'share',
+      '# hit rate|#|# hits|# hit ratio|# cache hits|# cache hit rate|# cache hit ratio|# cached|# offload',
+      'Upper limit on the share of reads that hit. It stands in for a long tail of keys that are never cached',
+      { derived: ['# miss rate|# miss|# misses|# miss ratio', (misses) => Number((1 - misses).toFixed(6))] },
+    ),
     choiceOption(
       'writePolicy',
       'Write policy',

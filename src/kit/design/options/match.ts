@@ -22,7 +22,9 @@ interface Form {
 }
 
 const FILLERS = new Set(
-  'of at after every each a an the is to from for on interval strategy algorithm policy mode'.split(' '),
+  'of at after every each a an the is to from for on interval strategy algorithm algo policy mode about'.split(
+    ' ',
+  ),
 )
 const CONNECTORS = new Set(['+', '&', '/', 'x', '×', '*', 'with', 'and', 'plus', 'each', 'per shard'])
 const MAX_TOKENS = 16

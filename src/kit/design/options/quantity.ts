@@ -34,7 +34,7 @@ const TIME = `(?:${TIME_UNITS.map(([pattern]) => pattern).join('|')})${END}`
 const DIGITS = String.raw`\d{1,3}(?:[,_]\d{3})+(?!\d)|\d+(?:\.\d+)?|\.\d+`
 const SCALE = 'thousand|million|billion|k|m|b'
 const THINGS =
-  'requests?|reqs?|r|queries|ops|calls|events|messages|msgs?|jobs|transactions|tx|(?<operation>reads|writes)'
+  'requests?|reqs?|r|queries|ops|calls|events|messages|msgs?|jobs|transactions|tx|users|clicks|orders|uploads|(?<operation>reads|writes)'
 const PER = String.raw`(?:(?:${THINGS})\s*)?(?:/|per\s|an?\s)\s*(?<period>${TIME})`
 const QUANTITY = new RegExp(
   String.raw`(?<digits>${DIGITS})\s*(?:(?<percent>%|percent)|(?<bytes>[kmgt]i?b${END})|` +
@@ -82,6 +82,7 @@ export function tokenize(text: string): Token[] {
     .replace(/(^|[\s=:])-(?=\d)/g, '$1minus ')
     .replace(/(\p{Ll}{2})(\p{Lu}\p{Ll}|TTL)/gu, '$1 $2')
     .replace(/\b([nrwx]|rf)(?=\d)/gi, '$1 ')
+    .replace(/(\d ?(?:[uµm]?s|secs?)) ?(?:each$|\/ ?(?:job|req(?:uest)?|query|message|msg)$)/i, '$1')
     .replace(/\b([rqt]ps)\s*[=:]\s*([\d.,_]+[km]?)/gi, '$2 $1')
   const tokens: Token[] = []
   for (let at = 0; at < spaced.length; ) {

@@ -118,6 +118,24 @@ export const SERVER_OPTIONS = forKinds(SERVING, [
     { min: 1, kinds: WORKING, basicFor: ['service'] },
   ),
   numberOption(
+    'errors',
+    'Error rate',
+    'share',
+    '# errors|# error rate|# failures|# failure rate',
+    'Share of requests that fail at once',
+    {
+      kinds: ['service'],
+    },
+  ),
+  numberOption(
+    'latencyUs',
+    'Latency',
+    'time',
+    'latency #|response time #|overhead #|avg latency #',
+    'Time that it adds to every request, whatever the load',
+    { kinds: SERVING.filter((kind) => !WORKING.includes(kind)) },
+  ),
+  numberOption(
     'capacity',
     'Capacity',
     'rate',

@@ -18,7 +18,7 @@ function shorthand(
 }
 
 const SERVERS =
-  '#|x #|# x|count #|# servers|# instances|# nodes|# pods|# hosts|# machines|# containers|# tasks|# vms|# boxes'
+  '#|x #|# x|× #|# ×|* #|count #|# servers|# instances|# nodes|# pods|# hosts|# machines|# containers|# tasks|# vms|# boxes'
 
 export const SHORTHANDS: readonly OptionSpec[] = [
   shorthand('count', NOT_USERS, 'count', SERVERS),
@@ -39,6 +39,7 @@ export const SHORTHANDS: readonly OptionSpec[] = [
     '# dau|# daily active users|# daily users|# users per day|# users / day',
   ),
   shorthand('population', ['users'], 'count', '# users|# clients'),
+  shorthand('peakFactor', ['users'], 'count', 'peak # x|peak x #|peak factor #|peak # x average'),
   shorthand('readRate', ['users'], 'rate', '# reads', 0),
   shorthand('writeRate', ['users'], 'rate', '# writes', 0),
   { ...DATABASE_OPTIONS.find(({ key }) => key === 'idempotencyKeys')!, kinds: ['users'] },
@@ -76,19 +77,19 @@ export const UNMODELED: readonly Unmodeled[] = [
     reason: 'sessions are not modeled. “hash by key” keeps a key on one server',
   },
   {
-    pattern: /^(?:max[ _])?(?:size|length|depth|capacity)[\s=:]*[\d,]+[km]?$/i,
+    pattern: /^(?:max|(?:max[ _])?(?:size|length|depth|capacity))[\s=:]*[\d,]+[km]?$/i,
     kinds: ['queue', 'log'],
     reason: 'queues are unbounded',
+  },
+  {
+    pattern: /^(?:cpu|mem(?:ory)?)[\s=:]*[\d.]+ ?(?:m|[mg]i)$|^batch(?:es)?(?: size| of)?[\s=:]*\d/i,
+    kinds: NOT_USERS,
+    reason: 'capacity follows from workers and service time',
   },
   {
     pattern: /^(?:p\d\d+|sl[ao])\b|\bp\d\d+$/i,
     kinds: [...NOT_USERS, 'users'],
     reason: 'percentiles are measured, not set. Give the mean service time, as in “20ms”',
-  },
-  {
-    pattern: /\bhits?\b|\bmiss(?:es)?\b|hit_?ra/i,
-    kinds: ['cache', 'cdn'],
-    reason: 'the hit rate follows from the keys, writes, TTL and size',
   },
   {
     pattern: /^(?:eviction[\s=:]*)?lru(?: eviction)?$|^in[- ]memory$|^cluster(?:ed)?$/i,
@@ -100,6 +101,11 @@ export const UNMODELED: readonly Unmodeled[] = [
     kinds: ['service', 'balancer', 'limiter'],
     reason: null,
   },
+  {
+    pattern: /^(?=.*\d).*\b(?:replicas?|masters?)\b/i,
+    kinds: ['cache'],
+    reason: 'a cache has no replicas. With several servers, as in “x3”, they split the keys',
+  },
   { pattern: /^(?:at[- ]least[- ]once|durable|async|asynchronous)$/i, kinds: ['queue', 'log'], reason: null },
   {
     pattern: /^(?:partitioned |keyed )?by [\w ]+$|^consistent hashing$/i,
@@ -108,8 +114,8 @@ export const UNMODELED: readonly Unmodeled[] = [
   },
   {
     pattern: /^(?:latency[\s=:]*[\d.]+ ?[uµm]?s|[\d.]+ ?[uµm]?s latency)$/i,
-    kinds: ['balancer', 'cache', 'cdn', 'limiter', 'queue', 'log'],
-    reason: 'only services and databases have a service time',
+    kinds: ['queue', 'log'],
+    reason: 'a queue or log adds no latency of its own',
   },
   {
     pattern:

@@ -12,13 +12,14 @@ import { isRegionName } from '../../topology/regionText.ts'
 import { nameProblem } from '../../topology/topology.ts'
 import { quoted } from '../../util/result.ts'
 import type { OptionValue } from '../design.ts'
-import { KINDS, type Kind, nounOf, parseKind } from '../kinds.ts'
+import { isProduct, KINDS, type Kind, nounOf, parseKind } from '../kinds.ts'
 import { CALL_OPTIONS, CONSUMER_OPTIONS } from '../options/calls.ts'
 import { optionsOfKind } from '../options/catalog.ts'
 import { formatOption, formatValue, type Match, matchOptions, suggestOption } from '../options/match.ts'
 import { SHORTHANDS, UNMODELED } from '../options/shorthands.ts'
 import { checkValue, type OptionSpec } from '../options/spec.ts'
 import type { Fragment } from './fragment.ts'
+import { rephrase } from './phrases.ts'
 
 export interface Setting extends Match {
   readonly source: Fragment
@@ -64,10 +65,21 @@ export function parseBracket(options: readonly Fragment[], name: string, kind: K
       parseOption(text, source, kind, bracket) ||
       parseKind(text) !== null ||
       parseUnmodeled(text, name, kind, bracket)
-    if (!isKnown) throw unknownOption(source, name, kind)
+    if (isKnown) continue
+    if (!isDescription(text)) throw unknownOption(source, name, kind)
+    bracket.notices.push(warning(`“${text}” on ${name} is ignored: it is not an option.`, name))
   }
   bracket.settings.forEach(checkRange)
   return bracket
+}
+
+const ALL_SPECS = [...new Set([...specsByKind.values()].flat())]
+
+/** "long polling", "external": words that are no option of any kind, and no misspelling of one. */
+function isDescription(text: string): boolean {
+  const isOptionLike = (words: string) =>
+    matchOptions(words, ALL_SPECS) !== null || suggestOption(words, ALL_SPECS) !== null
+  return /^\p{L}[\p{L} /'’.-]+$/u.test(text) && ![text, `${text} 1`, `${text} 1s`].some(isOptionLike)
 }
 
 function parseOption(text: string, source: Fragment, kind: Kind, bracket: Bracket): boolean {
@@ -81,52 +93,13 @@ function parseOption(text: string, source: Fragment, kind: Kind, bracket: Bracke
   return parts.length > 1 && parts.every((part) => parseOption(part, source, kind, bracket))
 }
 
-const REPLICA = '(?:replica|standby|follower|secondar(?:y|ie)|slave|reader)'
-const REPLICA_PHRASE = new RegExp(
-  `(?:\\b(${SMALL_NUMBER}) ?x? )?\\b((?:(?:a?sync(?:hronous)?|semi-?sync|read|hot)[ -])*)${REPLICA}(s?)(?![\\w=:]| (?:lag|reads))`,
-  'gi',
-)
-
-/** Rewrites compound phrases as a sequence of plain ones. */
-function rephrase(text: string, kind: Kind): string {
-  if (kind === 'users') return rephraseMix(text)
-  if (kind === 'service')
-    return text.replace(
-      /^(?:auto-? ?scal\w*[ :=]*)?(?:from )?(\d+) ?(?:-|–|\.\.|to) ?(\d+)(?: (?:server|instance|replica|pod)s)?$/i,
-      'min $1 + max $2',
-    )
-  if (kind !== 'store') return text
-  return text
-    .replace(/(replicas?) (?:per shard|each)$/i, '$1')
-    .replace(/^replica ?set$/i, 'replicas')
-    .replace(/(shard(?:ed|s)|partitioned) (?:by|on) [a-z_ ]+$/i, '$1')
-    .replace(/^(read[ _-]replicas?) ?[=:] ?(\d+)$/i, '$2 read replicas')
-    .replace(/(primary|master|leader)[-/]/i, '$1 ')
-    .replace(REPLICA_PHRASE, (_, count, adjectives: string, plural) => {
-      const others = adjectives.replace(/hot[ -]/i, '').replace(/read[ -]/i, 'replica reads ')
-      return `${count ? `${parseSmallNumber(count)} replicas` : plural ? 'replicated' : '1 replica'} + ${others}`
-    })
-}
-
-/** "100:1 read/write" and "read-heavy" as a share of writes. */
-function rephraseMix(text: string): string {
-  const [, first, second] = /(\d+) ?[:/] ?(\d+)/.exec(text) ?? []
-  if (
-    first !== undefined &&
-    /^[\d:/= ]*(?:r|reads?)[ :/-]*(?:to[ -])?(?:w|writes?)(?: ratio| mix)?[\d:/= ]*$/i.test(text)
-  )
-    return `${((100 * Number(second)) / (Number(first) + Number(second))).toFixed(2)}% writes`
-  return text
-    .replace(/read[- ]heavy/i, '5% writes')
-    .replace(/write[- ]heavy/i, '80% writes')
-    .replace(/^read[- ]only$/i, '0% writes')
-}
-
 const REGION_NAME = String.raw`[\p{L}_][\p{L}\p{N}_]*(?:-[\p{L}\p{N}_]+)*`
 const SITE = new RegExp(
   String.raw`^(?:(.*?) ?(?:\bin |@ ?|\bacross |\bregions? ?[=:] ?))?(${REGION_NAME}(?:(?: and | ?[/&] ?)${REGION_NAME})*)$`,
   'iu',
 )
+const NOT_A_PLACE =
+  /memory$|\bin (?:parallel|sequence|series|order|batch(?:es)?|background|process|total|front)$/i
 const SPREAD = new RegExp(
   `^(?:(.*?) ?\\b(?:in|across|over) )?(${SMALL_NUMBER}|multi)[ -](az|zone|availability zone|region|dc|data ?center)s?$`,
   'i',
@@ -136,10 +109,11 @@ const SPREAD = new RegExp(
 function parsePlacement(text: string, source: Fragment, kind: Kind, bracket: Bracket): boolean {
   const spread = SPREAD.exec(text)
   const site = spread ?? SITE.exec(text)
-  if (site === null || /memory$/i.test(text)) return false
+  if (site === null || NOT_A_PLACE.test(text)) return false
   const regions =
     spread === null ? site[2]!.split(/ and | ?[/&] ?/) : numberRegions(spread[2]!, spread[3]!, source)
   const head = site[1] ?? ''
+  if (regions.some(isProduct)) return false
   if (spread === null && site[1] === undefined && !regions.every(isRegionName)) return false
   const problem = regions.map(nameProblem).find((found) => found !== null)
   if (problem) throw new ParseError(problem, source, '')

@@ -1,20 +1,17 @@
 // Builds a component from everything that the text says about it: its options, its server count and its regions.
 
-import { estimated } from '../../metrics/estimate.ts'
 import { type Notice, note, ParseError, warning } from '../../topology/grammar.ts'
-import { MAX_NODES } from '../../topology/topology.ts'
 import { grouped } from '../../util/result.ts'
 import { groupSizeOf } from '../database.ts'
 import { type Component, MAX_SERVERS, type Placement, spread } from '../design.ts'
-import { kindOfName } from '../kinds.ts'
-import { formatOption } from '../options/match.ts'
-import { collectOptions, type Site, specFor } from './brackets.ts'
+import { collectOptions, type Site } from './brackets.ts'
 import { isCallSetting } from './connections.ts'
 import type { Mention } from './draft.ts'
 import type { Typed } from './inferKind.ts'
-import { type Parts, sumOf, takeOptions } from './parts.ts'
+import { type Parts, sumOf } from './parts.ts'
 import { describeReplicas, resolveDatabase } from './replication.ts'
 import type { Graph, Subject } from './subjects.ts'
+import { resolveUsers } from './users.ts'
 
 const SEVERAL_SERVERS = /^(?:cluster(?:ed)?|active[- /]active)$/i
 
@@ -97,64 +94,6 @@ function collectCounts(
     }
   }
   return { count: total, sites: [...sites.values(), ...roles] }
-}
-
-const MAX_CONCURRENT_USERS = 10_000
-/** The estimator's defaults. */
-const REQUESTS_PER_DAY = 10
-const PEAK_FACTOR = 2
-
-function resolveUsers(parts: Parts): void {
-  const { name, mention, options, notices } = parts
-  const { dailyUsers, population, readRate, writeRate } = takeOptions(
-    options,
-    'dailyUsers',
-    'population',
-    'readRate',
-    'writeRate',
-  )
-  const isHeadcount =
-    parts.count !== null &&
-    (parts.count >= MAX_NODES || (mention.isCountFirst && kindOfName(name) === 'users'))
-  const people = isHeadcount ? parts.count! : population
-  if (isHeadcount) parts.count = null
-  if (readRate !== undefined || writeRate !== undefined) {
-    const [reads = 0, writes = 0] = [readRate, writeRate]
-    const rate = Math.max(Number(options.rate ?? 0), reads + writes)
-    Object.assign(options, { rate, writes: Number(((writeRate ?? rate - reads) / (rate || 1)).toFixed(6)) })
-  }
-  if (dailyUsers !== undefined && 'rate' in options)
-    notices.push(note(`${name} has a request rate, so its daily users are not used.`, name))
-  else if (dailyUsers !== undefined) {
-    const { peakPerS } = estimated({
-      usersADay: dailyUsers,
-      requests: REQUESTS_PER_DAY,
-      peak: PEAK_FACTOR,
-      bytes: 0,
-      writes: 0,
-      years: 0,
-    })
-    options.rate = Math.max(1, Math.round(peakPerS))
-    const assumptions = `${REQUESTS_PER_DAY} requests per user per day and a peak of ${PEAK_FACTOR}× the average`
-    notices.push(
-      note(
-        `${grouped(dailyUsers)} daily users are read as ${grouped(options.rate)} req/s, assuming ${assumptions}.`,
-        name,
-      ),
-    )
-  }
-  if (people === undefined) return
-  const key = 'rate' in options ? 'distinctUsers' : 'concurrentUsers'
-  if (people > (key === 'distinctUsers' ? specFor('users', key).max : MAX_CONCURRENT_USERS))
-    throw new ParseError(
-      `${grouped(people)} users could be daily or concurrent. Write “${people} DAU”, or a request rate`,
-      mention,
-      `${name}(${people} DAU)`,
-    )
-  options[key] = people
-  notices.push(
-    note(`${grouped(people)} users are read as “${formatOption(specFor('users', key), people)}”.`, name),
-  )
 }
 
 /** "api (autoscaling)" names no maximum. An explicit minimum without one is an error of its own. */

@@ -106,7 +106,7 @@ function assign(subject: Subject, mention: Mention, settings: readonly Setting[]
     const direction =
       setting.direction ??
       (isGuessed
-        ? guessDirection(subject, source, incoming, builder)
+        ? guessDirection(subject, mention, source, incoming, builder)
         : incoming.length > 0
           ? 'incoming'
           : 'outgoing')
@@ -148,16 +148,22 @@ function adviceFor(key: string): string {
 
 const FRONT: readonly Kind[] = ['users', 'balancer', 'limiter', 'cdn']
 
-/** Retries on a balancer or on the first service configure its own calls. Further down, they could mean either side. */
+/**
+ * Retries on a balancer or on the first service configure its own calls. Further down they belong to the arrow
+ * before them, or else to the one after. On a line of their own they could mean either side.
+ */
 function guessDirection(
   subject: Subject,
+  mention: Mention,
   source: Fragment,
   incoming: readonly Call[],
-  { types }: Builder,
+  { types, calls }: Builder,
 ): 'incoming' | 'outgoing' {
   const { kind } = types.get(subject)!
   if (kind !== 'service') return isRouterKind(kind) ? 'outgoing' : 'incoming'
   if (incoming.every(({ from }) => FRONT.includes(types.get(from)!.kind))) return 'outgoing'
+  if (incoming.some(({ callee }) => callee === mention)) return 'incoming'
+  if (calls.some(({ caller }) => caller === mention)) return 'outgoing'
   const text = quoted(source.text)
   throw new ParseError(
     `“${text}” could apply to the calls that ${subject.name} receives or to those it makes. Write “incoming ${text}” or “outgoing ${text}”`,
@@ -196,7 +202,7 @@ function parseLabel(call: Call, { types, settings, notices }: Builder): boolean 
         ),
       )
   }
-  return parts.some(({ text }) => text === PARALLEL)
+  return parts.some(({ text }) => text === PARALLEL || text === `in ${PARALLEL}`)
 }
 
 function operationOf({ label, to }: Call): 'reads' | 'writes' | null {

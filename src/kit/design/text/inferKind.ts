@@ -13,6 +13,7 @@ import {
   NUMBERED_SHARD,
   REPLICA_SET,
   type Subject,
+  WORKLOAD,
 } from './subjects.ts'
 
 export interface Typed {
@@ -28,17 +29,35 @@ const GRAMMAR_1_NAME =
   /^(?:lb|balancer|proxy|ingress|queue|jobs|log|topic|inbox|cache|redis|memcached|cdn)\d*$/i
 const WORK_OPTION =
   /^(?:\d+ (?:workers?|threads?|places?)|[\d.]+ ?[uµm]?s|always the same|at most .*|scales from \d+)$/
+const JOB_RUNNER = /worker|consumer|sidekiq|celery|resque/i
 const KEYWORD = /^(?:graph|flowchart|to|then|calls|and|with|using|at|in|across|x\d*)$|^(?:read|write)-/i
 export const RAFT_PRODUCT = /etcd|zookeeper|consul/i
 
+/** Redis in front of workers holds their jobs. */
+function isJobQueue(name: string, callees: readonly string[]): boolean {
+  return (
+    /redis/i.test(name) &&
+    kindOfName(name) === 'cache' &&
+    !/cache/i.test(name) &&
+    callees.length > 0 &&
+    callees.every((callee) => JOB_RUNNER.test(callee))
+  )
+}
+
 /** True if the name alone gives this kind, so that the serializer can leave the kind out. */
-export function isKindImplied(name: string, kind: Kind, isCalled: boolean): boolean {
+export function isKindImplied(
+  name: string,
+  kind: Kind,
+  isCalled: boolean,
+  callees: readonly string[],
+): boolean {
   const isSpecial =
     isReplicaName(name) ||
     isRegionName(name) ||
     findPolicy(name) !== undefined ||
+    isJobQueue(name, callees) ||
     RAFT_PRODUCT.test(name) ||
-    [KEYWORD, NUMBERED_SHARD, DEAD_LETTERS, REPLICA_SET].some((pattern) => pattern.test(name))
+    [KEYWORD, NUMBERED_SHARD, DEAD_LETTERS, REPLICA_SET, WORKLOAD].some((pattern) => pattern.test(name))
   if (isSpecial || (!isCalled && CLIENT_OR_SERVICE.test(name))) return false
   return (kindOfName(name) ?? (isCalled ? 'service' : null)) === kind
 }
@@ -100,6 +119,13 @@ function guessKinds(subject: Subject, { calls, subjects }: Graph): Kind[] {
   const isServers = wordsOf(name).some((word) => GENERIC_WORD.test(word)) && name.toLowerCase() !== 'hosts'
   const named = kindOfName(name)
   const shape = mentions[0]!.shape
+  if (
+    isJobQueue(
+      name,
+      callees.map((callee) => callee.name),
+    )
+  )
+    return ['queue', 'cache']
   if (named === 'users') {
     const startsChain = calls.find(({ from, to }) => from === subject || to === subject)?.from === subject
     if (!isCalled || startsChain) return ['users']

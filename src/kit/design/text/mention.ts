@@ -13,19 +13,24 @@ import { tokenize } from '../options/quantity.ts'
 import { SHORTHANDS, UNMODELED } from '../options/shorthands.ts'
 import type { Mention } from './draft.ts'
 import { BRACKETS, type Fragment, HIDDEN, inside, mask, slice, splitAtCommas } from './fragment.ts'
+import { rephraseMix } from './phrases.ts'
 
 export const NAME = /^[\p{L}_][\p{L}\p{N}_]*(?:-[\p{L}\p{N}_]+)*$/u
 const MAX_HEAD_LENGTH = 200
-const COUNT_AFTER = /(?:[*×]|\sx)\s*(\d+)(?=\s*(?:$|:|@|(?:with|in|across|at)\s))|\s(\d+)[x×]\s*$/i
+const COUNT_AFTER =
+  /(?:[*×]|\sx)\s*(\d+)(?: (?:server|instance|node|pod|host|task|container)s?\b)?(?=\s*(?:$|:|@|(?:with|w\/|in|across|at)\s))|\s(\d+)[x×]\s*$/i
 const COUNT_BEFORE = new RegExp(
   `^\\s*(?:(\\d[\\d,.]*[km]?(?: million)?)(?:\\s*[×*]\\s*|\\s*x\\s+|\\s+)|(${SMALL_NUMBER}|the)\\s+)(?=[\\p{L}"“'])`,
   'iu',
 )
 /** Where options begin without brackets. A number that ends the text is part of the name: "server 2". */
-const TAIL = /:|@|\s(?:with|using|at|-|–)\s|\s(?=(?:in|across)\s|\d(?!\d*\s*$)|[\w-]+\s*=)/i
+const TAIL =
+  /:|@|\s(?:with|w\/|using|at|-|–)\s|\s(?=(?:in|across)\s|on (?:a |cache )?miss|hits? (?:\w+ )?\d|~\d|\d(?!\d*\s*$)|[\w-]+\s*=)/i
 const REPLICA_ROLE = /^(?:read[ -])?(?:replica|standby|secondary|slave|follower)$/i
 const VERB =
-  /^(?:reads|writes|sends|uses|has|have|is|are|goes|hits|feeds|behind|via|from|into|through|which|that|each|or|not|no|without|by|on|for|per|if|plus|front)$/i
+  /^(?:reads|writes|sends|uses|has|have|is|are|goes|hits|feeds|behind|via|from|into|through|which|that|each|or|not|no|without|by|on|for|per|if|plus|of|stores|connects?)$/i
+/** Products whose names would read like a sentence. */
+const PRODUCT_PHRASE = /^(?:azure|amazon|aws) \w+ for \w+$/i
 
 const USERS_SPECS = [...optionsOfKind('users'), ...SHORTHANDS.filter(({ kinds }) => kinds.includes('users'))]
 
@@ -36,8 +41,16 @@ export function parseMention(fragment: Fragment, region: string | null, isLabel 
   const { head, options } = takeBrackets(fragment)
   if (head.text.length > MAX_HEAD_LENGTH)
     throw new ParseError(`“${quoted(head.text)}” is too long for a name`, head)
-  const load = slice(head, 0, /\s*(?:of |from )?(?:traffic|users|clients)?\s*$/i.exec(head.text)!.index)
-  if (/^\d.*\D/.test(load.text) && matchOptions(load.text, USERS_SPECS) !== null)
+  const [lead = ''] = /^(?:the )?(?:traffic|load) is (?:about )?/i.exec(head.text) ?? []
+  const load = slice(
+    head,
+    lead.length,
+    /\s*(?:of |from )?(?:traffic|users|clients)?\s*$/i.exec(head.text)!.index,
+  )
+  if (
+    /^~?\d.*\D|^reads? ?[:/] ?writes?\b/i.test(load.text) &&
+    matchOptions(rephraseMix(load.text), USERS_SPECS) !== null
+  )
     return { ...base, name: 'users', key: 'users', options: [load, ...options] }
   const { rest, ...counted } = takeCount(head)
   const tail = TAIL.exec(mask(rest))
@@ -74,7 +87,7 @@ function takeBrackets(fragment: Fragment): { head: Fragment; options: Fragment[]
     options.push(...splitAtCommas(inside(slice(fragment, index, index + found.length))))
     text = text.slice(0, index) + ' '.repeat(found.length) + text.slice(index + found.length)
     const next = slice(fragment, index + found.length)
-    if (index > 0 && /^(?!x\s*\d|(?:with|in|across|at)\s)\p{L}/iu.test(next.text))
+    if (index > 0 && /^(?!x\s*\d|(?:with|w\/|in|across|at)\s)\p{L}/iu.test(next.text))
       throw new ParseError(`An arrow is missing before “${quoted(next.text)}”`, next, `-> ${next.text}`)
   }
   return { head: slice({ ...fragment, text }, 0), options }
@@ -148,7 +161,8 @@ function takeModifiers(named: Fragment): { words: Fragment; modifiers: Fragment[
   ]
   const cut = cuts.find(
     ([, option]) =>
-      !/^(?:read )?replicas?$|\d/i.test(option.text) && matchOptions(option.text, specs) !== null,
+      /^multi-az$/i.test(option.text) ||
+      (!/^(?:read )?replicas?$|\d/i.test(option.text) && matchOptions(option.text, specs) !== null),
   )
   return cut === undefined ? { words: named, modifiers: [] } : { words: cut[0], modifiers: [cut[1]] }
 }
@@ -175,7 +189,7 @@ function parseName(fragment: Fragment, isLabel: boolean): Pick<Mention, 'name' |
 
 function checkWords(fragment: Fragment, words: readonly string[]): void {
   const { text } = fragment
-  const sign = /^\d+(?!rd)|[^\p{L}\p{N}\s_./-]|^[./-]|-$/u.exec(text)
+  const sign = /^\d+(?!rd)|[^\p{L}\p{N}\s_./-]|^[.-]|-$/u.exec(text)
   if (sign !== null) {
     const at = slice(fragment, sign.index, sign.index + sign[0].length)
     throw new ParseError(
@@ -192,10 +206,10 @@ function checkWords(fragment: Fragment, words: readonly string[]): void {
       fragment,
       words.join(isList ? ', ' : ' -> '),
     )
-  if (text.includes('..'))
+  if (text.includes('..') || words.slice(1).some((word) => /^x\d+$/i.test(word)))
     throw new ParseError(`“${quoted(text)}” is not a name. Write a count as in “api x3”`, fragment)
-  const verb = words.slice(1).find((word) => VERB.test(word))
-  if (verb === undefined && words.length <= 4) return
+  const isSentence = words.slice(1).some((word) => VERB.test(word)) || /^(?:which|that) /.test(text)
+  if ((!isSentence && words.length <= 4) || PRODUCT_PHRASE.test(text)) return
   const advice = 'Connect components with arrows, as in “users -> api -> db”, or put a name in quotes'
   throw new ParseError(`“${quoted(text)}” reads like a sentence. ${advice}`, fragment)
 }

@@ -8,16 +8,31 @@ import { grouped, quoted } from '../../util/result.ts'
 import { MAX_SLICE } from '../design.ts'
 import { kindOfName, parseKind } from '../kinds.ts'
 import { addArrows, type Draft, type Mention } from './draft.ts'
-import { BRACKETS, blank, type Fragment, HIDDEN, inside, mask, slice, split } from './fragment.ts'
+import {
+  BRACKETS,
+  blank,
+  type Fragment,
+  HIDDEN,
+  inside,
+  mask,
+  slice,
+  split,
+  splitAtCommas,
+} from './fragment.ts'
 import { keyOf, parseMention, toName } from './mention.ts'
+import { flattenOutline } from './outline.ts'
 
 const LABELLED = String.raw`-+\s*${BRACKETS}\s*-+>|--(?![->])[^>\n;]+?--+>|-\.(?![-.])[^>\n;]+?\.->|==(?![=>])[^>\n;]+?==>|\s-\w[\w ]*-+>`
 const PLAIN = String.raw`<?(?:[-=~—–]+|-\.+-)>+|[→⟶⇒➔➜➡↔⇄]\uFE0F?|<[-=]+|←|>+|--+`
-const SPOKEN = String.raw`\s(?:(?:talks|connects|writes|sends|publishes|goes) to|reads from|calls|then|to)(?=\s+[\p{L}\d"(])`
+const VERBS =
+  '(?:(?:talk|connect|write|send|publish|go|route|forward)(?:e?s)?(?: requests| traffic)?|falls? back) to|go(?:es)? through|reads? from|calls?'
+const SPOKEN = String.raw`(?:,?\s(?:which|that|and)(?=\s)|,(?= then))?\s(?:${VERBS}|then|to)(?=\s+[\p{L}\d"(])`
+/** `|-> cache`, `└── db` */
+const BRANCH = /^(?:[|+\\`][-=]+>?|[├└][─-]*[>▶→]?)/
 export const ARROW = new RegExp(String.raw`(?:${LABELLED}|${PLAIN}|${SPOKEN})(?:\s*\|[^|\n]*\|)?`, 'gu')
 const SEPARATOR = /[,+&|]|\s\/\s|\sand\s/g
 /** A line break next to an arrow or an operator continues the statement. */
-const STATEMENT_END = /(?<skip>[-=>→,+&:*] *\n\s*)|;|\n(?!\s*(?:[-=]+[>[\d]|[→+&*:{]))/g
+const STATEMENT_END = /(?<skip>[-=>→,+&:*] *\n\s*)|;|\. +(?=[A-Z])|\n(?!\s*(?:[-=]+[>[\d]|[→&*:{]|\+(?!-)))/g
 const COMMENT = /(?:^| )(?:#|\/\/|%%).*|^ *```.*|^ *(?:[-*•]|\d+[.)]) +(?=\p{L})|\.(?=[^\S\n]*$)/gmu
 const REGION_HEAD = String.raw`(?:region +)?([\p{L}_][\p{L}\p{N}_]*(?:-[\p{L}_\p{N}]+)*)`
 const GRAPHVIZ_HEAD = /^\s*digraph(?: +\w+)? *\{/
@@ -28,6 +43,8 @@ interface Context {
   readonly region: string | null
   /** Every name in the text that can be a region. */
   readonly regions: readonly string[]
+  /** The chains that were written after a region's name, so that an arrow can lead to the region. */
+  readonly regionEnds: Map<string, Ends>
 }
 
 /** The components at which arrows into a part end, and those from which arrows out of it start. */
@@ -37,9 +54,13 @@ interface Ends {
 }
 
 export function parseStatements(source: Fragment, draft: Draft): void {
-  const plain = blank(source.text, COMMENT)
+  const isRegion = (name: string) => isRegionName(name) || /^region /i.test(name)
+  const plain = flattenOutline({ ...source, text: blank(source.text, COMMENT) }, isRegion, draft.notices)
   const text = GRAPHVIZ_HEAD.test(plain) ? blank(blank(plain, GRAPHVIZ_HEAD), /\}\s*$/) : plain
-  parseBlock({ ...source, text }, { draft, region: null, regions: findRegionNames(text) })
+  parseBlock(
+    { ...source, text },
+    { draft, region: null, regions: findRegionNames(text), regionEnds: new Map() },
+  )
 }
 
 export function findRegionNames(text: string): string[] {
@@ -53,7 +74,27 @@ export function findRegionNames(text: string): string[] {
 
 function parseBlock(block: Fragment, context: Context): Ends {
   const statements = split(block, STATEMENT_END).parts.filter(({ text }) => text !== '')
-  return merge(statements.map((statement) => parseStatement(statement, context)))
+  let trunk = NO_ENDS
+  return merge(
+    statements.map((statement) => {
+      const [mark] = BRANCH.exec(statement.text) ?? []
+      if (mark !== undefined) return parseBranch(statement, mark.length, trunk, context)
+      trunk = parseStatement(statement, context)
+      return trunk
+    }),
+  )
+}
+
+/** A branch of a tree starts where the last full statement ended. */
+function parseBranch(statement: Fragment, markLength: number, trunk: Ends, context: Context): Ends {
+  const mark = slice(statement, 0, markLength)
+  if (trunk.exits.length === 0) throw missingComponent(undefined, mark, statement)
+  const at = context.draft.arrows.length
+  const { entries, exits } = parseChain(slice(statement, markLength), context)
+  const inner = context.draft.arrows.splice(at)
+  connect(context.draft, trunk.exits, entries, { ...mark, text: '->' })
+  context.draft.arrows.push(...inner)
+  return { entries: [], exits }
 }
 
 const NO_ENDS: Ends = { entries: [], exits: [] }
@@ -69,11 +110,57 @@ function parseStatement(statement: Fragment, context: Context): Ends {
   const [prefix, name] = new RegExp(`^${REGION_HEAD}\\s*:`, 'iu').exec(statement.text) ?? []
   const isRegion = prefix !== undefined && (isRegionName(name!) || /^region /i.test(prefix))
   // "site:cache" is a component with its kind.
-  if (isRegion && parseKind(/^\w*/.exec(statement.text.slice(prefix.length))![0]) === null)
-    return parseChain(slice(statement, prefix.length), { ...context, region: checkRegion(name!, statement) })
+  if (isRegion && parseKind(/^\w*/.exec(statement.text.slice(prefix.length))![0]) === null) {
+    const ends = parseChain(slice(statement, prefix.length), {
+      ...context,
+      region: checkRegion(name!, statement),
+    })
+    if (!context.regionEnds.has(name!)) context.regionEnds.set(name!, ends)
+    return ends
+  }
+  const arrows = split(statement, ARROW).separators.length
+  if (arrows === 0 && parseAddition(statement, context)) return NO_ENDS
   // In "api: 3 instances, 20ms" the commas separate options.
-  const isDeclaration = /^[^,:+]+: /.test(mask(statement)) && split(statement, ARROW).parts.length === 1
-  return isDeclaration ? parseItem(statement, context) : parseChain(statement, context)
+  const isDeclaration = /^[^,:+]+: /.test(mask(statement)) && arrows === 0
+  if (isDeclaration) return parseItem(statement, context)
+  return arrows === 1 ? parseLabelledArrow(statement, context) : parseChain(statement, context)
+}
+
+/** More about a component that is already named: "api timeout: 2s", "The api has 4 instances". True if it was that. */
+function parseAddition(statement: Fragment, { draft, region }: Context): boolean {
+  const words = [...mask(statement).matchAll(/[\p{L}\p{N}_-]+(?= +[\p{L}\d])/gu)]
+  for (const { index, 0: word } of words.reverse()) {
+    const name = slice(statement, /^the /i.test(statement.text) ? 4 : 0, index + word.length)
+    const key = keyOf(toName(name.text))
+    const known = draft.mentions.find((each) => each.key === key || keyOf(each.name) === key)
+    const rest = slice(statement, index + word.length)
+    const [verb = ''] = /^(?:has|have|is|are|uses?|runs?(?: on)?) +(?:about +)?/i.exec(rest.text) ?? []
+    if (
+      known === undefined ||
+      !/^[\p{L} ]+[:=] *\d|^(?:ha|is|are|use|run)\w* /iu.test(rest.text) ||
+      /[([]/.test(name.text)
+    )
+      continue
+    if (verb === '' && kindOfName(rest.text.split(/ *[:=]/)[0]!) !== null) return false
+    const options = splitAtCommas(slice(rest, verb.length))
+    draft.mentions.push({ ...known, from: name.from, to: name.to, count: null, region, options })
+    return true
+  }
+  return false
+}
+
+/** `api -> db : writes`, as in PlantUML. A kind after the colon is no label. */
+function parseLabelledArrow(statement: Fragment, context: Context): Ends {
+  const at = mask(statement).lastIndexOf(' : ')
+  const label = slice(statement, at + 2)
+  const isLabel =
+    at > 0 && label.from >= split(statement, ARROW).parts[1]!.from && parseKind(label.text) === null
+  if (!isLabel) return parseChain(statement, context)
+  const { arrows } = context.draft
+  const first = arrows.length
+  const ends = parseChain(slice(statement, 0, at), context)
+  arrows.push(...arrows.splice(first).map((arrow) => ({ ...arrow, label: arrow.label ?? label })))
+  return ends
 }
 
 /** True if the statement was a slice or a latency. */
@@ -157,6 +244,7 @@ function parseChain(chain: Fragment, context: Context): Ends {
   const entries: Mention[] = []
   const exits: Mention[] = []
   let previous: readonly Mention[] = []
+  let callers: readonly Mention[] = []
   parts.forEach((part, i) => {
     const arrow = separators[i - 1]
     if (part.text === '') throw missingComponent(arrow, separators[i], part)
@@ -169,8 +257,10 @@ function parseChain(chain: Fragment, context: Context): Ends {
     if (isMiddle && !restarts) checkUniform(part, items, ends)
     const group = merge(restarts ? ends.slice(0, -1) : ends)
     checkDistinct(part, group.entries, items.length)
+    // In "api calls auth and writes to db" and in "api -> auth, then db" both calls have the same caller.
+    if (i < 2 || !/^,? ?and (?!then)|^, then/.test(arrow!.text)) callers = previous
     if (arrow === undefined) entries.push(...group.entries)
-    else connect(draft, previous, group.entries, arrow)
+    else connect(draft, callers, group.entries, arrow)
     if (restarts) exits.push(...group.exits)
     previous = restarts ? ends.at(-1)!.exits : group.exits
   })
@@ -245,6 +335,8 @@ export function connect(
 
 function parseItem(item: Fragment, context: Context): Ends {
   const masked = mask(item)
+  const regionEnds = context.regionEnds.get(item.text)
+  if (regionEnds !== undefined) return regionEnds
   if (new RegExp(`^${BRACKETS}$`).test(masked)) {
     const ends = parseGroup(inside(item), context)
     if (ends.entries.length === 0) throw new ParseError('A component name is missing here', item, 'api')

@@ -73,7 +73,7 @@ export function buildGraph({ mentions, arrows, notices }: Draft): Graph {
     }),
   )
   const isPolicy = (subject: Subject) => findPolicy(subject.name) !== undefined && !hasExplicitKind(subject)
-  const all = [...byKey.values()]
+  const all = foldWorkload([...byKey.values()], drawn)
   const calls = all.filter(isPolicy).reduce((folded, box) => foldPolicy(box, folded, notices), drawn)
   const subjects = foldDeadLetters(
     all.filter((subject) => !isPolicy(subject)),
@@ -83,6 +83,26 @@ export function buildGraph({ mentions, arrows, notices }: Draft): Graph {
   return foldReplicas(foldServers(subjects, rest), rest)
 }
 
+/** A line of its own such as "traffic: 20k rps" describes the design's one source of requests. */
+function foldWorkload(subjects: readonly Subject[], calls: readonly Call[]): Subject[] {
+  const isCaller = (subject: Subject) => calls.some(({ from }) => from === subject)
+  const uncalled = subjects.filter((subject) => !calls.some(({ to }) => to === subject))
+  const sources = uncalled.filter(
+    (subject) => isCaller(subject) && (kindOfName(subject.name) ?? 'users') === 'users',
+  )
+  const notes = uncalled.filter(
+    (subject) =>
+      !isCaller(subject) &&
+      !hasExplicitKind(subject) &&
+      WORKLOAD.test(subject.name) &&
+      subject.mentions[0]!.options.length > 0,
+  )
+  if (sources.length !== 1) return [...subjects]
+  sources[0]!.mentions.push(...notes.flatMap(({ mentions }) => mentions))
+  return subjects.filter((subject) => !notes.includes(subject))
+}
+
+export const WORKLOAD = /^(?:traffic|load|workload)$/i
 export const DEAD_LETTERS = /^(?:dlq|dead-?letters?(?:-queue)?)$/i
 
 /** A dead-letter queue behind a queue, or behind its consumer, is an option of that queue. */

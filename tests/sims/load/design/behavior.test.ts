@@ -31,6 +31,18 @@ describe('caches', () => {
     expect([...violations, ...harmsOf(result)]).toEqual([])
   })
 
+  test.each([
+    ['users (200/s) -> api x2 -> cache (50% hit rate) -> db', 0.5],
+    ['users (200/s) -> api x2 -> cache (80% hit rate); api -> db', 0.8],
+    ['users (200/s) -> cache:cdn (2% misses) -> db:service', 0.98],
+    ['users (200/s) -> cdn (40% hits) -> api x2 -> cache (90% hits) -> db', 0.9],
+  ])('%s reaches its stated hit rate once it is warm', (line, stated) => {
+    const [warm, end] = [run(line, 10), run(line, 25)]
+    const since = (key: string) => end.memoryOf('cache')[key] - warm.memoryOf('cache')[key]
+    expect(since('hits') / (since('hits') + since('misses'))).toBeCloseTo(stated, 2)
+    expect([...end.violations, ...harmsOf(end)]).toEqual([])
+  })
+
   test('two services that share a cache do not read each other’s keys', () => {
     const result = run('users (5 keys, 0% writes) -> (a + b) -> cache; a -> a-db; b -> b-db', 5)
     expect(result.memoryOf('cache').entries.list).toHaveLength(10)

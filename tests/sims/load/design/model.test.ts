@@ -97,7 +97,9 @@ test.each([
   ['users -> api -> cache', /^cache has no origin/],
   ['users (100% writes) -> cache -> db', /no reads reach it/],
   ['users (no keys) -> cache -> db', /have no keys/],
-  ['users -> cache (2ms) -> db', /will hit at most/],
+  ['users -> cache (ttl 2ms) -> db', /will hit at most/],
+  ['users (30% writes) -> cache (95% hit rate) -> db', /will hit about 70% of reads, not 95%/],
+  ['users -> api (long polling)', /“long polling” on api is ignored/],
   ['users -> api; billing-service -> db', /^Nothing calls billing-service/],
 ])('%s gets a warning', (text, warning) => {
   expect(warningsOf(text)).toEqual([expect.stringMatching(warning)])

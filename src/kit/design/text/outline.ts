@@ -1,0 +1,42 @@
+// Rewrites the layouts that people use around their statements: titles, goals, and options listed under a name. Every
+// character keeps its position, so that errors can point into the original text.
+
+import { type Notice, note, ParseError } from '../../topology/grammar.ts'
+import { quoted } from '../../util/result.ts'
+import type { Fragment } from './fragment.ts'
+
+/** "Design: Instagram", "SLO: p99 < 300ms" */
+const REMARK =
+  /^ *(?:design|title|problem|question|note|goals?|requirements?|sl[ao]s?|todo) *: (?!.*(?:[-=]>|→)).*/gim
+/** "Write path:" above a line with an arrow. */
+const HEADING = /^ *([\p{L} ]+): *(?=\n.*(?:[-=]>|→))/gmu
+/** "api:" above indented lines of "key: value", as in YAML. */
+const OPTION_BLOCK = /: *\n +(?:- )?[\w -]+[:=][^\n>→]+(?:\n +(?:- )?[\w -]+[:=][^\n>→]+)*(?=\n|$)/g
+const DEFINITION = /^( *[\p{L}][\p{L}\p{N}_-]* +)=(?= [^>→\n]*$)/gmu
+const EVENT =
+  /\b(?:(?:spik|ramp|surg)\w* (?:up )?to \d|(?:kill|crash)(?:e?s)? (?:\S+ ){1,3}(?:at|after) \d)[^\n,;)>-]*/i
+
+export function flattenOutline(
+  { text, from }: Fragment,
+  isRegion: (name: string) => boolean,
+  notices: Notice[],
+): string {
+  const skip = (words: string) => {
+    notices.push(note(`“${quoted(words.trim())}” is read as a comment.`))
+    return ' '.repeat(words.length)
+  }
+  const flat = text
+    .replace(REMARK, skip)
+    .replace(HEADING, (heading, name: string) => (isRegion(name.trim()) ? heading : skip(heading)))
+    .replace(OPTION_BLOCK, (block) => block.replace('\n', ' ').replaceAll('\n', ',').replaceAll(' - ', '   '))
+    .replace(DEFINITION, '$1:')
+    .replace(/(\S) - >/g, '$1  ->')
+  const event = EVENT.exec(flat)
+  if (event === null) return flat
+  const words = event[0].trimEnd()
+  throw new ParseError(
+    `“${quoted(words)}” is an event, not part of a design. Remove it, and use “Break it” to change traffic or crash a server`,
+    { from: from + event.index, to: from + event.index + words.length },
+    '',
+  )
+}

@@ -1,0 +1,91 @@
+// Notations that people bring from whiteboards, PlantUML, YAML and prose, each beside the standard text that it means.
+
+import { expect, test } from 'vitest'
+import { parseDesign } from '../../../../src/kit/design/parse.ts'
+import { serializeDesign } from '../../../../src/kit/design/serialize.ts'
+import { modelOf, run } from './running.ts'
+
+test.each([
+  [
+    'users -> lb : 300 rps\nlb -> api x2 : least connections',
+    'users (300/s) -> lb (least connections) -> api x2',
+  ],
+  ['api -> cache : 90% hit\napi -> db : on miss', 'api -> cache (90% hit rate); api -> db'],
+  ['api -> orders : database', 'api -> orders:store'],
+  ['users -> cdn -->|5% miss| api', 'users -> cdn (95% hit rate) -> api'],
+  ['users -> api\n  |-> db\n  └─ queue -> mailer', 'users -> api -> db; api -> queue -> mailer'],
+  [
+    'users -> api -> db\napi:\n  latency: 30ms\n  instances: 3\ndb:\n  replicas: 2',
+    'users -> api x3 (30ms) -> db (2 replicas)',
+  ],
+  ['lb = nginx, least_conn\nusers - > lb - > api', 'lb (least connections); users -> lb -> api'],
+  ['Design: Instagram\nRead path:\n- users -> api\nSLO: p99 < 300ms', 'users -> api'],
+  ['traffic: 2k rps\nclients -> api', 'clients (2000/s) -> api'],
+  [
+    'users -> api\nThe api has 4 instances. Traffic is about 500 requests per second.',
+    'users (500/s) -> api x4',
+  ],
+  ['users -> API Gateway -> db\nAPI Gateway timeout: 29s', 'users -> API-Gateway -[timeout 29s]-> db'],
+  [
+    'Users go through a lb to 3 apis, which read from redis and fall back to db.',
+    'Users -> lb -> apis x3 -> redis; apis -> db',
+  ],
+  ['users -> api\napi -> auth, then db', 'users -> api -> auth; api -> db'],
+  ['users -> api -> a & b (in parallel)', 'users -> api -> (a + b)'],
+  [
+    'us: lb -> api\neu: lb -> api\nusers -> dns -> us, eu',
+    'lb (in us and eu) -> api (in us and eu); users -> dns -> lb',
+  ],
+  [
+    'api -> pg primary (writes)\napi -> pg replicas x3 (reads)',
+    'api -> pg-primary (3 replicas, reads from replicas)',
+  ],
+  ['api x3 instances -> mysql w/ 2 readers', 'api x3 -> mysql (2 replicas, reads from replicas)'],
+  ['api -> RDS Multi-AZ; api -> db (sharded x8)', 'api -> RDS (multi-az); api -> db (8 shards)'],
+  ['users (864k requests/day, peak 3x) -> api (×2, 10-30ms)', 'users (30/s) -> api x2 (20ms)'],
+  ['1000 users per second -> api (500ms each, single threaded)', 'users (1000/s) -> api (500ms, 1 worker)'],
+  [
+    'users -> api -> redis (hit 70-80%, 1ms) -> db',
+    'users -> api -> redis (75% hit rate, latency 1ms) -> db',
+  ],
+  ['users -> api -> redis (60s) -> db', 'users -> api -> redis (ttl 1min) -> db'],
+  ['users -> api -> redis -> sidekiq', 'users -> api -> redis:queue -> sidekiq'],
+  ['users -> chache -> databse', 'users -> chache:cache -> databse:store'],
+  ['users -> a -> b (2 retries) -> db', 'users -> a -[2 retries]-> b -> db'],
+  ['users -> a -> b\nb (2 retries) -> db', 'users -> a -> b -[2 retries]-> db'],
+])('%j', (text, standard) => {
+  const { design } = modelOf(text)
+  expect(design).toEqual(modelOf(standard).design)
+  expect(modelOf(serializeDesign(design)).design).toEqual(design)
+})
+
+test.each([
+  ['users: 2000 rps, spike to 10000 rps at 60s', 'is an event'],
+  ['users -> api x2\nkill 1 api at 30s', 'is an event'],
+  ['Riders connect to a gateway, which stores trips in Postgres.', 'reads like a sentence'],
+  ['users -> a -> b -> db\nb: 2 retries', 'could apply to the calls'],
+  ['users -> api (jiter)', 'Did you mean'],
+  ['users -> api (timeout)', 'Unknown option'],
+  ['users -> api (write-through, raft)', 'is an option of'],
+])('%j is refused', (text, reason) => {
+  expect(parseDesign(text)).toMatchObject({ ok: false, error: expect.stringContaining(reason) })
+})
+
+test('a cache in front of a worker stays a cache when it is written as text', () => {
+  const { design } = modelOf('users -> redis:cache -> worker')
+  expect(modelOf(serializeDesign(design)).design).toEqual(design)
+})
+
+test.each(['lb', 'rate-limiter', 'cache', 'cdn'])('the latency of a %s delays every request', (name) => {
+  const line = `users (20/s, 100% writes) -> ${name} (latency 500ms) -> db`
+  const [early, late] = [run(line, 0.5), run(line, 3)]
+  expect(early.requests(name)).toBeGreaterThan(3)
+  expect(early.requests('db')).toBe(0)
+  expect(late.requests('db')).toBeGreaterThan(35)
+  expect(late.violations).toEqual([])
+})
+
+test('an error rate fails that share of requests', () => {
+  const { failed, served } = run('users -> api (20% errors)', 20).memoryOf('api')
+  expect(failed / (failed + served)).toBeCloseTo(0.2, 1)
+})
