@@ -160,7 +160,14 @@ const checkOptions: Rule = ({ component: { kind, options, placement, count }, na
   const settings = pooled.map(({ options: { share: _, ...others } }) =>
     JSON.stringify(Object.entries(others).sort()),
   )
+  const isPartial = ({ role, connections }: Wire) =>
+    role === 'call' && Number(connections[0]!.options.share ?? 1) < 1
+  const partial = isRouterKind(kind) ? outgoing.filter(isPartial) : []
   return [
+    ...namesOf(partial).map(
+      (target) =>
+        `${name} has no other target for the requests that skip ${target}, so it answers them itself.`,
+    ),
     kind === 'log' &&
       ('visibilityUs' in options || 'deadLetterAfter' in options) &&
       `${name} is a log, so it has no visibility timeout and no dead-letter queue.`,

@@ -11,6 +11,7 @@ import { buildConnections } from './text/connections.ts'
 import { type Draft, emptyDraft } from './text/draft.ts'
 import { inferKind } from './text/inferKind.ts'
 import { moveLabels, takePurposes } from './text/labels.ts'
+import { keyOf } from './text/mention.ts'
 import { isMermaid, parseMermaid } from './text/mermaid.ts'
 import { parseStatements } from './text/statements.ts'
 import { buildGraph } from './text/subjects.ts'
@@ -48,13 +49,14 @@ function parse(text: string): ParsedDesign {
   const graph = moveLabels(buildGraph({ ...draft, ...takePurposes(draft.mentions, draft.arrows) }))
   const { notices } = draft
   const types = new Map(graph.subjects.map((subject) => [subject, inferKind(subject, graph)]))
-  const components = [...types].map(([subject, typed]) => buildComponent(subject, typed, graph, notices))
+  const built = [...types].map(([subject, typed]) => buildComponent(subject, typed, graph, notices))
+  const { components, distances } = unifyRegions(built, draft.distances)
   const connections = buildConnections(graph, types, notices)
   return {
     design: normalize({
       components: moveIdempotencyKeys(components, connections, notices),
       connections,
-      distances: checkDistances(draft, regionsOf({ components })),
+      distances: checkDistances(distances, regionsOf({ components })),
       slice: draft.slice,
     }),
     inferred: [...types].filter(([, { isInferred }]) => isInferred).map(([{ name }]) => name),
@@ -64,6 +66,34 @@ function parse(text: string): ParsedDesign {
     notices: notices.filter(
       (notice, i) => notices.findIndex(({ text: other }) => other === notice.text) === i,
     ),
+  }
+}
+
+/** "EU" and "eu" are one region. Its first spelling stays. */
+function unifyRegions(
+  components: readonly Component[],
+  distances: Draft['distances'],
+): { components: Component[]; distances: Draft['distances'] } {
+  const regions = regionsOf({ components })
+  const unify = (name: string) => regions.find((region) => keyOf(region) === keyOf(name)) ?? name
+  const merge = (placement: Component['placement']) =>
+    [...new Set(placement.map(({ region }) => unify(region)))].map((region) => ({
+      region,
+      count: placement.reduce((sum, each) => sum + (unify(each.region) === region ? each.count : 0), 0),
+    }))
+  return {
+    components: components.map(({ placement, options, ...rest }) => ({
+      ...rest,
+      placement: merge(placement),
+      options:
+        'managerRegion' in options
+          ? { ...options, managerRegion: unify(String(options.managerRegion)) }
+          : options,
+    })),
+    distances: distances.map((each) => ({
+      ...each,
+      between: [unify(each.between[0]), unify(each.between[1])],
+    })),
   }
 }
 
@@ -104,7 +134,7 @@ function moveIdempotencyKeys(
   })
 }
 
-function checkDistances({ distances }: Draft, regions: readonly string[]): Distance[] {
+function checkDistances(distances: Draft['distances'], regions: readonly string[]): Distance[] {
   const checked: Distance[] = []
   for (const { between, us, ...span } of distances) {
     const [a, b] = between

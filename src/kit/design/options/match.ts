@@ -8,7 +8,7 @@ import type { NumberType, OptionSpec } from './spec.ts'
 export interface Match {
   readonly spec: OptionSpec
   readonly value: OptionValue
-  /** The text named the feature but no number. */
+  /** The value is not the one in the text, or the text named only the feature. */
   readonly isAssumed?: true
 }
 
@@ -57,11 +57,11 @@ function formsOf(spec: OptionSpec): readonly Form[] {
   if (known !== undefined) return known
   const fixed = (spellings: readonly string[], match: Omit<Match, 'spec'>) =>
     spellings.map((spelling) => defineForm(spelling, () => ({ spec, ...match })))
-  const numeric = (spellings: readonly string[], convert = (value: number) => value) =>
+  const numeric = (spellings: readonly string[], convert = (value: number) => value, reported?: 'assumed') =>
     spellings.map((spelling) =>
       defineForm(spelling, (quantity) => {
         const value = quantity === undefined ? null : valueFor(spec, spelling, quantity)
-        return value === null ? null : { spec, value: convert(value) }
+        return value === null ? null : { spec, value: convert(value), ...(reported && { isAssumed: true }) }
       }),
     )
   const { zero, bare, derived } = spec
@@ -70,7 +70,7 @@ function formsOf(spec: OptionSpec): readonly Form[] {
     ...spec.choices.flatMap(({ spellings, value }) => fixed(spellings, { value })),
     ...(zero ? fixed(zero[1].split('|'), { value: 0 }) : []),
     ...(bare ? fixed(bare[0].split('|'), { value: bare[1], isAssumed: true }) : []),
-    ...(derived ? numeric(derived[0].split('|'), derived[1]) : []),
+    ...(derived ? numeric(derived[0].split('|'), derived[1], derived[2]) : []),
   ]
   formsBySpec.set(spec, forms)
   return forms

@@ -9,6 +9,9 @@ export const MANY = { min: 1, max: 100_000, isSliced: true } as const
 export const SERVING: readonly Kind[] = ['balancer', 'service', 'cache', 'store', 'cdn', 'limiter']
 const WORKING: readonly Kind[] = ['service', 'store']
 
+/** The median of an exponential distribution is ln 2 times its mean. Two digits are enough for an estimate. */
+const toMeanUs = (medianUs: number): number => Number((medianUs / Math.LN2).toPrecision(2))
+
 export const USERS_OPTIONS = forKinds(
   ['users'],
   [
@@ -115,7 +118,12 @@ export const SERVER_OPTIONS = forKinds(SERVING, [
     'time',
     '#|service time #|latency #|processing time #|response time #|mean #|avg #|avg latency #|takes #|# per request|# per query|# per job|# per message',
     'Mean time that a request occupies a worker',
-    { min: 1, kinds: WORKING, basicFor: ['service'] },
+    {
+      min: 1,
+      kinds: WORKING,
+      basicFor: ['service'],
+      derived: ['p50 #|median #|p50 latency #|median latency #', toMeanUs, 'assumed'],
+    },
   ),
   numberOption(
     'errors',

@@ -36,7 +36,7 @@ export interface OptionSpec {
   /** Spellings without a number, and the value that they assume. */
   readonly bare?: readonly [spellings: string, value: number]
   /** Spellings of the complement or of a shifted count, such as "90% reads" for 10% writes. */
-  readonly derived?: readonly [spellings: string, convert: (value: number) => number]
+  readonly derived?: readonly [spellings: string, convert: (value: number) => number, reported?: 'assumed']
   /** A slice divides it, so `max` applies after slicing. */
   readonly isSliced?: true
 }

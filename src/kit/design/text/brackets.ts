@@ -16,6 +16,7 @@ import { isProduct, KINDS, type Kind, nounOf, parseKind } from '../kinds.ts'
 import { CALL_OPTIONS, CONSUMER_OPTIONS } from '../options/calls.ts'
 import { optionsOfKind } from '../options/catalog.ts'
 import { formatOption, formatValue, type Match, matchOptions, suggestOption } from '../options/match.ts'
+import { tokenize } from '../options/quantity.ts'
 import { SHORTHANDS, UNMODELED } from '../options/shorthands.ts'
 import { checkValue, type OptionSpec } from '../options/spec.ts'
 import type { Fragment } from './fragment.ts'
@@ -76,7 +77,7 @@ export function parseBracket(options: readonly Fragment[], name: string, kind: K
 const ALL_SPECS = [...new Set([...specsByKind.values()].flat())]
 
 /** "long polling", "external": words that are no option of any kind, and no misspelling of one. */
-function isDescription(text: string): boolean {
+export function isDescription(text: string): boolean {
   const isOptionLike = (words: string) =>
     matchOptions(words, ALL_SPECS) !== null || suggestOption(words, ALL_SPECS) !== null
   return /^\p{L}[\p{L} /'’.-]+$/u.test(text) && ![text, `${text} 1`, `${text} 1s`].some(isOptionLike)
@@ -239,8 +240,15 @@ export function collectOptions(
   const isExplicit = (key: string) => settings.some(({ spec, isAssumed }) => spec.key === key && !isAssumed)
   for (const { spec, value, source, isAssumed } of settings) {
     if (isAssumed && isExplicit(spec.key)) continue
+    if (spec.key === 'capacity' && tokenize(source.text).length === 1)
+      notices.push(note(`“${source.text}” on ${name} is read as the capacity of one server.`, name))
     if (isAssumed && spec.key !== 'undelayed')
-      notices.push(note(`“${source.text}” on ${name} is read as “${formatOption(spec, value)}”.`, name))
+      notices.push(
+        note(
+          `“${source.text}” on ${name} is read as ${spec.key === 'serviceUs' ? 'a mean of ' : ''}“${formatOption(spec, value)}”.`,
+          name,
+        ),
+      )
     const before = options[spec.key] ?? value
     if (before !== value)
       notices.push(

@@ -213,8 +213,11 @@ function operationOf({ label, to }: Call): 'reads' | 'writes' | null {
   return isRead === isWrite ? null : isRead ? 'reads' : 'writes'
 }
 
-/** "read" and "write" in labels or names split the traffic only where a caller has one of each. A lone "write" just describes its arrow. */
-function impliedOperations(same: readonly Call[], { calls, types, notices }: Builder): Setting[] {
+/**
+ * "read" and "write" in labels or names split the traffic only where a caller has one of each, and states no shares. A lone
+ * "write" just describes its arrow.
+ */
+function impliedOperations(same: readonly Call[], { calls, types, settings, notices }: Builder): Setting[] {
   const [{ from, to, label, callee }] = same as [Call]
   const operation = operationOf(same[0]!)
   const isCache = (call: Call) => types.get(call.to)!.kind === 'cache'
@@ -223,8 +226,11 @@ function impliedOperations(same: readonly Call[], { calls, types, notices }: Bui
     call.to !== to &&
     !isCache(call) &&
     operationOf(call) === (operation === 'reads' ? 'writes' : 'reads')
+  const hasShare = (call: Call) =>
+    call.from === from && settings.get(call)!.some(({ spec }) => spec.key === 'share')
   if (
     operation === null ||
+    calls.some(hasShare) ||
     same.length > 1 ||
     isCache(same[0]!) ||
     isQueueKind(types.get(from)!.kind) ||

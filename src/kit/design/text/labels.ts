@@ -5,6 +5,7 @@ import { type Kind, kindOfName } from '../kinds.ts'
 import { CALL_OPTIONS } from '../options/calls.ts'
 import { optionsOfKind } from '../options/catalog.ts'
 import { matchOptions } from '../options/match.ts'
+import { isDescription } from './brackets.ts'
 import type { Arrow, Mention } from './draft.ts'
 import { type Fragment, splitAtCommas } from './fragment.ts'
 import type { Call, Graph, Subject } from './subjects.ts'
@@ -36,6 +37,13 @@ export function takePurposes(
       label: arrow.label ?? purposeOf(arrow.callee) ?? null,
     })),
   }
+}
+
+/** After "a -> b: " come options of b, unless the text is the users' rate or just words. */
+export function describesArrow(text: string, caller: string, callee: string): boolean {
+  const isRate = matchOptions(text, optionsOfKind('users'))?.[0]?.spec.key === 'rate'
+  if (isRate) return (kindOfName(caller) ?? 'users') === 'users' && kindOfName(callee) !== 'limiter'
+  return text.includes(' ') && isDescription(text)
 }
 
 /** In `users -->|500 rps| lb -->|round robin| api -->|90% hits| cache` each label belongs to a component. */

@@ -28,7 +28,7 @@ const TAIL =
   /:|@|\s(?:with|w\/|using|at|-|–)\s|\s(?=(?:in|across)\s|on (?:a |cache )?miss|hits? (?:\w+ )?\d|~\d|\d(?!\d*\s*$)|[\w-]+\s*=)/i
 const REPLICA_ROLE = /^(?:read[ -])?(?:replica|standby|secondary|slave|follower)$/i
 const VERB =
-  /^(?:reads|writes|sends|uses|has|have|is|are|goes|hits|feeds|behind|via|from|into|through|which|that|each|or|not|no|without|by|on|for|per|if|plus|of|stores|connects?)$/i
+  /^(?:reads|writes|sends|uses|has|have|is|are|goes|hits|feeds|behind|via|from|into|through|which|that|each|or|not|no|without|by|on|for|per|if|plus|of|stores|connects?|queries|talks?)$/i
 /** Products whose names would read like a sentence. */
 const PRODUCT_PHRASE = /^(?:azure|amazon|aws) \w+ for \w+$/i
 
@@ -78,6 +78,16 @@ export function parseMention(fragment: Fragment, region: string | null, isLabel 
     kind,
     options: all.filter((option) => option !== role),
   }
+}
+
+/** True if `item` has options without brackets, and `next` is one more of them. */
+export function continuesOptions(item: Fragment, next: Fragment): boolean {
+  const tail = /\s[~\d]|=/.exec(mask(item))
+  if (tail === null || /^\d+ \p{L}+s$/u.test(next.text) || !/\d/.test(next.text)) return false
+  const kind = kindOfName(item.text.slice(0, tail.index))
+  return (
+    matchOptions(next.text, kind === null || kind === 'users' ? USERS_SPECS : optionsOfKind(kind)) !== null
+  )
 }
 
 function takeBrackets(fragment: Fragment): { head: Fragment; options: Fragment[] } {
@@ -208,7 +218,10 @@ function checkWords(fragment: Fragment, words: readonly string[]): void {
     )
   if (text.includes('..') || words.slice(1).some((word) => /^x\d+$/i.test(word)))
     throw new ParseError(`“${quoted(text)}” is not a name. Write a count as in “api x3”`, fragment)
-  const isSentence = words.slice(1).some((word) => VERB.test(word)) || /^(?:which|that) /.test(text)
+  const isSentence =
+    words.slice(1).some((word) => VERB.test(word)) ||
+    words.slice(2, -1).some((word) => /^(?:check|query|use|hit)s?$/i.test(word)) ||
+    /^(?:which|that) /.test(text)
   if ((!isSentence && words.length <= 4) || PRODUCT_PHRASE.test(text)) return
   const advice = 'Connect components with arrows, as in “users -> api -> db”, or put a name in quotes'
   throw new ParseError(`“${quoted(text)}” reads like a sentence. ${advice}`, fragment)

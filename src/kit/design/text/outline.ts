@@ -12,6 +12,8 @@ const REMARK =
 const HEADING = /^ *([\p{L} ]+): *(?=\n.*(?:[-=]>|→))/gmu
 /** "api:" above indented lines of "key: value", as in YAML. */
 const OPTION_BLOCK = /: *\n +(?:- )?[\w -]+[:=][^\n>→]+(?:\n +(?:- )?[\w -]+[:=][^\n>→]+)*(?=\n|$)/g
+/** A cache reads its origin only on a miss anyway. */
+const ON_MISS = /, *(?:on|if) (?:a )?(?:cache )?miss(?= *(?:[-=]+>|→))/gi
 const DEFINITION = /^( *[\p{L}][\p{L}\p{N}_-]* +)=(?= [^>→\n]*$)/gmu
 const EVENT =
   /\b(?:(?:spik|ramp|surg)\w* (?:up )?to \d|(?:kill|crash)(?:e?s)? (?:\S+ ){1,3}(?:at|after) \d)[^\n,;)>-]*/i
@@ -29,6 +31,7 @@ export function flattenOutline(
     .replace(REMARK, skip)
     .replace(HEADING, (heading, name: string) => (isRegion(name.trim()) ? heading : skip(heading)))
     .replace(OPTION_BLOCK, (block) => block.replace('\n', ' ').replaceAll('\n', ',').replaceAll(' - ', '   '))
+    .replace(ON_MISS, (words) => ' '.repeat(words.length))
     .replace(DEFINITION, '$1:')
     .replace(/(\S) - >/g, '$1  ->')
   const event = EVENT.exec(flat)

@@ -19,7 +19,8 @@ import {
   split,
   splitAtCommas,
 } from './fragment.ts'
-import { keyOf, parseMention, toName } from './mention.ts'
+import { describesArrow } from './labels.ts'
+import { continuesOptions, keyOf, parseMention, toName } from './mention.ts'
 import { flattenOutline } from './outline.ts'
 
 const LABELLED = String.raw`-+\s*${BRACKETS}\s*-+>|--(?![->])[^>\n;]+?--+>|-\.(?![-.])[^>\n;]+?\.->|==(?![=>])[^>\n;]+?==>|\s-\w[\w ]*-+>`
@@ -149,12 +150,16 @@ function parseAddition(statement: Fragment, { draft, region }: Context): boolean
   return false
 }
 
-/** `api -> db : writes`, as in PlantUML. A kind after the colon is no label. */
+/** `api -> db : writes`, as in PlantUML. */
 function parseLabelledArrow(statement: Fragment, context: Context): Ends {
-  const at = mask(statement).lastIndexOf(' : ')
-  const label = slice(statement, at + 2)
+  const at = mask(statement).lastIndexOf(': ')
+  const label = slice(statement, at + 1)
+  const [caller, callee] = split(statement, ARROW).parts as [Fragment, Fragment]
   const isLabel =
-    at > 0 && label.from >= split(statement, ARROW).parts[1]!.from && parseKind(label.text) === null
+    at > callee.from - statement.from &&
+    parseKind(label.text) === null &&
+    (statement.text[at - 1] === ' ' ||
+      describesArrow(label.text, caller.text, slice(statement, callee.from - statement.from, at).text))
   if (!isLabel) return parseChain(statement, context)
   const { arrows } = context.draft
   const first = arrows.length
@@ -249,7 +254,7 @@ function parseChain(chain: Fragment, context: Context): Ends {
     const arrow = separators[i - 1]
     if (part.text === '') throw missingComponent(arrow, separators[i], part)
     const earlier = draft.mentions.slice(firstMention)
-    const items = split(part, SEPARATOR).parts.filter(({ text }) => text !== '')
+    const items = splitItems(part)
     const ends = items.map((item) => parseItem(item, context))
     const isMiddle = i > 0 && i < parts.length - 1
     // In "api -> cache, api -> db" the comma starts a new chain.
@@ -257,14 +262,29 @@ function parseChain(chain: Fragment, context: Context): Ends {
     if (isMiddle && !restarts) checkUniform(part, items, ends)
     const group = merge(restarts ? ends.slice(0, -1) : ends)
     checkDistinct(part, group.entries, items.length)
-    // In "api calls auth and writes to db" and in "api -> auth, then db" both calls have the same caller.
-    if (i < 2 || !/^,? ?and (?!then)|^, then/.test(arrow!.text)) callers = previous
+    if (i < 2 || !sharesCaller(arrow!.text, separators[i - 2]!.text)) callers = previous
     if (arrow === undefined) entries.push(...group.entries)
     else connect(draft, callers, group.entries, arrow)
     if (restarts) exits.push(...group.exits)
     previous = restarts ? ends.at(-1)!.exits : group.exits
   })
   return { entries, exits: [...exits, ...previous] }
+}
+
+/** In "users 2k rps, peak 10k" the comma continues a list of options. */
+function splitItems(part: Fragment): Fragment[] {
+  const items: Fragment[] = []
+  for (const item of split(part, SEPARATOR).parts.filter(({ text }) => text !== '')) {
+    const last = items.at(-1)
+    if (last === undefined || !continuesOptions(last, item)) items.push(item)
+    else items[items.length - 1] = slice(part, last.from - part.from, item.to - part.from)
+  }
+  return items
+}
+
+/** As in "api calls auth and writes to db", or "api -> auth, then db". But "users go to lb and then api" is a chain. */
+function sharesCaller(arrow: string, previous: string): boolean {
+  return /^,? ?and then/.test(arrow) ? /call|read/.test(previous) : /^,? ?and |^, then/.test(arrow)
 }
 
 function missingComponent(

@@ -99,6 +99,7 @@ test.each([
   ['users (no keys) -> cache -> db', /have no keys/],
   ['users -> cache (ttl 2ms) -> db', /will hit at most/],
   ['users (30% writes) -> cache (95% hit rate) -> db', /will hit about 70% of reads, not 95%/],
+  ['users -> lb -[10%]-> api', /^lb has no other target for the requests that skip api/],
   ['users -> api (long polling)', /“long polling” on api is ignored/],
   ['users -> api; billing-service -> db', /^Nothing calls billing-service/],
 ])('%s gets a warning', (text, warning) => {
