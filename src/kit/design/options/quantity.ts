@@ -83,6 +83,8 @@ export function tokenize(text: string): Token[] {
     .replace(/(\p{Ll}{2})(\p{Lu}\p{Ll}|TTL)/gu, '$1 $2')
     .replace(/\b([nrwx]|rf)(?=\d)/gi, '$1 ')
     .replace(/(\d ?(?:[uµm]?s|secs?)) ?(?:each$|\/ ?(?:job|req(?:uest)?|query|message|msg)$)/i, '$1')
+    .replace(/^(?:1|one) \w+ (?=every )/i, '')
+    .replace(/\b(?:once|twice)$/i, (word) => (/once/i.test(word) ? '1 time' : '2 times'))
     .replace(/\b([rqt]ps)\s*[=:]\s*([\d.,_]+[km]?)/gi, '$2 $1')
   const tokens: Token[] = []
   for (let at = 0; at < spaced.length; ) {

@@ -24,6 +24,7 @@ export const SHORTHANDS: readonly OptionSpec[] = [
   shorthand('count', NOT_USERS, 'count', SERVERS),
   shorthand('count', ['service', 'balancer', 'limiter'], 'count', '# replicas|# copies|# consumers'),
   shorthand('count', ['service'], 'count', 'max #|max # instances|max # servers|max # replicas|up to #'),
+  shorthand('count', ['service', 'balancer', 'limiter', 'cache'], 'count', 'n #'),
   shorthand('count', ['cache'], 'count', '# shards'),
   shorthand('count', ['cdn'], 'count', '# edges|# pops'),
   shorthand(
@@ -40,6 +41,7 @@ export const SHORTHANDS: readonly OptionSpec[] = [
   ),
   shorthand('population', ['users'], 'count', '# users|# clients'),
   shorthand('peakFactor', ['users'], 'count', 'peak # x|peak x #|peak factor #|peak # x average'),
+  shorthand('intervalUs', ['users'], 'time', 'every #|once every #'),
   shorthand('readRate', ['users'], 'rate', '# reads', 0),
   shorthand('writeRate', ['users'], 'rate', '# writes', 0),
   { ...DATABASE_OPTIONS.find(({ key }) => key === 'idempotencyKeys')!, kinds: ['users'] },

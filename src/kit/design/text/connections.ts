@@ -7,7 +7,7 @@ import { isQueueKind, isRouterKind, type Kind } from '../kinds.ts'
 import { CALL_OPTIONS, CONSUMER_OPTIONS } from '../options/calls.ts'
 import { connectionOptions } from '../options/catalog.ts'
 import { matchOptions } from '../options/match.ts'
-import { checkRange, collectOptions, type Setting, specFor, unknownAmong } from './brackets.ts'
+import { checkRange, collectOptions, isDescription, type Setting, specFor, unknownAmong } from './brackets.ts'
 import type { Mention } from './draft.ts'
 import { type Fragment, slice, splitAtCommas } from './fragment.ts'
 import type { Typed } from './inferKind.ts'
@@ -189,12 +189,12 @@ function parseLabel(call: Call, { types, settings, notices }: Builder): boolean 
     const matches = matchOptions(source.text, specs)?.map((match) => ({ ...match, source }))
     matches?.forEach(checkRange)
     if (matches !== undefined) settings.get(call)!.push(...matches)
-    else if (call.policies.includes(source) || (isStrict && operationOf(call) === null))
-      throw unknownAmong(source, `the arrow to ${to.name}`, specs, kind)
     else if (
-      /\d/.test(source.text) ||
-      (/async/i.test(source.text) && !isQueueKind(kind) && !isQueueKind(types.get(to)!.kind))
+      call.policies.includes(source) ||
+      (isStrict && operationOf(call) === null && !isDescription(source.text))
     )
+      throw unknownAmong(source, `the arrow to ${to.name}`, specs, kind)
+    else if (isStrict ? operationOf(call) === null : claimsBehavior(source.text, kind, types.get(to)!.kind))
       notices.push(
         warning(
           `The label “${quoted(source.text)}” on the arrow from ${from.name} to ${to.name} is ignored: it is not an option of a call.`,
@@ -203,6 +203,14 @@ function parseLabel(call: Call, { types, settings, notices }: Builder): boolean 
       )
   }
   return parts.some(({ text }) => text === PARALLEL || text === `in ${PARALLEL}`)
+}
+
+const BEHAVIOR =
+  /(?:^|[^\p{L}\d])\d|fail|fall ?back|error|back ?up|stand ?by|passive|retr[yi]|time ?out|sticky|fan[ -]?out|broadcast|\b(?:all|each|only|if|when|cdc)\b/iu
+
+/** Most labels only describe their arrow. One that reads like a setting must not be dropped silently. */
+function claimsBehavior(label: string, from: Kind, to: Kind): boolean {
+  return BEHAVIOR.test(label) || (/async|fire/i.test(label) && !isQueueKind(from) && !isQueueKind(to))
 }
 
 function operationOf({ label, to }: Call): 'reads' | 'writes' | null {

@@ -39,6 +39,8 @@ export interface Draft {
   slice: number
 }
 
+export const MAX_MENTIONS = 1_000
+
 export function emptyDraft(): Draft {
   return { mentions: [], arrows: [], distances: [], notices: [], slice: 1 }
 }

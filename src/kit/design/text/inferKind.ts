@@ -29,19 +29,18 @@ const GRAMMAR_1_NAME =
   /^(?:lb|balancer|proxy|ingress|queue|jobs|log|topic|inbox|cache|redis|memcached|cdn)\d*$/i
 const WORK_OPTION =
   /^(?:\d+ (?:workers?|threads?|places?)|[\d.]+ ?[uµm]?s|always the same|at most .*|scales from \d+)$/
+const DATA_OR_SERVICE = /^(?:store|kv|index|storage|warehouse)$/i
 const JOB_RUNNER = /worker|consumer|sidekiq|celery|resque/i
 const KEYWORD = /^(?:graph|flowchart|to|then|calls|and|with|using|at|in|across|x\d*)$|^(?:read|write)-/i
 export const RAFT_PRODUCT = /etcd|zookeeper|consul/i
 
-/** Redis in front of workers holds their jobs. */
-function isJobQueue(name: string, callees: readonly string[]): boolean {
-  return (
-    /redis/i.test(name) &&
-    kindOfName(name) === 'cache' &&
-    !/cache/i.test(name) &&
-    callees.length > 0 &&
-    callees.every((callee) => JOB_RUNNER.test(callee))
-  )
+/** Redis in front of workers holds their jobs, and a "store" in front of a database is a service. Otherwise null. */
+function kindBeforeCallees(name: string, callees: readonly string[]): Kind | null {
+  if (callees.length === 0) return null
+  if (DATA_OR_SERVICE.test(name))
+    return callees.some((callee) => kindOfName(callee) === 'store') ? 'service' : null
+  const isRedis = /redis/i.test(name) && kindOfName(name) === 'cache' && !/cache/i.test(name)
+  return isRedis && callees.every((callee) => JOB_RUNNER.test(callee)) ? 'queue' : null
 }
 
 /** True if the name alone gives this kind, so that the serializer can leave the kind out. */
@@ -55,7 +54,7 @@ export function isKindImplied(
     isReplicaName(name) ||
     isRegionName(name) ||
     findPolicy(name) !== undefined ||
-    isJobQueue(name, callees) ||
+    kindBeforeCallees(name, callees) !== null ||
     RAFT_PRODUCT.test(name) ||
     [KEYWORD, NUMBERED_SHARD, DEAD_LETTERS, REPLICA_SET, WORKLOAD].some((pattern) => pattern.test(name))
   if (isSpecial || (!isCalled && CLIENT_OR_SERVICE.test(name))) return false
@@ -119,13 +118,11 @@ function guessKinds(subject: Subject, { calls, subjects }: Graph): Kind[] {
   const isServers = wordsOf(name).some((word) => GENERIC_WORD.test(word)) && name.toLowerCase() !== 'hosts'
   const named = kindOfName(name)
   const shape = mentions[0]!.shape
-  if (
-    isJobQueue(
-      name,
-      callees.map((callee) => callee.name),
-    )
+  const implied = kindBeforeCallees(
+    name,
+    callees.map((callee) => callee.name),
   )
-    return ['queue', 'cache']
+  if (implied !== null) return [implied, named!]
   if (named === 'users') {
     const startsChain = calls.find(({ from, to }) => from === subject || to === subject)?.from === subject
     if (!isCalled || startsChain) return ['users']

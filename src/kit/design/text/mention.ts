@@ -7,6 +7,7 @@ import { grouped, quoted } from '../../util/result.ts'
 import { nearest } from '../../util/suggestions.ts'
 import { MAX_SERVERS } from '../design.ts'
 import { GENERIC_WORD, KINDS, type Kind, kindOfName, parseKind } from '../kinds.ts'
+import { CALL_OPTIONS } from '../options/calls.ts'
 import { optionsOfKind } from '../options/catalog.ts'
 import { matchOptions } from '../options/match.ts'
 import { tokenize } from '../options/quantity.ts'
@@ -23,12 +24,14 @@ const COUNT_BEFORE = new RegExp(
   `^\\s*(?:(\\d[\\d,.]*[km]?(?: million)?)(?:\\s*[×*]\\s*|\\s*x\\s+|\\s+)|(${SMALL_NUMBER}|the)\\s+)(?=[\\p{L}"“'])`,
   'iu',
 )
-/** Where options begin without brackets. A number that ends the text is part of the name: "server 2". */
+/** Where options begin without brackets. A number or version that ends the text is part of the name: "server 2". */
 const TAIL =
-  /:|@|\s(?:with|w\/|using|at|-|–)\s|\s(?=(?:in|across)\s|on (?:a |cache )?miss|hits? (?:\w+ )?\d|~\d|\d(?!\d*\s*$)|[\w-]+\s*=)/i
+  /:|@|,|\s(?:with|w\/|using|at|-|–)\s|\s(?=(?:in|across)\s|hits? (?:\w+ )?\d|~\d|\d(?!\d*[cgi]?\s*$)|[\w-]+\s*=)/i
 const REPLICA_ROLE = /^(?:read[ -])?(?:replica|standby|secondary|slave|follower)$/i
 const VERB =
   /^(?:reads|writes|sends|uses|has|have|is|are|goes|hits|feeds|behind|via|from|into|through|which|that|each|or|not|no|without|by|on|for|per|if|plus|of|stores|connects?|queries|talks?)$/i
+/** At the end of a name these are nouns: "news feeds". */
+const NOUN = /^(?:feeds|reads|writes|hits|stores|queries|connect)$/i
 /** Products whose names would read like a sentence. */
 const PRODUCT_PHRASE = /^(?:azure|amazon|aws) \w+ for \w+$/i
 
@@ -82,11 +85,14 @@ export function parseMention(fragment: Fragment, region: string | null, isLabel 
 
 /** True if `item` has options without brackets, and `next` is one more of them. */
 export function continuesOptions(item: Fragment, next: Fragment): boolean {
-  const tail = /\s[~\d]|=/.exec(mask(item))
-  if (tail === null || /^\d+ \p{L}+s$/u.test(next.text) || !/\d/.test(next.text)) return false
-  const kind = kindOfName(item.text.slice(0, tail.index))
+  const tail = /\s[~\d]|=|^\d\S{2,} \D+$/.exec(mask(item))
+  if (tail === null || !/\d/.test(next.text)) return false
+  if (matchOptions(next.text, CALL_OPTIONS) !== null) return true
+  const kind = kindOfName(item.text.slice(0, tail.index)) ?? 'users'
+  // "3 workers" is a component.
   return (
-    matchOptions(next.text, kind === null || kind === 'users' ? USERS_SPECS : optionsOfKind(kind)) !== null
+    !/^\d+ \p{L}+s$/u.test(next.text) &&
+    matchOptions(next.text, kind === 'users' ? USERS_SPECS : optionsOfKind(kind)) !== null
   )
 }
 
@@ -219,7 +225,7 @@ function checkWords(fragment: Fragment, words: readonly string[]): void {
   if (text.includes('..') || words.slice(1).some((word) => /^x\d+$/i.test(word)))
     throw new ParseError(`“${quoted(text)}” is not a name. Write a count as in “api x3”`, fragment)
   const isSentence =
-    words.slice(1).some((word) => VERB.test(word)) ||
+    words.slice(1).some((word, i) => VERB.test(word) && !(i === words.length - 2 && NOUN.test(word))) ||
     words.slice(2, -1).some((word) => /^(?:check|query|use|hit)s?$/i.test(word)) ||
     /^(?:which|that) /.test(text)
   if ((!isSentence && words.length <= 4) || PRODUCT_PHRASE.test(text)) return

@@ -3,6 +3,7 @@
 
 import { type Notice, note, ParseError } from '../../topology/grammar.ts'
 import { quoted } from '../../util/result.ts'
+import { kindOfName } from '../kinds.ts'
 import type { Fragment } from './fragment.ts'
 
 /** "Design: Instagram", "SLO: p99 < 300ms" */
@@ -13,7 +14,11 @@ const HEADING = /^ *([\p{L} ]+): *(?=\n.*(?:[-=]>|→))/gmu
 /** "api:" above indented lines of "key: value", as in YAML. */
 const OPTION_BLOCK = /: *\n +(?:- )?[\w -]+[:=][^\n>→]+(?:\n +(?:- )?[\w -]+[:=][^\n>→]+)*(?=\n|$)/g
 /** A cache reads its origin only on a miss anyway. */
-const ON_MISS = /, *(?:on|if) (?:a )?(?:cache )?miss(?= *(?:[-=]+>|→))/gi
+const ON_MISS = /([\p{L}\p{N})])(,? +(?:on|if) (?:a )?(?:cache )?miss)(?= *(?:[-=]+>|→|$))/gimu
+/** Lines that each hold one arrow and its callee. */
+const ARROW_LIST = /(?:\n +(?:-+>|→)[^\n>→]+(?=\n|$)){2,}/g
+/** "Speech to Text" */
+const CONVERTER = /(\p{Lu}[\p{L}\d]*) to (?=\p{Lu})/gu
 const DEFINITION = /^( *[\p{L}][\p{L}\p{N}_-]* +)=(?= [^>→\n]*$)/gmu
 const EVENT =
   /\b(?:(?:spik|ramp|surg)\w* (?:up )?to \d|(?:kill|crash)(?:e?s)? (?:\S+ ){1,3}(?:at|after) \d)[^\n,;)>-]*/i
@@ -31,7 +36,11 @@ export function flattenOutline(
     .replace(REMARK, skip)
     .replace(HEADING, (heading, name: string) => (isRegion(name.trim()) ? heading : skip(heading)))
     .replace(OPTION_BLOCK, (block) => block.replace('\n', ' ').replaceAll('\n', ',').replaceAll(' - ', '   '))
-    .replace(ON_MISS, (words) => ' '.repeat(words.length))
+    .replace(ON_MISS, (_, last: string, words: string) => last + ' '.repeat(words.length))
+    .replace(ARROW_LIST, markBranches)
+    .replace(/.*(?:[-=]>|→).*/g, (line) =>
+      line.replace(CONVERTER, (all, word: string) => (kindOfName(word) ? all : `${word}-to-`)),
+    )
     .replace(DEFINITION, '$1:')
     .replace(/(\S) - >/g, '$1  ->')
   const event = EVENT.exec(flat)
@@ -42,4 +51,14 @@ export function flattenOutline(
     { from: from + event.index, to: from + event.index + words.length },
     '',
   )
+}
+
+/** Such lines continue a chain. But a database calls nothing, so with one in the middle they are branches of the line above. */
+function markBranches(list: string): string {
+  const kinds = list
+    .split('\n')
+    .slice(1)
+    .map((line) => kindOfName(/\p{L}[\p{L}\d _-]*?(?= *(?:[(x×*]\s*\d|\(|$))/u.exec(line)?.[0] ?? ''))
+  const isTree = kinds.slice(0, -1).includes('store') && !/replica|standby|slave|cdc|debezium/i.test(list)
+  return isTree ? list.replace(/ (?=-+>)|( )→/g, (_, space) => (space ? '└→' : '|')) : list
 }

@@ -16,6 +16,7 @@ export function rephrase(text: string, kind: Kind): string {
   if (kind === 'service')
     return text
       .replace(RANGE, averageRange)
+      .replace(/^(\d+) ?\+ ?(\d+)$/, (_, active, spare) => `x${Number(active) + Number(spare)}`)
       .replace(/^single[- ]threaded$/i, '1 worker')
       .replace(
         /^(?:auto-? ?scal\w*[ :=]*)?(?:from )?(\d+) ?(?:-|–|\.\.|to) ?(\d+)(?: (?:server|instance|replica|pod)s)?$/i,

@@ -7,7 +7,8 @@ import { NAMES, nameProblem } from '../../topology/topology.ts'
 import { grouped, quoted } from '../../util/result.ts'
 import { MAX_SLICE } from '../design.ts'
 import { kindOfName, parseKind } from '../kinds.ts'
-import { addArrows, type Draft, type Mention } from './draft.ts'
+import { ARROW, connect, sharesCaller } from './arrows.ts'
+import { type Draft, MAX_MENTIONS, type Mention } from './draft.ts'
 import {
   BRACKETS,
   blank,
@@ -23,21 +24,15 @@ import { describesArrow } from './labels.ts'
 import { continuesOptions, keyOf, parseMention, toName } from './mention.ts'
 import { flattenOutline } from './outline.ts'
 
-const LABELLED = String.raw`-+\s*${BRACKETS}\s*-+>|--(?![->])[^>\n;]+?--+>|-\.(?![-.])[^>\n;]+?\.->|==(?![=>])[^>\n;]+?==>|\s-\w[\w ]*-+>`
-const PLAIN = String.raw`<?(?:[-=~—–]+|-\.+-)>+|[→⟶⇒➔➜➡↔⇄]\uFE0F?|<[-=]+|←|>+|--+`
-const VERBS =
-  '(?:(?:talk|connect|write|send|publish|go|route|forward)(?:e?s)?(?: requests| traffic)?|falls? back) to|go(?:es)? through|reads? from|calls?'
-const SPOKEN = String.raw`(?:,?\s(?:which|that|and)(?=\s)|,(?= then))?\s(?:${VERBS}|then|to)(?=\s+[\p{L}\d"(])`
 /** `|-> cache`, `└── db` */
 const BRANCH = /^(?:[|+\\`][-=]+>?|[├└][─-]*[>▶→]?)/
-export const ARROW = new RegExp(String.raw`(?:${LABELLED}|${PLAIN}|${SPOKEN})(?:\s*\|[^|\n]*\|)?`, 'gu')
 const SEPARATOR = /[,+&|]|\s\/\s|\sand\s/g
 /** A line break next to an arrow or an operator continues the statement. */
 const STATEMENT_END = /(?<skip>[-=>→,+&:*] *\n\s*)|;|\. +(?=[A-Z])|\n(?!\s*(?:[-=]+[>[\d]|[→&*:{]|\+(?!-)))/g
-const COMMENT = /(?:^| )(?:#|\/\/|%%).*|^ *```.*|^ *(?:[-*•]|\d+[.)]) +(?=\p{L})|\.(?=[^\S\n]*$)/gmu
+const COMMENT =
+  /(?:^| )(?:#|\/\/|%%).*|^ *```.*|^ *-- +\p{L}[^\n>]*$|^ *(?:[-*•]|\d+[.)]) +(?=\p{L})|\.(?=[^\S\n]*$)/gmu
 const REGION_HEAD = String.raw`(?:region +)?([\p{L}_][\p{L}\p{N}_]*(?:-[\p{L}_\p{N}]+)*)`
 const GRAPHVIZ_HEAD = /^\s*digraph(?: +\w+)? *\{/
-const MAX_MENTIONS = 1_000
 
 interface Context {
   readonly draft: Draft
@@ -262,7 +257,7 @@ function parseChain(chain: Fragment, context: Context): Ends {
     if (isMiddle && !restarts) checkUniform(part, items, ends)
     const group = merge(restarts ? ends.slice(0, -1) : ends)
     checkDistinct(part, group.entries, items.length)
-    if (i < 2 || !sharesCaller(arrow!.text, separators[i - 2]!.text)) callers = previous
+    if (i < 2 || !sharesCaller(arrow!.text, callers, previous)) callers = previous
     if (arrow === undefined) entries.push(...group.entries)
     else connect(draft, callers, group.entries, arrow)
     if (restarts) exits.push(...group.exits)
@@ -280,11 +275,6 @@ function splitItems(part: Fragment): Fragment[] {
     else items[items.length - 1] = slice(part, last.from - part.from, item.to - part.from)
   }
   return items
-}
-
-/** As in "api calls auth and writes to db", or "api -> auth, then db". But "users go to lb and then api" is a chain. */
-function sharesCaller(arrow: string, previous: string): boolean {
-  return /^,? ?and then/.test(arrow) ? /call|read/.test(previous) : /^,? ?and |^, then/.test(arrow)
 }
 
 function missingComponent(
@@ -331,26 +321,6 @@ function checkUniform(part: Fragment, items: readonly Fragment[], ends: readonly
     part,
     `(${part.text}); ${name}`,
   )
-}
-
-export function connect(
-  draft: Draft,
-  left: readonly Mention[],
-  right: readonly Mention[],
-  arrow: Fragment,
-): void {
-  const { text } = arrow
-  const isReversed = /^(?:<[-=]+|←)(?:\s*\||$)/.test(text)
-  const found =
-    /\|(.*)\|$/d.exec(text) ??
-    /^-+\s*[([{](.*)[)\]}]\s*-+>$/ds.exec(text) ??
-    /^[-=.]+\s*([^-=.>].*?)\s*[-=.]+>$/d.exec(text)
-  const inner = found === null ? null : slice(arrow, ...found.indices![1]!)
-  const label = inner?.text.startsWith('"') && inner.text.endsWith('"') ? inside(inner) : inner
-  const [callers, callees] = isReversed ? [right, left] : [left, right]
-  if (draft.arrows.length + callers.length * callees.length > 2 * MAX_MENTIONS)
-    throw new ParseError(`A design can have ${grouped(2 * MAX_MENTIONS)} arrows`, arrow)
-  addArrows(draft, callers, callees, { label, isStrict: /^-+\s*\[/.test(text) })
 }
 
 function parseItem(item: Fragment, context: Context): Ends {

@@ -9,14 +9,21 @@ import { formatOption } from '../options/match.ts'
 import { specFor } from './brackets.ts'
 import { type Parts, takeOptions } from './parts.ts'
 
+const S = 1_000_000
 /** The estimator's defaults. */
 const REQUESTS_PER_DAY = 10
 const PEAK_FACTOR = 2
 
 export function resolveUsers(parts: Parts): void {
   const { name, options, notices } = parts
-  const { dailyUsers, peakFactor } = takeOptions(options, 'dailyUsers', 'peakFactor')
+  const { dailyUsers, peakFactor, intervalUs } = takeOptions(
+    options,
+    'dailyUsers',
+    'peakFactor',
+    'intervalUs',
+  )
   const people = takeHeadcount(parts)
+  if (intervalUs !== undefined) options.rate ??= ((people ?? 1) * S) / intervalUs
   resolveMix(options)
   const spec = specFor(
     'users',

@@ -100,6 +100,7 @@ test.each([
   ['users -> cache (ttl 2ms) -> db', /will hit at most/],
   ['users (30% writes) -> cache (95% hit rate) -> db', /will hit about 70% of reads, not 95%/],
   ['users -> lb -[10%]-> api', /^lb has no other target for the requests that skip api/],
+  ['users -> lb -> a; lb -->|failover| b', /^The label “failover” on the arrow from lb to b is ignored/],
   ['users -> api (long polling)', /“long polling” on api is ignored/],
   ['users -> api; billing-service -> db', /^Nothing calls billing-service/],
 ])('%s gets a warning', (text, warning) => {

@@ -27,6 +27,23 @@ test.each([
     'users 200 rps, 30% writes -> api 5ms, queue size 9 -> db',
     'users (200/s, 30% writes) -> api (5ms, queue size 9) -> db',
   ],
+  ['users go to a lb, then 3 apis, then a db', 'users -> lb -> apis x3 -> db'],
+  [
+    'users -> api x3\n  -> redis\n  -> db\n  -> Stripe (retry twice)',
+    'users -> api x3 -> redis; api -> db; api -[2 retries]-> Stripe',
+  ],
+  ['users -> api\n  -> redis\n  -> db', 'users -> api -> redis -> db'],
+  [
+    '-- feeds\n3000 trackers, 1 msg every 10s -> gw [n=4] -> Oracle 19c',
+    'trackers (300/s, 3000 distinct users) -> gw x4 -> Oracle-19c',
+  ],
+  ['ADT feeds -> HL7 to FHIR Converter (3+1)', 'ADT-feeds -> HL7-to-FHIR-Converter x4'],
+  [
+    'users -> api\napi calls Epic with a 10 second timeout and 3 retries.',
+    'users -> api -[timeout 10s, 3 retries]-> Epic',
+  ],
+  ['users -> cache -> archive (database) on miss', 'users -> cache -> archive:store'],
+  ['users -> store x2 -> mysql', 'users -> store:service x2 -> mysql'],
   ['api -> orders : database', 'api -> orders:store'],
   ['users -> cdn -->|5% miss| api', 'users -> cdn (95% hit rate) -> api'],
   ['users -> api\n  |-> db\n  └─ queue -> mailer', 'users -> api -> db; api -> queue -> mailer'],
