@@ -23,7 +23,7 @@ import { type Kind, kindSpecOf } from './kinds.ts'
 import { componentOptions, connectionOptions, keepOptions } from './options/catalog.ts'
 import { formatValue } from './options/match.ts'
 import { checkValue, type OptionSpec } from './options/spec.ts'
-import { NAME, toName } from './text/mention.ts'
+import { NAME, toName } from './text/name.ts'
 
 export type Edited = Result<Design>
 

@@ -57,7 +57,7 @@ export const KINDS: readonly KindSpec[] = [
       'firestore couchbase couchdb riak neo4j elasticsearch opensearch solr clickhouse influxdb timescaledb bigquery ' +
       'redshift s3 gcs minio hdfs etcd zookeeper consul druid pinot snowflake planetscale supabase neon alloydb cloudsql ' +
       'db2 aerospike foundationdb documentdb neptune timescale influx prometheus victoriametrics timestream pinecone ' +
-      'milvus weaviate qdrant pgvector algolia meilisearch lucene elastic ceph r2 efs nfs citus singlestore postgis',
+      'milvus weaviate qdrant pgvector algolia meilisearch lucene vespa elastic ceph r2 efs nfs citus singlestore postgis',
   ),
   defineKind(
     'queue',
@@ -73,8 +73,13 @@ export const KINDS: readonly KindSpec[] = [
     'stream pubsub',
     'kafka kinesis pulsar redpanda msk sns eventhub eventbridge',
   ),
-  defineKind('cdn', 'CDN', 'cdn', 'cdn', 'cloudfront cloudflare akamai fastly bunny'),
-  defineKind('limiter', 'Rate limiter', 'rate-limiter', 'limiter ratelimiter ratelimit throttle throttler'),
+  defineKind('cdn', 'CDN', 'cdn', 'cdn', 'cloudfront cloudflare akamai fastly bunny verceledge originshield'),
+  defineKind(
+    'limiter',
+    'Rate limiter',
+    'rate-limiter',
+    'limiter ratelimiter ratelimit throttle throttler tokenbucket leakybucket',
+  ),
 ]
 
 export function kindSpecOf(kind: Kind): KindSpec {
@@ -149,7 +154,8 @@ export function kindOfName(name: string): Kind | null {
   const last = words.at(-1) ?? ''
   const product = words.map((word) => BY_PRODUCT.get(word)).findLast((kind) => kind !== undefined)
   const joined = lookUp(words.slice(-2).join('')) ?? lookUp(name.toLowerCase().replace(/[-_ ]/g, ''))
-  const head = joined ?? lookUp(last) ?? (/.db$/.test(last) ? 'store' : lookUpMisspelled(last))
+  const head =
+    joined ?? lookUp(last) ?? lookUp(/.(db|cache)$/.exec(last)?.[1] ?? '') ?? lookUpMisspelled(last)
   // "kafka topic" is a log, and "redis primary" a cache.
   if (head === 'queue' && product === 'log') return 'log'
   if (product !== undefined && /^(?:primary|master|shards?)$/.test(last)) return product
@@ -163,7 +169,9 @@ export function kindOfName(name: string): Kind | null {
 /** A kind by its id, or by a name that consists only of known words: "database", "load balancer", "Postgres". */
 export function parseKind(text: string): Kind | null {
   const words = wordsOf(text).filter(
-    (word) => !/^(?:aws|amazon|apache|google|azure|message|load|rate|reverse)$/.test(word),
+    (word) =>
+      !GENERIC_WORD.test(word) &&
+      !/^(?:aws|amazon|apache|google|azure|message|load|rate|reverse)$/.test(word),
   )
   const isKnown = /^[\p{L}][\p{L}\p{N} _-]*$/u.test(text) && words.length > 0 && words.every(lookUp)
   if (text === 'log') return 'log'

@@ -22,9 +22,7 @@ interface Form {
 }
 
 const FILLERS = new Set(
-  'of at after every each a an the is to from for on interval strategy algorithm algo policy mode about'.split(
-    ' ',
-  ),
+  'of at after every each a an the is to from for on interval strategy algorithm algo policy mode'.split(' '),
 )
 const CONNECTORS = new Set(['+', '&', '/', 'x', '×', '*', 'with', 'and', 'plus', 'each', 'per shard'])
 const MAX_TOKENS = 16

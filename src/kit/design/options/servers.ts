@@ -147,7 +147,7 @@ export const SERVER_OPTIONS = forKinds(SERVING, [
     'capacity',
     'Capacity',
     'rate',
-    'capacity #|#|cap #|handles #|throughput #|# per server|# per instance|# per node|# per shard',
+    'capacity #|#|cap #|handles #|throughput #|# per server|# per instance|# per node|# per pod|# per shard',
     'Throughput of one server. It replaces the service time',
     {
       min: 0.001,

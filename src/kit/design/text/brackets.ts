@@ -65,7 +65,8 @@ export function parseBracket(options: readonly Fragment[], name: string, kind: K
     const isKnown =
       parseOption(text, source, kind, bracket) ||
       parseKind(text) !== null ||
-      parseUnmodeled(text, name, kind, bracket)
+      parseUnmodeled(text, name, kind, bracket) ||
+      parseWithRemark(text, source, name, kind, bracket)
     if (isKnown) continue
     if (!isDescription(text)) throw unknownOption(source, name, kind)
     bracket.notices.push(warning(`“${text}” on ${name} is ignored: it is not an option.`, name))
@@ -74,13 +75,49 @@ export function parseBracket(options: readonly Fragment[], name: string, kind: K
   return bracket
 }
 
+/** "1500 rps during exams", "Tomcat 200 threads". A bare time or number could mean too much to be taken out of its phrase. */
+function parseWithRemark(
+  text: string,
+  source: Fragment,
+  name: string,
+  kind: Kind,
+  bracket: Bracket,
+): boolean {
+  const specs = specsByKind.get(kind)!
+  const words = text.split(' ')
+  const cuts = words.slice(1).flatMap((_, i) => [
+    [words.slice(0, words.length - i - 1), words.slice(words.length - i - 1)],
+    [words.slice(i + 1), words.slice(0, i + 1)],
+  ])
+  for (const [option = '', remark = ''] of cuts.map((cut) => cut.map((part) => part.join(' ')))) {
+    const matches =
+      /\d/.test(option) && !/^(?:about )?~?[\d.]+ ?(?:[uµm]?s|secs?|%)?$/i.test(option)
+        ? matchOptions(option, specs)
+        : null
+    if (
+      matches === null ||
+      !isDescription(remark) ||
+      CHANGES_MEANING.test(remark) ||
+      suggestOption(text, specs) !== null
+    )
+      continue
+    bracket.settings.push(...matches.map((match) => ({ ...match, source })))
+    bracket.notices.push(
+      warning(`“${text}” on ${name} is read as “${option}”. The other words are ignored.`, name),
+    )
+    return true
+  }
+  return false
+}
+
+const CHANGES_MEANING =
+  /\b(?:no|not|never|per|each|total|reads?|writes?|min|max|avg|average|less|more|over|under)\b/i
 const ALL_SPECS = [...new Set([...specsByKind.values()].flat())]
 
 /** "long polling", "external": words that are no option of any kind, and no misspelling of one. */
 export function isDescription(text: string): boolean {
-  const isOptionLike = (words: string) =>
-    matchOptions(words, ALL_SPECS) !== null || suggestOption(words, ALL_SPECS) !== null
-  return /^\p{L}[\p{L} /'’.-]+$/u.test(text) && ![text, `${text} 1`, `${text} 1s`].some(isOptionLike)
+  const isOption = [text, `${text} 1`, `${text} 1s`].some((words) => matchOptions(words, ALL_SPECS) !== null)
+  return /^\p{L}[\p{L} /'’.-]+$/u.test(text) && !isOption && suggestOption(text, ALL_SPECS) === null
 }
 
 function parseOption(text: string, source: Fragment, kind: Kind, bracket: Bracket): boolean {

@@ -118,7 +118,8 @@ function assign(subject: Subject, mention: Mention, settings: readonly Setting[]
         source,
         '',
       )
-    if (isGuessed)
+    const isConsumer = incoming.length === 0 && calls.some(({ to }) => to === subject)
+    if (isGuessed || (isConsumer && !setting.direction))
       notices.push(
         note(
           `“${source.text}” applies to the calls that ${subject.name} ${direction === 'outgoing' ? 'makes' : 'receives'}.`,

@@ -32,7 +32,7 @@ const WORK_OPTION =
 const DATA_OR_SERVICE = /^(?:store|kv|index|storage|warehouse)$/i
 const JOB_RUNNER = /worker|consumer|sidekiq|celery|resque/i
 const KEYWORD = /^(?:graph|flowchart|to|then|calls|and|with|using|at|in|across|x\d*)$|^(?:read|write)-/i
-export const RAFT_PRODUCT = /etcd|zookeeper|consul/i
+export const RAFT_PRODUCT = /etcd|zookeeper|consul|cockroach|tidb|yugabyte|spanner/i
 
 /** Redis in front of workers holds their jobs, and a "store" in front of a database is a service. Otherwise null. */
 function kindBeforeCallees(name: string, callees: readonly string[]): Kind | null {
@@ -137,7 +137,7 @@ function guessKinds(subject: Subject, { calls, subjects }: Graph): Kind[] {
       CLIENT_OR_SERVICE.test(name) &&
       !isServers &&
       (hasUsers || callsEntry || wordsOf(name).some((word) => kindOfName(word) === 'users'))
-    return isClient || options.some((text) => /^[\d.]+ ?k? ?\/ ?s$/.test(text))
+    return isClient || options.some((text) => /^[\d.]+ ?k? ?(?:\/ ?s|[rqt]ps|req\/s)$/i.test(text))
       ? ['users', 'service']
       : ['service', 'users']
   } else if (named !== null) {

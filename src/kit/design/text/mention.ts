@@ -2,43 +2,41 @@
 
 import { ParseError, parseSmallNumber, SMALL_NUMBER } from '../../topology/grammar.ts'
 import { isRegionName } from '../../topology/regionText.ts'
-import { LONGEST_NAME, nameProblem } from '../../topology/topology.ts'
 import { grouped, quoted } from '../../util/result.ts'
 import { nearest } from '../../util/suggestions.ts'
 import { MAX_SERVERS } from '../design.ts'
-import { GENERIC_WORD, KINDS, type Kind, kindOfName, parseKind } from '../kinds.ts'
+import { KINDS, type Kind, kindOfName, parseKind } from '../kinds.ts'
 import { CALL_OPTIONS } from '../options/calls.ts'
 import { optionsOfKind } from '../options/catalog.ts'
 import { matchOptions } from '../options/match.ts'
 import { tokenize } from '../options/quantity.ts'
 import { SHORTHANDS, UNMODELED } from '../options/shorthands.ts'
 import type { Mention } from './draft.ts'
-import { BRACKETS, type Fragment, HIDDEN, inside, mask, slice, splitAtCommas } from './fragment.ts'
+import { BRACKETS, type Fragment, inside, mask, slice, splitAtCommas } from './fragment.ts'
+import { parseName } from './name.ts'
 import { rephraseMix } from './phrases.ts'
 
-export const NAME = /^[\p{L}_][\p{L}\p{N}_]*(?:-[\p{L}\p{N}_]+)*$/u
 const MAX_HEAD_LENGTH = 200
 const COUNT_AFTER =
-  /(?:[*×]|\sx)\s*(\d+)(?: (?:server|instance|node|pod|host|task|container)s?\b)?(?=\s*(?:$|:|@|(?:with|w\/|in|across|at)\s))|\s(\d+)[x×]\s*$/i
+  /(?:[*×]|\sx)\s*(\d+)(?: (?:server|instance|node|pod|host|task|container)s?\b)?(?=\s*(?:$|[:@,]|~?\d|[\w-]+ ?=|(?:with|w\/|in|across|at)\s))|\s(\d+)[x×]\s*$/i
 const COUNT_BEFORE = new RegExp(
   `^\\s*(?:(\\d[\\d,.]*[km]?(?: million)?)(?:\\s*[×*]\\s*|\\s*x\\s+|\\s+)|(${SMALL_NUMBER}|the)\\s+)(?=[\\p{L}"“'])`,
   'iu',
 )
 /** Where options begin without brackets. A number or version that ends the text is part of the name: "server 2". */
 const TAIL =
-  /:|@|,|\s(?:with|w\/|using|at|-|–)\s|\s(?=(?:in|across)\s|hits? (?:\w+ )?\d|~\d|\d(?!\d*[cgi]?\s*$)|[\w-]+\s*=)/i
+  /:|@|,|\s(?:with|w\/|using|at|-|–|(?:send|make|generate|handle)s?(?= ~?\d))\s|\s(?=(?:in|across)\s|hits? (?:\w+ )?\d|~\d|\d(?!\d*[cgi]?\s*$)|[\w-]+\s*=)/i
 const REPLICA_ROLE = /^(?:read[ -])?(?:replica|standby|secondary|slave|follower)$/i
-const VERB =
-  /^(?:reads|writes|sends|uses|has|have|is|are|goes|hits|feeds|behind|via|from|into|through|which|that|each|or|not|no|without|by|on|for|per|if|plus|of|stores|connects?|queries|talks?)$/i
-/** At the end of a name these are nouns: "news feeds". */
-const NOUN = /^(?:feeds|reads|writes|hits|stores|queries|connect)$/i
-/** Products whose names would read like a sentence. */
-const PRODUCT_PHRASE = /^(?:azure|amazon|aws) \w+ for \w+$/i
 
 const USERS_SPECS = [...optionsOfKind('users'), ...SHORTHANDS.filter(({ kinds }) => kinds.includes('users'))]
 
 /** In a Mermaid label (`isLabel`), any wording is a name. */
-export function parseMention(fragment: Fragment, region: string | null, isLabel = false): Mention {
+export function parseMention(
+  fragment: Fragment,
+  region: string | null,
+  regions: readonly string[],
+  isLabel = false,
+): Mention {
   const { from, to } = fragment
   const base = { from, to, region, shape: null, kind: null, count: null, isCountFirst: false }
   const { head, options } = takeBrackets(fragment)
@@ -68,32 +66,35 @@ export function parseMention(fragment: Fragment, region: string | null, isLabel 
     ? undefined
     : all.find(({ text }) => REPLICA_ROLE.test(text))
   const name = parseName(role === undefined ? words : { ...words, text: `${words.text}-replica` }, isLabel)
-  // "eu api" is in eu.
-  const [place, second] = words.text.split(' ')
-  const home =
-    region ??
-    (second !== undefined && /^(?:us|eu|asia)(?:-|$)/i.test(place!) && isRegionName(place!) ? place! : null)
   return {
     ...base,
     ...counted,
     ...name,
-    region: home,
+    region: region ?? regionInName(words.text, regions),
     kind,
     options: all.filter((option) => option !== role),
   }
 }
 
-/** True if `item` has options without brackets, and `next` is one more of them. */
-export function continuesOptions(item: Fragment, next: Fragment): boolean {
-  const tail = /\s[~\d]|=|^\d\S{2,} \D+$/.exec(mask(item))
-  if (tail === null || !/\d/.test(next.text)) return false
-  if (matchOptions(next.text, CALL_OPTIONS) !== null) return true
-  const kind = kindOfName(item.text.slice(0, tail.index)) ?? 'users'
-  // "3 workers" is a component.
-  return (
-    !/^\d+ \p{L}+s$/u.test(next.text) &&
-    matchOptions(next.text, kind === 'users' ? USERS_SPECS : optionsOfKind(kind)) !== null
+/** "eu api" is in eu, or in eu-west-1 if that is the only such region in the text. */
+function regionInName(name: string, regions: readonly string[]): string | null {
+  const [place = '', second] = name.split(' ')
+  if (second === undefined || !/^(?:us|eu|asia)(?:-|$)/i.test(place) || !isRegionName(place)) return null
+  const inside = regions.filter(
+    (region) => region.toLowerCase().startsWith(`${place.toLowerCase()}-`) && /\d$|west$|east$/.test(region),
   )
+  return inside.length === 1 ? inside[0]! : place
+}
+
+const ALL_SPECS = [...KINDS.flatMap(({ kind }) => optionsOfKind(kind)), ...SHORTHANDS, ...CALL_OPTIONS]
+
+/** True if an item of a list is an option of the item before it, as in "api 3 pods, 5ms". */
+export function isTrailingOption({ text }: Fragment): boolean {
+  const isComponent =
+    /^\d+ (?:\w+ )?(?:worker|consumer|server|user|client|replica|standby|secondarie|follower|slave)s?$/i.test(
+      text,
+    )
+  return /(?:^|[\s=:~])\d/.test(text) && !isComponent && matchOptions(text, ALL_SPECS) !== null
 }
 
 function takeBrackets(fragment: Fragment): { head: Fragment; options: Fragment[] } {
@@ -181,65 +182,4 @@ function takeModifiers(named: Fragment): { words: Fragment; modifiers: Fragment[
       (!/^(?:read )?replicas?$|\d/i.test(option.text) && matchOptions(option.text, specs) !== null),
   )
   return cut === undefined ? { words: named, modifiers: [] } : { words: cut[0], modifiers: [cut[1]] }
-}
-
-/** Node ids contain no spaces, so the words of a name are joined by hyphens. */
-export function toName(text: string): string {
-  const words = text.replace(/^3rd/, 'third').match(/[\p{L}\p{N}_]+/gu) ?? []
-  return words.join('-').replace(/^[^\p{L}_]+/u, '')
-}
-
-function parseName(fragment: Fragment, isLabel: boolean): Pick<Mention, 'name' | 'key'> {
-  const { text } = fragment
-  if (text === '') throw new ParseError('A component name is missing here', fragment, 'api')
-  const isFree = isLabel || new RegExp(`^(?:["“]${HIDDEN}+["”]|'.+')$`).test(mask(fragment))
-  const words = text.split(/\s+/)
-  if (!isFree) checkWords(fragment, words)
-  const full = toName(text)
-  const name = isLabel ? toName(full.slice(0, LONGEST_NAME)) : full
-  const problem = NAME.test(name) ? nameProblem(name) : `“${quoted(text)}” is not a name: begin with a letter`
-  if (problem !== null)
-    throw new ParseError(problem, fragment, toName(name.slice(0, LONGEST_NAME - 2)) + '-1')
-  return { name, key: keyOf(words.length > 1 ? shorten(name) : name) }
-}
-
-function checkWords(fragment: Fragment, words: readonly string[]): void {
-  const { text } = fragment
-  const sign = /^\d+(?!rd)|[^\p{L}\p{N}\s_./-]|^[.-]|-$/u.exec(text)
-  if (sign !== null) {
-    const at = slice(fragment, sign.index, sign.index + sign[0].length)
-    throw new ParseError(
-      `“${quoted(sign[0])}” is not expected here. Connect components with “->”, and put options in brackets`,
-      at,
-      /^\d/.test(sign[0]) ? null : '',
-    )
-  }
-  const kinds = new Set(words.flatMap((word) => kindOfName(word) ?? []))
-  const isList = words.length > 1 && words.every((word) => /^\p{L}.*\d$/u.test(word))
-  if (isList || kinds.size > 2)
-    throw new ParseError(
-      `“${quoted(text)}” looks like several components. Separate them with commas or arrows`,
-      fragment,
-      words.join(isList ? ', ' : ' -> '),
-    )
-  if (text.includes('..') || words.slice(1).some((word) => /^x\d+$/i.test(word)))
-    throw new ParseError(`“${quoted(text)}” is not a name. Write a count as in “api x3”`, fragment)
-  const isSentence =
-    words.slice(1).some((word, i) => VERB.test(word) && !(i === words.length - 2 && NOUN.test(word))) ||
-    words.slice(2, -1).some((word) => /^(?:check|query|use|hit)s?$/i.test(word)) ||
-    /^(?:which|that) /.test(text)
-  if ((!isSentence && words.length <= 4) || PRODUCT_PHRASE.test(text)) return
-  const advice = 'Connect components with arrows, as in “users -> api -> db”, or put a name in quotes'
-  throw new ParseError(`“${quoted(text)}” reads like a sentence. ${advice}`, fragment)
-}
-
-/** "API servers" can later be called "api". */
-function shorten(name: string): string {
-  const words = name.split('-')
-  return GENERIC_WORD.test(words.at(-1)!) ? words.slice(0, -1).join('-') : name
-}
-
-/** Names that differ only in case are the same component. */
-export function keyOf(name: string): string {
-  return name.toLowerCase()
 }

@@ -8,7 +8,8 @@ import { quoted } from '../../util/result.ts'
 import { ARROW, connect } from './arrows.ts'
 import type { Draft, Mention } from './draft.ts'
 import { blank, type Fragment, HIDDEN, inside, mask, slice, split } from './fragment.ts'
-import { keyOf, parseMention, toName } from './mention.ts'
+import { parseMention } from './mention.ts'
+import { keyOf, toName } from './name.ts'
 import { findRegionNames, parseDirective } from './statements.ts'
 
 const HEADER = /^ *(?:flowchart|graph)(?: +(?:TB|TD|BT|RL|LR)\b| *(?=\n))/im
@@ -141,7 +142,7 @@ function mentionOf({ id, shape, groups }: Node): Mention {
   let label = shape ?? id
   while (/^(?:[([{]░*[)\]}]|"░*"|([/\\`]).*[/\\`])$/.test(mask(label))) label = inside(label)
   const region = groups.findLast((group) => group.region !== null)?.region ?? null
-  const mention = parseMention(label.text === '' ? id : label, region, true)
+  const mention = parseMention(label.text === '' ? id : label, region, [], true)
   return { ...mention, key: keyOf(mention.name), shape: shape?.text.startsWith('[(') ? 'store' : null }
 }
 

@@ -1,16 +1,16 @@
 // Rewrites the layouts that people use around their statements: titles, goals, and options listed under a name. Every
 // character keeps its position, so that errors can point into the original text.
 
-import { type Notice, note, ParseError } from '../../topology/grammar.ts'
+import { type Notice, note, warning } from '../../topology/grammar.ts'
 import { quoted } from '../../util/result.ts'
 import { kindOfName } from '../kinds.ts'
-import type { Fragment } from './fragment.ts'
 
 /** "Design: Instagram", "SLO: p99 < 300ms" */
 const REMARK =
   /^ *(?:design|title|problem|question|note|goals?|requirements?|sl[ao]s?|todo) *: (?!.*(?:[-=]>|→)).*/gim
-/** "Write path:" above a line with an arrow. */
-const HEADING = /^ *([\p{L} ]+): *(?=\n.*(?:[-=]>|→))/gmu
+/** "Write path:" above a line with an arrow, or a section's title. */
+const HEADING =
+  /^ *([\p{L} ]+): *(?=\n.*(?:[-=]>|→))|^ *(?:components|services|nodes|details|settings|assumptions): *$/gimu
 /** "api:" above indented lines of "key: value", as in YAML. */
 const OPTION_BLOCK = /: *\n +(?:- )?[\w -]+[:=][^\n>→]+(?:\n +(?:- )?[\w -]+[:=][^\n>→]+)*(?=\n|$)/g
 /** A cache reads its origin only on a miss anyway. */
@@ -21,20 +21,25 @@ const ARROW_LIST = /(?:\n +(?:-+>|→)[^\n>→]+(?=\n|$)){2,}/g
 const CONVERTER = /(\p{Lu}[\p{L}\d]*) to (?=\p{Lu})/gu
 const DEFINITION = /^( *[\p{L}][\p{L}\p{N}_-]* +)=(?= [^>→\n]*$)/gmu
 const EVENT =
-  /\b(?:(?:spik|ramp|surg)\w* (?:up )?to \d|(?:kill|crash)(?:e?s)? (?:\S+ ){1,3}(?:at|after) \d)[^\n,;)>-]*/i
+  /(?:, *)?\b(?:(?:spik|ramp|surg)\w* (?:up )?to \d|(?:kill|crash)(?:e?s)? (?:\S+ ){1,3}(?:at|after) \d)[^\n,;)\]>→-]*/gi
 
-export function flattenOutline(
-  { text, from }: Fragment,
-  isRegion: (name: string) => boolean,
-  notices: Notice[],
-): string {
+export function flattenOutline(text: string, isRegion: (name: string) => boolean, notices: Notice[]): string {
   const skip = (words: string) => {
     notices.push(note(`“${quoted(words.trim())}” is read as a comment.`))
     return ' '.repeat(words.length)
   }
-  const flat = text
+  const ignore = (words: string) => {
+    notices.push(
+      warning(
+        `“${quoted(words.replace(/^,/, '').trim())}” is ignored: a design has no events. Use “Break it” to change traffic or crash a server.`,
+      ),
+    )
+    return ' '.repeat(words.length)
+  }
+  return text
+    .replace(EVENT, ignore)
     .replace(REMARK, skip)
-    .replace(HEADING, (heading, name: string) => (isRegion(name.trim()) ? heading : skip(heading)))
+    .replace(HEADING, (heading, name = '') => (isRegion(name.trim()) ? heading : skip(heading)))
     .replace(OPTION_BLOCK, (block) => block.replace('\n', ' ').replaceAll('\n', ',').replaceAll(' - ', '   '))
     .replace(ON_MISS, (_, last: string, words: string) => last + ' '.repeat(words.length))
     .replace(ARROW_LIST, markBranches)
@@ -43,14 +48,6 @@ export function flattenOutline(
     )
     .replace(DEFINITION, '$1:')
     .replace(/(\S) - >/g, '$1  ->')
-  const event = EVENT.exec(flat)
-  if (event === null) return flat
-  const words = event[0].trimEnd()
-  throw new ParseError(
-    `“${quoted(words)}” is an event, not part of a design. Remove it, and use “Break it” to change traffic or crash a server`,
-    { from: from + event.index, to: from + event.index + words.length },
-    '',
-  )
 }
 
 /** Such lines continue a chain. But a database calls nothing, so with one in the middle they are branches of the line above. */

@@ -27,7 +27,9 @@ export function rephrase(text: string, kind: Kind): string {
     .replace(/(replicas?) (?:per shard|each)$/i, '$1')
     .replace(RANGE, averageRange)
     .replace(/^sharded (?:x ?(\d+)|(\d+) ?x)$/i, '$1$2 shards')
-    .replace(/^replica ?set$/i, 'replicas')
+    .replace(/^(?:(\d+)[- ](?:node|member) )?replica ?set$/i, (_, nodes) =>
+      nodes ? `${Math.max(0, nodes - 1)} replicas` : 'replicas',
+    )
     .replace(/^(?:active[- /](?:passive|standby)|ha|high(?:ly)? availab\w+)$/i, '1 replica')
     .replace(/\breader(s?)\b/i, 'read replica$1')
     .replace(/(shard(?:ed|s)|partitioned) (?:by|on) [a-z_ ]+$/i, '$1')

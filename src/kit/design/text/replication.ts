@@ -91,7 +91,7 @@ export function resolveDatabase(parts: Parts, subject: Subject): void {
   const isRaftProduct =
     RAFT_PRODUCT.test(name) &&
     !hasExplicitKind(subject) &&
-    Number(options.nodes ?? parts.count ?? sumOf(sites)) > 1
+    isGroupSize(Number(copies ?? options.nodes ?? parts.count ?? (sumOf(sites) || sites.length)))
   const guess = isRaftProduct
     ? 'raft'
     : (impliedMode(options) ??
@@ -108,6 +108,10 @@ export function resolveDatabase(parts: Parts, subject: Subject): void {
   checkOptions(parts)
   if (isReplicaSet && REPLICA_SET.test(name) && modeOf(options) !== 'none')
     notices.push(note(`${name} is read as a replicated database of ${groupSizeOf(options)} nodes.`, name))
+}
+
+function isGroupSize(nodes: number): boolean {
+  return nodes > 1 && nodes <= specFor('store', 'nodes').max
 }
 
 function resolveShards(parts: Parts, hasReplicas: boolean): void {
@@ -144,9 +148,15 @@ function resolveGroup(parts: Parts, replicas: number, copies: number | undefined
   if (mode === 'quorum' && total !== undefined) options.n ??= total
   const { nodes } = isPrimary ? takeOptions(options, 'nodes') : { nodes: options.nodes as number | undefined }
   const own = mode === 'quorum' ? undefined : total
-  if (nodes !== undefined && own !== undefined && nodes !== own)
-    throw new ParseError(`${name} has ${nodes} nodes, but its replicas make ${own}`, mention)
-  const size = nodes ?? own
+  if (nodes !== undefined && own !== undefined && nodes !== own) {
+    if (copies === undefined || nodes < own || 'shards' in options)
+      throw new ParseError(`${name} has ${nodes} nodes, but its replicas make ${own}`, mention)
+    options.shards = Math.ceil(nodes / own)
+    parts.notices.push(
+      note(`The ${nodes} nodes of ${name} are read as ${options.shards} shards of ${own} nodes each.`, name),
+    )
+  }
+  const size = own ?? nodes
   if (size !== undefined && count !== null) {
     if (count === size || (options.shards ?? count) !== count)
       throw new ParseError(

@@ -21,7 +21,8 @@ import {
   splitAtCommas,
 } from './fragment.ts'
 import { describesArrow } from './labels.ts'
-import { continuesOptions, keyOf, parseMention, toName } from './mention.ts'
+import { isTrailingOption, parseMention } from './mention.ts'
+import { keyOf, toName } from './name.ts'
 import { flattenOutline } from './outline.ts'
 
 /** `|-> cache`, `└── db` */
@@ -51,7 +52,7 @@ interface Ends {
 
 export function parseStatements(source: Fragment, draft: Draft): void {
   const isRegion = (name: string) => isRegionName(name) || /^region /i.test(name)
-  const plain = flattenOutline({ ...source, text: blank(source.text, COMMENT) }, isRegion, draft.notices)
+  const plain = flattenOutline(blank(source.text, COMMENT), isRegion, draft.notices)
   const text = GRAPHVIZ_HEAD.test(plain) ? blank(blank(plain, GRAPHVIZ_HEAD), /\}\s*$/) : plain
   parseBlock(
     { ...source, text },
@@ -227,7 +228,9 @@ function isRegionBlock(name: string, { text }: Fragment, isAlone: boolean): bool
         kindOfName(text.slice(1, -1).split(/[^\w-]/)[0]!) !== null)
     )
   return (
-    !text.startsWith('(') && !/^.\s*(?:x?\d|[\w ]+=)/.test(text) && (isAlone || kindOfName(name) === null)
+    !text.startsWith('(') &&
+    !/^.\s*(?:x?\d|[\w ]+(?:=|: ?\d))/.test(text) &&
+    (isAlone || kindOfName(name) === null)
   )
 }
 
@@ -271,7 +274,7 @@ function splitItems(part: Fragment): Fragment[] {
   const items: Fragment[] = []
   for (const item of split(part, SEPARATOR).parts.filter(({ text }) => text !== '')) {
     const last = items.at(-1)
-    if (last === undefined || !continuesOptions(last, item)) items.push(item)
+    if (last === undefined || !isTrailingOption(item)) items.push(item)
     else items[items.length - 1] = slice(part, last.from - part.from, item.to - part.from)
   }
   return items
@@ -338,7 +341,7 @@ function parseItem(item: Fragment, context: Context): Ends {
     return parseGroup(inside(body), { ...context, region: checkRegion(name!, item) })
   if (context.draft.mentions.length >= MAX_MENTIONS)
     throw new ParseError(`A design can name components ${grouped(MAX_MENTIONS)} times`, item)
-  const mention = parseMention(item, context.region)
+  const mention = parseMention(item, context.region, context.regions)
   checkNumbered(mention, item, context.draft)
   context.draft.mentions.push(mention)
   return { entries: [mention], exits: [mention] }

@@ -101,6 +101,9 @@ test.each([
   ['users (30% writes) -> cache (95% hit rate) -> db', /will hit about 70% of reads, not 95%/],
   ['users -> lb -[10%]-> api', /^lb has no other target for the requests that skip api/],
   ['users -> lb -> a; lb -->|failover| b', /^The label “failover” on the arrow from lb to b is ignored/],
+  ['users (20 rps, spikes to 90 rps at 60s) -> api', /^“spikes to 90 rps at 60s” is ignored/],
+  ['users -> api x2\nkill 1 api at 30s', /^“kill 1 api at 30s” is ignored/],
+  ['users -> api (Tomcat 200 threads)', /is read as “200 threads”/],
   ['users -> api (long polling)', /“long polling” on api is ignored/],
   ['users -> api; billing-service -> db', /^Nothing calls billing-service/],
 ])('%s gets a warning', (text, warning) => {

@@ -44,6 +44,28 @@ test.each([
   ],
   ['users -> cache -> archive (database) on miss', 'users -> cache -> archive:store'],
   ['users -> store x2 -> mysql', 'users -> store:service x2 -> mysql'],
+  [
+    'users -> api{replicas: 4} -> cockroachdb (5 nodes, RF=3)',
+    'users -> api x4 -> cockroachdb:store (raft, 3 nodes, 2 shards)',
+  ],
+  [
+    'users -> token bucket -> api x2 timeout=5ms -> db',
+    'users -> token-bucket:limiter -> api x2 -[timeout 5ms]-> db',
+  ],
+  ['Components:\n- api: 6 instances\nFlow:\nusers -> api', 'api x6; users -> api'],
+  ['users -> a -> b (retries 2 w/ jitter)', 'users -> a -[2 retries, jitter]-> b'],
+  [
+    'users -> api:3 pods, 5ms\napi -> groupcache, 90% hit',
+    'users -> api x3 (5ms) -> groupcache:cache (90% hit rate)',
+  ],
+  ['users -> api -> 2 workers, 3 servers', 'users -> api -> (workers x2 + servers x3)'],
+  ['users -> api -> redis for sessions, db for users', 'users -> api -> (sessions-redis + users-db)'],
+  ['users -> EU api x4 (eu-west-1) -> EU db', 'users -> EU-api x4 (in eu-west-1) -> EU-db (in eu-west-1)'],
+  [
+    'Users send 50 requests per second to an api. The api uses a cache and a db.',
+    'Users (50/s) -> api -> (cache + db)',
+  ],
+  ['users (150 req/sec during exams) -> mongo (3 node replica set)', 'users (150/s) -> mongo (2 replicas)'],
   ['api -> orders : database', 'api -> orders:store'],
   ['users -> cdn -->|5% miss| api', 'users -> cdn (95% hit rate) -> api'],
   ['users -> api\n  |-> db\n  └─ queue -> mailer', 'users -> api -> db; api -> queue -> mailer'],
@@ -93,8 +115,6 @@ test.each([
 })
 
 test.each([
-  ['users: 2000 rps, spike to 10000 rps at 60s', 'is an event'],
-  ['users -> api x2\nkill 1 api at 30s', 'is an event'],
   ['Riders connect to a gateway, which stores trips in Postgres.', 'reads like a sentence'],
   ['The app servers check Redis and then MongoDB.', 'reads like a sentence'],
   ['users -> a -> b -> db\nb: 2 retries', 'could apply to the calls'],
