@@ -34,7 +34,7 @@ export function nothingWritten(): Freshness {
 export function afterKeys(freshness: Freshness, world: WorldView, node: NodeView, report: Report): void {
   if (node.memory === null) afterCrash(freshness, node)
   else if (node.process === 'store') afterStore(freshness, node, world.nowUs)
-  else if (node.process === 'cache') {
+  else if (node.process === 'cache' && cachePlan(node).versionCheck !== false) {
     const stale = staleIn(freshness, world, node)
     if (stale !== null) report.violate('fresh', node.id, stale.key, stale.version, stale.later)
   }

@@ -219,6 +219,8 @@ export interface CachePlan extends BoxPlan {
   readonly origins?: readonly NodeId[]
   /** No database is behind it, so responses carry no version, and it caches any successful one. */
   readonly isUnversioned?: boolean
+  /** False if it keeps a fill even after it has heard of a later write. */
+  readonly versionCheck?: false
   /** The share of reads that hit at most. */
   readonly hitRate?: number
 }

@@ -195,8 +195,7 @@ function over(memory: CacheMemory, at: number, ctx: LoadCtx): void {
   if (fill?.leader !== at) return
   delete memory.fills[nameOf(key)]
   // Whoever came after a write must not get what was there before it.
-  const isOld =
-    found !== null && found.version < floorOf(memory.entries, key) && ctx.broken.fillsBlindly !== true
+  const isOld = found !== null && found.version < floorOf(memory.entries, key) && checksVersions(ctx)
   for (const one of fill.waiting) {
     if (why === '' && isOld) lookUp(memory, one, ctx)
     else {
@@ -235,11 +234,15 @@ function learn(memory: CacheMemory, m: Answer, ctx: LoadCtx): void {
   fill(memory, key, entry, ctx)
 }
 
+function checksVersions(ctx: LoadCtx): boolean {
+  return ctx.broken.fillsBlindly !== true && cachePlan(ctx).versionCheck !== false
+}
+
 function fill(memory: CacheMemory, key: number, entry: Entry, ctx: LoadCtx): void {
   const least = Math.max(floorOf(memory.entries, key), entryOf(memory.entries, key)?.version ?? 0)
   if (entryOf(memory.entries, key)?.isUnsaved === true) return
   if (entry.version < least) {
-    if (ctx.broken.fillsBlindly !== true) return ctx.note('outdated', key, entry.version, least)
+    if (checksVersions(ctx)) return ctx.note('outdated', key, entry.version, least)
     ctx.note('keepsOld', key, entry.version, least)
   }
   put(memory, key, entry, ctx)

@@ -108,6 +108,8 @@ export function planTemplateOf(kind: Kind): Fields {
 const S = 1_000_000
 const BY_KIND: Partial<Record<Kind, Options>> = {
   limiter: { rateLimit: 1_000 },
+  cache: { versionCheck: true },
+  cdn: { versionCheck: true },
   log: { partitions: 12 },
   service: { idempotencyKeys: false, leaseUs: 5 * S, fencing: false },
 }

@@ -114,8 +114,12 @@ function buildPlan(component: Component, region: string | null, wired: Wired): P
 }
 
 /** A field appears only where it makes a difference, so other designs keep the plans of grammar 1. */
-function pickOptionalFields({ options: { hitRate, latencyUs } }: Component): Plan {
-  return { ...(hitRate !== undefined && { hitRate }), ...(latencyUs !== undefined && { latencyUs }) }
+function pickOptionalFields({ options: { hitRate, latencyUs, versionCheck } }: Component): Plan {
+  return {
+    ...(versionCheck === false && { versionCheck }),
+    ...(hitRate !== undefined && { hitRate }),
+    ...(latencyUs !== undefined && { latencyUs }),
+  }
 }
 
 function describeDeduplication(component: Component, wired: Wired): Plan {

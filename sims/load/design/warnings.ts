@@ -13,6 +13,7 @@ import {
   warning,
   wordsOf,
 } from '../../../src/kit/design/index.ts'
+import { exp } from '../../../src/kit/index.ts'
 import { countUnits } from './databases.ts'
 import { callOptionsInEffect, distanceUs, type Wired } from './defaults.ts'
 import { type Estimates, totalOf } from './demand.ts'
@@ -126,6 +127,26 @@ const checkTimeouts: Rule = ({ name, outgoing, estimates, wired: { design, wires
             `${waits}, but ${callee.name} waits ${formatTime(timeoutOf(found))} for ${found.targets[0]!.name}. ${effect}`,
           ]
     })
+
+/** A smaller share of requests is lost among other errors. */
+const MIN_TAIL = 0.001
+
+/** A request's service time belongs to the request, so another attempt does not rescue a slow one. */
+const checkSlowTail: Rule = ({ name, incoming, outgoing, estimates, wired: { design } }) =>
+  outgoing.flatMap((wire) => {
+    const callee = wire.targets[0]!
+    const { timeoutUs, retries } = callOptionsInEffect(wire, wire.connections[0]!, design)
+    const meanUs = estimates.number(callee, 'serviceUs')
+    const isRepeated = Number(retries) > 0 || incoming.some(({ role }) => role === 'consume')
+    const isRandom = callee.options.distribution !== 'constant' && !callee.options.resampled
+    if (wire.role === 'consume' || !isRepeated || !isRandom || meanUs === 0 || meanUs >= Number(timeoutUs))
+      return []
+    const tail = exp(-Number(timeoutUs) / meanUs)
+    return [
+      tail >= MIN_TAIL &&
+        `${Number((tail * 100).toPrecision(2))}% of requests take ${callee.name} longer than the ${formatTime(Number(timeoutUs))} that ${name} waits, and are as slow on every retry. Raise the timeout.`,
+    ]
+  })
 
 const checkCache: Rule = ({ component, name, incoming, outgoing, estimates }) => {
   if (!isCacheKind(component.kind) || incoming.length === 0) return []
@@ -278,6 +299,22 @@ const explainPaths: Rule = ({ component, name, outgoing, estimates }) => {
   ]
 }
 
+const explainFills: Rule = ({ component: { kind, options }, name, incoming, outgoing, wired: { wires } }) => {
+  const origins = [
+    ...outgoing,
+    ...incoming.filter(({ role }) => role === 'lookup').map((lookup) => originOf(lookup, wires)),
+  ]
+  const lagging = origins
+    .flatMap(({ targets }) => targets)
+    .find((each) => each.options.readFrom === 'replicas')
+  return [
+    isCacheKind(kind) &&
+      !('versionCheck' in options) &&
+      lagging !== undefined &&
+      `${name} rejects stale fills from the replicas of ${lagging.name}. A plain Redis would keep them until the TTL: for that, write “${name} (no version check)”.`,
+  ]
+}
+
 const explainDefaults: Rule = ({ component, name, estimates }) => {
   const { kind, count, options } = component
   const isPlain = kind === 'store' && (options.replication ?? 'none') === 'none'
@@ -313,9 +350,18 @@ export function findNotices(wired: Wired, estimates: Estimates): Notice[] {
     )
   return [
     ...apply(
-      [checkReach, checkCapacity, checkTimeouts, checkCache, checkOptions, checkReplication, checkName],
+      [
+        checkReach,
+        checkCapacity,
+        checkTimeouts,
+        checkSlowTail,
+        checkCache,
+        checkOptions,
+        checkReplication,
+        checkName,
+      ],
       warning,
     ),
-    ...apply([explainCalls, explainPaths, explainDefaults], note),
+    ...apply([explainCalls, explainPaths, explainFills, explainDefaults], note),
   ]
 }

@@ -86,6 +86,12 @@ export const CACHE_OPTIONS = forKinds(
       'Refreshes an entry at random shortly before it expires',
     ),
     switchOption(
+      'versionCheck',
+      'Version check',
+      ['version check', 'no version check'],
+      'Rejects a fill that is older than a write it has seen. A plain Redis or Memcached does not',
+    ),
+    switchOption(
       'broadcastInvalidation',
       'Broadcast invalidation',
       ['broadcast invalidation|tells other caches'],

@@ -177,7 +177,7 @@ export const SERVER_OPTIONS = forKinds(SERVING, [
     'resampled',
     'Resampled attempts',
     'share',
-    '# resampled|# luck',
+    '# resampled|# resampled attempts|# luck',
     'Share of attempts with a fresh service time. Otherwise a slow request is slow on retry too',
     {
       kinds: WORKING,

@@ -43,6 +43,18 @@ describe('caches', () => {
     expect([...end.violations, ...harmsOf(end)]).toEqual([])
   })
 
+  test('without a version check, a cache keeps what a lagging replica gave it', () => {
+    const line = 'users (1% writes, 1 key) -> api -> redis (#) -> db (async, lag 300ms, reads from replicas)'
+    const [checked, plain] = [
+      run(line.replace('#', 'ttl 30s'), 20),
+      run(line.replace('#', 'no version check'), 20),
+    ]
+    const countStale = ({ outcome }: typeof plain) =>
+      outcome.harms.find(({ kind }) => kind === 'staleReads')!.count
+    expect(countStale(plain)).toBeGreaterThan(2 * countStale(checked))
+    expect(plain.violations).toEqual([])
+  })
+
   test('two services that share a cache do not read each other’s keys', () => {
     const result = run('users (5 keys, 0% writes) -> (a + b) -> cache; a -> a-db; b -> b-db', 5)
     expect(result.memoryOf('cache').entries.list).toHaveLength(10)

@@ -104,6 +104,10 @@ test.each([
   ['users (20 rps, spikes to 90 rps at 60s) -> api', /^“spikes to 90 rps at 60s” is ignored/],
   ['users -> api x2\nkill 1 api at 30s', /^“kill 1 api at 30s” is ignored/],
   ['users -> api (Tomcat 200 threads)', /is read as “200 threads”/],
+  [
+    'users (9/s) -[timeout 200ms, 5 retries]-> api (100ms)',
+    /^14% of requests take api longer than the 200ms/,
+  ],
   ['users -> api (long polling)', /“long polling” on api is ignored/],
   ['users -> api; billing-service -> db', /^Nothing calls billing-service/],
 ])('%s gets a warning', (text, warning) => {
