@@ -102,6 +102,26 @@ test('grading is canceled by keyboard, hints come one at a time, and answers onl
   await expectRunning(page, start)
 })
 
+test('an edit is priced once', async ({ page }) => {
+  await openLab(page, lineLink(CHALLENGE, 'users -> api'))
+  const cost = page.locator('.challenge-cost')
+  await expect(cost).toContainText('10 of')
+  const posted = await page.evaluateHandle(() => {
+    const messages: string[] = []
+    const { postMessage } = Worker.prototype
+    Worker.prototype.postMessage = function (message) {
+      messages.push(JSON.stringify(message))
+      postMessage.call(this, message)
+    }
+    return messages
+  })
+  await button(page, 'Add: Cache').click()
+  await button(page, 'Close').click()
+  await expect(cost).toContainText('20 of')
+  await expect(page.getByText('cache: 10')).toBeAttached()
+  expect((await posted.jsonValue()).filter((text) => text.includes('priceDesign'))).toHaveLength(1)
+})
+
 test('values that grading replaces are listed before Grade, and can be adopted', async ({ page }) => {
   await openLab(page, lineLink(CHALLENGE, 'users (10/s) -> lb -> api x2 (1ms, 100 workers) -> db'))
   const notice = page.locator('.challenge-mismatch')

@@ -3,6 +3,7 @@
 import { useEffect, useState } from 'react'
 import type { ChallengeBrief } from '../../../kit/challenge/brief.ts'
 import type { PricedDesign } from '../../../kit/challenge/score.ts'
+import type { Lab } from '../../../lab/lab.ts'
 import { isChallenge } from '../../state/view.ts'
 import { useLabPart, useViewPart, useWorkspace } from '../../state/workspace.ts'
 
@@ -23,12 +24,22 @@ export function useSubmission(): string | null {
   return useLabPart(({ line }) => (hasDraft ? null : (line?.text ?? null)))
 }
 
+const lastPrices = new WeakMap<Lab, { readonly key: string; readonly price: Promise<PricedDesign | null> }>()
+
+/** Several components show the price of the same design, so they share one request to the worker. */
+function priceDesign(lab: Lab, challenge: string, text: string): Promise<PricedDesign | null> {
+  const key = `${challenge} ${text}`
+  if (lastPrices.get(lab)?.key !== key) lastPrices.set(lab, { key, price: lab.priceDesign(text) })
+  return lastPrices.get(lab)!.price
+}
+
 export function useCost(): PricedDesign | null {
   const { lab } = useWorkspace()
   const text = useSubmission()
+  const challenge = useLabPart(({ scenario }) => scenario.id)
   const [cost, setCost] = useState<PricedDesign | null>(null)
   useEffect(() => {
-    if (text !== null) void lab.priceDesign(text).then(setCost)
-  }, [lab, text])
+    if (text !== null) void priceDesign(lab, challenge, text).then(setCost)
+  }, [lab, challenge, text])
   return text === null ? null : cost
 }
