@@ -18,7 +18,15 @@ import { distanceUs, optionsInEffect, type Wired } from '../design/defaults.ts'
 import { sliceDesign } from '../design/slice.ts'
 import { wireDesign } from '../design/wiring.ts'
 import type { Challenge } from './challenge.ts'
-import { componentOf, type Entry, findGiven, hasRole, isSameName, listUsers, parseOwn } from './roles.ts'
+import {
+  componentOf,
+  findGiven,
+  type GradedDesign,
+  hasRole,
+  isSameName,
+  listUsers,
+  parseOwn,
+} from './roles.ts'
 
 /** Physical facts, which a designer cannot choose. */
 const HARDWARE = ['workers', 'serviceUs', 'capacity', 'distribution', 'resampled', 'lagUs', 'startupUs']
@@ -34,7 +42,7 @@ export function applyConditions(challenge: Challenge, written: Wired): Result<Co
   const workload = parseOwn(challenge.workload)
   const matched = matchUsers(challenge, resolveSlice(challenge, written, overrides), workload, overrides)
   if (!matched.ok) return matched
-  const before: Entry = { challenge, design: matched.value, wires: wireDesign(matched.value) }
+  const before: GradedDesign = { challenge, design: matched.value, wires: wireDesign(matched.value) }
   const components = before.design.components.map((each) => fixComponent(each, before, workload))
   const design = normalize({ ...before.design, components, distances: workload.distances })
   const after: Wired = { design, wires: wireDesign(design) }
@@ -113,8 +121,8 @@ export function serverOptionsOf({ servers = {} }: Challenge, kind: Kind): Option
   return text === undefined ? {} : parseOwn(`x:${kind} (${text})`).components[0]!.options
 }
 
-function fixComponent(component: Component, entry: Entry, workload: Design): Component {
-  const { challenge } = entry
+function fixComponent(component: Component, graded: GradedDesign, workload: Design): Component {
+  const { challenge } = graded
   const { name, kind, options, placement, count } = component
   const replace = (keys: readonly string[], fixed: Options): Options => ({
     ...Object.fromEntries(Object.entries(options).filter(([key]) => !keys.includes(key))),
@@ -143,7 +151,7 @@ function fixComponent(component: Component, entry: Entry, workload: Design): Com
   }
   const fixed = given
     ? componentOf(given).options
-    : kind === 'store' && hasRole(entry, component, 'counter')
+    : kind === 'store' && hasRole(graded, component, 'counter')
       ? COUNTER
       : serverOptionsOf(challenge, kind)
   return place({ name, kind, count, placement, options: replace(HARDWARE, fixed) })

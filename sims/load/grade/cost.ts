@@ -2,7 +2,7 @@
 
 import type { Cost, Kind, UnitCost } from '../../../src/kit/design/index.ts'
 import { listNodes } from '../design/databases.ts'
-import { type Entry, hasRole, isExternal } from './roles.ts'
+import { type GradedDesign, hasRole, isExternal } from './roles.ts'
 
 export const UNIT_COSTS: Readonly<Record<Exclude<Kind, 'users'>, UnitCost>> = {
   service: { title: 'Service server', cost: 10 },
@@ -16,12 +16,12 @@ export const UNIT_COSTS: Readonly<Record<Exclude<Kind, 'users'>, UnitCost>> = {
 }
 
 /** An autoscaled service is charged at its maximum. Failover managers are free. */
-export function priceDesign(entry: Entry): Cost {
-  const items = entry.design.components.flatMap((component) => {
-    if (component.kind === 'users' || isExternal(entry, component)) return []
+export function priceDesign(graded: GradedDesign): Cost {
+  const items = graded.design.components.flatMap((component) => {
+    if (component.kind === 'users' || isExternal(graded, component)) return []
     const units = listNodes(component).filter(({ isManager }) => !isManager).length
-    const { cost } = UNIT_COSTS[hasRole(entry, component, 'counter') ? 'cache' : component.kind]
+    const { cost } = UNIT_COSTS[hasRole(graded, component, 'counter') ? 'cache' : component.kind]
     return [{ component: component.name, units, cost: units * cost }]
   })
-  return { total: items.reduce((sum, { cost }) => sum + cost, 0), limit: entry.challenge.budget, items }
+  return { total: items.reduce((sum, { cost }) => sum + cost, 0), limit: graded.challenge.budget, items }
 }

@@ -5,7 +5,7 @@ import { unreplicatedIn } from '../database/findings.ts'
 import { listShards, type Server } from '../database/status.ts'
 import type { Drill } from './challenge.ts'
 import { findTarget, planStrike, type Strike } from './faults.ts'
-import { type Entry, selectComponents } from './roles.ts'
+import { type GradedDesign, selectComponents } from './roles.ts'
 import { Run } from './run.ts'
 
 export const S = 1_000_000
@@ -18,7 +18,7 @@ const LOG_STARTUP_S = 6
 const COMMIT_US = 20_000
 
 export interface Drilled {
-  readonly entry: Entry
+  readonly graded: GradedDesign
   /** Its samples span the drill. */
   readonly run: Run
   readonly strikes: readonly Strike[]
@@ -26,13 +26,13 @@ export interface Drilled {
 }
 
 /** `turn` chooses among the components that a fault can strike. */
-export function runDrill(entry: Entry, drill: Drill, turn: number, world: World): Drilled {
+export function runDrill(graded: GradedDesign, drill: Drill, turn: number, world: World): Drilled {
   const { warmupS = DEFAULT_WARMUP_S, seconds, faults } = drill
-  const deadlineUs = (entry.challenge.deadlineS ?? DEFAULT_DEADLINE_S) * S
+  const deadlineUs = (graded.challenge.deadlineS ?? DEFAULT_DEADLINE_S) * S
   const run = new Run(world)
-  const awaitsLog = warmupS > 0 && selectComponents(entry, 'log').length > 0
+  const awaitsLog = warmupS > 0 && selectComponents(graded, 'log').length > 0
   run.advanceTo((warmupS + (awaitsLog ? LOG_STARTUP_S : 0)) * S)
-  if (faults[0]?.kind === 'destroy') awaitWrite(run, findTarget(entry, faults[0], turn)?.name, world)
+  if (faults[0]?.kind === 'destroy') awaitWrite(run, findTarget(graded, faults[0], turn)?.name, world)
   const startUs = run.nowUs
   const strikes: Strike[] = []
   const endings: (readonly Command[])[] = []
@@ -42,7 +42,7 @@ export function runDrill(entry: Entry, drill: Drill, turn: number, world: World)
     faults.forEach((fault, i) => {
       const { atS = 0, forS = Number.POSITIVE_INFINITY } = fault
       if (tick === (atS + forS) * SAMPLES_PER_S) for (const command of endings[i] ?? []) run.inject(command)
-      const strike = tick === atS * SAMPLES_PER_S ? planStrike(entry, fault, turn, run) : null
+      const strike = tick === atS * SAMPLES_PER_S ? planStrike(graded, fault, turn, run) : null
       if (strike === null) return
       const ids = strike.commands.map((command) => run.inject(command))
       strikes.push(strike)
@@ -54,7 +54,7 @@ export function runDrill(entry: Entry, drill: Drill, turn: number, world: World)
     while (pending.length > 0 && pending.at(-1)!.endUs !== null) pending.pop()
     return pending.length === 0
   })
-  return { entry, run, strikes, deadlineUs }
+  return { graded, run, strikes, deadlineUs }
 }
 
 /** Until a user hears that a write succeeded, if possible while a write has only one copy. */

@@ -2,7 +2,7 @@
 
 import type { Measurement } from '../../../src/kit/design/index.ts'
 import { listed } from '../../../src/kit/index.ts'
-import { type Entry, type Fact, unpack } from '../ledger/entries.ts'
+import { type Fact, type LedgerEntry, unpack } from '../ledger/entries.ts'
 import { requestKey } from '../parts/receipts.ts'
 import { boxPlan } from '../plan.ts'
 import type { Limit } from './challenge.ts'
@@ -11,7 +11,7 @@ import { type Span, withCause } from './explain.ts'
 import { isSameName } from './roles.ts'
 import type { Request } from './run.ts'
 
-type Stored = Entry & { readonly fact: Extract<Fact, { kind: 'stored' }> }
+type Stored = LedgerEntry & { readonly fact: Extract<Fact, { kind: 'stored' }> }
 
 /** In the order in which databases applied them. */
 function listWrites({ run }: Span): Stored[] {

@@ -47,8 +47,8 @@ function listUsage({ from, to }: Span, names: readonly string[]): ComponentUsage
 }
 
 /** Those that users wait for. */
-function listAwaited({ entry }: Span): string[] {
-  return componentsBehind(entry.wires, listUsers(entry), ({ role }) => role !== 'consume').map(
+function listAwaited({ graded }: Span): string[] {
+  return componentsBehind(graded.wires, listUsers(graded), ({ role }) => role !== 'consume').map(
     ({ name }) => name,
   )
 }
@@ -138,7 +138,7 @@ function describeFailure({ deadlineUs }: Span, why: Why | undefined): string {
 
 /** Where the first hop alone explains most of the wait. */
 function findDistantEntry(span: Span, { users }: Request, waitUs: number): Finding | null {
-  const { design, wires } = span.entry
+  const { design, wires } = span.graded
   const wire = wires.find(({ from }) => from.name === users)!
   const [home] = wire.from.placement
   const distances = wire.targets.flatMap(({ placement }) =>
@@ -167,16 +167,16 @@ export function explainLatency(span: Span, request: Request, waitUs: number): Fi
     (a, b) => workOf(b) / (1 - b.peakUtilization) - workOf(a) / (1 - a.peakUtilization),
   )
   if (slowest === undefined) return withCause(span, 'Requests waited for timeouts or the network.')
-  const network = span.entry.design.components.some(({ placement }) => placement.length > 0)
+  const network = span.graded.design.components.some(({ placement }) => placement.length > 0)
     ? ' Calls between regions add to that.'
     : ''
   const text = `The slowest component that users wait for is ${slowest.name}: ${workOf(slowest) / 1000} ms per request before queueing, and ${percent(slowest.peakUtilization)}% busy.${describeSequence(span)}${network}`
   return withCause(span, text, slowest.name)
 }
 
-function describeSequence({ entry }: Span): string {
+function describeSequence({ graded }: Span): string {
   const isWaited = ({ role, targets }: Wire) => role === 'call' && !isQueueKind(targets[0]!.kind)
-  const calls = entry.wires.filter(isWaited)
+  const calls = graded.wires.filter(isWaited)
   const later = calls.find(({ from, step }) =>
     calls.some((other) => other.from === from && other.step < step),
   )

@@ -7,7 +7,7 @@ import { listNodes } from '../design/databases.ts'
 import { distanceUs } from '../design/defaults.ts'
 import { wiresTo } from '../design/wiring.ts'
 import type { Fault, ServerFault } from './challenge.ts'
-import { type Entry, isExternal, listUsers, selectComponents } from './roles.ts'
+import { type GradedDesign, isExternal, listUsers, selectComponents } from './roles.ts'
 import type { Run } from './run.ts'
 
 /** Closer places are zones of one region. */
@@ -24,35 +24,35 @@ export interface Strike {
 }
 
 /** How many components or regions it can strike. Each gets a run, so a sturdy one cannot shield the others. */
-export function countTargets(entry: Entry, fault: Fault): number {
-  if (fault.kind === 'region') return Math.max(1, regionsOf(entry.design).length)
-  return 'target' in fault ? selectComponents(entry, fault.target).length : 1
+export function countTargets(graded: GradedDesign, fault: Fault): number {
+  if (fault.kind === 'region') return Math.max(1, regionsOf(graded.design).length)
+  return 'target' in fault ? selectComponents(graded, fault.target).length : 1
 }
 
-export function findTarget(entry: Entry, fault: Fault, turn: number): Component | null {
-  const components = 'target' in fault ? selectComponents(entry, fault.target) : []
+export function findTarget(graded: GradedDesign, fault: Fault, turn: number): Component | null {
+  const components = 'target' in fault ? selectComponents(graded, fault.target) : []
   return components[turn % components.length] ?? null
 }
 
 /** Null if the design has nothing for it to strike. */
-export function planStrike(entry: Entry, fault: Fault, turn: number, run: Run): Strike | null {
-  if (fault.kind === 'region') return loseRegion(entry, turn)
-  if (fault.kind === 'traffic') return changeTraffic(entry, fault)
+export function planStrike(graded: GradedDesign, fault: Fault, turn: number, run: Run): Strike | null {
+  if (fault.kind === 'region') return loseRegion(graded, turn)
+  if (fault.kind === 'traffic') return changeTraffic(graded, fault)
   if (fault.kind === 'poison') {
-    const node = listNodes(listUsers(entry)[0]!)[0]!.id
+    const node = listNodes(listUsers(graded)[0]!)[0]!.id
     const commands: Command[] = [{ kind: 'tell', node, order: { name: 'ask', isBroken: true } }]
     return { commands, text: 'A poison message arrived', component: null }
   }
   if (fault.kind === 'fanOut') {
-    const node = idsOf(findComponent(entry.design, fault.users)!)[0]!
+    const node = idsOf(findComponent(graded.design, fault.users)!)[0]!
     const commands: Command[] = [{ kind: 'tell', node, order: { name: 'ask', jobs: fault.jobs } }]
     return { commands, text: `One request fanned out ${grouped(fault.jobs)} times`, component: null }
   }
-  const component = findTarget(entry, fault, turn)
+  const component = findTarget(graded, fault, turn)
   if (component === null) return null
   const servers = fault.isWhole ? idsOf(component) : [pickServer(component, fault.kind === 'destroy', run)]
   return {
-    commands: servers.map((node) => commandFor(fault, node, entry, component)),
+    commands: servers.map((node) => commandFor(fault, node, graded, component)),
     text: `${fault.isWhole ? component.name : servers[0]} ${VERBS[fault.kind]}`,
     component,
   }
@@ -73,7 +73,7 @@ function idsOf(component: Component): NodeId[] {
   return listNodes(component).flatMap(({ id, isManager }) => (isManager ? [] : id))
 }
 
-function commandFor(fault: ServerFault, node: NodeId, entry: Entry, component: Component): Command {
+function commandFor(fault: ServerFault, node: NodeId, graded: GradedDesign, component: Component): Command {
   switch (fault.kind) {
     case 'crash':
     case 'pause':
@@ -85,15 +85,15 @@ function commandFor(fault: ServerFault, node: NodeId, entry: Entry, component: C
     case 'errors':
       return { kind: 'degrade', name: 'faulty', node, plan: { errors: fault.share } }
     case 'lostResponses': {
-      const callers = new Set(wiresTo(entry.wires, component).flatMap(({ from }) => idsOf(from)))
+      const callers = new Set(wiresTo(graded.wires, component).flatMap(({ from }) => idsOf(from)))
       return { kind: 'loss', links: [...callers].map((to): Link => [node, to]), probability: fault.share }
     }
     case 'delay': {
-      const others = entry.design.components.flatMap(listNodes).filter(({ id }) => id !== node)
+      const others = graded.design.components.flatMap(listNodes).filter(({ id }) => id !== node)
       return { kind: 'hold', links: others.map(({ id }): Link => [node, id]) }
     }
     case 'isolate': {
-      const others = entry.design.components.flatMap(listNodes).filter(({ id }) => id !== node)
+      const others = graded.design.components.flatMap(listNodes).filter(({ id }) => id !== node)
       const links = others.flatMap(({ id }): Link[] => [
         [node, id],
         [id, node],
@@ -125,14 +125,14 @@ function findLatestWriter(ids: readonly NodeId[], { nodes, truth }: Run): NodeId
   return writes.length === 0 ? null : nodes[writes.reduce((a, b) => (b.row > a.row ? b : a)).node]!.id
 }
 
-function changeTraffic(entry: Entry, fault: Extract<Fault, { kind: 'traffic' }>): Strike {
+function changeTraffic(graded: GradedDesign, fault: Extract<Fault, { kind: 'traffic' }>): Strike {
   const { factor, users: only, isOneKey } = fault
-  const groups = listUsers(entry).filter(({ name }) => name === (only ?? name))
+  const groups = listUsers(graded).filter(({ name }) => name === (only ?? name))
   const scale = (by: number, keys?: number) =>
     groups.map((users): Command => {
       const rate = Number(users.options.rate) * by
       const plan = { rate, ...(isOneKey && { keys: keys ?? users.options.keys! }) }
-      const source = listUsers(entry).length > 1 ? ` from ${users.name}` : ''
+      const source = listUsers(graded).length > 1 ? ` from ${users.name}` : ''
       const name = `traffic${source} to ${grouped(rate)} req/s${plan.keys === 1 ? ONE_KEY : ''}`
       return { kind: 'plan', name, nodes: idsOf(users), plan }
     })
@@ -140,12 +140,12 @@ function changeTraffic(entry: Entry, fault: Extract<Fault, { kind: 'traffic' }>)
   return { commands: scale(factor, 1), undo: scale(1), text, component: null }
 }
 
-function loseRegion(entry: Entry, turn: number): Strike {
-  const { design } = entry
+function loseRegion(graded: GradedDesign, turn: number): Strike {
+  const { design } = graded
   const regions = regionsOf(design)
   const lost = regions[turn % regions.length]
   const nodes = design.components
-    .filter((component) => component.kind !== 'users' && !isExternal(entry, component))
+    .filter((component) => component.kind !== 'users' && !isExternal(graded, component))
     .flatMap((component) =>
       listNodes(component).filter(({ region }) =>
         region === null

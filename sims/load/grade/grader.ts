@@ -22,7 +22,7 @@ import { priceDesign } from './cost.ts'
 import { runDrill } from './drill.ts'
 import { countTargets } from './faults.ts'
 import { METRICS, measure } from './metrics.ts'
-import type { Entry } from './roles.ts'
+import type { GradedDesign } from './roles.ts'
 import { findBrokenRoute } from './routes.ts'
 import { TooManyEvents } from './run.ts'
 
@@ -65,10 +65,11 @@ function prepare(challenge: Challenge, text: string): TextReading<Submission> {
   const line = isUnchanged ? text : serializeDesign(design)
   const wired = compileRunnable(line)
   if (!wired.ok) return { ok: false, error: wired.error, from: 0, to: text.length }
-  const entry: Entry = { ...wired.value, challenge }
-  const brokenRoute = findBrokenRoute(entry)
-  const trials = brokenRoute === null ? challenge.requirements.flatMap((each) => listTrials(entry, each)) : []
-  const cost = priceDesign(entry)
+  const graded: GradedDesign = { ...wired.value, challenge }
+  const brokenRoute = findBrokenRoute(graded)
+  const trials =
+    brokenRoute === null ? challenge.requirements.flatMap((each) => listTrials(graded, each)) : []
+  const cost = priceDesign(graded)
   const score = (results: readonly TrialResult[]): Scored[] => [
     {
       ...UNMEASURED,
@@ -88,26 +89,26 @@ function prepare(challenge: Challenge, text: string): TextReading<Submission> {
 }
 
 /** Each target gets at least one run. A drill without any target has none. */
-function listTrials(entry: Entry, requirement: Requirement): DrillTrial[] {
+function listTrials(graded: GradedDesign, requirement: Requirement): DrillTrial[] {
   const { title, drill } = requirement
-  const targets = drill.faults.map((fault) => countTargets(entry, fault))
+  const targets = drill.faults.map((fault) => countTargets(graded, fault))
   const count = targets.length > 0 && Math.max(...targets) === 0 ? 0 : Math.max(SEEDS, ...targets)
   return Array.from({ length: count }, (_, turn) => ({
     requirement,
     title,
     seed: String(turn + 1),
-    run: (world) => runTrial(entry, requirement, turn, world),
+    run: (world) => runTrial(graded, requirement, turn, world),
   }))
 }
 
 function runTrial(
-  entry: Entry,
+  graded: GradedDesign,
   { title, drill, limits }: Requirement,
   turn: number,
   world: World,
 ): Result<TrialResult> {
   try {
-    const drilled = runDrill(entry, drill, turn, world)
+    const drilled = runDrill(graded, drill, turn, world)
     const { interventions, samples } = drilled.run
     const measurements = limits.map((limit) => measure(drilled, limit))
     return { ok: true, value: { interventions, startUs: samples[0]!.atUs + 1, measurements } }

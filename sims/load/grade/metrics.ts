@@ -180,8 +180,8 @@ function measureDeadLetters(span: Span, limit: Limit): Measurement {
 
 /** The share of responses that went without an optional call which leads to the component. */
 function measureDegraded(span: Span, { component }: Limit): Measurement {
-  const { run, from, to, entry } = span
-  const names = component ? [component] : entry.challenge.givens!.map((given) => componentOf(given).name)
+  const { run, from, to, graded } = span
+  const names = component ? [component] : graded.challenge.givens!.map((given) => componentOf(given).name)
   const leadsThere = (id: string) => {
     const node = run.nodes.find((each) => each.id === id)!
     return [node, ...downstreamOf(node, run.nodes)].some((each) =>
@@ -212,7 +212,7 @@ function measureDegraded(span: Span, { component }: Limit): Measurement {
 }
 
 function measureRequestRate(span: Span, { component = '' }: Limit): Measurement {
-  const { run, from, to, entry } = span
+  const { run, from, to, graded } = span
   const requests = run.nodes.reduce(
     (sum, node, i) =>
       sum + (isSameName(boxPlan(node).box, component) ? to.requests[i]! - from.requests[i]! : 0),
@@ -226,6 +226,6 @@ function measureRequestRate(span: Span, { component = '' }: Limit): Measurement 
     value: requests / secondsOf(span),
     atUs: to.atUs,
     explanation,
-    component: findComponent(entry.design, component)?.name ?? null,
+    component: findComponent(graded.design, component)?.name ?? null,
   }
 }

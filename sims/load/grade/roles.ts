@@ -6,7 +6,7 @@ import { carriesRequests, downstreamOf, wiresTo } from '../design/wiring.ts'
 import type { Challenge, Given, Role, Selector } from './challenge.ts'
 
 /** A design, and the challenge that it answers. */
-export interface Entry extends Wired {
+export interface GradedDesign extends Wired {
   readonly challenge: Challenge
 }
 
@@ -32,16 +32,16 @@ export function isSameName(a: string, b: string): boolean {
   return a.toLowerCase() === b.toLowerCase()
 }
 
-export function isExternal({ challenge }: Entry, component: Component): boolean {
+export function isExternal({ challenge }: GradedDesign, component: Component): boolean {
   return findGiven(challenge, component)?.isExternal === true
 }
 
-export function hasRole(entry: Entry, component: Component, selector: Selector): boolean {
+export function hasRole(graded: GradedDesign, component: Component, selector: Selector): boolean {
   if (typeof selector !== 'string')
-    return isSameName(component.name, selector.name) && findGiven(entry.challenge, component) !== undefined
-  if (isExternal(entry, component)) return false
+    return isSameName(component.name, selector.name) && findGiven(graded.challenge, component) !== undefined
+  if (isExternal(graded, component)) return false
   const { kind } = component
-  const callers = wiresTo(entry.wires, component)
+  const callers = wiresTo(graded.wires, component)
   const roles: Record<Role, boolean> = {
     service: kind === 'service',
     consumer: callers.some(({ role }) => role === 'consume'),
@@ -60,8 +60,8 @@ export function listUsers({ design }: Pick<Wired, 'design'>): Component[] {
 }
 
 /** Only those that requests can reach. */
-export function selectComponents(entry: Entry, selector: Selector): Component[] {
-  return downstreamOf(entry.wires, listUsers(entry)).filter((each) => hasRole(entry, each, selector))
+export function selectComponents(graded: GradedDesign, selector: Selector): Component[] {
+  return downstreamOf(graded.wires, listUsers(graded)).filter((each) => hasRole(graded, each, selector))
 }
 
 export function describeSelector(selector: Selector): string {

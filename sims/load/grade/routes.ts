@@ -9,7 +9,7 @@ import type { Operation, Route, Selector } from './challenge.ts'
 import {
   componentOf,
   describeSelector,
-  type Entry,
+  type GradedDesign,
   hasRole,
   isExternal,
   isSameName,
@@ -27,7 +27,7 @@ const OBSTACLES = {
 type Obstacle = keyof typeof OBSTACLES
 
 interface Walk {
-  readonly entry: Entry
+  readonly graded: GradedDesign
   readonly operation: Operation
   readonly allowed: readonly Obstacle[]
   /** It asks whether a component gets every request for its own keys. */
@@ -35,9 +35,9 @@ interface Walk {
 }
 
 /** Null if all routes of one alternative hold. Otherwise it explains the alternative that comes closest. */
-export function findBrokenRoute(entry: Entry): string | null {
-  const problems = entry.challenge.job.anyOf.map((routes) =>
-    routes.flatMap((route) => checkRoute(entry, route)),
+export function findBrokenRoute(graded: GradedDesign): string | null {
+  const problems = graded.challenge.job.anyOf.map((routes) =>
+    routes.flatMap((route) => checkRoute(graded, route)),
   )
   return problems.sort((a, b) => a.length - b.length)[0]![0] ?? null
 }
@@ -47,33 +47,33 @@ function operationsOf({ options }: Component): Operation[] {
   return share === 0 ? ['reads'] : share === 1 ? ['writes'] : ['writes', 'reads']
 }
 
-function checkRoute(entry: Entry, route: Route): string[] {
+function checkRoute(graded: GradedDesign, route: Route): string[] {
   const { through, mayQueue, mayBuffer, mayFail } = route
   const allowed = ([mayQueue && 'queued', mayBuffer && 'buffered', mayFail && 'optional'] as const).filter(
     (each) => each !== undefined,
   )
-  const tests = through.map((selector) => (each: Component) => hasRole(entry, each, selector))
-  const groups = listUsers(entry).filter(({ name }) => name === (route.users ?? name))
+  const tests = through.map((selector) => (each: Component) => hasRole(graded, each, selector))
+  const groups = listUsers(graded).filter(({ name }) => name === (route.users ?? name))
   return groups.flatMap((users) =>
     operationsOf(users).flatMap((operation) => {
       const holds = (...more: Obstacle[]) =>
-        reaches({ entry, operation, allowed: [...allowed, ...more] }, users, tests)
+        reaches({ graded, operation, allowed: [...allowed, ...more] }, users, tests)
       if (operation !== (route.only ?? operation) || holds()) return []
       const obstacle = (Object.keys(OBSTACLES) as Obstacle[]).find((each) => holds(each))
-      const reason = obstacle === undefined ? findMissing(entry, through) : OBSTACLES[obstacle]
+      const reason = obstacle === undefined ? findMissing(graded, through) : OBSTACLES[obstacle]
       const noun = operationsOf(users).length === 1 ? 'request' : operation.slice(0, -1)
       return `Every ${noun} from ${users.name} must reach ${through.map(describeSelector).join(', then ')}. ${reason}`
     }),
   )
 }
 
-function findMissing(entry: Entry, through: readonly Selector[]): string {
+function findMissing(graded: GradedDesign, through: readonly Selector[]): string {
   const missing = through.find(
-    (selector) => !entry.design.components.some((each) => hasRole(entry, each, selector)),
+    (selector) => !graded.design.components.some((each) => hasRole(graded, each, selector)),
   )
   if (missing === undefined) return 'No chain of calls takes all of them there.'
   if (typeof missing === 'string') return `The design uses no ${missing}.`
-  const given = entry.challenge.givens!.find((each) => isSameName(componentOf(each).name, missing.name))!
+  const given = graded.challenge.givens!.find((each) => isSameName(componentOf(each).name, missing.name))!
   return `Add it under that name: ${given.declaration}.`
 }
 
@@ -90,27 +90,27 @@ function reaches(walk: Walk, start: Component, tests: readonly Test[]): boolean 
   const decide = (component: Component, before: number): boolean => {
     const passed = before + Number(tests[before]!(component) && holdsData(walk, component))
     if (passed === tests.length) return true
-    const wires = wiresFrom(walk.entry.wires, component)
+    const wires = wiresFrom(walk.graded.wires, component)
     const leadsOn = (wire: Wire) =>
       isFollowed(walk, wire) &&
       wire.targets[walk.isPerKey && isByKey(walk, wire) ? 'some' : 'every']((each) => visit(each, passed))
     // The consumers of a queue compete for its jobs.
-    const isCompeting = isQueueKind(component.kind) && !hasRole(walk.entry, component, 'log')
+    const isCompeting = isQueueKind(component.kind) && !hasRole(walk.graded, component, 'log')
     return isCompeting ? wires.length > 0 && wires.every(leadsOn) : wires.some(leadsOn)
   }
   return visit(start, 0)
 }
 
-function listWriters(entry: Entry): Component[] {
-  return listUsers(entry).filter((users) => operationsOf(users).includes('writes'))
+function listWriters(graded: GradedDesign): Component[] {
+  return listUsers(graded).filter((users) => operationsOf(users).includes('writes'))
 }
 
-function holdsData({ entry, operation, allowed }: Walk, component: Component): boolean {
-  const writers = listWriters(entry)
+function holdsData({ graded, operation, allowed }: Walk, component: Component): boolean {
+  const writers = listWriters(graded)
   const isExempt = operation === 'writes' || allowed.includes('unwritten') || writers.length === 0
-  if (isExempt || component.kind !== 'store' || isExternal(entry, component)) return true
+  if (isExempt || component.kind !== 'store' || isExternal(graded, component)) return true
   const writes: Walk = {
-    entry,
+    graded,
     operation: 'writes',
     allowed: [...allowed, 'queued', 'buffered'],
     isPerKey: true,
@@ -118,8 +118,8 @@ function holdsData({ entry, operation, allowed }: Walk, component: Component): b
   return writers.some((users) => reaches(writes, users, [(each) => each === component]))
 }
 
-function isByKey({ entry }: Walk, wire: Wire): boolean {
-  return (wire.from.options.routing ?? routingDefaults(wire, entry.design).routing) === 'key'
+function isByKey({ graded }: Walk, wire: Wire): boolean {
+  return (wire.from.options.routing ?? routingDefaults(wire, graded.design).routing) === 'key'
 }
 
 function isFollowed(walk: Walk, wire: Wire): boolean {
@@ -134,7 +134,7 @@ function isFollowed(walk: Walk, wire: Wire): boolean {
     optional,
     partial: (role !== 'balanced' && share !== 1) || (operations !== 'all' && operations !== walk.operation),
     buffered: walk.operation === 'writes' && wire.from.options.writePolicy === 'back',
-    scattered: isSplit && !isByKey(walk, wire) && listWriters(walk.entry).length > 0,
+    scattered: isSplit && !isByKey(walk, wire) && listWriters(walk.graded).length > 0,
   }
   return Object.entries(obstacles).every(
     ([name, isThere]) => !isThere || walk.allowed.includes(name as Obstacle),

@@ -11,7 +11,7 @@ import { boxPlan } from '../plan.ts'
 import { idOf, queuesOf } from '../queue/ids.ts'
 import type { NodeView } from '../system.ts'
 import { callerOf, countGroups, countPathsTo, downstreamOf, poolOf } from './design.ts'
-import { type Entry, type Fact, termField } from './entries.ts'
+import { type Fact, type LedgerEntry, termField } from './entries.ts'
 
 type Of<Kind> = Extract<Fact, { kind: Kind }>
 
@@ -31,18 +31,18 @@ export interface Copy {
   readonly route: Route
   /** All copies of its write on its route, itself included. */
   readonly siblings: Copy[]
-  readonly accepted: Entry
+  readonly accepted: LedgerEntry
   /** The job or dirty cache entry that delivered it, and would deliver it again. */
   readonly source: Copy | null
   isPassedOn: boolean
-  destroyed: Entry | null
+  destroyed: LedgerEntry | null
 }
 
 export interface QueuedJob {
   readonly key: string
   readonly at: number
   readonly group: number
-  readonly accepted: Entry
+  readonly accepted: LedgerEntry
   readonly copies: readonly Copy[]
   isDestroyed: boolean
 }
@@ -107,7 +107,7 @@ export class Audit {
     this.stored = design.nodes.map(() => new Map())
   }
 
-  apply(entry: Entry): void {
+  apply(entry: LedgerEntry): void {
     const { fact } = entry
     if (fact.kind === 'acknowledged') this.writeOf(requestKey(fact)).acknowledged = entry
     else if (fact.kind === 'stored') this.store(entry, fact)
@@ -147,13 +147,13 @@ export class Audit {
     return newest
   }
 
-  private store(entry: Entry, fact: Of<'stored'>): void {
+  private store(entry: LedgerEntry, fact: Of<'stored'>): void {
     const copies = this.accept(entry, fact)
     if (copies.length > 0) listAt(this.stored[entry.node]!, fact.key).push({ fact, copies })
     this.countDuplicates(copies, fact)
   }
 
-  private skip(entry: Entry, fact: Delivery): void {
+  private skip(entry: LedgerEntry, fact: Delivery): void {
     const isStoredHere = (copy: Copy) => copy.accepted.node === entry.node && survives(copy)
     const isKnown = (source: Copy | null) => {
       const write = source?.write ?? this.writeOf(requestKey(fact))
@@ -163,7 +163,7 @@ export class Audit {
     if (!this.sourcesOf(entry, fact).every(isKnown)) this.destroy(this.accept(entry, fact), entry)
   }
 
-  private enqueue(entry: Entry, fact: Of<'enqueued'>): void {
+  private enqueue(entry: LedgerEntry, fact: Of<'enqueued'>): void {
     const node = this.design.nodes[entry.node]!
     const groups = countGroups(node)
     for (let i = 0; i < fact.count * groups; i++) {
@@ -176,7 +176,7 @@ export class Audit {
   }
 
   /** With no store or queue behind the worker, processing the job is its effect. */
-  private finishJob(entry: Entry, fact: Delivery): void {
+  private finishJob(entry: LedgerEntry, fact: Delivery): void {
     const job = this.jobs.get(jobKey(fact))!
     this.unprocessed.delete(job)
     for (const copy of job.copies) copy.isPassedOn = true
@@ -184,17 +184,17 @@ export class Audit {
       this.countDuplicates(this.accept(entry, fact), fact)
   }
 
-  private buffer(entry: Entry, fact: Of<'buffered'>): void {
+  private buffer(entry: LedgerEntry, fact: Of<'buffered'>): void {
     for (const copy of this.accept(entry, fact)) listAt(this.dirty, fact.key).push({ copy, isSent: false })
   }
 
   /** A flush sent before a crash may still arrive, but a new flush does not carry what the crash destroyed. */
-  private startFlush({ node }: Entry, key: number): void {
+  private startFlush({ node }: LedgerEntry, key: number): void {
     this.keepDirty(key, ({ copy }) => survives(copy))
     for (const each of this.dirty.get(key) ?? []) if (each.copy.accepted.node === node) each.isSent = true
   }
 
-  private confirmFlush({ node }: Entry, key: number): void {
+  private confirmFlush({ node }: LedgerEntry, key: number): void {
     this.keepDirty(key, ({ copy }) => copy.accepted.node !== node || !copy.isPassedOn)
   }
 
@@ -204,7 +204,7 @@ export class Audit {
     else this.dirty.delete(key)
   }
 
-  private survey(entry: Entry, { versions, jobs, isFailover }: Of<'surveyed'>): void {
+  private survey(entry: LedgerEntry, { versions, jobs, isFailover }: Of<'surveyed'>): void {
     const { shard } = boxPlan(this.design.nodes[entry.node]!)
     const isHeld = ({ fact: { key, version, job, epoch } }: Stored) =>
       version > 0
@@ -223,7 +223,7 @@ export class Audit {
       if (copy.accepted.node === entry.node) this.destroy([copy], entry)
   }
 
-  private destroy(copies: readonly Copy[], entry: Entry): void {
+  private destroy(copies: readonly Copy[], entry: LedgerEntry): void {
     for (const copy of copies) {
       this.destroyed.add(copy)
       copy.destroyed ??= entry
@@ -236,7 +236,7 @@ export class Audit {
   }
 
   /** One copy for each write that the delivery carries: a flush carries all writes to its key. */
-  private accept(entry: Entry, fact: Delivery, part = 0): readonly Copy[] {
+  private accept(entry: LedgerEntry, fact: Delivery, part = 0): readonly Copy[] {
     const { box } = boxPlan(this.design.nodes[entry.node]!)
     const hop = `${this.design.pool(callerOf(this.design.sender(fact.from).plan, box))}>${box}#${part}`
     return this.sourcesOf(entry, fact).map((source) => {
@@ -255,7 +255,7 @@ export class Audit {
     })
   }
 
-  private sourcesOf({ node }: Entry, fact: Delivery): readonly (Copy | null)[] {
+  private sourcesOf({ node }: LedgerEntry, fact: Delivery): readonly (Copy | null)[] {
     if (fact.job !== 0) return this.jobs.get(jobKey(fact))!.copies
     if (fact.n > 0) return [null]
     return (this.dirty.get(fact.size) ?? [])

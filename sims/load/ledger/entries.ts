@@ -23,7 +23,7 @@ export function termField(term: number): string {
   return `t${term}`
 }
 
-export interface Entry extends EventRef {
+export interface LedgerEntry extends EventRef {
   readonly node: number
   /** How many shared entries precede it. */
   readonly after: number
@@ -38,7 +38,7 @@ export interface Archive {
 
 export interface Partition {
   archive: Archive | null
-  recent: Entry[]
+  recent: LedgerEntry[]
   isActive: boolean
 }
 
@@ -48,7 +48,7 @@ export interface Entries {
   /** By request number. */
   readonly partitions: Partition[]
   /** Those that can concern any request: surveys, and the flushes of write-back caches. */
-  readonly shared: Entry[]
+  readonly shared: LedgerEntry[]
   /** Index of the latest survey among them; -1 for none. */
   lastSurvey: number
   /** Entries since idle partitions were last packed. */
@@ -117,7 +117,7 @@ function pack(partition: Partition): void {
   partition.recent = []
 }
 
-export function unpack({ texts }: Archive): Entry[] {
+export function unpack({ texts }: Archive): LedgerEntry[] {
   return texts.flatMap((text) => {
     const [shapes, rows] = JSON.parse(text) as [readonly Shape[], readonly Row[]]
     let [row, atUs] = [0, 0]

@@ -4,7 +4,7 @@
 import { type Incidents, noIncidents } from '../../../src/kit/index.ts'
 import type { NodeView } from '../system.ts'
 import { Audit, analyze, type Visible } from './audit.ts'
-import { type Archive, type Entries, type Entry, type Partition, unpack } from './entries.ts'
+import { type Archive, type Entries, type LedgerEntry, type Partition, unpack } from './entries.ts'
 import { classifyJobs, findLostWrites, type Losses } from './losses.ts'
 
 type Nodes = readonly NodeView[]
@@ -24,7 +24,7 @@ interface Summary {
   readonly audit: Audit
   readonly newest: readonly ReadonlyMap<number, Visible | null>[]
   readonly needed: number
-  readonly lastNeeded: Entry | undefined
+  readonly lastNeeded: LedgerEntry | undefined
 }
 
 const designs = new WeakMap<Entries, ReturnType<typeof analyze>>()
@@ -36,7 +36,7 @@ function catchUp(entries: Entries, { archive, recent }: Partition, nodes: Nodes)
   if (!designs.has(entries)) designs.set(entries, analyze(nodes))
   const known = progresses.get(recent)
   const progress = known ?? { audit: new Audit(designs.get(entries)!), own: 0, shared: 0, needed: 0 }
-  const apply = (entry: Entry) => {
+  const apply = (entry: LedgerEntry) => {
     applyShared(progress, entries, entry.after)
     progress.audit.apply(entry)
   }
