@@ -3,6 +3,7 @@ import { availableParallelism } from 'node:os'
 import { defineConfig } from 'vitest/config'
 import { OLDEST } from './dev/browsers.ts'
 import { assetManifest, englishOnly, pageChunks, workerChunks } from './dev/bundling.ts'
+import { hashGraderSources } from './dev/graderVersion.ts'
 import { LongFirst } from './tests/longFirst.ts'
 
 const target = Object.entries(OLDEST).map(([browser, version]) => `${browser}${version}`)
@@ -15,6 +16,7 @@ const JIT_FLAGS = process.version.startsWith('v20.')
 export default defineConfig({
   base: './',
   plugins: [englishOnly, assetManifest],
+  define: { 'import.meta.env.GRADER_VERSION': JSON.stringify(hashGraderSources()) },
   build: {
     target,
     outDir: 'dist/page',

@@ -11,6 +11,7 @@ export default defineConfig({
   mode: 'one-file',
   base: './',
   plugins: [...(page.plugins ?? []), inlineAssets()],
+  define: page.define!,
   resolve: { alias: [{ find: './newWorker.ts', replacement: resolve('src/app/inlineWorker.ts') }] },
   worker: { format: 'iife', plugins: () => page.plugins ?? [] },
   build: {
