@@ -90,6 +90,9 @@ test('grading is canceled by keyboard, hints come one at a time, and answers onl
   await expect(hints).toHaveCount(0)
   await button(page, /^Show hint 1/).press('Enter')
   await expect(hints).toHaveCount(1)
+  for (const name of [/^Show hint 2/, /^Show hint 3/, /^Show hint 4/, 'Hide hints'])
+    await button(page, name).press('Enter')
+  await expect(hints).toHaveCount(0)
   await expect(page.getByText(/semi-sync/i)).toHaveCount(0)
   await button(page, 'Answers and interview guide').press('Enter')
   await page.getByText('Model answers').press('Enter')
@@ -100,6 +103,48 @@ test('grading is canceled by keyboard, hints come one at a time, and answers onl
   await expect.poll(() => designOf(page)).toContain('semi-sync')
   await press(page, 'Control+z')
   await expectRunning(page, start)
+})
+
+test('a reload keeps the hints and the scorecard, which a candidate does not see', async ({ page }) => {
+  test.slow()
+  const reload = () => page.reload().then(() => ready(page))
+  await openLab(page, lineLink(CHALLENGE, 'users -> api'))
+  await component(page, 'api').click()
+  await button(page, 'Add: Database').click()
+  await button(page, 'Close').click()
+  await button(page, /^Show hint 1/).click()
+  await button(page, 'Grade').click()
+  await expect(scorecard(page)).toBeVisible(GRADING)
+  const [graded, cards] = [await designOf(page), await scorecard(page).textContent()]
+
+  await reload()
+  await expect(scorecard(page)).toHaveText(cards!)
+  await expect(status(page)).not.toContainText('Out of date')
+  await expect(page.getByRole('list', { name: 'Hints' }).getByRole('listitem')).toHaveCount(1)
+  await button(page, 'Watch it: Primary crash').click()
+  await expect(page.getByRole('region', { name: 'What the drill measured' })).toContainText('lost write')
+  await button(page, 'Back to the design').click()
+  await expectRunning(page, graded)
+
+  // Another design, and the same text in a grammar that reads it differently.
+  for (const link of [lineLink(CHALLENGE, graded).replace(/&?grammar=2/, ''), stockLink(CHALLENGE)]) {
+    await openLab(page, link)
+    await expect(status(page)).toContainText('Out of date')
+    await reload()
+    await expect(status(page)).toContainText('Out of date')
+  }
+  await button(page, 'Restore the graded design').click()
+  await expectRunning(page, graded)
+  await expect(status(page)).not.toContainText('Out of date')
+
+  await button(page, 'Answers and interview guide').click()
+  const link = field(page, 'For a candidate: your canvas and the requirements')
+  await expect(link).toHaveValue(/#/)
+  await page.goto(await link.inputValue())
+  await expect(button(page, 'Hand in')).toBeVisible()
+  await reload()
+  await expect(button(page, 'Hand in')).toBeVisible()
+  expect(await page.locator('body').textContent()).not.toMatch(/requirements met|Watch it|hint|At peak/i)
 })
 
 test('an edit is priced once', async ({ page }) => {

@@ -1,6 +1,6 @@
-// The page's side of a challenge, over a real lab: grading that is overtaken, and the session of a watched drill.
+// The page's side of a challenge, over a real lab: grading that is overtaken, storage, and the session of a watched drill.
 
-import { expect, test, vi } from 'vitest'
+import { afterEach, expect, test, vi } from 'vitest'
 import { sim } from '../../sims/load/sim.ts'
 import { lineLink } from '../../src/document/links/stockLink.ts'
 import { registryWith } from '../../src/document/registry.ts'
@@ -14,19 +14,80 @@ import { isChallenge, isDesigning } from '../../src/ui/state/view.ts'
 const CHALLENGE = 'load/url-shortener'
 /** It fails without a run, because nothing stores the links. */
 const NO_DATABASE = 'users -> api'
+const DESIGN = { text: NO_DATABASE, grammar: 2 } as const
 
 const createPool = () => ({ runners: [createLocalRunner(registryWith([sim]))], end: vi.fn() })
 
 test('a canceled grading reports nothing, and every pool is ended', async () => {
   const attempt = new Attempt(CHALLENGE)
   const [first, second] = [createPool(), createPool()]
-  const canceled = attempt.grade(NO_DATABASE, first)
+  const canceled = attempt.grade(DESIGN, first)
   attempt.cancel()
   await canceled
   expect(attempt.store.get()).toMatchObject({ progress: null, result: null, error: null })
-  await attempt.grade(NO_DATABASE, second)
+  await attempt.grade(DESIGN, second)
   expect(attempt.store.get()).toMatchObject({ progress: null, result: { card: { passed: false } } })
   for (const { end } of [first, second]) expect(end).toHaveBeenCalledOnce()
+})
+
+afterEach(() => void vi.unstubAllGlobals().unstubAllEnvs())
+
+const reload = (challenge = CHALLENGE) => new Attempt(challenge).store.get()
+
+async function saveAttempt() {
+  const items = new Map<string, string>()
+  vi.stubGlobal('localStorage', {
+    getItem: (key: string) => items.get(key) ?? null,
+    setItem: items.set.bind(items),
+    removeItem: items.delete.bind(items),
+  })
+  const [attempt, otherTab] = [new Attempt(CHALLENGE), new Attempt(CHALLENGE)]
+  await attempt.grade(DESIGN, createPool())
+  otherTab.showHints(2)
+  return { attempt, items }
+}
+
+test('a reload keeps the hints and the scorecard of each challenge, until it is closed', async () => {
+  const { attempt } = await saveAttempt()
+  expect(reload()).toEqual({ ...attempt.store.get(), hintsShown: 2 })
+  expect(reload('load/chat')).toMatchObject({ hintsShown: 0, result: null })
+  attempt.setResult(null)
+  expect(reload()).toMatchObject({ hintsShown: 2, result: null })
+})
+
+test('another version of the grader keeps the hints and discards the scorecard', async () => {
+  expect(import.meta.env.GRADER_VERSION).toMatch(/^\w{12}$/)
+  await saveAttempt()
+  vi.stubEnv('GRADER_VERSION', 'next')
+  expect(reload()).toMatchObject({ hintsShown: 2, result: null })
+})
+
+test('damaged or misplaced data is ignored', async () => {
+  const { items } = await saveAttempt()
+  const [key, saved] = [...items].find(([key]) => key.includes('scorecard'))!
+  items.set(key.replace(CHALLENGE, 'load/chat'), saved)
+  expect(reload('load/chat').result).toBeNull()
+  const edits = [saved.slice(0, -9), saved.replace('failed', 'passed'), saved.replace(NO_DATABASE, 'users')]
+  for (const text of [...edits, 'null', '{}', '-1', '1.5']) {
+    for (const key of items.keys()) items.set(key, text)
+    expect(reload()).toMatchObject({ hintsShown: 0, result: null })
+  }
+})
+
+test.each([
+  ['full', ['setItem']],
+  ['blocked', ['getItem', 'setItem', 'removeItem']],
+] as const)('grading works with %s storage, and no older scorecard comes back', async (_, methods) => {
+  await saveAttempt()
+  for (const method of methods)
+    localStorage[method] = () => {
+      throw new Error('refused')
+    }
+  const attempt = new Attempt(CHALLENGE)
+  attempt.showHints(3)
+  await attempt.grade({ ...DESIGN, text: 'users -> web' }, createPool())
+  expect(attempt.store.get()).toMatchObject({ hintsShown: 3, result: { text: 'users -> web' }, error: null })
+  expect(reload().result).toBeNull()
 })
 
 test('a run that is opened apart leaves no trace in the history of the design', async () => {

@@ -46,8 +46,8 @@ export function ChallengePanel({ brief }: Props) {
 }
 
 function Hints({ brief: { id, hints } }: Props) {
-  const { store } = getAttempt(id)
-  const { hintsShown } = useStore(store)
+  const attempt = getAttempt(id)
+  const { hintsShown } = useStore(attempt.store)
   const hasMore = hintsShown < hints.length
   return (
     <>
@@ -59,11 +59,10 @@ function Hints({ brief: { id, hints } }: Props) {
       <button
         type="button"
         className="btn framed"
-        aria-disabled={!hasMore}
-        onClick={() => hasMore && store.set({ hintsShown: hintsShown + 1 })}
+        onClick={() => attempt.showHints(hasMore ? hintsShown + 1 : 0)}
       >
         <Lightbulb size={16} aria-hidden />
-        {hasMore ? `Show hint ${hintsShown + 1} of ${hints.length}` : 'No more hints'}
+        {hasMore ? `Show hint ${hintsShown + 1} of ${hints.length}` : 'Hide hints'}
       </button>
     </>
   )

@@ -51,7 +51,8 @@ function GradeButton({ attempt }: { readonly attempt: Attempt }) {
     // The grader's workers need the cores.
     workspace.player.pause()
     // Pressing the button may have applied an edit, by leaving its field.
-    await attempt.grade(editor.store.get().text, startSearchPool(workspace))
+    const design = { text: editor.store.get().text, grammar: workspace.lab.getState().line!.grammar }
+    await attempt.grade(design, startSearchPool(workspace))
   }
   return (
     <button

@@ -1,30 +1,48 @@
 // Under the canvas: the progress and summary of grading, and one card per requirement, failures first.
 
-import { Play, X } from 'lucide-react'
+import { History, Play, X } from 'lucide-react'
 import { useState } from 'react'
 import type { GradedRequirement } from '../../../lab/grade/types.ts'
 import { useStore } from '../../base/store.ts'
 import { useWorkspace } from '../../state/workspace.ts'
+import { useEditor } from '../design/useEditor.ts'
 import { ResultMark } from '../panels/Result.tsx'
 import type { Attempt } from './attempt.ts'
-import { useSubmission } from './useChallenge.ts'
+import { useIsStale, useSubmission } from './useChallenge.ts'
 import { watchDrill } from './watch.ts'
+
+const RESTORE = 'Restore the graded design'
 
 /** It stays in the page while it is empty, so that screen readers announce its changes. */
 export function GradeStatus({ attempt }: { readonly attempt: Attempt }) {
   const { progress, result, error } = useStore(attempt.store)
-  const isStale = useSubmission() !== result?.text
+  const editor = useEditor()
+  const text = useSubmission()
+  const isStale = useIsStale(result)
+  // Each button disappears when it is pressed.
+  const focusGrade = () => document.querySelector<HTMLElement>('.challenge-submit')?.focus()
   const close = () => {
-    attempt.store.set({ result: null, error: null })
-    document.querySelector<HTMLElement>('.challenge-submit')?.focus()
+    attempt.setResult(null)
+    focusGrade()
   }
   return (
     <div className="grade-status">
       <p role="status">
         <b>{progress ? 'Grading…' : error ? 'This design cannot be graded.' : result?.card.summary}</b>{' '}
         {error}
-        {result && !progress && isStale && 'Out of date: the design has changed.'}
+        {!progress && isStale && 'Out of date: the design has changed.'}
       </p>
+      {result && !progress && text !== result.text && (
+        <button
+          type="button"
+          className="btn ic"
+          aria-label={RESTORE}
+          title={RESTORE}
+          onClick={() => editor.write(result.text, RESTORE).then(focusGrade)}
+        >
+          <History size={18} aria-hidden />
+        </button>
+      )}
       {progress ? (
         <label>
           <progress value={progress.share} /> {progress.text}
@@ -48,7 +66,7 @@ export function GradeStatus({ attempt }: { readonly attempt: Attempt }) {
 
 export function Scorecard({ attempt }: { readonly attempt: Attempt }) {
   const { progress, result } = useStore(attempt.store)
-  const isStale = useSubmission() !== result?.text || progress !== null
+  const isStale = useIsStale(result) || progress !== null
   if (result === null) return null
   const { requirements, overrides } = result.card
   const failed = requirements.filter(({ status }) => status === 'failed')

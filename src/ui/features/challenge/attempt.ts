@@ -1,42 +1,59 @@
 // One person's work on a challenge: hints, grading and the last scorecard. It outlives the Design page, so that it is
-// still there after a visit to a drill or the sandbox.
+// still there after a visit to a drill or the sandbox. The hints and the scorecard also survive a reload.
 
 import { useSyncExternalStore } from 'react'
 import { askGrade } from '../../../lab/grade/askGrade.ts'
-import type { GradeProgress, Scorecard } from '../../../lab/grade/types.ts'
-import { createStore } from '../../base/store.ts'
+import type { Grade } from '../../../lab/grade/savedGrade.ts'
+import type { GradeProgress } from '../../../lab/grade/types.ts'
+import { createStore, type Store } from '../../base/store.ts'
 import type { SearchPool } from '../../state/searchPool.ts'
+import { loadGrade, loadHintCount, saveGrade, saveHintCount } from './storage.ts'
 
 interface AttemptState {
   readonly hintsShown: number
   /** Null unless a design is being graded. */
   readonly progress: GradeProgress | null
-  /** `text` is the design as it was submitted. */
-  readonly result: { readonly text: string; readonly card: Scorecard } | null
+  readonly result: Grade | null
   readonly error: string | null
 }
 
 export class Attempt {
-  readonly store = createStore<AttemptState>({ hintsShown: 0, progress: null, result: null, error: null })
+  readonly store: Store<AttemptState>
   private readonly challenge: string
   private pool: SearchPool | null = null
 
   constructor(challenge: string) {
     this.challenge = challenge
+    this.store = createStore<AttemptState>({
+      hintsShown: loadHintCount(challenge),
+      progress: null,
+      result: loadGrade(challenge),
+      error: null,
+    })
+  }
+
+  showHints(hintsShown: number): void {
+    this.store.set({ hintsShown })
+    saveHintCount(this.challenge, hintsShown)
+  }
+
+  setResult(result: Grade | null, error: string | null = null): void {
+    this.store.set({ result, error })
+    saveGrade(this.challenge, result)
   }
 
   /** Ends the pool when it is done. */
-  async grade(text: string, pool: SearchPool): Promise<void> {
+  async grade(design: Omit<Grade, 'card'>, pool: SearchPool): Promise<void> {
     this.cancel()
     this.pool = pool
     const update = (change: Partial<AttemptState>) => this.pool === pool && this.store.set(change)
     update({ progress: { share: 0, text: 'Starting' }, error: null })
     try {
-      const request = { challenge: this.challenge, line: text }
+      const request = { challenge: this.challenge, line: design.text }
       const card = await askGrade(pool.runners, request, { onProgress: (progress) => update({ progress }) })
-      update({ result: card && { text, card } })
+      if (this.pool === pool) this.setResult(card && { ...design, card })
     } catch (error) {
-      update({ error: error instanceof Error ? error.message : String(error), result: null })
+      if (this.pool === pool) this.setResult(null, error instanceof Error ? error.message : String(error))
     }
     if (this.pool === pool) this.cancel()
   }

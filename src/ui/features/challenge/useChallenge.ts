@@ -3,6 +3,7 @@
 import { useEffect, useState } from 'react'
 import type { ChallengeBrief } from '../../../kit/challenge/brief.ts'
 import type { PricedDesign } from '../../../kit/challenge/score.ts'
+import type { Grade } from '../../../lab/grade/savedGrade.ts'
 import type { Lab } from '../../../lab/lab.ts'
 import { isChallenge } from '../../state/view.ts'
 import { useLabPart, useViewPart, useWorkspace } from '../../state/workspace.ts'
@@ -22,6 +23,13 @@ export function useChallenge(): ChallengeBrief | null {
 export function useSubmission(): string | null {
   const hasDraft = useViewPart((view) => view.draft !== null)
   return useLabPart(({ line }) => (hasDraft ? null : (line?.text ?? null)))
+}
+
+/** Whether the design on the canvas is not the graded one. An older grammar can read the same text differently. */
+export function useIsStale(grade: Grade | null): boolean {
+  const text = useSubmission()
+  const grammar = useLabPart(({ line }) => line?.grammar ?? 0)
+  return grade !== null && (text !== grade.text || grammar < grade.grammar)
 }
 
 const lastPrices = new WeakMap<Lab, { readonly key: string; readonly price: Promise<PricedDesign | null> }>()
