@@ -63,7 +63,8 @@ export const FLOWS: readonly Prompt[] = [
   {
     id: 'orders',
     title: 'Design orders and inventory',
-    blurb: 'Never charge for an out-of-stock item, and keep the shop open when the payment provider hangs.',
+    blurb:
+      'Never charge for an out-of-stock item, and keep showing products when the payment provider hangs.',
     line: 'users (60 req/s, 50% writes, 1000 keys) -> shop (8 workers, 5ms, 20 threads) -> stock:store\nshop -[parallel, writes only]-> payment:store (32 workers, 60ms)',
     lineInGrammar1: 'users(30/s) -> shop(8 workers, 10ms) -> stock:store(4 workers, 10ms)',
     asks: [
@@ -159,7 +160,7 @@ export const FLOWS: readonly Prompt[] = [
   {
     id: 'singleton-job',
     title: 'Design a job that runs on one server',
-    blurb: 'Only one server may run the job, even if a server that seemed dead comes back.',
+    blurb: 'One server runs the job, and one that only seemed dead must not overwrite newer results.',
     line: 'clock:users (2.5 req/s, evenly spaced, 100% writes, 1 keys) -[timeout 30s]-> runner (1 worker, 200ms, constant service time) -> db',
     lineInGrammar1: 'clock:users(2/s, evenly) -> runner:service(1 worker, 100ms) -> db(4 workers, 10ms)',
     asks: [

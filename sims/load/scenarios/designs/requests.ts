@@ -62,7 +62,7 @@ export const REQUESTS: readonly Prompt[] = [
   {
     id: 'chat',
     title: 'Design a chat service',
-    blurb: 'Messages stay ordered within a conversation, and senders never wait for offline recipients.',
+    blurb: 'Every message is stored and delivered promptly, even at peak load or after a crash.',
     line: 'users (50 req/s, 100% writes, 2000 keys) -> gateway (5ms) -> db\ngateway -> kafka (2 partitions) -> deliver (5ms) -> push (32 workers, 20ms)',
     lineInGrammar1:
       'users(60/s, 200 keys, 100% writes) -> gateway:service(4 workers, 2ms) -> talks:store(4 workers, 10ms)',
@@ -80,7 +80,7 @@ export const REQUESTS: readonly Prompt[] = [
   {
     id: 'photos',
     title: 'Design photo sharing',
-    blurb: 'Metadata and blob storage must stay consistent, and thumbnails are slow to generate.',
+    blurb: 'Images and metadata are stored separately, thumbnails are slow, and one photo goes viral.',
     line: 'uploaders:users (15 req/s, 100% writes, 1000 keys) -> api -> blobs:store (12 workers, 50ms)\napi -> db\napi -> queue -> thumbnailer (2 workers, 300ms)\nviewers:users (100 req/s, 0% writes, 100 keys) -> blobs',
     lineInGrammar1: 'users(30/s) -> api(8 workers, 10ms) -> meta:store(4 workers, 10ms)',
     asks: [
