@@ -13,7 +13,7 @@ function queryShards(servers: number, call: string): string {
 }
 
 export const challenge: Challenge = {
-  task: 'Suggest completions for every keystroke from an index with four shards. Stay fast when any one server is slow or down. You may return partial results then, but not as a rule.',
+  task: 'Suggest completions for every keystroke from an index with four shards. Stay fast when one server of a shard or service is slow or down. You may return partial results then, but not as a rule.',
   workload: USERS,
   slice: 1000,
   servers: { service: '8 workers, 1ms' },
@@ -60,7 +60,7 @@ export const challenge: Challenge = {
     {
       id: 'crash',
       title: 'Server crash',
-      goal: 'Survive the loss of any one server',
+      goal: 'Survive the loss of a shard or service server',
       drill: {
         text: 'The busiest server of a shard or service crashes and stays down.',
         warmupS: 0.5,
@@ -81,6 +81,7 @@ export const challenge: Challenge = {
     'A hedged request goes to a second replica after a delay. Hedges are paid from the retry budget, which is 10% by default.',
   ],
   notSimulated: [
+    'Loss of a cache server, or a slow one',
     'Ranking, and building the index',
     'Caching a partial result: a cache hit always counts as complete',
   ],

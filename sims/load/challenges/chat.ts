@@ -1,4 +1,4 @@
-// The chat service: ordered delivery through a partitioned log, and a history that loses nothing.
+// The chat service: prompt delivery through a partitioned log, and a history that loses nothing.
 
 import type { Challenge } from '../grade/challenge.ts'
 
@@ -10,13 +10,13 @@ const storeFirst = (log: string) =>
   `${USERS} -> lb -> gateway x2 (5ms) -> ${HISTORY}\ngateway -> kafka (${log}) -> deliver x2 (5ms) -> ${PUSH}`
 
 export const challenge: Challenge = {
-  task: 'Store every message and push it to its recipients, in order within each conversation. A key is a conversation. Senders must never wait for recipients.',
+  task: 'Store every message and push it to its recipients through an event log. A key is a conversation. Deliver promptly at peak load, resume after a server crash, and never lose a message.',
   workload: USERS,
   slice: 1000,
   servers: { service: '4 workers, 5ms' },
   givens: [{ declaration: PUSH, text: 'delivers a message to the recipients’ devices', isExternal: true }],
   job: {
-    text: 'Every message is stored in a database, and reaches push through an event log, which keeps each conversation in order.',
+    text: 'A service stores every message in a database, and a consumer of an event log hands it to push.',
     anyOf: [
       [
         { through: ['service', 'database'], mayQueue: true },
@@ -39,7 +39,7 @@ export const challenge: Challenge = {
     {
       id: 'server',
       title: 'Server crash',
-      goal: 'Resume delivery after the loss of a server',
+      goal: 'Resume delivery after the loss of a service server',
       drill: {
         text: 'The busiest server of a service crashes and stays down.',
         warmupS: 1,
@@ -74,9 +74,10 @@ export const challenge: Challenge = {
     'The history needs replication that waits for a second copy.',
   ],
   notSimulated: [
+    'Delivery order and duplicates: the design needs an event log, but neither is measured',
+    'Slow or offline recipients, and failures of push',
     'WebSocket connections and presence',
     'Reading the history',
-    'Checking the order of delivery, for which the log is required instead',
     'Group fan-out and read receipts',
   ],
   answers: [

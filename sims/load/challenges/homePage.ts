@@ -12,7 +12,7 @@ const design = (call: string) =>
   `${USERS} -> page:service (${PAGE}) -> ${CORE}\npage -[parallel, ${call}]-> ${RECS}`
 
 export const challenge: Challenge = {
-  task: 'Render a personalized home page from core content and recommendations. Show recommendations whenever their service is healthy, and stay up and fast when it is not.',
+  task: 'Render a personalized home page from core content and recommendations. Show recommendations while their service is healthy, stay up and fast when it hangs, and bring them back within seconds after an outage.',
   workload: USERS,
   servers: { service: PAGE },
   givens: [
@@ -79,7 +79,7 @@ export const challenge: Challenge = {
     'Shorten the wait with a timeout above the usual p99 of recs, or skip the call with a circuit breaker.',
     'An open breaker keeps rejecting calls until it becomes half-open. The default is 10 s.',
   ],
-  notSimulated: ['Fallback content, such as bestsellers', 'Failures of core or of the page servers'],
+  notSimulated: ['Fallback content, such as bestsellers', 'Loss of core or of your own service'],
   answers: [
     {
       title: 'A short timeout',

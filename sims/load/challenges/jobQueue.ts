@@ -11,7 +11,7 @@ const QUEUE = 'visibility timeout 2s, dead-letter after 3 attempts'
 const DB = 'db (idempotency keys)'
 
 export const challenge: Challenge = {
-  task: 'Accept jobs quickly and run them in the background. Every valid job must finish soon and store its result exactly once, through bursts, crashes and lost responses.',
+  task: 'Accept jobs quickly and run them in the background. Every valid job must finish soon after a burst or a worker crash, and store its result exactly once when the database’s responses are lost. Give up on a job that always fails.',
   workload: USERS,
   givens: [
     { declaration: `worker:service (${WORKER})`, text: 'Runs the jobs, 20 per second on each server' },
@@ -100,7 +100,7 @@ export const challenge: Challenge = {
   notSimulated: [
     'Priorities and scheduled jobs',
     'Side effects outside the database',
-    'Loss of the database',
+    'Loss of the database, or of a service in front of the queue',
   ],
   answers: [
     {

@@ -12,13 +12,13 @@ const throughLog = (options: string) =>
   `${INGEST} -> kafka (${options}) -> ${WRITER} -> ${SERIES}\nkafka -> ${ALERTS}`
 
 export const challenge: Challenge = {
-  task: 'Collect samples from a fleet of hosts, store them, and check each one against the alert rules. Hosts must never wait, least of all during an incident, when traffic peaks and parts of the platform fail.',
+  task: 'Collect samples from a fleet of hosts, store them, and check each one against the alert rules. Hosts must not wait when traffic peaks or the database is down, and processing must resume soon after a consumer crashes.',
   workload: HOSTS,
   slice: 100,
   servers: { service: '4 workers, 2ms', store: '4 workers, 20ms' },
   givens: [{ declaration: 'alerts:service (4 workers, 2ms)', text: 'Evaluates the alert rules' }],
   job: {
-    text: 'Every sample is stored in a database, and every sample reaches alerts.',
+    text: 'A service stores every sample in a database, and every sample reaches alerts.',
     anyOf: [
       [
         { through: ['service', 'database'], mayQueue: true },
@@ -57,7 +57,7 @@ export const challenge: Challenge = {
     {
       id: 'storage',
       title: 'Storage outage',
-      goal: 'Keep accepting samples while the database is down for 2 s, and catch up',
+      goal: 'Keep accepting samples quickly while the database is down for 2 s, and catch up',
       drill: {
         text: 'Every server of a database crashes, and restarts 2 s later.',
         warmupS: 0.5,
@@ -68,12 +68,13 @@ export const challenge: Challenge = {
         { metric: 'errorRate', max: 0.01 },
         { metric: 'lostWrites', max: 0 },
         { metric: 'jobDelayS', max: 2, afterS: 8 },
+        { metric: 'p99Ms', max: 50 },
       ],
     },
     {
       id: 'consumer',
       title: 'Consumer crash',
-      goal: 'Keep dashboards and alerts current when a consumer crashes',
+      goal: 'Resume storing and alerting when a consumer crashes',
       drill: {
         text: 'The busiest server of a consumer crashes and stays down.',
         warmupS: 0.5,
@@ -95,6 +96,7 @@ export const challenge: Challenge = {
   ],
   notSimulated: [
     'Dashboard queries, downsampling and retention',
+    'Loss of a service server that is not a consumer',
     'Batching: each request is one sample',
     'Duplicates: storing a sample twice is taken to be harmless',
   ],

@@ -29,7 +29,7 @@ export const challenge: Challenge = {
     },
   ],
   job: {
-    text: 'A service stores every post in posts. Feeds come from merger, which reads posts, or from timelines, which a queue fills.',
+    text: 'A service stores every post in posts. Feeds come from merger, which reads posts, or from a service that reads timelines, which a queue fills.',
     anyOf: [
       [STORES_POST, { users: 'readers', through: [{ name: 'merger' }, { name: 'posts' }] }],
       [
@@ -73,7 +73,7 @@ export const challenge: Challenge = {
     {
       id: 'server',
       title: 'Server crash',
-      goal: 'Keep serving feeds when a server is lost',
+      goal: 'Keep serving feeds when a service server is lost',
       drill: SERVER_CRASH,
       limits: [
         { metric: 'errorRate', users: 'readers', max: 0.01, afterS: 4.5 },
@@ -91,6 +91,7 @@ export const challenge: Challenge = {
     'The follower graph: the jobs of a post all write one key, and a merge is one slow request',
     'The hybrid, which merges only celebrities’ posts on read',
     'Ranking and pagination',
+    'Loss of a database or cache server, and whether posting survives a crash',
   ],
   answers: [
     {

@@ -58,7 +58,7 @@ export const challenge: Challenge = {
     {
       id: 'server',
       title: 'Server crash',
-      goal: 'Send each email once when a server is lost',
+      goal: 'Send each email once when a service server is lost',
       drill: {
         text: 'The busiest server of a service crashes, while a fifth of the provider’s responses are lost for 1 s.',
         seconds: 13,
@@ -81,7 +81,11 @@ export const challenge: Challenge = {
     'A job that fails comes back after the visibility timeout. How long is that by default?',
     'A sender that gets no response cannot tell whether the email went out. Idempotency keys make it safe to send again.',
   ],
-  notSimulated: ['Templates, user preferences and opt-outs', 'SMS and push channels', 'Priorities'],
+  notSimulated: [
+    'Templates, user preferences and opt-outs',
+    'SMS and push channels',
+    'Priorities, and the order of emails',
+  ],
   answers: [
     {
       title: 'Job queue',

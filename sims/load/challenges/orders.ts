@@ -10,7 +10,7 @@ const STOCK = 'stock:store (primary + 2 replicas, semi-sync)'
 const PAYMENT = `payment:store (${PROVIDER}, idempotency keys)`
 
 export const challenge: Challenge = {
-  task: 'Show products (reads) and take orders (writes). An order reserves stock and charges the customer through an external provider. Never charge without a reservation, never lose one, and keep the shop open when the provider hangs.',
+  task: 'Show products (reads) and take orders (writes). An order reserves stock and charges the customer through an external provider. Never charge twice or without a reservation, never lose a reservation, and keep showing products when the provider hangs.',
   workload: USERS,
   servers: { service: SERVICE },
   givens: [
@@ -76,7 +76,7 @@ export const challenge: Challenge = {
     {
       id: 'primary',
       title: 'Primary crash',
-      goal: 'Keep every reservation, so that no item is sold twice',
+      goal: 'Keep every reservation when a database server is lost',
       drill: {
         text: 'The database primary is destroyed, with its disk, just after an order is confirmed.',
         warmupS: 1,
@@ -97,9 +97,9 @@ export const challenge: Challenge = {
     'After a timeout you cannot tell whether the customer was charged. Retry with an idempotency key.',
   ],
   notSimulated: [
-    'Stock levels: a database error stands for a sold-out item',
+    'Stock levels and overselling: a database error stands for a sold-out item',
     'Compensation: releasing a reservation after a failed payment, and refunds',
-    'A crash between the reservation and the charge, which needs a transactional outbox',
+    'Loss of a service server: a crash between the reservation and the charge needs a transactional outbox',
   ],
   answers: [
     {

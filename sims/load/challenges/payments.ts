@@ -10,7 +10,7 @@ const design = (client: string, ledger: string) =>
   `${USERS} -[${client}]-> lb -[timeout 350ms]-> api x2 -[timeout 300ms]-> ledger (${ledger})`
 
 export const challenge: Challenge = {
-  task: 'Record payments in a ledger. Each must be recorded exactly once and confirmed to the customer, even when responses are lost or any one server fails.',
+  task: 'Record payments in a ledger. Never record one twice or lose a confirmed one. Keep confirming them when a service’s responses are lost, and recover within seconds when a service or database server fails.',
   workload: USERS,
   job: {
     text: 'A service records every payment in a database before it answers.',
@@ -69,6 +69,7 @@ export const challenge: Challenge = {
     'Card networks, refunds and reconciliation',
     'Balances and transactions across accounts',
     'Expiry of idempotency keys',
+    'Lost responses from a database or a load balancer',
   ],
   answers: [
     {

@@ -12,7 +12,7 @@ const uploads = (thumbnails: string) =>
 const QUEUED = uploads('queue -> thumbnailer x3')
 
 export const challenge: Challenge = {
-  task: 'Store each upload’s image and metadata, and generate its thumbnails. Uploads must be quick, and a photo that goes viral must not overload the blob store.',
+  task: 'Store each upload’s image and metadata, and generate its thumbnails. Uploads must be quick, their metadata must survive a database crash, and a photo that goes viral must not overload the blob store.',
   workload: `${UPLOADERS}\n${VIEWERS}`,
   slice: 100,
   givens: [
@@ -23,7 +23,7 @@ export const challenge: Challenge = {
     },
   ],
   job: {
-    text: 'An upload is in blobs and in a database before it is acknowledged, and reaches thumbnailer. Views come from blobs.',
+    text: 'An upload is in blobs and in a database before it is acknowledged, and reaches thumbnailer. Views come from blobs, or from a cache in front of it.',
     anyOf: [
       [
         { users: 'uploaders', through: ['service', { name: 'blobs' }] },
@@ -48,11 +48,11 @@ export const challenge: Challenge = {
     {
       id: 'viral',
       title: 'Viral photo',
-      goal: 'Serve four times the usual views',
+      goal: 'Serve four times the usual views, all of one photo',
       drill: {
-        text: 'Views rise fourfold for 3 s.',
+        text: 'Views rise fourfold for 3 s, and all ask for one photo.',
         seconds: 3,
-        faults: [{ kind: 'traffic', factor: 4, users: 'viewers' }],
+        faults: [{ kind: 'traffic', factor: 4, users: 'viewers', isOneKey: true }],
       },
       limits: [
         { metric: 'p99Ms', users: 'viewers', max: 250 },
@@ -84,7 +84,8 @@ export const challenge: Challenge = {
   notSimulated: [
     'File sizes and bandwidth',
     'Direct uploads with presigned URLs',
-    'Cleaning up orphaned blobs',
+    'Consistency between images and metadata, such as orphaned blobs',
+    'Loss of a service or cache server',
   ],
   answers: [
     {

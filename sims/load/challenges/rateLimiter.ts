@@ -11,7 +11,7 @@ const withCounter = (call: string) =>
   behindLb(`limiter x2 (rate limit 20/s, per user) -> api x2\nlimiter -[${call}]-> redis`)
 
 export const challenge: Challenge = {
-  task: 'Hold every client to a quota of 20 req/s, however many servers it reaches. Clients within their quota must notice neither an abuser nor a failure of the limiter.',
+  task: 'Hold every client to a quota of 20 req/s, however many servers it reaches. Clients within their quota must not notice an abuser or an outage of a shared counter, and must be served again within seconds when a limiter crashes.',
   workload: `${USERS}\n${SCRAPER}`,
   sharesEntry: true,
   job: { text: 'A service handles every admitted request.', anyOf: [[{ through: ['service'] }]] },
@@ -66,6 +66,8 @@ export const challenge: Challenge = {
     'If the counter is down, should requests fail? Make that call optional, with a short timeout.',
   ],
   notSimulated: [
+    'Abuse while a shared counter is down',
+    'Loss of a service server that enforces no limit',
     'Identifying clients',
     'Different quotas per plan or endpoint',
     'Clients that honor Retry-After',

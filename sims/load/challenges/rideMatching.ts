@@ -9,7 +9,7 @@ const NODE = '2 workers, 10ms'
 const DISPATCH = `${DRIVERS} -> dispatch (${SERVICE})\n${RIDERS} -> dispatch`
 
 export const challenge: Challenge = {
-  task: 'In one city, drivers report their locations (writes), and riders look up the drivers in their map cell (reads). Each key is one cell. Survive a crowd in a single cell. A location may be a little stale, and a crash may lose it, because the next report replaces it.',
+  task: 'In one city, drivers report their locations (writes), and riders look up the drivers in their map cell (reads). Each key is one cell. Survive a crowd in a single cell and a database crash. A location may be a little stale, and a crash may lose it, because the next report replaces it.',
   workload: `${DRIVERS}\n${RIDERS}`,
   servers: { service: SERVICE, store: NODE },
   job: {
@@ -73,7 +73,7 @@ export const challenge: Challenge = {
   notSimulated: [
     'Geospatial indexes, neighboring cells and splitting a hot cell',
     'Assigning a driver to exactly one rider',
-    'Loss of a service server',
+    'Loss of a service or cache server',
   ],
   answers: [
     {

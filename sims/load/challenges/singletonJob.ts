@@ -11,7 +11,7 @@ const elected = (options: string) => `${CLOCK} -> runner x2 (${RUNNER}, leader e
 const WARMUP_S = 2.5
 
 export const challenge: Challenge = {
-  task: 'A clock triggers a job every 400 ms, and each run overwrites the previous result. Only one server may run the job at a time. Another must take over when it fails, and a server that only seemed dead must not overwrite newer results.',
+  task: 'A clock triggers a job every 400 ms, and each run overwrites the previous result. One server must do all the runs. A standby must take over when it fails, though triggers may be missed meanwhile. A server that only seemed dead must not overwrite newer results.',
   workload: CLOCK,
   givens: [{ declaration: `runner:service (${RUNNER})`, text: 'Runs the job' }],
   job: {
@@ -65,7 +65,11 @@ export const challenge: Challenge = {
     'With leader election, the runner that holds a lease in a database is active. A standby waits until that lease expires.',
     'A runner can check its lease, and then pause or have its write delayed. Only the database can reject that write.',
   ],
-  notSimulated: ['Side effects outside the database', 'Loss of the database or of the lease store'],
+  notSimulated: [
+    'Overlapping runs during a takeover: only their writes are checked',
+    'Side effects outside the database',
+    'Loss of the database or of the lease store',
+  ],
   answers: [
     {
       title: 'A lease with fencing tokens',

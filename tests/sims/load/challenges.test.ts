@@ -2,12 +2,24 @@
 
 import { describe, expect, test } from 'vitest'
 import { CHALLENGES } from '../../../sims/load/challenges/index.ts'
+import { compile } from '../../../sims/load/design/compile.ts'
+import { selectComponents } from '../../../sims/load/grade/roles.ts'
+import { designs } from '../../../sims/load/scenarios/designs/index.ts'
 import { someStories } from '../../effort.ts'
 import { briefOf, failuresOf, grade } from './grading.ts'
 
 const SLOW_MS = 60_000
 const ids = Object.keys(CHALLENGES) as (keyof typeof CHALLENGES)[]
 const sampled = someStories(ids, 3)
+
+/** A text that makes the promise needs a requirement that matches, as JSON. Nothing measures the last ones. */
+const PROMISES = [
+  [/exactly once|(each \w+|charge) once|one charge|twice(?! the)/i, /duplicateWrites/],
+  [/never lose|or lose|keep (the history|the metadata|every)/i, /lostWrites/],
+  [/viral|(single|one) (cell|chunk|photo)/i, /isOneKey/],
+  [/stay (up and )?fast|quickly|not wait/i, /p\d\dMs/],
+  [/in order|ordered|consistent|at a time|never wait/i, /^$/],
+]
 
 for (const id of ids) {
   const { challenge } = await CHALLENGES[id]()
@@ -18,6 +30,37 @@ for (const id of ids) {
     test('is complete', () => {
       expect(Math.min(answers.length, mistakes.length, brief.hints.length)).toBeGreaterThanOrEqual(2)
       expect(new Set(brief.requirements.map((each) => each.id)).size).toBe(brief.requirements.length)
+    })
+
+    test('promises only what its drills measure', () => {
+      const { task, job, requirements } = challenge
+      const { blurb } = designs.find((each) => each.id === id)!
+      const claims = [
+        ...[task, job.text, blurb].map((text) => [text, JSON.stringify(requirements)]),
+        ...requirements.map((each) => [`${each.title}: ${each.goal}`, JSON.stringify(each)]),
+      ]
+      for (const [text, measured] of claims)
+        for (const [promise, evidence] of PROMISES)
+          if (promise!.test(text!)) expect(measured, text).toMatch(evidence!)
+    })
+
+    test('names the kinds of server in its answers that no drill takes down', () => {
+      const faults = challenge.requirements.flatMap(({ drill }) => drill.faults)
+      const targets = faults.flatMap((each) =>
+        'target' in each && ['crash', 'destroy', 'pause'].includes(each.kind) ? each.target : [],
+      )
+      const listed = challenge.notSimulated.filter((text) => text.startsWith('Loss of')).join()
+      for (const { line } of answers) {
+        const compiled = compile(line)
+        if (!compiled.ok) throw new Error(compiled.error)
+        const graded = { ...compiled.value.wired, challenge }
+        const struck = targets.flatMap((target) => selectComponents(graded, target))
+        for (const role of ['service', 'database', 'cache'] as const) {
+          if (selectComponents(graded, role).every((each) => struck.includes(each))) continue
+          expect(listed).toContain(role)
+          expect(brief.task).not.toContain('any one server')
+        }
+      }
     })
 
     const slow = test.runIf(sampled.includes(id))
