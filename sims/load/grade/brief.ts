@@ -37,6 +37,14 @@ export function describeLimit(limit: Limit): Figure {
   return { value, text: parts.filter(Boolean).join(' ') }
 }
 
+/** A value that misses its limit must not look equal to it after rounding. */
+export function formatMeasured(limit: Limit, value: number): string {
+  const { format } = METRICS[limit.metric]
+  const [bound, isMissed] = 'max' in limit ? [limit.max, value > limit.max] : [limit.min, value < limit.min]
+  const text = format(value)
+  return isMissed && text === format(bound) ? `just ${'max' in limit ? 'over' : 'under'} ${text}` : text
+}
+
 export function describeRequirement({ id, title, goal, limits }: Requirement) {
   return { id, title, text: `${goal}: ${listed(limits.map((limit) => describeLimit(limit).text))}.` }
 }

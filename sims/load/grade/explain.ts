@@ -9,7 +9,7 @@ import { distanceUs } from '../design/defaults.ts'
 import { downstreamOf as componentsBehind, type Wire } from '../design/wiring.ts'
 import { downstreamOf } from '../ledger/design.ts'
 import type { Why } from '../parts/messages.ts'
-import { boxPlan } from '../plan.ts'
+import { boxPlan, queuePlan } from '../plan.ts'
 import { type ComponentUsage, measureBetween } from '../window.ts'
 import { type Drilled, S, SAMPLES_PER_S } from './drill.ts'
 import { listUsers } from './roles.ts'
@@ -183,7 +183,10 @@ function describeSequence({ graded }: Span): string {
   return later === undefined ? '' : ` ${later.from.name} makes its calls in sequence, so their times add up.`
 }
 
-export function explainBacklog(span: Span, { oldest, waitingJobs }: Sample): Finding {
+/** A backlog this small means that the other jobs get through. */
+const MAX_STUCK_JOBS = 5
+
+export function explainBacklog(span: Span, { atUs, oldest, waitingJobs }: Sample): Finding {
   if (oldest === null) return { explanation: null, component: null }
   const { run, strikes, to } = span
   const holder = run.nodes[oldest.node]!
@@ -199,11 +202,17 @@ export function explainBacklog(span: Span, { oldest, waitingJobs }: Sample): Fin
     to.totals[run.nodes.indexOf(node)]?.calls.some(({ bad }) => bad > 0),
   )
   const isLog = holder.process === 'log'
+  const isStuck =
+    hasFailures && waitingJobs <= MAX_STUCK_JOBS && atUs - oldest.atUs > 3 * queuePlan(holder).visibleUs
   const reasons: readonly (readonly [applies: unknown, text: string])[] = [
     [struck && isConsumerLost && countNodes(struck) === 1, `${struck?.name} has no other server.`],
     [isLog && isConsumerLost, 'The partitions of a lost consumer stall until its session times out.'],
     [isLog && hasFailures, 'A record that fails holds up its partition.'],
     [isLog, 'Each partition is processed one record at a time, which limits its throughput.'],
+    [
+      isStuck,
+      'The oldest fails on every delivery: a job that exceeds the timeout of a call does so each time.',
+    ],
     [struck || hasFailures, 'A job that fails or is abandoned comes back only after the visibility timeout.'],
     [true, 'Its consumers did not keep up.'],
   ]

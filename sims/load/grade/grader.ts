@@ -15,13 +15,20 @@ import {
 import type { Scenario, World } from '../../../src/kit/index.ts'
 import { compile } from '../design/compile.ts'
 import type { Wired } from '../design/defaults.ts'
-import { describeBudget, describeJob, describeLimit, describeRequirement, writeBrief } from './brief.ts'
+import {
+  describeBudget,
+  describeJob,
+  describeLimit,
+  describeRequirement,
+  formatMeasured,
+  writeBrief,
+} from './brief.ts'
 import type { Challenge, Limit, Requirement } from './challenge.ts'
 import { applyConditions } from './conditions.ts'
 import { priceDesign } from './cost.ts'
 import { runDrill } from './drill.ts'
 import { countTargets } from './faults.ts'
-import { METRICS, measure } from './metrics.ts'
+import { measure } from './metrics.ts'
 import type { GradedDesign } from './roles.ts'
 import { findBrokenRoute } from './routes.ts'
 import { TooManyEvents } from './run.ts'
@@ -154,7 +161,7 @@ function scoreRequirement(
     ...common,
     status: missed ? 'failed' : 'passed',
     metric: limit.metric,
-    measured: value === null ? null : { value, text: METRICS[limit.metric].format(value) },
+    measured: value === null ? null : { value, text: formatMeasured(limit, value) },
     required: describeLimit(limit),
     seed: trials[trial]!.seed,
     method,

@@ -230,3 +230,13 @@ describe('drills', () => {
     expect((await drill(line, outage, prompt)).explanation).toContain('dead-lettered a valid job')
   })
 })
+
+test('a job that always exceeds a timeout is named, and a near miss does not read as a pass', {
+  timeout: 60_000,
+}, async () => {
+  const line = `users (60 req/s, 50% writes, 1000 keys) -> shop -> stock:store (semi-sync)
+    shop -[writes only]-> queue (1s) -> worker -[timeout 300ms, 3 retries]-> payment:store (idempotent)`
+  const [failure] = failuresOf(await grade('load/orders', line))
+  expect(failure!.measured!.text).toBe('just over 5 s job delay')
+  expect(failure!.explanation).toContain('fails on every delivery')
+})
