@@ -144,7 +144,7 @@ const checkSlowTail: Rule = ({ name, incoming, outgoing, estimates, wired: { des
     const tail = exp(-Number(timeoutUs) / meanUs)
     return [
       tail >= MIN_TAIL &&
-        `${Number((tail * 100).toPrecision(2))}% of requests take ${callee.name} longer than the ${formatTime(Number(timeoutUs))} that ${name} waits, and are as slow on every retry. Raise the timeout.`,
+        `${Number((tail * 100).toPrecision(2))}% of calls from ${name} to ${callee.name} exceed the timeout of ${formatTime(Number(timeoutUs))}, and are just as slow on a retry. Raise the timeout.`,
     ]
   })
 
@@ -311,7 +311,7 @@ const explainFills: Rule = ({ component: { kind, options }, name, incoming, outg
     isCacheKind(kind) &&
       !('versionCheck' in options) &&
       lagging !== undefined &&
-      `${name} rejects stale fills from the replicas of ${lagging.name}. A plain Redis would keep them until the TTL: for that, write “${name} (no version check)”.`,
+      `${name} rejects stale fills from the replicas of ${lagging.name}. Redis and Memcached keep them until the TTL: for that, write “${name} (no version check)”.`,
   ]
 }
 

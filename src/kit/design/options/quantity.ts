@@ -87,7 +87,7 @@ export function tokenize(text: string): Token[] {
     .replace(/\bw\/ /gi, 'with ')
     .replace(/(\d |max[ _])conns?\b/gi, '$1connections')
     .replace(/\beach (?=instance|server|node|pod)/i, 'per ')
-    .replace(/^(?:1|one) \w+ (?=every )/i, '')
+    .replace(/^(\d+) of them$/i, '$1')
     .replace(/\b(?:once|twice)$/i, (word) => (/once/i.test(word) ? '1 time' : '2 times'))
     .replace(/\b([rqt]ps)\s*[=:]\s*([\d.,_]+[km]?)/gi, '$2 $1')
   const tokens: Token[] = []

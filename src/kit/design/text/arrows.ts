@@ -10,7 +10,7 @@ const LABELLED = String.raw`-+\s*${BRACKETS}\s*-+>|--(?![->])[^>\n;]+?--+>|-\.(?
 const PLAIN = String.raw`<?(?:[-=~—–]+|-\.+-)>+|[→⟶⇒➔➜➡↔⇄]\uFE0F?|<[-=]+|←|>+|--+`
 const VERBS =
   '(?:(?:talk|connect|write|send|publish|go|route|forward)(?:e?s)?(?: requests| traffic)?|falls? back) to|go(?:es)? through|reads? from|calls?|(?:uses?|checks?|quer(?:y|ies))(?= (?:an?|the) )'
-const SPOKEN = String.raw`(?:,?\s(?:which|that|and)(?=\s)|,(?= then))?\s(?:${VERBS}|then|to)(?=\s+[\p{L}\d"(])`
+const SPOKEN = String.raw`(?:,?\s(?:which|that|and)(?=\s)|,(?= then| which| that))?\s(?:${VERBS}|(?:which|that) (?:uses?|checks?|quer(?:y|ies)|hits?)|then|to)(?=\s+[\p{L}\d"(])`
 export const ARROW = new RegExp(String.raw`(?:${LABELLED}|${PLAIN}|${SPOKEN})(?:\s*\|[^|\n]*\|)?`, 'gu')
 
 export function connect(

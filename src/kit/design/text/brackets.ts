@@ -12,7 +12,7 @@ import { isRegionName } from '../../topology/regionText.ts'
 import { nameProblem } from '../../topology/topology.ts'
 import { quoted } from '../../util/result.ts'
 import type { OptionValue } from '../design.ts'
-import { isProduct, KINDS, type Kind, nounOf, parseKind } from '../kinds.ts'
+import { isProduct, KINDS, type Kind, kindOfName, nounOf, parseKind } from '../kinds.ts'
 import { CALL_OPTIONS, CONSUMER_OPTIONS } from '../options/calls.ts'
 import { optionsOfKind } from '../options/catalog.ts'
 import { formatOption, formatValue, type Match, matchOptions, suggestOption } from '../options/match.ts'
@@ -75,7 +75,7 @@ export function parseBracket(options: readonly Fragment[], name: string, kind: K
   return bracket
 }
 
-/** "1500 rps during exams", "Tomcat 200 threads". A bare time or number could mean too much to be taken out of its phrase. */
+/** "1500 rps during exams", "Tomcat 200 threads", "bcrypt 250ms". After a bare time, as in "80ms away", the words matter. */
 function parseWithRemark(
   text: string,
   source: Fragment,
@@ -85,15 +85,21 @@ function parseWithRemark(
 ): boolean {
   const specs = specsByKind.get(kind)!
   const words = text.split(' ')
-  const cuts = words.slice(1).flatMap((_, i) => [
-    [words.slice(0, words.length - i - 1), words.slice(words.length - i - 1)],
-    [words.slice(i + 1), words.slice(0, i + 1)],
-  ])
-  for (const [option = '', remark = ''] of cuts.map((cut) => cut.map((part) => part.join(' ')))) {
-    const matches =
-      /\d/.test(option) && !/^(?:about )?~?[\d.]+ ?(?:[uµm]?s|secs?|%)?$/i.test(option)
-        ? matchOptions(option, specs)
-        : null
+  const cut = (at: number) => [words.slice(0, at).join(' '), words.slice(at).join(' ')] as const
+  const remarksLast = words
+    .slice(1)
+    .map((_, i) => cut(words.length - i - 1))
+    .filter(([option]) => tokenize(option).length > 1 || /ps|\/|per/i.test(option))
+  const remarksFirst = words
+    .slice(1)
+    .map((_, i) => cut(i + 1))
+    .map(([remark, option]) => [option, remark] as const)
+  for (const [option, remark] of [...remarksLast, ...remarksFirst]) {
+    const isQuantity =
+      /\d/.test(option) &&
+      !/^[\d.]+%?$/.test(option) &&
+      (kind === 'service' || kind === 'store' || !/^[\d.]+ ?\w?s$/.test(option))
+    const matches = isQuantity ? matchOptions(option, specs) : null
     if (
       matches === null ||
       !isDescription(remark) ||
@@ -102,8 +108,9 @@ function parseWithRemark(
     )
       continue
     bracket.settings.push(...matches.map((match) => ({ ...match, source })))
+    const reading = matches.map(({ spec, value }) => formatOption(spec, value)).join(', ')
     bracket.notices.push(
-      warning(`“${text}” on ${name} is read as “${option}”. The other words are ignored.`, name),
+      warning(`“${text}” on ${name} is read as “${reading}”. The other words are ignored.`, name),
     )
     return true
   }
@@ -111,7 +118,7 @@ function parseWithRemark(
 }
 
 const CHANGES_MEANING =
-  /\b(?:no|not|never|per|each|total|reads?|writes?|min|max|avg|average|less|more|over|under)\b/i
+  /\b(?:no|not|never|per|each|total|reads?|writes?|min|max|avg|average|less|more|over|under|every|after|rtt|ping|network)\b/i
 const ALL_SPECS = [...new Set([...specsByKind.values()].flat())]
 
 /** "long polling", "external": words that are no option of any kind, and no misspelling of one. */
@@ -279,6 +286,10 @@ export function collectOptions(
     if (isAssumed && isExplicit(spec.key)) continue
     if (spec.key === 'capacity' && tokenize(source.text).length === 1)
       notices.push(note(`“${source.text}” on ${name} is read as the capacity of one server.`, name))
+    if (spec.key === 'rateLimit' && kindOfName(name) === 'balancer' && tokenize(source.text).length === 1)
+      notices.push(
+        note(`“${source.text}” on ${name} is read as a rate limit. Give the load to the users.`, name),
+      )
     if (isAssumed && spec.key !== 'undelayed')
       notices.push(
         note(

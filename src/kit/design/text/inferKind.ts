@@ -104,7 +104,8 @@ function writtenKind({ name, mentions }: Subject): Kind | null {
   const word = mentions.flatMap(({ options }) => options).find(({ text }) => parseKind(text) !== null)
   if (word === undefined) return null
   const [named, given] = [kindOfName(name), parseKind(word.text)]
-  const isRoleName = named !== null && named !== 'users' && !isProduct(name)
+  const isRoleName =
+    named !== null && named !== 'users' && !isProduct(name) && !(/log$/i.test(name) && given === 'store')
   return isRoleName && !(named === 'queue' && given === 'log') ? null : given
 }
 

@@ -53,7 +53,10 @@ export function parseMention(
     matchOptions(rephraseMix(load.text), USERS_SPECS) !== null
   )
     return { ...base, name: 'users', key: 'users', options: [load, ...options] }
-  const { rest, ...counted } = takeCount(head)
+  // "lb -> 60% api"
+  const [weight = ''] = /^[\d.]+% (?:to )?(?=\p{L})/u.exec(head.text) ?? []
+  if (weight !== '') options.unshift(slice(head, 0, weight.indexOf(' ')))
+  const { rest, ...counted } = takeCount(slice(head, weight.length))
   const tail = TAIL.exec(mask(rest))
   const named = tail === null ? rest : slice(rest, 0, tail.index)
   const after = tail === null ? null : slice(rest, tail.index + tail[0].length)
@@ -61,10 +64,10 @@ export function parseMention(
   const extra = after === null || kind !== null ? [] : splitAtCommas(after)
   const { words, modifiers } = takeModifiers(named)
   const all = [...modifiers, ...extra, ...options]
-  // "postgres (read replica)" is a second box beside "postgres".
+  // "postgres (read replica)" is a second box beside "postgres", unlike "postgres with read replica".
   const role = all.some(({ text }) => /primary|master|leader/i.test(text))
     ? undefined
-    : all.find(({ text }) => REPLICA_ROLE.test(text))
+    : (/w/.test(tail?.[0] ?? '') ? options : all).find(({ text }) => REPLICA_ROLE.test(text))
   const name = parseName(role === undefined ? words : { ...words, text: `${words.text}-replica` }, isLabel)
   return {
     ...base,
@@ -86,15 +89,16 @@ function regionInName(name: string, regions: readonly string[]): string | null {
   return inside.length === 1 ? inside[0]! : place
 }
 
+const COUNTED_COMPONENT =
+  /^\d+ (?:\w+ )?(?:worker|consumer|user|client|replica|standby|secondarie|follower|slave)s?$/i
 const ALL_SPECS = [...KINDS.flatMap(({ kind }) => optionsOfKind(kind)), ...SHORTHANDS, ...CALL_OPTIONS]
 
 /** True if an item of a list is an option of the item before it, as in "api 3 pods, 5ms". */
-export function isTrailingOption({ text }: Fragment): boolean {
+export function isTrailingOption({ text }: Fragment, previous: Fragment): boolean {
+  if (mask(previous).includes(': ')) return !text.includes(':')
   const isComponent =
-    /^\d+ (?:\w+ )?(?:worker|consumer|server|user|client|replica|standby|secondarie|follower|slave)s?$/i.test(
-      text,
-    )
-  return /(?:^|[\s=:~])\d/.test(text) && !isComponent && matchOptions(text, ALL_SPECS) !== null
+    COUNTED_COMPONENT.test(text) || (/^\d+ servers$/i.test(text) && /^\d/.test(previous.text))
+  return /(?:^|[\s=:~])\d/.test(text) && !isComponent && matchOptions(rephraseMix(text), ALL_SPECS) !== null
 }
 
 function takeBrackets(fragment: Fragment): { head: Fragment; options: Fragment[] } {

@@ -46,6 +46,9 @@ export function flattenOutline(text: string, isRegion: (name: string) => boolean
     .replace(/.*(?:[-=]>|→).*/g, (line) =>
       line.replace(CONVERTER, (all, word: string) => (kindOfName(word) ? all : `${word}-to-`)),
     )
+    .replace(/.+/g, (line) =>
+      /[>→:]/.test(text) || line.split(' - ').length < 3 ? line : line.replaceAll(' - ', ' > '),
+    )
     .replace(DEFINITION, '$1:')
     .replace(/(\S) - >/g, '$1  ->')
 }

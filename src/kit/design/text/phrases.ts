@@ -12,7 +12,11 @@ const REPLICA_PHRASE = new RegExp(
 
 export function rephrase(text: string, kind: Kind): string {
   if (kind === 'users') return rephraseMix(text)
-  if (isCacheKind(kind) || isRouterKind(kind)) return rephraseLatency(text.replace(RANGE, averageRange), kind)
+  if (isCacheKind(kind) || isRouterKind(kind))
+    return rephraseLatency(
+      text.replace(RANGE, averageRange).replace(/(hash\w*) (?:on|by) (?!key)\w+$/i, '$1'),
+      kind,
+    )
   if (kind === 'service')
     return text
       .replace(RANGE, averageRange)
@@ -66,6 +70,7 @@ export function rephraseMix(text: string): string {
   )
     return `${((100 * Number(second)) / (Number(first) + Number(second))).toFixed(2)}% writes`
   return text
+    .replace(/^(?!health|check)(?:\w+ ){1,2}(?=every )/i, '')
     .replace(/read[- ]heavy/i, '5% writes')
     .replace(/write[- ]heavy/i, '80% writes')
     .replace(/^read[- ]only$/i, '0% writes')

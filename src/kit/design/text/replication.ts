@@ -87,7 +87,7 @@ export function resolveDatabase(parts: Parts, subject: Subject): void {
     isInSeveral ||
     copies !== undefined ||
     settings.some(({ spec }) => spec.key === 'replicas') ||
-    (primary !== undefined && 'nodes' in options)
+    (Number(options.nodes) > 1 && options.nodes !== options.shards)
   const isRaftProduct =
     RAFT_PRODUCT.test(name) &&
     !hasExplicitKind(subject) &&
@@ -103,6 +103,20 @@ export function resolveDatabase(parts: Parts, subject: Subject): void {
     const reason = isSync ? 'is Multi-AZ' : 'names no replication mode'
     notices.push(note(`${name} ${reason}, so it uses ${options.replication}.`, name))
   }
+  const nodes = settings.find(({ spec }) => spec.key === 'nodes')
+  if (
+    nodes !== undefined &&
+    isReplicated &&
+    !settings.some(
+      ({ spec }) => (spec.modes !== undefined && spec !== nodes.spec) || spec.key === 'replication',
+    )
+  )
+    notices.push(
+      note(
+        `“${nodes.source.text}” on ${name} is read as copies of the data. To split it, write “${nodes.value} shards”.`,
+        name,
+      ),
+    )
   if (modeOf(options) === 'none') resolveShards(parts, replicas > 0)
   else resolveGroup(parts, replicas, copies, primary !== undefined)
   checkOptions(parts)
@@ -115,20 +129,15 @@ function isGroupSize(nodes: number): boolean {
 }
 
 function resolveShards(parts: Parts, hasReplicas: boolean): void {
-  const { name, mention, options, settings } = parts
+  const { name, mention, options } = parts
   if (hasReplicas) throw new ParseError(`${name} has replicas but no replication`, mention, name)
-  const source = settings.find(({ spec }) => spec.key === 'nodes')?.source
   const { nodes = 1 } = takeOptions(options, 'nodes')
-  if (source !== undefined && nodes > 1 && nodes !== options.shards) {
-    const replicated = LEADERLESS_PRODUCT.test(name)
-      ? `quorum, ${nodes} nodes`
-      : `async, ${nodes - 1} replicas`
+  if (nodes > 1 && nodes !== options.shards)
     throw new ParseError(
-      `“${source.text}” could be shards or replicas. Write “${nodes} shards” or “${replicated}”`,
-      source,
-      `${nodes} shards`,
+      `${name} has ${nodes} nodes but no replication`,
+      mention,
+      `${name} (${nodes} shards)`,
     )
-  }
   if (!('shards' in options)) return
   if (parts.count !== null && parts.count !== options.shards)
     throw new ParseError(

@@ -6,7 +6,7 @@ import { isRegionName, LATENCY, parseDistance, parseLatencyUs } from '../../topo
 import { NAMES, nameProblem } from '../../topology/topology.ts'
 import { grouped, quoted } from '../../util/result.ts'
 import { MAX_SLICE } from '../design.ts'
-import { kindOfName, parseKind } from '../kinds.ts'
+import { isCacheKind, kindOfName, parseKind } from '../kinds.ts'
 import { ARROW, connect, sharesCaller } from './arrows.ts'
 import { type Draft, MAX_MENTIONS, type Mention } from './draft.ts'
 import {
@@ -27,6 +27,7 @@ import { flattenOutline } from './outline.ts'
 
 /** `|-> cache`, `└── db` */
 const BRANCH = /^(?:[|+\\`][-=]+>?|[├└][─-]*[>▶→]?)/
+const ON_MISS = /^(?:on |if )?(?:a )?(?:cache )?miss:? *(?:[-=]+>|→)/i
 const SEPARATOR = /[,+&|]|\s\/\s|\sand\s/g
 /** A line break next to an arrow or an operator continues the statement. */
 const STATEMENT_END = /(?<skip>[-=>→,+&:*] *\n\s*)|;|\. +(?=[A-Z])|\n(?!\s*(?:[-=]+[>[\d]|[→&*:{]|\+(?!-)))/g
@@ -74,7 +75,10 @@ function parseBlock(block: Fragment, context: Context): Ends {
   let trunk = NO_ENDS
   return merge(
     statements.map((statement) => {
-      const [mark] = BRANCH.exec(statement.text) ?? []
+      const isAfterCache = trunk.exits.some(({ name, kind }) =>
+        isCacheKind(kind ?? kindOfName(name) ?? 'service'),
+      )
+      const [mark] = BRANCH.exec(statement.text) ?? (isAfterCache ? ON_MISS.exec(statement.text) : null) ?? []
       if (mark !== undefined) return parseBranch(statement, mark.length, trunk, context)
       trunk = parseStatement(statement, context)
       return trunk
@@ -274,7 +278,7 @@ function splitItems(part: Fragment): Fragment[] {
   const items: Fragment[] = []
   for (const item of split(part, SEPARATOR).parts.filter(({ text }) => text !== '')) {
     const last = items.at(-1)
-    if (last === undefined || !isTrailingOption(item)) items.push(item)
+    if (last === undefined || !isTrailingOption(item, last)) items.push(item)
     else items[items.length - 1] = slice(part, last.from - part.from, item.to - part.from)
   }
   return items

@@ -106,8 +106,9 @@ test.each([
   ['users -> api (Tomcat 200 threads)', /is read as “200 threads”/],
   [
     'users (9/s) -[timeout 200ms, 5 retries]-> api (100ms)',
-    /^14% of requests take api longer than the 200ms/,
+    /^14% of calls from users to api exceed the timeout/,
   ],
+  ['users -> login (bcrypt 25ms)', /is read as “25ms”/],
   ['users -> api (long polling)', /“long polling” on api is ignored/],
   ['users -> api; billing-service -> db', /^Nothing calls billing-service/],
 ])('%s gets a warning', (text, warning) => {
