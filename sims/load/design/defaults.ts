@@ -2,6 +2,7 @@
 // of grammar 1, except where a component would not otherwise do its job.
 
 import {
+  BETWEEN_ZONES_US,
   type Component,
   type Connection,
   componentOptions,
@@ -13,11 +14,13 @@ import {
   isCacheKind,
   isElected,
   isRouterKind,
+  isUnnamedZone,
   type Kind,
   type OptionSpec,
   type Options,
   type OptionValue,
   REGION_DISTANCE_US,
+  regionsOf,
 } from '../../../src/kit/design/index.ts'
 import { CALL_DEFAULTS, COMMIT_US, DEFAULTS, TAKE_DEFAULTS } from '../text/options.ts'
 import { SCALING_DEFAULTS } from '../text/scaling.ts'
@@ -206,8 +209,14 @@ function databaseDefaults(component: Component, { design, wires }: Wired): Optio
   return { replication: 'none', shards, idempotencyKeys, ...details }
 }
 
-export function distanceUs({ distances }: Design, a: string, b: string): number {
-  return a === b ? 0 : (distanceBetween(distances, a, b)?.us ?? defaultDistanceUs(a, b, REGION_DISTANCE_US))
+export function distanceUs(design: Design, a: string, b: string): number {
+  if (a === b) return 0
+  const stated = distanceBetween(design.distances, a, b)
+  if (stated !== undefined) return stated.us
+  // A Multi-AZ database beside services in one region is in that region.
+  const isNearby =
+    [a, b].some(isUnnamedZone) && regionsOf(design).filter((region) => !isUnnamedZone(region)).length === 1
+  return isNearby ? BETWEEN_ZONES_US : defaultDistanceUs(a, b, REGION_DISTANCE_US)
 }
 
 /** To the farthest server. */

@@ -6,7 +6,7 @@ export type { Grader, Measurement, Scored, Submission, Trial, TrialResult } from
 export type { Cost, Figure } from '../challenge/score.ts'
 export { distanceBetween, locatedIn } from '../cluster/distances.ts'
 export { type Notice, note, warning } from '../topology/grammar.ts'
-export { defaultDistanceUs, pairsOf } from '../topology/regionText.ts'
+export { BETWEEN_ZONES_US, defaultDistanceUs, isUnnamedZone, pairsOf } from '../topology/regionText.ts'
 export type { NodesReading, Refusal, TextReading } from '../topology/topology.ts'
 export { grouped, type Result } from '../util/result.ts'
 export { completeDesign } from './complete.ts'

@@ -30,7 +30,7 @@ export const KINDS: readonly KindSpec[] = [
     'Load balancer',
     'lb',
     'lb balancer loadbalancer proxy ingress dns gslb router balancing',
-    'nginx haproxy envoy traefik caddy alb elb nlb glb f5 route53 pgbouncer slb gclb applicationgateway frontdoor trafficmanager netscaler proxysql pgpool',
+    'nginx haproxy envoy traefik caddy alb elb nlb glb f5 route53 pgbouncer slb gclb pingora applicationgateway frontdoor trafficmanager netscaler proxysql pgpool',
   ),
   defineKind(
     'service',
@@ -57,7 +57,7 @@ export const KINDS: readonly KindSpec[] = [
       'firestore couchbase couchdb riak neo4j elasticsearch opensearch solr clickhouse influxdb timescaledb bigquery ' +
       'redshift s3 gcs minio hdfs etcd zookeeper consul druid pinot snowflake planetscale supabase neon alloydb cloudsql ' +
       'db2 aerospike foundationdb documentdb neptune timescale influx prometheus victoriametrics timestream pinecone ' +
-      'milvus weaviate qdrant pgvector algolia meilisearch lucene vespa elastic ceph r2 efs nfs citus singlestore postgis',
+      'milvus weaviate qdrant pgvector algolia meilisearch tikv lucene vespa elastic ceph r2 efs nfs citus singlestore postgis',
   ),
   defineKind(
     'queue',
@@ -73,7 +73,13 @@ export const KINDS: readonly KindSpec[] = [
     'stream pubsub',
     'kafka kinesis pulsar redpanda msk sns eventhub eventbridge',
   ),
-  defineKind('cdn', 'CDN', 'cdn', 'cdn', 'cloudfront cloudflare akamai fastly bunny verceledge originshield'),
+  defineKind(
+    'cdn',
+    'CDN',
+    'cdn',
+    'cdn deliverynetwork',
+    'cloudfront cloudflare akamai fastly bunny verceledge originshield',
+  ),
   defineKind(
     'limiter',
     'Rate limiter',

@@ -15,7 +15,7 @@ import { formatOption } from './options/match.ts'
 import { formatQuantity } from './options/quantity.ts'
 import type { OptionSpec } from './options/spec.ts'
 import { PARALLEL } from './text/connections.ts'
-import { isKindImplied } from './text/inferKind.ts'
+import { isKindImplied, LEADERLESS_PRODUCT, RAFT_PRODUCT } from './text/inferKind.ts'
 import { DIRECTIVE_PREFIX } from './text/mermaid.ts'
 
 /** One chain of calls per line. A component is declared where it first appears. */
@@ -94,7 +94,12 @@ function declare({ name, kind, count, placement, options }: Component, { connect
   const callees = connections.filter(({ from }) => from === name).map(({ to }) => to)
   const isCountImplied =
     count === 1 || (kind === 'store' && ('shards' in options || groupSizeOf(options) !== null))
-  const head = `${name}${isKindImplied(name, kind, isCalled, callees) ? '' : `:${kind}`}${isCountImplied ? '' : ` x${count}`}`
+  // Without its kind, "etcd x3" is a Raft group.
+  const impliesReplication =
+    count > 1 &&
+    [RAFT_PRODUCT, LEADERLESS_PRODUCT].some((product) => product.test(name)) &&
+    (options.replication ?? 'none') === 'none'
+  const head = `${name}${isKindImplied(name, kind, isCalled, callees) && !impliesReplication ? '' : `:${kind}`}${isCountImplied ? '' : ` x${count}`}`
   const sites = placement.map(
     ({ region, count: servers }) => `${placement.length > 1 ? `${servers} ` : ''}in ${region}`,
   )

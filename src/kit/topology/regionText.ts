@@ -18,7 +18,12 @@ export function isRegionName(name: string): boolean {
   return REGION.test(name) || ZONE.test(name)
 }
 
-const BETWEEN_ZONES_US = 2_000
+/** What "multi-az" or "3 zones" makes: a zone of no particular region. */
+export function isUnnamedZone(name: string): boolean {
+  return /^zone-[a-i]$/.test(name)
+}
+
+export const BETWEEN_ZONES_US = 2_000
 
 /** The one-way latency between two regions for which the text gives none. */
 export function defaultDistanceUs(a: string, b: string, betweenRegionsUs: number): number {

@@ -84,6 +84,10 @@ export function tokenize(text: string): Token[] {
     .replace(/\b([nrwx]|rf)(?=\d)/gi, '$1 ')
     .replace(/(\d ?(?:[uµm]?s|secs?)) ?(?:each$|\/ ?(?:job|req(?:uest)?|query|message|msg)$)/i, '$1')
     .replace(/\b(?:about|around|roughly|approx\w*\.?) (?=\d)/gi, '')
+    .replace(
+      /([a-z])(?:_(ms|us|s|secs?|seconds)|(Ms))\s*[=:]\s*([\d.]+)/g,
+      (_, last, unit, camel, digits) => `${last} ${digits}${unit ?? camel.toLowerCase()}`,
+    )
     .replace(/\bw\/ /gi, 'with ')
     .replace(/(\d |max[ _])conns?\b/gi, '$1connections')
     .replace(/\beach (?=instance|server|node|pod)/i, 'per ')

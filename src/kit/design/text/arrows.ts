@@ -10,7 +10,9 @@ const LABELLED = String.raw`-+\s*${BRACKETS}\s*-+>|--(?![->])[^>\n;]+?--+>|-\.(?
 const PLAIN = String.raw`<?(?:[-=~—–]+|-\.+-)>+|[→⟶⇒➔➜➡↔⇄]\uFE0F?|<[-=]+|←|>+|--+`
 const VERBS =
   '(?:(?:talk|connect|write|send|publish|go|route|forward)(?:e?s)?(?: requests| traffic)?|falls? back) to|go(?:es)? through|reads? from|calls?|(?:uses?|checks?|quer(?:y|ies))(?= (?:an?|the) )'
-const SPOKEN = String.raw`(?:,?\s(?:which|that|and)(?=\s)|,(?= then| which| that))?\s(?:${VERBS}|(?:which|that) (?:uses?|checks?|quer(?:y|ies)|hits?)|then|to)(?=\s+[\p{L}\d"(])`
+/** These name the callee first, because a queue delivers to its consumer. */
+const CONSUMES = 'consumes?(?: from)?|subscribes? to|pulls? from'
+const SPOKEN = String.raw`(?:,?\s(?:which|that|and)(?=\s)|,(?= then| which| that))?\s(?:${VERBS}|(?:which|that) (?:uses?|checks?|quer(?:y|ies)|hits?)|${CONSUMES}|then(?: to)?|to)(?=\s+[\p{L}\d"(])`
 export const ARROW = new RegExp(String.raw`(?:${LABELLED}|${PLAIN}|${SPOKEN})(?:\s*\|[^|\n]*\|)?`, 'gu')
 
 export function connect(
@@ -20,7 +22,7 @@ export function connect(
   arrow: Fragment,
 ): void {
   const { text } = arrow
-  const isReversed = /^(?:<[-=]+|←)(?:\s*\||$)/.test(text)
+  const isReversed = /^(?:<[-=]+|←)(?:\s*\||$)/.test(text) || new RegExp(`(?:${CONSUMES})$`).test(text)
   const found =
     /\|(.*)\|$/d.exec(text) ??
     /^-+\s*[([{](.*)[)\]}]\s*-+>$/ds.exec(text) ??

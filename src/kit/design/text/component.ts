@@ -1,6 +1,7 @@
 // Builds a component from everything that the text says about it: its options, its server count and its regions.
 
 import { type Notice, note, ParseError, warning } from '../../topology/grammar.ts'
+import { isUnnamedZone } from '../../topology/regionText.ts'
 import { grouped } from '../../util/result.ts'
 import { groupSizeOf } from '../database.ts'
 import { type Component, MAX_SERVERS, type Placement, spread } from '../design.ts'
@@ -79,7 +80,9 @@ function collectCounts(
       .map(({ value }) => Number(value))
     const count = written.reduce((known, each) => agree(known, each, mention), mention.count)
     const here: Site[] = [
-      ...(mention.region === null ? [] : [{ region: mention.region, count: null, role: null }]),
+      ...(mention.region === null || bracket.sites.some(({ region }) => isUnnamedZone(region))
+        ? []
+        : [{ region: mention.region, count: null, role: null }]),
       ...bracket.sites,
     ]
     const isLocal = here.length === 1 && here[0]!.count === null

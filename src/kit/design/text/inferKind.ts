@@ -29,10 +29,12 @@ const GRAMMAR_1_NAME =
   /^(?:lb|balancer|proxy|ingress|queue|jobs|log|topic|inbox|cache|redis|memcached|cdn)\d*$/i
 const WORK_OPTION =
   /^(?:\d+ (?:workers?|threads?|places?)|[\d.]+ ?[uµm]?s|always the same|at most .*|scales from \d+)$/
-const DATA_OR_SERVICE = /^(?:store|kv|index|storage|warehouse)$/i
+const DATA_OR_SERVICE = /^(?:store|kv|blob|index|storage|warehouse)(?:-servers?)?$/i
+const KIND_TITLE = /^(?:cache|database|service|load balancer|rate limiter)$/i
 const JOB_RUNNER = /worker|consumer|sidekiq|celery|resque/i
 const KEYWORD = /^(?:graph|flowchart|to|then|calls|and|with|using|at|in|across|x\d*)$|^(?:read|write)-/i
-export const RAFT_PRODUCT = /etcd|zookeeper|consul|cockroach|tidb|yugabyte|spanner/i
+export const LEADERLESS_PRODUCT = /cassandra|scylla|dynamo|riak/i
+export const RAFT_PRODUCT = /etcd|zookeeper|consul|cockroach|tidb|tikv|yugabyte|spanner/i
 
 /** Redis in front of workers holds their jobs, and a "store" in front of a database is a service. Otherwise null. */
 function kindBeforeCallees(name: string, callees: readonly string[]): Kind | null {
@@ -55,7 +57,6 @@ export function isKindImplied(
     isRegionName(name) ||
     findPolicy(name) !== undefined ||
     kindBeforeCallees(name, callees) !== null ||
-    RAFT_PRODUCT.test(name) ||
     [KEYWORD, NUMBERED_SHARD, DEAD_LETTERS, REPLICA_SET, WORKLOAD].some((pattern) => pattern.test(name))
   if (isSpecial || (!isCalled && CLIENT_OR_SERVICE.test(name))) return false
   return (kindOfName(name) ?? (isCalled ? 'service' : null)) === kind
@@ -104,6 +105,7 @@ function writtenKind({ name, mentions }: Subject): Kind | null {
   const word = mentions.flatMap(({ options }) => options).find(({ text }) => parseKind(text) !== null)
   if (word === undefined) return null
   const [named, given] = [kindOfName(name), parseKind(word.text)]
+  if (KIND_TITLE.test(word.text) && named !== 'cdn') return given
   const isRoleName =
     named !== null && named !== 'users' && !isProduct(name) && !(/log$/i.test(name) && given === 'store')
   return isRoleName && !(named === 'queue' && given === 'log') ? null : given

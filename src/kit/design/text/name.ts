@@ -9,7 +9,7 @@ import { type Fragment, HIDDEN, mask, slice } from './fragment.ts'
 
 export const NAME = /^[\p{L}_][\p{L}\p{N}_]*(?:-[\p{L}\p{N}_]+)*$/u
 const VERB =
-  /^(?:reads|writes|sends|uses|has|have|is|are|goes|hits|feeds|behind|via|from|into|through|which|that|each|every|or|not|no|without|by|on|for|per|if|plus|of|stores|connects?|queries|talks?)$/i
+  /^(?:reads|writes|sends|uses|has|have|is|are|goes|hits|feeds|behind|via|from|into|through|which|that|each|every|or|not|no|without|by|on|for|per|if|plus|stores|connects?|queries|talks?)$/i
 /** At the end of a name these are nouns: "news feeds". */
 const NOUN = /^(?:feeds|reads|writes|hits|stores|queries|connect)$/i
 /** Products whose names would read like a sentence. */

@@ -3,7 +3,8 @@
 
 import { type Notice, note, warning } from '../../topology/grammar.ts'
 import { quoted } from '../../util/result.ts'
-import { kindOfName } from '../kinds.ts'
+import { kindOfName, parseKind } from '../kinds.ts'
+import { isDescription } from './brackets.ts'
 
 /** "Design: Instagram", "SLO: p99 < 300ms" */
 const REMARK =
@@ -11,6 +12,8 @@ const REMARK =
 /** "Write path:" above a line with an arrow, or a section's title. */
 const HEADING =
   /^ *([\p{L} ]+): *(?=\n.*(?:[-=]>|→))|^ *(?:components|services|nodes|details|settings|assumptions): *$/gimu
+/** "audio: listeners -> cdn" */
+const LEAD_IN = /^ *([\p{L} ]+): +(?=([\p{L} _-]+?)[^\p{L}\n]*?(?:[-=]+>|→))/gmu
 /** "api:" above indented lines of "key: value", as in YAML. */
 const OPTION_BLOCK = /: *\n +(?:- )?[\w -]+[:=][^\n>→]+(?:\n +(?:- )?[\w -]+[:=][^\n>→]+)*(?=\n|$)/g
 /** A cache reads its origin only on a miss anyway. */
@@ -40,6 +43,9 @@ export function flattenOutline(text: string, isRegion: (name: string) => boolean
     .replace(EVENT, ignore)
     .replace(REMARK, skip)
     .replace(HEADING, (heading, name = '') => (isRegion(name.trim()) ? heading : skip(heading)))
+    .replace(LEAD_IN, (leadIn, name: string, first: string) =>
+      !isRegion(name) && isPathName(name, first) ? skip(leadIn) : leadIn,
+    )
     .replace(OPTION_BLOCK, (block) => block.replace('\n', ' ').replaceAll('\n', ',').replaceAll(' - ', '   '))
     .replace(ON_MISS, (_, last: string, words: string) => last + ' '.repeat(words.length))
     .replace(ARROW_LIST, markBranches)
@@ -51,6 +57,14 @@ export function flattenOutline(text: string, isRegion: (name: string) => boolean
     )
     .replace(DEFINITION, '$1:')
     .replace(/(\S) - >/g, '$1  ->')
+}
+
+/** In "orders: service -> db" the word after the colon is a kind. */
+function isPathName(name: string, next: string): boolean {
+  return (
+    /\b(?:path|flow|reads?|writes?)$/i.test(name) ||
+    (parseKind(next.trim()) === null && isDescription(next.trim()))
+  )
 }
 
 /** Such lines continue a chain. But a database calls nothing, so with one in the middle they are branches of the line above. */

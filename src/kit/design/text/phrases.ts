@@ -21,9 +21,10 @@ export function rephrase(text: string, kind: Kind): string {
     return text
       .replace(RANGE, averageRange)
       .replace(/^(\d+) ?\+ ?(\d+)$/, (_, active, spare) => `x${Number(active) + Number(spare)}`)
+      .replace(/^0?1 ?(?:-|\.\.) ?(\d+)$/, 'x$1')
       .replace(/^single[- ]threaded$/i, '1 worker')
       .replace(
-        /^(?:auto-? ?scal\w*[ :=]*)?(?:from )?(\d+) ?(?:-|–|\.\.|to) ?(\d+)(?: (?:server|instance|replica|pod)s)?$/i,
+        /^(?:(?:auto-? ?scal\w*|hpa|asg|scales?)[ :=]*)?(?:from )?(\d+) ?(?:-|–|\.\.|to) ?(\d+)(?: (?:server|instance|replica|pod)s)?$/i,
         'min $1 + max $2',
       )
   if (kind !== 'store') return text

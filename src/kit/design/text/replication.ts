@@ -6,11 +6,10 @@ import { impliedMode, optionsOfKind } from '../options/catalog.ts'
 import { matchOptions } from '../options/match.ts'
 import { type Bracket, checkRange, parseBracket, type Site, specFor } from './brackets.ts'
 import { splitAtCommas } from './fragment.ts'
-import { RAFT_PRODUCT } from './inferKind.ts'
+import { LEADERLESS_PRODUCT, RAFT_PRODUCT } from './inferKind.ts'
 import { type Parts, sumOf, takeOptions } from './parts.ts'
 import { type Graph, hasExplicitKind, isReplicaName, REPLICA_SET, type Subject } from './subjects.ts'
 
-const LEADERLESS_PRODUCT = /cassandra|scylla|dynamo|riak/i
 const MULTI_AZ = /\bmulti[ -](?:az|zone|availability zone)/i
 
 /** What the boxes drawn as replicas, and the arrows to them, say about their database. */
@@ -82,8 +81,14 @@ export function resolveDatabase(parts: Parts, subject: Subject): void {
     sites.every(({ count }) => count === null)
   const isReplicaSet =
     !hasExplicitKind(subject) && (REPLICA_SET.test(name) || (isReplicaName(name) && (parts.count ?? 1) > 1))
+  const isRing =
+    LEADERLESS_PRODUCT.test(name) &&
+    !hasExplicitKind(subject) &&
+    !('shards' in options) &&
+    isGroupSize(parts.count ?? 1)
   const isReplicated =
     isReplicaSet ||
+    isRing ||
     isInSeveral ||
     copies !== undefined ||
     settings.some(({ spec }) => spec.key === 'replicas') ||

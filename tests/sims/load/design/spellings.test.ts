@@ -82,6 +82,22 @@ test.each([
   ['user - nginx - app (2 of them) - db', 'user -> nginx -> app x2 -> db'],
   ['users go to 3 apis which use redis and pg', 'users -> apis x3 -> (redis + pg)'],
   ['api -> redis\nOn cache miss -> op log (DynamoDB)', 'api -> redis -> op-log:store'],
+  ['audio: listeners -> cdn -> s3\nwrite path: api -> s3', 'listeners -> cdn -> s3; api -> s3'],
+  ['orders: service -> db', 'orders:service -> db'],
+  [
+    'lb -> web[1-4] -> api (hpa 3-20 pods, latency_ms=40)',
+    'lb -> web x4 -> api x20 (autoscale from 3, 40ms)',
+  ],
+  [
+    'users go to a lb, then to api\napi publishes to kafka\nmailer x3 consumes from kafka',
+    'users -> lb -> api -> kafka -> mailer x3',
+  ],
+  [
+    'api -> session store (cache) -> cassandra x6',
+    'api -> session-store:cache -> cassandra (quorum, 6 nodes)',
+  ],
+  ['api -> cassandra:store x6, etcd:store x3', 'api -> (cassandra:store x6 + etcd:store x3)'],
+  ['us[api -> rds (multi-az)]', 'api (in us) -> rds (multi-az)'],
   ['api -> orders : database', 'api -> orders:store'],
   ['users -> cdn -->|5% miss| api', 'users -> cdn (95% hit rate) -> api'],
   ['users -> api\n  |-> db\n  └─ queue -> mailer', 'users -> api -> db; api -> queue -> mailer'],
@@ -160,4 +176,10 @@ test.each(['lb', 'rate-limiter', 'cache', 'cdn'])('the latency of a %s delays ev
 test('an error rate fails that share of requests', () => {
   const { failed, served } = run('users -> api (20% errors)', 20).memoryOf('api')
   expect(failed / (failed + served)).toBeCloseTo(0.2, 1)
+})
+
+test('unnamed zones are in the design’s only region', () => {
+  const farthestUs = (text: string) => Math.max(...modelOf(text).distances.map(({ us }) => us))
+  expect(farthestUs('api (in us) -> rds (multi-az)')).toBe(2_000)
+  expect(farthestUs('api (in us and eu) -> rds (multi-az)')).toBe(40_000)
 })
