@@ -88,6 +88,7 @@ export function tokenize(text: string): Token[] {
       /([a-z])(?:_(ms|us|s|secs?|seconds)|(Ms))\s*[=:]\s*([\d.]+)/g,
       (_, last, unit, camel, digits) => `${last} ${digits}${unit ?? camel.toLowerCase()}`,
     )
+    .replace(/(\d)\.(?=[a-z])/g, '$1')
     .replace(/\bw\/ /gi, 'with ')
     .replace(/(\d |max[ _])conns?\b/gi, '$1connections')
     .replace(/\beach (?=instance|server|node|pod)/i, 'per ')

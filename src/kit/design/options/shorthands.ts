@@ -31,7 +31,7 @@ export const SHORTHANDS: readonly OptionSpec[] = [
     'copies',
     ['store'],
     'count',
-    'rf #|replication factor #|# copies|replication #|replicated # x|# x replication|# x replicated',
+    'rf #|replication factor #|# copies|replication #|replicated # x|# x replication|# way replication|# x replicated',
   ),
   shorthand(
     'dailyUsers',

@@ -1,7 +1,8 @@
 // People write a setting wherever it reads well: the users' rate on an arrow, or the purpose of an arrow in the callee's
 // brackets. This moves each one to where it takes effect.
 
-import { type Kind, kindOfName } from '../kinds.ts'
+import { editsBetween } from '../../util/suggestions.ts'
+import { KINDS, type Kind, kindOfName } from '../kinds.ts'
 import { CALL_OPTIONS } from '../options/calls.ts'
 import { optionsOfKind } from '../options/catalog.ts'
 import { matchOptions } from '../options/match.ts'
@@ -40,10 +41,11 @@ export function takePurposes(
 }
 
 /** After "a -> b: " come options of b, unless the text is the users' rate or just words. */
-export function describesArrow(text: string, caller: string, callee: string): boolean {
+export function describesArrow(text: string, isFromSource: boolean, callee: string): boolean {
   const isRate = matchOptions(text, optionsOfKind('users'))?.[0]?.spec.key === 'rate'
-  if (isRate) return (kindOfName(caller) ?? 'users') === 'users' && kindOfName(callee) !== 'limiter'
-  return text.includes(' ') && isDescription(text)
+  if (isRate) return isFromSource && kindOfName(callee) !== 'limiter'
+  const isMisspelledKind = KINDS.some(({ kind }) => editsBetween(text.toLowerCase(), kind) <= 1)
+  return !isMisspelledKind && isDescription(text)
 }
 
 /** In `users -->|500 rps| lb -->|round robin| api -->|90% hits| cache` each label belongs to a component. */

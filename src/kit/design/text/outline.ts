@@ -18,8 +18,8 @@ const LEAD_IN = /^ *([\p{L} ]+): +(?=([\p{L} _-]+?)[^\p{L}\n]*?(?:[-=]+>|→))/g
 const OPTION_BLOCK = /: *\n +(?:- )?[\w -]+[:=][^\n>→]+(?:\n +(?:- )?[\w -]+[:=][^\n>→]+)*(?=\n|$)/g
 /** A cache reads its origin only on a miss anyway. */
 const ON_MISS = /([\p{L}\p{N})])(,? +(?:on|if) (?:a )?(?:cache )?miss)(?= *(?:[-=]+>|→|$))/gimu
-/** Lines that each hold one arrow and its callee. */
-const ARROW_LIST = /(?:\n +(?:-+>|→)[^\n>→]+(?=\n|$)){2,}/g
+/** Indented lines that begin with an arrow. */
+const ARROW_LIST = /(?:\n +(?:-+>|→)[^\n]+){2,}/g
 /** "Speech to Text" */
 const CONVERTER = /(\p{Lu}[\p{L}\d]*) to (?=\p{Lu})/gu
 const DEFINITION = /^( *[\p{L}][\p{L}\p{N}_-]* +)=(?= [^>→\n]*$)/gmu
@@ -61,18 +61,22 @@ export function flattenOutline(text: string, isRegion: (name: string) => boolean
 
 /** In "orders: service -> db" the word after the colon is a kind. */
 function isPathName(name: string, next: string): boolean {
-  return (
-    /\b(?:path|flow|reads?|writes?)$/i.test(name) ||
-    (parseKind(next.trim()) === null && isDescription(next.trim()))
-  )
+  const kind = parseKind(next.trim())
+  if (/\b(?:path|flow|reads?|writes?)$/i.test(name)) return true
+  return kind === null ? isDescription(next.trim()) : kind === 'users' && next.trim().toLowerCase() !== kind
 }
 
 /** Such lines continue a chain. But a database calls nothing, so with one in the middle they are branches of the line above. */
 function markBranches(list: string): string {
-  const kinds = list
+  const lastNameOf = (line: string) =>
+    /\p{L}[\p{L}\d _-]*?(?= *(?:[(x×*]\s*\d|\(|$))/u.exec(line.split(/[>→]/).at(-1)!)?.[0] ?? ''
+  const hasDatabase = list
     .split('\n')
-    .slice(1)
-    .map((line) => kindOfName(/\p{L}[\p{L}\d _-]*?(?= *(?:[(x×*]\s*\d|\(|$))/u.exec(line)?.[0] ?? ''))
-  const isTree = kinds.slice(0, -1).includes('store') && !/replica|standby|slave|cdc|debezium/i.test(list)
-  return isTree ? list.replace(/ (?=-+>)|( )→/g, (_, space) => (space ? '└→' : '|')) : list
+    .slice(1, -1)
+    .some((line) => kindOfName(lastNameOf(line)) === 'store')
+  if (!hasDatabase || /[>→] *(?:[\w ]*(?:replica|standby|slave)|cdc|debezium)/i.test(list)) return list
+  return list.replace(
+    /(\n *) (-+>|→)/g,
+    (_, indent: string, arrow: string) => `${indent}${arrow === '→' ? '└' : '|'}${arrow}`,
+  )
 }

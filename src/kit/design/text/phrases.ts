@@ -38,7 +38,7 @@ export function rephrase(text: string, kind: Kind): string {
     .replace(/^(?:active[- /](?:passive|standby)|ha|high(?:ly)? availab\w+)$/i, '1 replica')
     .replace(/\breader(s?)\b/i, 'read replica$1')
     .replace(/(shard(?:ed|s)|partitioned) (?:by|on) [a-z_ ]+$/i, '$1')
-    .replace(/^(read[ _-]replicas?) ?[=:] ?(\d+)$/i, '$2 read replicas')
+    .replace(/^(read[ _-]?replicas?) ?[=:] ?(\d+)$/i, '$2 read replicas')
     .replace(/(primary|master|leader)[-/]/i, '$1 ')
     .replace(REPLICA_PHRASE, (_, count, adjectives: string, plural) => {
       const others = adjectives.replace(/hot[ -]/i, '').replace(/read[ -]/i, 'replica reads ')

@@ -155,11 +155,12 @@ function parseLabelledArrow(statement: Fragment, context: Context): Ends {
   const at = mask(statement).lastIndexOf(': ')
   const label = slice(statement, at + 1)
   const [caller, callee] = split(statement, ARROW).parts as [Fragment, Fragment]
+  const isFromSource = context.draft.arrows.length === 0 || (kindOfName(caller.text) ?? 'users') === 'users'
   const isLabel =
     at > callee.from - statement.from &&
     parseKind(label.text) === null &&
     (statement.text[at - 1] === ' ' ||
-      describesArrow(label.text, caller.text, slice(statement, callee.from - statement.from, at).text))
+      describesArrow(label.text, isFromSource, slice(statement, callee.from - statement.from, at).text))
   if (!isLabel) return parseChain(statement, context)
   const { arrows } = context.draft
   const first = arrows.length

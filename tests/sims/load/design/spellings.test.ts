@@ -98,6 +98,15 @@ test.each([
   ],
   ['api -> cassandra:store x6, etcd:store x3', 'api -> (cassandra:store x6 + etcd:store x3)'],
   ['us[api -> rds (multi-az)]', 'api (in us) -> rds (multi-az)'],
+  ['lb -> Server 1, Server 2', 'lb -> (Server-1 + Server-2)'],
+  [
+    'Customer App -> api: 30 rps\napi -> redis: lookup\napi -> db (3-way replication, 20.ms)',
+    'Customer-App (30/s) -> api -> redis; api -> db (rf 3, 20ms)',
+  ],
+  [
+    'Outbound: customers -> api\n  -> db (2 replicas)\n  -> queue -> mailer',
+    'customers -> api -> db (2 replicas); api -> queue -> mailer',
+  ],
   ['api -> orders : database', 'api -> orders:store'],
   ['users -> cdn -->|5% miss| api', 'users -> cdn (95% hit rate) -> api'],
   ['users -> api\n  |-> db\n  └─ queue -> mailer', 'users -> api -> db; api -> queue -> mailer'],
