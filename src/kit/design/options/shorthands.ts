@@ -109,6 +109,11 @@ export const UNMODELED: readonly Unmodeled[] = [
     kinds: ['cache'],
     reason: 'a cache has no replicas. With several servers, as in “x3”, they split the keys',
   },
+  {
+    pattern: /^active[- /](?:passive|standby)$/i,
+    kinds: ['balancer', 'limiter'],
+    reason: 'all of its servers are active. With “x2”, one takes over from the other',
+  },
   { pattern: /^(?:at[- ]least[- ]once|durable|async|asynchronous)$/i, kinds: ['queue', 'log'], reason: null },
   {
     pattern: /^(?:partitioned |keyed )?by [\w ]+$|^consistent hashing$/i,

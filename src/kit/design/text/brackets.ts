@@ -108,7 +108,9 @@ function parseWithRemark(
     )
       continue
     bracket.settings.push(...matches.map((match) => ({ ...match, source })))
-    const reading = matches.map(({ spec, value }) => formatOption(spec, value)).join(', ')
+    const reading = matches
+      .map(({ spec, value }) => (spec.key === 'count' ? `x${value}` : formatOption(spec, value)))
+      .join(', ')
     bracket.notices.push(
       warning(`“${text}” on ${name} is read as “${reading}”. The other words are ignored.`, name),
     )

@@ -6,6 +6,7 @@ import { KINDS, type Kind, kindOfName } from '../kinds.ts'
 import { CALL_OPTIONS } from '../options/calls.ts'
 import { optionsOfKind } from '../options/catalog.ts'
 import { matchOptions } from '../options/match.ts'
+import { tokenize } from '../options/quantity.ts'
 import { isDescription } from './brackets.ts'
 import type { Arrow, Mention } from './draft.ts'
 import { type Fragment, splitAtCommas } from './fragment.ts'
@@ -50,6 +51,9 @@ export function describesArrow(text: string, isFromSource: boolean, callee: stri
 
 /** In `users -->|500 rps| lb -->|round robin| api -->|90% hits| cache` each label belongs to a component. */
 export function moveLabels(graph: Graph): Graph {
+  graph.calls.forEach((call) => {
+    moveEntryRate(call, graph)
+  })
   const calls = graph.calls.map((call) => {
     const parts = call.label === null ? [] : splitAtCommas(call.label)
     const owners = parts.map((part) => findOwner(part, call, graph))
@@ -67,6 +71,23 @@ export function moveLabels(graph: Graph): Graph {
     }
   })
   return { ...graph, calls }
+}
+
+/** In `users -> lb (500 rps)` the rate is the load, unless the users have one. */
+function moveEntryRate({ from, to, callee }: Call, { calls }: Graph): void {
+  const isRate = ({ text }: Fragment) =>
+    tokenize(text).length === 1 && matchOptions(text, optionsOfKind('users'))?.[0]?.spec.key === 'rate'
+  const rate = callee.options.find(isRate)
+  const isEntry =
+    calls.filter((call) => call.to === from || call.to === to).length === 1 && to.mentions[0] === callee
+  if (!rate || !isEntry || callee.kind !== null || kindOfName(to.name) !== 'balancer') return
+  if (
+    (kindOfName(from.name) ?? 'users') !== 'users' ||
+    from.mentions.some(({ options, count }) => options.length > 0 || count !== null)
+  )
+    return
+  to.mentions[0] = { ...callee, options: callee.options.filter((option) => option !== rate) }
+  from.mentions[0] = { ...from.mentions[0]!, options: [rate] }
 }
 
 function findOwner({ text }: Fragment, { from, to }: Call, { calls }: Graph): Subject | null {

@@ -95,12 +95,24 @@ const ALL_SPECS = [...KINDS.flatMap(({ kind }) => optionsOfKind(kind)), ...SHORT
 
 /** True if an item of a list is an option of the item before it, as in "api 3 pods, 5ms". */
 export function isTrailingOption({ text }: Fragment, previous: Fragment): boolean {
-  if (mask(previous).includes(': ')) return !text.includes(':')
+  if (mask(previous).includes(': ') && !text.includes(':')) return true
   // "server 1, server 2"
   if (text.split(' ')[0]!.toLowerCase() === previous.text.split(' ')[0]!.toLowerCase()) return false
   const isComponent =
     COUNTED_COMPONENT.test(text) || (/^\d+ servers$/i.test(text) && /^\d/.test(previous.text))
   return /(?:^|[\s=:~])\d/.test(text) && !isComponent && matchOptions(rephraseMix(text), ALL_SPECS) !== null
+}
+
+/** True for "a, round robin, 5s", as opposed to a list of components. */
+export function containsOption(list: Fragment): boolean {
+  return splitAtCommas(list).some(
+    ({ text }) =>
+      /[ -]/.test(text) &&
+      !COUNTED_COMPONENT.test(text) &&
+      kindOfName(text) === null &&
+      !/^\d+ \w+$|^\w+ x?\d+$/.test(text) &&
+      matchOptions(text, ALL_SPECS) !== null,
+  )
 }
 
 function takeBrackets(fragment: Fragment): { head: Fragment; options: Fragment[] } {

@@ -4,6 +4,7 @@ import { parseSmallNumber, SMALL_NUMBER } from '../../topology/grammar.ts'
 import { isCacheKind, isRouterKind, type Kind } from '../kinds.ts'
 import { tokenize } from '../options/quantity.ts'
 
+const PAIR = /^(?:active[- /](?:passive|standby)|ha(?: pair)?|high(?:ly)? availab\w+)$/i
 const REPLICA = '(?:replica|standby|follower|secondar(?:y|ie)|slave)'
 const REPLICA_PHRASE = new RegExp(
   `(?:\\b(${SMALL_NUMBER}) ?x? )?\\b((?:(?:a?sync(?:hronous)?|semi-?sync|read|hot)[ -])*)${REPLICA}(s?)(?![\\w=:]| (?:lag|reads))`,
@@ -35,7 +36,7 @@ export function rephrase(text: string, kind: Kind): string {
     .replace(/^(?:(\d+)[- ](?:node|member) )?replica ?set$/i, (_, nodes) =>
       nodes ? `${Math.max(0, nodes - 1)} replicas` : 'replicas',
     )
-    .replace(/^(?:active[- /](?:passive|standby)|ha|high(?:ly)? availab\w+)$/i, '1 replica')
+    .replace(PAIR, '1 replica')
     .replace(/\breader(s?)\b/i, 'read replica$1')
     .replace(/(shard(?:ed|s)|partitioned) (?:by|on) [a-z_ ]+$/i, '$1')
     .replace(/^(read[ _-]?replicas?) ?[=:] ?(\d+)$/i, '$2 read replicas')
@@ -71,6 +72,10 @@ export function rephraseMix(text: string): string {
   )
     return `${((100 * Number(second)) / (Number(first) + Number(second))).toFixed(2)}% writes`
   return text
+    .replace(
+      /^([\d.]+ ?[km]) (?:cars|vehicles|devices|sensors|phones|players|riders|drivers|customers|subscribers|accounts)$/i,
+      '$1 users',
+    )
     .replace(/^(?!health|check)(?:\w+ ){1,2}(?=every )/i, '')
     .replace(/read[- ]heavy/i, '5% writes')
     .replace(/write[- ]heavy/i, '80% writes')

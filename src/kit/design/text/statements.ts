@@ -21,7 +21,7 @@ import {
   splitAtCommas,
 } from './fragment.ts'
 import { describesArrow } from './labels.ts'
-import { isTrailingOption, parseMention } from './mention.ts'
+import { containsOption, isTrailingOption, parseMention } from './mention.ts'
 import { keyOf, toName } from './name.ts'
 import { flattenOutline } from './outline.ts'
 
@@ -225,7 +225,8 @@ function parseRegionList(statement: Fragment, context: Context): Ends | null {
 }
 
 /** `api[x3]` and `cache[ttl=60s]` are components with options. */
-function isRegionBlock(name: string, { text }: Fragment, isAlone: boolean): boolean {
+function isRegionBlock(name: string, body: Fragment, isAlone: boolean): boolean {
+  const { text } = body
   if (isRegionName(name))
     return (
       !text.startsWith('(') ||
@@ -235,7 +236,8 @@ function isRegionBlock(name: string, { text }: Fragment, isAlone: boolean): bool
   return (
     !text.startsWith('(') &&
     !/^.\s*(?:x?\d|[\w ]+(?:=|: ?\d))/.test(text) &&
-    (isAlone || kindOfName(name) === null)
+    (isAlone || kindOfName(name) === null) &&
+    !containsOption(inside(body))
   )
 }
 
