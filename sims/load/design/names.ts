@@ -94,6 +94,7 @@ const CLAIMS = (
     ['sharded|partitioned|shards', checkShards],
     ['cluster(?:ed|s)?|distributed|ensemble|fleet|farm|load-balanced', checkServers],
     ['auto-?scal(?:ed|ing)|asg', checkScaling],
+    ['sticky|affinity', () => 'sessions are not modeled'],
     ['idempotent', checkKeys],
     ['rate-?limited|throttled', checkLimit],
     ['circuit-?breaker|resilience4j', checkCalls('breakerThreshold', 'circuit breaker')],

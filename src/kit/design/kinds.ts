@@ -29,8 +29,8 @@ export const KINDS: readonly KindSpec[] = [
     'balancer',
     'Load balancer',
     'lb',
-    'lb balancer loadbalancer proxy ingress dns gslb router balancing',
-    'nginx haproxy envoy traefik caddy alb elb nlb glb f5 route53 pgbouncer slb gclb pingora applicationgateway frontdoor trafficmanager netscaler proxysql pgpool',
+    'lb balancer loadbalancer proxy ingress dns gslb balancing',
+    'nginx haproxy envoy traefik caddy alb elb nlb glb f5 route53 pgbouncer slb gclb herokurouter pingora applicationgateway frontdoor trafficmanager netscaler proxysql pgpool',
   ),
   defineKind(
     'service',

@@ -139,7 +139,7 @@ export const DATABASE_OPTIONS = forKinds(
         [
           'quorum',
           'Quorum',
-          'quorum|leaderless|quorum replication|quorum reads writes',
+          'quorum|leaderless|quorum replication|quorum reads writes|quorum writes|quorum reads',
           'Leaderless: writes go to W replicas, reads to R',
         ],
       ],

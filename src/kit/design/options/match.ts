@@ -138,7 +138,10 @@ export function suggestOption(text: string, specs: readonly OptionSpec[]): strin
   const typed = looseKey(tokens.map(wordOf))
   const candidates = specs.flatMap((spec) =>
     formsOf(spec).flatMap((form) => {
-      const guess = quantity?.type === 'number' ? UNIT_GUESSES[spec.type]?.(quantity.value) : undefined
+      const unitOf = /^(?:service|latency)Us$/.test(spec.key)
+        ? (value: number) => `${value}ms`
+        : UNIT_GUESSES[spec.type]
+      const guess = quantity?.type === 'number' ? unitOf?.(quantity.value) : undefined
       const match = form.read(quantity)
       const isNumeric = form.words.includes('#')
       if (isNumeric !== (quantity !== undefined)) return []

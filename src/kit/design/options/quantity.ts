@@ -82,7 +82,10 @@ export function tokenize(text: string): Token[] {
     .replace(/(^|[\s=:])-(?=\d)/g, '$1minus ')
     .replace(/(\p{Ll}{2})(\p{Lu}\p{Ll}|TTL)/gu, '$1 $2')
     .replace(/\b([nrwx]|rf)(?=\d)/gi, '$1 ')
-    .replace(/(\d ?(?:[uµm]?s|secs?)) ?(?:each$|\/ ?(?:job|req(?:uest)?|query|message|msg)$)/i, '$1')
+    .replace(
+      /(\d ?(?:[uµm]?s|secs?)) ?(?:each$|(?:\/|per) ?(?:job|req(?:uest)?|query|message|msg|document|image|file|item|event|call|page|video|task)$)/i,
+      '$1',
+    )
     .replace(/\b(?:about|around|roughly|approx\w*\.?) (?=\d)/gi, '')
     .replace(
       /([a-z])(?:_(ms|us|s|secs?|seconds)|(Ms))\s*[=:]\s*([\d.]+)/g,
@@ -106,6 +109,12 @@ export function tokenize(text: string): Token[] {
     else if (word !== '') tokens.push(stem(word))
   }
   return tokens
+}
+
+/** "500 rps", without a word that says what it is a rate of. */
+export function isBareRate(text: string): boolean {
+  const [first, ...rest] = tokenize(text)
+  return rest.length === 0 && typeof first === 'object' && first.type === 'rate'
 }
 
 /** "two replicas". Not part of `tokenize`, because "two choices" has no number. */

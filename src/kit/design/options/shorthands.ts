@@ -18,7 +18,7 @@ function shorthand(
 }
 
 const SERVERS =
-  '#|x #|# x|× #|# ×|* #|count #|# servers|# instances|# nodes|# pods|# hosts|# machines|# containers|# tasks|# vms|# boxes'
+  '#|x #|# x|× #|# ×|* #|count #|# servers|# instances|# nodes|# pods|# hosts|# machines|# containers|# tasks|# dynos|# vms|# boxes'
 
 export const SHORTHANDS: readonly OptionSpec[] = [
   shorthand('count', NOT_USERS, 'count', SERVERS),

@@ -16,7 +16,7 @@ import { isProduct, KINDS, type Kind, kindOfName, nounOf, parseKind } from '../k
 import { CALL_OPTIONS, CONSUMER_OPTIONS } from '../options/calls.ts'
 import { optionsOfKind } from '../options/catalog.ts'
 import { formatOption, formatValue, type Match, matchOptions, suggestOption } from '../options/match.ts'
-import { tokenize } from '../options/quantity.ts'
+import { isBareRate, tokenize } from '../options/quantity.ts'
 import { SHORTHANDS, UNMODELED } from '../options/shorthands.ts'
 import { checkValue, type OptionSpec } from '../options/spec.ts'
 import type { Fragment } from './fragment.ts'
@@ -126,7 +126,7 @@ const ALL_SPECS = [...new Set([...specsByKind.values()].flat())]
 /** "long polling", "external": words that are no option of any kind, and no misspelling of one. */
 export function isDescription(text: string): boolean {
   const isOption = [text, `${text} 1`, `${text} 1s`].some((words) => matchOptions(words, ALL_SPECS) !== null)
-  return /^\p{L}[\p{L} /'’.-]+$/u.test(text) && !isOption && suggestOption(text, ALL_SPECS) === null
+  return /^\p{L}[\p{L} /'’.!?-]+$/u.test(text) && !isOption && suggestOption(text, ALL_SPECS) === null
 }
 
 function parseOption(text: string, source: Fragment, kind: Kind, bracket: Bracket): boolean {
@@ -286,9 +286,9 @@ export function collectOptions(
   const isExplicit = (key: string) => settings.some(({ spec, isAssumed }) => spec.key === key && !isAssumed)
   for (const { spec, value, source, isAssumed } of settings) {
     if (isAssumed && isExplicit(spec.key)) continue
-    if (spec.key === 'capacity' && tokenize(source.text).length === 1)
+    if (spec.key === 'capacity' && isBareRate(source.text))
       notices.push(note(`“${source.text}” on ${name} is read as the capacity of one server.`, name))
-    if (spec.key === 'rateLimit' && kindOfName(name) === 'balancer' && tokenize(source.text).length === 1)
+    if (spec.key === 'rateLimit' && kindOfName(name) === 'balancer' && isBareRate(source.text))
       notices.push(
         note(`“${source.text}” on ${name} is read as a rate limit. Give the load to the users.`, name),
       )

@@ -3,6 +3,7 @@
 import { ParseError, warning } from '../../topology/grammar.ts'
 import { isRegionName } from '../../topology/regionText.ts'
 import { GENERIC_WORD, isProduct, type Kind, kindOfName, nounOf, parseKind, wordsOf } from '../kinds.ts'
+import { isBareRate } from '../options/quantity.ts'
 import { type Bracket, parseBracket } from './brackets.ts'
 import type { Mention } from './draft.ts'
 import { findPolicy } from './policies.ts'
@@ -126,6 +127,10 @@ function guessKinds(subject: Subject, { calls, subjects }: Graph): Kind[] {
     callees.map((callee) => callee.name),
   )
   if (implied !== null) return [implied, named!]
+  const hasRate = options.some(isBareRate)
+  if (isSource && hasRate && (named === null || named === 'store' || named === 'service'))
+    return ['users', named ?? 'service']
+  if (shape === 'store' && /log$/i.test(name)) return [shape]
   if (named === 'users') {
     const startsChain = calls.find(({ from, to }) => from === subject || to === subject)?.from === subject
     if (!isCalled || startsChain) return ['users']
@@ -140,9 +145,7 @@ function guessKinds(subject: Subject, { calls, subjects }: Graph): Kind[] {
       CLIENT_OR_SERVICE.test(name) &&
       !isServers &&
       (hasUsers || callsEntry || wordsOf(name).some((word) => kindOfName(word) === 'users'))
-    return isClient || options.some((text) => /^[\d.]+ ?k? ?(?:\/ ?s|[rqt]ps|req\/s)$/i.test(text))
-      ? ['users', 'service']
-      : ['service', 'users']
+    return isClient ? ['users', 'service'] : ['service', 'users']
   } else if (named !== null) {
     const wasService =
       named !== 'service' && !GRAMMAR_1_NAME.test(name) && options.some((text) => WORK_OPTION.test(text))

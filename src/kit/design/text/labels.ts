@@ -6,7 +6,7 @@ import { KINDS, type Kind, kindOfName } from '../kinds.ts'
 import { CALL_OPTIONS } from '../options/calls.ts'
 import { optionsOfKind } from '../options/catalog.ts'
 import { matchOptions } from '../options/match.ts'
-import { tokenize } from '../options/quantity.ts'
+import { isBareRate } from '../options/quantity.ts'
 import { isDescription } from './brackets.ts'
 import type { Arrow, Mention } from './draft.ts'
 import { type Fragment, splitAtCommas } from './fragment.ts'
@@ -75,9 +75,7 @@ export function moveLabels(graph: Graph): Graph {
 
 /** In `users -> lb (500 rps)` the rate is the load, unless the users have one. */
 function moveEntryRate({ from, to, callee }: Call, { calls }: Graph): void {
-  const isRate = ({ text }: Fragment) =>
-    tokenize(text).length === 1 && matchOptions(text, optionsOfKind('users'))?.[0]?.spec.key === 'rate'
-  const rate = callee.options.find(isRate)
+  const rate = callee.options.find(({ text }) => isBareRate(text))
   const isEntry =
     calls.filter((call) => call.to === from || call.to === to).length === 1 && to.mentions[0] === callee
   if (!rate || !isEntry || callee.kind !== null || kindOfName(to.name) !== 'balancer') return

@@ -54,7 +54,7 @@ export function parseMention(
   )
     return { ...base, name: 'users', key: 'users', options: [load, ...options] }
   // "lb -> 60% api"
-  const [weight = ''] = /^[\d.]+% (?:to )?(?=\p{L})/u.exec(head.text) ?? []
+  const [weight = ''] = /^[\d.]+% +(?:to )?(?=\p{L})/u.exec(head.text) ?? []
   if (weight !== '') options.unshift(slice(head, 0, weight.indexOf(' ')))
   const { rest, ...counted } = takeCount(slice(head, weight.length))
   const tail = TAIL.exec(mask(rest))

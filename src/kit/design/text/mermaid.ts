@@ -6,11 +6,11 @@ import { isRegionName } from '../../topology/regionText.ts'
 import { LONGEST_NAME, nameProblem } from '../../topology/topology.ts'
 import { quoted } from '../../util/result.ts'
 import { ARROW, connect } from './arrows.ts'
+import { findRegionNames, parseDirective } from './directives.ts'
 import type { Draft, Mention } from './draft.ts'
 import { blank, type Fragment, HIDDEN, inside, mask, slice, split } from './fragment.ts'
 import { parseMention } from './mention.ts'
 import { keyOf, toName } from './name.ts'
-import { findRegionNames, parseDirective } from './statements.ts'
 
 const HEADER = /^ *(?:flowchart|graph)(?: +(?:TB|TD|BT|RL|LR)\b| *(?=\n))/im
 const FRONT_MATTER = /^\s*(?:```.*\n)?---\n[\s\S]*?\n---/

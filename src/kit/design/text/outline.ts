@@ -13,7 +13,7 @@ const REMARK =
 const HEADING =
   /^ *([\p{L} ]+): *(?=\n.*(?:[-=]>|→))|^ *(?:components|services|nodes|details|settings|assumptions): *$/gimu
 /** "audio: listeners -> cdn" */
-const LEAD_IN = /^ *([\p{L} ]+): +(?=([\p{L} _-]+?)[^\p{L}\n]*?(?:[-=]+>|→))/gmu
+const LEAD_IN = /^ *([\p{L} ]+): +(?=([\p{L} _-]+?)(?:[^\p{L}\n]*?|\([^\n)]*\) *)(?:[-=]+>|→))/gmu
 /** "api:" above indented lines of "key: value", as in YAML. */
 const OPTION_BLOCK = /: *\n +(?:- )?[\w -]+[:=][^\n>→]+(?:\n +(?:- )?[\w -]+[:=][^\n>→]+)*(?=\n|$)/g
 /** A cache reads its origin only on a miss anyway. */
@@ -22,6 +22,8 @@ const ON_MISS = /([\p{L}\p{N})])(,? +(?:on|if) (?:a )?(?:cache )?miss)(?= *(?:[-
 const ARROW_LIST = /(?:\n +(?:-+>|→)[^\n]+){2,}/g
 /** "Speech to Text" */
 const CONVERTER = /(\p{Lu}[\p{L}\d]*) to (?=\p{Lu})/gu
+/** Its arrows carry only that operation. */
+export const OPERATION_PATH = /^(read|write)(?:s| path| flow)?:/i
 const DEFINITION = /^( *[\p{L}][\p{L}\p{N}_-]* +)=(?= [^>→\n]*$)/gmu
 const EVENT =
   /(?:, *)?\b(?:(?:spik|ramp|surg)\w* (?:up )?to \d|(?:kill|crash)(?:e?s)? (?:\S+ ){1,3}(?:at|after) \d)[^\n,;)\]>→-]*/gi
@@ -48,12 +50,16 @@ export function flattenOutline(text: string, isRegion: (name: string) => boolean
     )
     .replace(OPTION_BLOCK, (block) => block.replace('\n', ' ').replaceAll('\n', ',').replaceAll(' - ', '   '))
     .replace(ON_MISS, (_, last: string, words: string) => last + ' '.repeat(words.length))
-    .replace(ARROW_LIST, markBranches)
+    .replace(ARROW_LIST, (list) => markBranches(list, notices))
     .replace(/.*(?:[-=]>|→).*/g, (line) =>
       line.replace(CONVERTER, (all, word: string) => (kindOfName(word) ? all : `${word}-to-`)),
     )
     .replace(/.+/g, (line) =>
       /[>→:]/.test(text) || line.split(' - ').length < 3 ? line : line.replaceAll(' - ', ' > '),
+    )
+    .replace(
+      /([-=]+>|→) *([\d.]+%) *(?:[-=]+>|→)/g,
+      (all, arrow: string, share: string) => arrow + `${share} `.padStart(all.length - arrow.length),
     )
     .replace(DEFINITION, '$1:')
     .replace(/(\S) - >/g, '$1  ->')
@@ -62,19 +68,28 @@ export function flattenOutline(text: string, isRegion: (name: string) => boolean
 /** In "orders: service -> db" the word after the colon is a kind. */
 function isPathName(name: string, next: string): boolean {
   const kind = parseKind(next.trim())
-  if (/\b(?:path|flow|reads?|writes?)$/i.test(name)) return true
+  if (OPERATION_PATH.test(`${name}:`)) return false
+  if (/\b(?:path|flow)$/i.test(name)) return true
   return kind === null ? isDescription(next.trim()) : kind === 'users' && next.trim().toLowerCase() !== kind
 }
 
 /** Such lines continue a chain. But a database calls nothing, so with one in the middle they are branches of the line above. */
-function markBranches(list: string): string {
+function markBranches(list: string, notices: Notice[]): string {
   const lastNameOf = (line: string) =>
     /\p{L}[\p{L}\d _-]*?(?= *(?:[(x×*]\s*\d|\(|$))/u.exec(line.split(/[>→]/).at(-1)!)?.[0] ?? ''
   const hasDatabase = list
     .split('\n')
     .slice(1, -1)
     .some((line) => kindOfName(lastNameOf(line)) === 'store')
-  if (!hasDatabase || /[>→] *(?:[\w ]*(?:replica|standby|slave)|cdc|debezium)/i.test(list)) return list
+  const isChain = !hasDatabase || /[>→] *(?:[\w ]*(?:replica|standby|slave)|cdc|debezium)/i.test(list)
+  notices.push(
+    note(
+      isChain
+        ? 'The indented arrows continue one chain. For branches, begin each with “|->”.'
+        : 'The indented arrows are read as branches of the line above.',
+    ),
+  )
+  if (isChain) return list
   return list.replace(
     /(\n *) (-+>|→)/g,
     (_, indent: string, arrow: string) => `${indent}${arrow === '→' ? '└' : '|'}${arrow}`,

@@ -125,6 +125,14 @@ export function resolveDatabase(parts: Parts, subject: Subject): void {
   if (modeOf(options) === 'none') resolveShards(parts, replicas > 0)
   else resolveGroup(parts, replicas, copies, primary !== undefined)
   checkOptions(parts)
+  // "db (async)" can also mean that the caller does not wait.
+  if (settings.length === 1 && /^async(?:hronous)?$/i.test(settings[0]!.source.text) && sites.length === 0)
+    notices.push(
+      note(
+        `“async” on ${name} is its replication. If callers should not wait for it, put a queue in between.`,
+        name,
+      ),
+    )
   if (isReplicaSet && REPLICA_SET.test(name) && modeOf(options) !== 'none')
     notices.push(note(`${name} is read as a replicated database of ${groupSizeOf(options)} nodes.`, name))
 }

@@ -2,12 +2,12 @@
 // latency between regions, or a slice.
 
 import { ParseError } from '../../topology/grammar.ts'
-import { isRegionName, LATENCY, parseDistance, parseLatencyUs } from '../../topology/regionText.ts'
-import { NAMES, nameProblem } from '../../topology/topology.ts'
+import { isRegionName, LATENCY, parseLatencyUs } from '../../topology/regionText.ts'
+import { nameProblem } from '../../topology/topology.ts'
 import { grouped, quoted } from '../../util/result.ts'
-import { MAX_SLICE } from '../design.ts'
 import { isCacheKind, kindOfName, parseKind } from '../kinds.ts'
 import { ARROW, connect, sharesCaller } from './arrows.ts'
+import { findRegionNames, parseDirective } from './directives.ts'
 import { type Draft, MAX_MENTIONS, type Mention } from './draft.ts'
 import {
   BRACKETS,
@@ -23,7 +23,7 @@ import {
 import { describesArrow } from './labels.ts'
 import { containsOption, isTrailingOption, parseMention } from './mention.ts'
 import { keyOf, toName } from './name.ts'
-import { flattenOutline } from './outline.ts'
+import { flattenOutline, OPERATION_PATH } from './outline.ts'
 
 /** `|-> cache`, `└── db` */
 const BRANCH = /^(?:[|+\\`][-=]+>?|[├└][─-]*[>▶→]?)/
@@ -32,7 +32,7 @@ const SEPARATOR = /[,+&|]|\s\/\s|\sand\s/g
 /** A line break next to an arrow or an operator continues the statement. */
 const STATEMENT_END = /(?<skip>[-=>→,+&:*] *\n\s*)|;|\. +(?=[A-Z])|\n(?!\s*(?:[-=]+[>[\d]|[→&*:{]|\+(?!-)))/g
 const COMMENT =
-  /(?:^| )(?:#|\/\/|%%).*|^ *```.*|^ *-- +\p{L}[^\n>]*$|^ *(?:[-*•]|\d+[.)]) +(?=\p{L})|\.(?=[^\S\n]*$)/gmu
+  /(?:^| )(?:#|\/\/|%%).*|\/\*[^\n]*?\*\/|^ *```.*|^ *-- +\p{L}[^\n>]*$|^ *(?:[-*•]|\d+[.)]) +(?=\p{L})|\.(?=[^\S\n]*$)/gmu
 const REGION_HEAD = String.raw`(?:region +)?([\p{L}_][\p{L}\p{N}_]*(?:-[\p{L}_\p{N}]+)*)`
 const GRAPHVIZ_HEAD = /^\s*digraph(?: +\w+)? *\{/
 
@@ -59,15 +59,6 @@ export function parseStatements(source: Fragment, draft: Draft): void {
     { ...source, text },
     { draft, region: null, regions: findRegionNames(text), regionEnds: new Map() },
   )
-}
-
-export function findRegionNames(text: string): string[] {
-  const isDeclared = (at: number, end: number) =>
-    /^ *[[{]/.test(text.slice(end, end + 4)) || text.slice(Math.max(0, at - 3), at) === 'in '
-  const names = [...text.matchAll(NAMES)].filter(
-    ({ 0: name, index }) => isRegionName(name) || isDeclared(index, index + name.length),
-  )
-  return [...new Set(names.map(([name]) => name))]
 }
 
 function parseBlock(block: Fragment, context: Context): Ends {
@@ -120,6 +111,9 @@ function parseStatement(statement: Fragment, context: Context): Ends {
     return ends
   }
   const arrows = split(statement, ARROW).separators.length
+  const [path, operation] = (arrows > 0 && OPERATION_PATH.exec(statement.text)) || []
+  if (path !== undefined)
+    return parseLabelledChain(slice(statement, path.length), slice(statement, 0, operation!.length), context)
   if (arrows === 0 && parseAddition(statement, context)) return NO_ENDS
   // In "api: 3 instances, 20ms" the commas separate options.
   const isDeclaration = /^[^,:+]+: /.test(mask(statement)) && arrows === 0
@@ -161,27 +155,17 @@ function parseLabelledArrow(statement: Fragment, context: Context): Ends {
     parseKind(label.text) === null &&
     (statement.text[at - 1] === ' ' ||
       describesArrow(label.text, isFromSource, slice(statement, callee.from - statement.from, at).text))
-  if (!isLabel) return parseChain(statement, context)
-  const { arrows } = context.draft
-  const first = arrows.length
-  const ends = parseChain(slice(statement, 0, at), context)
-  arrows.push(...arrows.splice(first).map((arrow) => ({ ...arrow, label: arrow.label ?? label })))
-  return ends
+  return isLabel
+    ? parseLabelledChain(slice(statement, 0, at), label, context)
+    : parseChain(statement, context)
 }
 
-/** True if the statement was a slice or a latency. */
-export function parseDirective(statement: Fragment, draft: Draft, regions: readonly string[]): boolean {
-  const { text, from, to } = statement
-  const [, before, after] =
-    /^(?:(?:slice|scale)[\s:=]*1\s*[:/]\s*([\d,]+)|1\s*[:/]\s*([\d,]+) slice)$/i.exec(text) ?? []
-  if (before ?? after) {
-    draft.slice = Number((before ?? after)!.replaceAll(',', ''))
-    if (draft.slice >= 1 && draft.slice <= MAX_SLICE) return true
-    throw new ParseError(`A slice is between 1:1 and 1:${grouped(MAX_SLICE)}`, statement, 'slice 1:10')
-  }
-  const distance = parseDistance(text, regions)
-  if (distance !== null) draft.distances.push({ ...distance, from, to })
-  return distance !== null
+function parseLabelledChain(chain: Fragment, label: Fragment, context: Context): Ends {
+  const { arrows } = context.draft
+  const first = arrows.length
+  const ends = parseChain(chain, context)
+  arrows.push(...arrows.splice(first).map((arrow) => ({ ...arrow, label: arrow.label ?? label })))
+  return ends
 }
 
 const REGION_ITEM = new RegExp(

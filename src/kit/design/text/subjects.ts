@@ -185,9 +185,27 @@ function isDatabase({ name, mentions }: Subject): boolean {
   return (written ?? implied) === 'store'
 }
 
+/** "pg-east -> pg-west (async replication)", or the same words on the arrow. */
+function isReplicatedTo(subject: Subject, calls: readonly Call[]): boolean {
+  const says = (words: Fragment | null) => /replicat(?:ion|es)/i.test(words?.text ?? '')
+  return (
+    isDatabase(subject) &&
+    calls.some(
+      ({ from, to, label, callee }) =>
+        to === subject &&
+        from !== to &&
+        isDatabase(from) &&
+        (says(label) || callee.options.some((option) => says(option) && !/lag/.test(option.text))),
+    )
+  )
+}
+
 function foldReplicas(subjects: readonly Subject[], calls: readonly Call[]): Graph {
   const replicas = subjects.filter(
-    (subject) => isReplicaName(subject.name) && !REPLICA_SET.test(subject.name) && !hasExplicitKind(subject),
+    (subject) =>
+      (isReplicaName(subject.name) || isReplicatedTo(subject, calls)) &&
+      !REPLICA_SET.test(subject.name) &&
+      !hasExplicitKind(subject),
   )
   const databases = subjects.filter((subject) => !replicas.includes(subject) && isDatabase(subject))
   const primaries = new Map<Subject, Subject>()

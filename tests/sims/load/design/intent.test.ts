@@ -21,6 +21,8 @@ test.each([
     'api -> pg; api -> mongo-replicaset:store (async, 4 replicas)',
     'of 5 nodes',
   ],
+  ['api -> pg (async)', 'api -> pg (async replication)', 'is its replication'],
+  ['api\n  -> a\n  -> b', 'api -> a -> b', 'continue one chain'],
   ['api -> aurora (multi-az)', 'api -> aurora (sync, multi-az)', 'is Multi-AZ, so it uses sync'],
   ['api -> circuit breaker -> pay', 'api -[circuit breaker]-> pay', 'call from api to pay'],
   ['api -> 3 retries -> timeout 200ms -> db', 'api -[3 retries, timeout 200ms]-> db', 'call from api to db'],

@@ -115,6 +115,16 @@ test.each([
   ],
   ['users -> VIP [F5, round-robin] -> api x2', 'users -> VIP:balancer (round robin) -> api x2'],
   ['traffic hits an ALB, then 8 apis, then redis in front of db', 'traffic -> ALB -> apis x8 -> redis -> db'],
+  [
+    'Write path: users -> gw -> posts -> db\nRead path: users -> gw -> feed -> db',
+    'users -> gw -[writes only]-> posts -> db; gw -[reads only]-> feed -> db',
+  ],
+  [
+    'lb -> 80% -> a (8 dynos) /* old */\nlb -> 20% -> b (2s per document)',
+    'lb -[80%]-> a x8; lb -[20%]-> b (2s)',
+  ],
+  ['api -> pg-east -> pg-west (async replication)', 'api -> pg-east (async, 1 replica)'],
+  ['Stores: 6000 requests/min\nStores -> order router', 'Stores:users (100/s) -> order-router:service'],
   ['api -> orders : database', 'api -> orders:store'],
   ['users -> cdn -->|5% miss| api', 'users -> cdn (95% hit rate) -> api'],
   ['users -> api\n  |-> db\n  └─ queue -> mailer', 'users -> api -> db; api -> queue -> mailer'],
