@@ -42,7 +42,7 @@ function withoutEvents(detail: Detail): Detail {
 }
 
 function combine(traffic: Traffic, findings: Findings, stalls: readonly Silence[]): RunOutcome {
-  const { succeeded, declined, pending, errors } = traffic
+  const { succeeded, declined, pending, errors, overdue } = traffic
   const finished = succeeded + declined + errors.count
   const requests = finished + pending
   return {
@@ -51,7 +51,7 @@ function combine(traffic: Traffic, findings: Findings, stalls: readonly Silence[
     failed: declined + errors.count,
     pending,
     declined,
-    availability: finished === 0 ? null : (succeeded + declined) / finished,
+    availability: finished === 0 ? null : (succeeded + declined) / (finished + overdue.count),
     errorRate: finished === 0 ? null : errors.count / finished,
     longestOutageMs: requests === 0 ? null : toMs(Math.max(traffic.longestOutageUs, longestUs(stalls))),
     p50Ms: toMs(traffic.p50Us),

@@ -10,8 +10,9 @@ export interface RunOutcome {
   readonly pending: number
   /** Failed requests that got a correct "no", such as insufficient funds. They are not errors. */
   readonly declined: number
-  /** Fractions of the finished requests; null until one has finished. */
+  /** The fraction answered, of the requests that have finished or are overdue; null until one has finished. */
   readonly availability: number | null
+  /** A fraction of the finished requests. */
   readonly errorRate: number | null
   readonly longestOutageMs: number | null
   /** Of successful requests only, so read them together with `errorRate`. */
