@@ -2,7 +2,7 @@
 
 import { describe, expect, test } from 'vitest'
 import { SYSTEMS } from '../../src/app/systems.ts'
-import type { ClusterPicture } from '../../src/kit/pictures/picture.ts'
+import type { ArrowPicture, ClusterPicture } from '../../src/kit/pictures/picture.ts'
 import { MAX_ARROWS } from '../../src/lab/frame/arrows.ts'
 import type { LabState } from '../../src/lab/lab.ts'
 import { createLocalLab } from '../../src/lab/remote/local.ts'
@@ -16,12 +16,14 @@ import {
   type Size,
 } from '../../src/ui/figures/shared/geometry.ts'
 import { SIZES } from '../../src/ui/figures/shared/sizes.ts'
+import { meetings } from '../../src/ui/figures/stage/bentWalls.ts'
 import { segmentsOf } from '../../src/ui/figures/stage/quiet/arrows.ts'
 import { quietGeometry } from '../../src/ui/figures/stage/quiet/geometry.ts'
 import { quietPlan } from '../../src/ui/figures/stage/quiet/plan.ts'
 import type { StageGeometry } from '../../src/ui/figures/stage/stage.ts'
 import { linesOf, WALL_CLEARANCE } from '../../src/ui/figures/stage/walls.ts'
 import { someStories } from '../effort.ts'
+import { open, play } from '../lab/account/runs.ts'
 
 /** The stage at 1440×900, then at 1366×657 and on a phone, each without and with a side panel. */
 const DESKTOP = { width: 1400, height: 620 }
@@ -141,4 +143,47 @@ test('the opening step shows the pending write, and the messages that still wait
   expect(arrows[0]).toMatchObject({ from: 'c1', to: 'n1', caption: 'write x=7', fate: 'delivered' })
   const queued = arrows.filter(({ id, fate }) => fate === 'flying' && !flights.some((each) => each.id === id))
   expect(queued.map(({ to }) => to).sort()).toEqual(['n2', 'n3', 'n4', 'n5'])
+})
+
+describe('a partition in a sandbox', () => {
+  const SANDBOX = { width: 1000, height: 640 }
+  const clusterAfter = (system: string, script: string) =>
+    play(open(`${system}/sandbox`), script).state.frame.cluster
+
+  test.each(['gossip', 'raft', 'paxos'])('%s: no request passes through a wall', (system) => {
+    const { nodes } = clusterAfter(system, '100')
+    const clients = nodes.filter(({ glyph }) => glyph === 'client').map(({ id }) => id)
+    const servers = nodes.map(({ id }) => id).filter((id) => !clients.includes(id))
+    const sides = servers.flatMap((a, i) => [[a], ...servers.slice(i + 1).map((b) => [a, b])])
+    const defects = sides.flatMap((side) => {
+      const cluster = clusterAfter(system, `100 cut ${side}; 101`)
+      const arrows = clients.flatMap((from) =>
+        servers
+          // Clients do not talk to acceptors.
+          .filter((to) => !side.includes(to) && !to.startsWith('a'))
+          .map(
+            (to) => ({ id: -1, from, to, caption: 'read', fate: 'delivered', flaw: null }) as ArrowPicture,
+          ),
+      )
+      return [SANDBOX, ...STAGES.slice(2, 4)].flatMap((size) => {
+        const drawn = draw({ ...cluster, arrows }, size)
+        const lines = drawn.walls.flatMap(linesOf)
+        expect(drawn.arrows).toHaveLength(arrows.length)
+        expect(lines.length + drawn.bars.length).toBeGreaterThan(0)
+        return drawn
+          .arrows!.filter(({ curve }) =>
+            segmentsOf(curve).some((piece) => lines.some((line) => meetings(piece, line).length > 0)),
+          )
+          .map(({ arrow }) => `${size.width}: ${side} cut off, ${arrow.from} to ${arrow.to}`)
+      })
+    })
+    expect(defects).toEqual([])
+  })
+
+  test('nodes move only if the wall would otherwise divide a side', () => {
+    const drawAfter = (script: string) => draw(clusterAfter('gossip', script), SANDBOX)
+    const placesAfter = (script: string) => drawAfter(script).nodes.map(({ place }) => place)
+    expect(placesAfter('100 cut n4,n5; 101')).toEqual(placesAfter('101'))
+    expect(drawAfter('100 cut n1,n2; 101').walls.flatMap(linesOf)).toHaveLength(1)
+  })
 })

@@ -167,7 +167,7 @@ export interface LayoutHints {
   /** Nodes that exchange more than background traffic. */
   readonly pairs: readonly (readonly [string, string])[]
   readonly partitions: readonly WallPicture['sides'][]
-  /** Nodes stay where they are when the user draws a partition between them. */
+  /** Nodes stay where they are when the user draws a partition between them, unless its wall would divide a side. */
   readonly isFixed?: true
 }
 

@@ -3,7 +3,7 @@
 
 import type { ClusterPicture, LinkPicture, WallPicture } from '../../../kit/pictures/picture.ts'
 import { direction, distance, dot, type Point, type Segment, type Size } from '../shared/geometry.ts'
-import { borderBetween, type Camp, distanceTo, lengthOf, type Polyline, pointAt } from './border.ts'
+import { borderBetween, type Camp, distanceTo, leanAt, lengthOf, type Polyline, pointAt } from './border.ts'
 import { type Place, SILENCE_GAP } from './layout.ts'
 import { shownLinks } from './shownLinks.ts'
 
@@ -23,6 +23,8 @@ export interface BentWall {
 const MIN_LINKS = 3
 /** Half the thickness of a wall, and a little. */
 const MIN_ROOM_PX = 7
+/** The room inside a ring, which holds the node's label. */
+const RING_RADII = 1.1
 const GAP_PX = 15
 const WORDS_PX = 84
 const HALF_WORDS_PX = 22
@@ -37,7 +39,11 @@ export function bentWall(
   picture: ClusterPicture,
   places: Places,
   size: Size,
+  isQuiet: boolean,
 ): BentWall | null {
+  const isRing = isQuiet && wall.sides.some((side) => side.length === 1)
+  const ring = isRing && wallAround({ words: () => [], isJoined: true, isRing }, wall, picture, places, size)
+  if (ring) return ring
   // Clear of the words as well, if it can be.
   const aside = (place: Place) => wordsBeside(place, size)
   for (const isJoined of [true, false])
@@ -54,10 +60,12 @@ interface Manner {
   readonly words: WordsBeside
   /** One wall around a server and its client rather than one around each: it takes the way between them inside. */
   readonly isJoined: boolean
+  /** Close around a single node, so that the arrows of the others can pass. */
+  readonly isRing?: boolean
 }
 
 function wallAround(
-  { words, isJoined }: Manner,
+  { words, isJoined, isRing }: Manner,
   wall: WallPicture,
   picture: ClusterPicture,
   places: Places,
@@ -66,9 +74,10 @@ function wallAround(
   const isCut = ({ a, b }: LinkPicture) => wall.links.some((link) => link.includes(a) && link.includes(b))
   if (picture.links.filter(isCut).length < MIN_LINKS) return null
   const fewer = Math.min(...wall.sides.map((side) => side.length))
-  const [first, second] = wall.sides.map((side) =>
-    campOf(side, picture.links, places, words, isJoined && side.length === fewer),
-  )
+  const [first, second] = wall.sides.map((side) => {
+    const camp = campOf(side, picture.links, places, words, isJoined && side.length === fewer)
+    return isRing && camp.discs.length === 1 ? { ...camp, reachPx: RING_RADII * camp.discs[0]!.radius } : camp
+  })
   if (!first?.discs.length || !second?.discs.length) return null
   const cut = wall.links.flatMap(([a, b]) => wayOf(a, b, places))
   const takesAll = picture.nodes.every(({ id }) => wall.sides.flat().includes(id))
@@ -86,7 +95,7 @@ function wallAround(
   if (passing.some(({ a, b }) => !isClient(a, places) && !isClient(b, places))) return null
   const ways = passing.flatMap(({ a, b }) => wayOf(a, b, places))
   const lines = border.flatMap((line) => withGaps(line, ways))
-  const sideOf = (p: Point) => distanceTo(first, p) - distanceTo(second, p)
+  const sideOf = (p: Point) => leanAt(first, second, p)
   return lines.length === 0 ? null : { picture: wall, border, lines, sideOf }
 }
 

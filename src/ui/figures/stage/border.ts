@@ -8,6 +8,8 @@ export interface Camp {
   readonly discs: readonly { readonly at: Point; readonly radius: number }[]
   readonly links: readonly Segment[]
   readonly words: readonly { readonly line: Segment; readonly radius: number }[]
+  /** A border stays within this distance of the camp, which leaves room to pass around it. */
+  readonly reachPx?: number
 }
 
 export type Polyline = readonly Point[]
@@ -27,6 +29,13 @@ export function distanceTo({ discs, links, words }: Camp, p: Point): number {
   return least
 }
 
+/** Below zero on the first camp's side of the border. */
+export function leanAt(first: Camp, second: Camp, p: Point): number {
+  const capped = (camp: Camp, { reachPx = Number.POSITIVE_INFINITY }: Camp) =>
+    Math.min(distanceTo(camp, p), reachPx)
+  return capped(first, second) - capped(second, first)
+}
+
 /** All lines between the two camps; several where a camp stands in more than one place. */
 export function borderBetween(first: Camp, second: Camp, size: Size): readonly Polyline[] {
   const inner = { width: size.width - 2 * EDGE_PX, height: size.height - 2 * EDGE_PX }
@@ -41,7 +50,7 @@ export function borderBetween(first: Camp, second: Camp, size: Size): readonly P
   for (let j = 0; j <= rows; j++)
     for (let i = 0; i <= columns; ) {
       const p = corner(i, j)
-      const lean = distanceTo(first, p) - distanceTo(second, p) || 1e-9
+      const lean = leanAt(first, second, p) || 1e-9
       // Away from the line only the sign counts, and from corner to corner each distance changes by at most a cell.
       const alike = Math.max(1, Math.floor(Math.abs(lean) / (2 * GRID_PX)) - 1)
       for (const end = Math.min(columns + 1, i + alike); i < end; i++) leaning.push(lean)

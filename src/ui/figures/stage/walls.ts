@@ -73,7 +73,9 @@ export function findWalls(
     .filter((wall) => isWhole(wall, picture.links))
     .flatMap(
       (wall) =>
-        straightWall(wall, picture, places, size, isQuiet) ?? bentWall(wall, picture, places, size) ?? [],
+        straightWall(wall, picture, places, size, isQuiet) ??
+        bentWall(wall, picture, places, size, isQuiet) ??
+        [],
     )
 }
 
@@ -246,6 +248,11 @@ export function stopsAt(wall: StandingWall, from: string, to: string): boolean {
   const [first, second] = wall.picture.sides
   if (first.includes(from) && second.includes(to)) return true
   return !wall.picture.isOneWay && first.includes(to) && second.includes(from)
+}
+
+/** The walls that have both nodes on the same side. */
+export function wallsBeside(a: string, b: string, walls: readonly StandingWall[]): readonly StandingWall[] {
+  return walls.filter(({ picture }) => picture.sides.some((side) => side.includes(a) && side.includes(b)))
 }
 
 /** Bars for the cut links that no straight wall accounts for. */

@@ -16,9 +16,10 @@ import {
 } from '../../shared/geometry.ts'
 import { cheapest, type Ground, UNFIT } from '../../shared/labelPlacement.ts'
 import { dataWidth } from '../../shared/textWidth.ts'
+import { meetings } from '../bentWalls.ts'
 import { blockedAt } from '../flights.ts'
 import type { Place, StageForm } from '../layout.ts'
-import type { Bar, StandingWall } from '../walls.ts'
+import { type Bar, linesOf, type StandingWall, wallsBeside } from '../walls.ts'
 import { clearance, type QuietPlan } from './plan.ts'
 
 /** A parabola whose middle lies `bend` pixels to the right of the straight line. */
@@ -42,7 +43,8 @@ export interface ArrowView extends Route {
 type Endpoint = Place & { readonly isSquare: boolean }
 
 /** In node radii. */
-const BENDS = [0, ...[0.4, 0.8, 1.2, 1.6, 2, 2.5, 3, 3.5, 4].flatMap((bend) => [bend, -bend])]
+const BENDS = [0, ...[0.4, 0.8, 1.2, 1.6, 2, 2.5, 3, 3.5, 4, 4.5, 5].flatMap((bend) => [bend, -bend])]
+const WALL_MARGIN_PX = 8
 const LABEL_SHARES = [0.5, 0.62, 0.38, 0.72, 0.28, 0.82, 0.18]
 export const ARROW_LINE_HEIGHT = 1.2
 
@@ -81,7 +83,12 @@ export function routeArrows(
         const isDropped =
           arrow.fate === 'lost' || (blocked !== null && arrow.fate === 'flying' && flight?.lost !== null)
         const to = isDropped ? (blocked ?? along(full.from, full.to, 0.92)) : full.to
-        return { arrow, isDropped, flight, curve: avoidNodes({ from: full.from, to }, arrow, plan) }
+        return {
+          arrow,
+          isDropped,
+          flight,
+          curve: avoidObstacles({ from: full.from, to }, arrow, plan, walls),
+        }
       })
       // A message that got through before the partition began would seem to pass through the wall.
       .filter(
@@ -102,14 +109,28 @@ function lane(from: Endpoint, to: Endpoint, hasOncoming: boolean, form: StageFor
   return { from: end(from, 1), to: end(to, -1) }
 }
 
-function avoidNodes(way: Segment, { from, to }: ArrowPicture, { places, form }: QuietPlan): Curve {
+/** An arrow goes around other nodes and, if both of its ends are on one side of a wall, around that wall. */
+function avoidObstacles(
+  way: Segment,
+  { from, to }: ArrowPicture,
+  { places, form }: QuietPlan,
+  walls: readonly StandingWall[],
+): Curve {
   const others = [...places.values()].filter(({ id }) => id !== from && id !== to)
   const { width, height } = form.size
   const isClear = (piece: Segment) =>
     Math.min(piece.to.x, piece.to.y, width - piece.to.x, height - piece.to.y) > 0 &&
     others.every(({ at, radius }) => distanceToSegment(at, piece) > radius * 1.15)
   const curves = BENDS.map((bend) => ({ ...way, bend: -bend * form.radius }))
-  return curves.find((curve) => segmentsOf(curve).every(isClear)) ?? curves[0]!
+  const lines = wallsBeside(from, to, walls).flatMap(linesOf)
+  const isOffWalls = (piece: Segment) =>
+    lines.every(
+      (line) =>
+        meetings(piece, line).length === 0 && line.every((p) => distanceToSegment(p, piece) > WALL_MARGIN_PX),
+    )
+  const findCurve = (isFit: (piece: Segment) => boolean) =>
+    curves.find((curve) => segmentsOf(curve).every(isFit))
+  return findCurve((piece) => isClear(piece) && isOffWalls(piece)) ?? findCurve(isClear) ?? curves[0]!
 }
 
 export function arrowText({ caption, flaw }: ArrowPicture): string {

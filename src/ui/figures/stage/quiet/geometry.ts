@@ -8,7 +8,7 @@ import type { StageForm } from '../layout.ts'
 import { atPoint, type LineLabel, linkLabels } from '../lineLabels.ts'
 import { type LinkView, linkViews } from '../links.ts'
 import { beads, placePlate, type StageGeometry, silenceAt } from '../stage.ts'
-import { type Bar, bars, type StandingWall } from '../walls.ts'
+import { type Bar, bars, crossings, type StandingWall, wallsBeside } from '../walls.ts'
 import { type ArrowView, labelArrows, type Route, routeArrows, segmentsOf } from './arrows.ts'
 import { innerText, placeNodeLabels, placeWallTitle } from './labels.ts'
 import type { QuietPlan } from './plan.ts'
@@ -89,7 +89,7 @@ function outcomeRoutes(routes: readonly Route[], { form, places }: QuietPlan): r
   return routes.filter(({ arrow, isDropped }) => isDropped || places.get(arrow.to)!.isClient)
 }
 
-/** The links that the story uses, except those that would run behind another node, and every link with a bar. */
+/** The links that the story uses, except those that would run behind another node or a wall, and every link with a bar. */
 function idleLinks(
   cluster: ClusterPicture,
   plan: QuietPlan,
@@ -102,6 +102,7 @@ function idleLinks(
   )
   const places = [...plan.places.values()]
   const isClear = ({ link, whole }: LinkView) =>
+    wallsBeside(link.a, link.b, walls).every((wall) => crossings(whole, wall).length === 0) &&
     places.every(
       ({ id, at, radius }) => id === link.a || id === link.b || distanceToSegment(at, whole) > radius,
     )

@@ -6,7 +6,7 @@ import { type FigureSizes, SIZES } from '../../shared/sizes.ts'
 import { textWidth } from '../../shared/textWidth.ts'
 import { CLIENT_SHARE, NARROW_PX, type StageForm } from '../layout.ts'
 import type { StagePlan } from '../stage.ts'
-import { findWalls } from '../walls.ts'
+import { crossings, findWalls, type StandingWall } from '../walls.ts'
 import { arrangeNodes, fitToArea, type LayoutProblem } from './arrange.ts'
 
 export type QuietPlan = Omit<StagePlan, 'labelOf'>
@@ -30,11 +30,24 @@ function cached<T>(cache: Map<string, T>, content: unknown, create: () => T): T 
 }
 
 export function quietPlan(cluster: ClusterPicture, size: Size, sizes: FigureSizes): QuietPlan {
-  const hints = hintsOf(cluster)
   const names = cluster.nodes.map(({ id, label }) => [id, label])
-  return cached(plans, [names, hints, size, sizes.small], () =>
-    createPlan(cluster, hints, formOf(names.length, size, sizes)),
-  )
+  const planFor = (hints: LayoutHints) =>
+    cached(plans, [names, hints, size, sizes.small], () =>
+      createPlan(cluster, hints, formOf(names.length, size, sizes)),
+    )
+  const fixed = cluster.hints?.isFixed ? planFor(hintsOf({ ...cluster, walls: [] })) : null
+  const isClear = fixed?.wallsOf(cluster).every((wall) => !dividesSide(wall, fixed.places))
+  return fixed && isClear ? fixed : planFor(hintsOf(cluster))
+}
+
+/** The wall stands between nodes that can still talk. A ring around one node does not count: arrows go around it. */
+function dividesSide(wall: StandingWall, places: QuietPlan['places']): boolean {
+  if (!('border' in wall)) return false
+  const { sides } = wall.picture
+  if (wall.border.length === 1 && sides.some((side) => side.length === 1)) return false
+  return sides
+    .map((side) => side.flatMap((id) => places.get(id)?.at ?? []))
+    .some((points) => points.some((from) => points.some((to) => crossings({ from, to }, wall).length > 0)))
 }
 
 /** Nodes are arranged for a typical size and then stretched, so they keep their order when a panel opens. */
@@ -49,7 +62,7 @@ function typicalSize(size: Size, nodes: number): Size {
 /** A partition that the story did not plan comes first, so the nodes move to its two sides. One cut link needs no room. */
 function hintsOf({ hints, walls, links }: ClusterPicture): LayoutHints {
   const planned = hints?.partitions ?? []
-  const unplanned = (hints?.isFixed ? [] : walls)
+  const unplanned = walls
     .map(({ sides }) => sides)
     .filter((sides) => !planned.some((other) => other.join('|') === sides.join('|')))
   return {
