@@ -8,6 +8,7 @@ import {
   counted,
   describeAbsent,
   haltedAs,
+  listed,
   listNodes,
   type NodeId,
   nodesRunning,
@@ -26,7 +27,7 @@ type View = AccountView<System>
 
 /** Anti-entropy often resends a write that is still in flight. Only an older one was really missed. */
 const MIN_MISSED_US = 500_000
-const INDEPENDENT = 'Each region [accepts|accepted] writes without waiting for the others'
+const INDEPENDENT = 'Each region [can|could] accept writes without waiting for the others'
 
 export const account: AccountWords<System> = {
   events: {
@@ -35,7 +36,9 @@ export const account: AccountWords<System> = {
       isMinor: true,
     }),
     conflict: ({ value }, node) => ({ text: `${node} kept concurrent writes as siblings: ${value}` }),
-    unites: ({ value }, node) => ({ text: `${node} merged concurrent carts by union: ${value}` }),
+    unites: ({ value }, node) => ({
+      text: `${node} merged concurrent writes by union into ${describeCart(value)}`,
+    }),
     repairs({ peer, count }, node, view) {
       const { log } = nodesRunning(view.nodes, 'leader').find(({ id }) => id === node)!.disk
       const { counts } = view.truth.regions.find(({ id }) => id === peer)!
@@ -107,7 +110,7 @@ function describeRegions(view: View): readonly Condition[] {
   if (split.length > 0 || running.length < regions.length)
     return running.length > 0 ? [safe(INDEPENDENT)] : []
   if (apart.length > 0)
-    return [safe(`Anti-entropy [relays|relayed] writes through ${findRelay(apart[0]!)!.id}`)]
+    return [safe(`Anti-entropy [can|could] relay writes through ${findRelay(apart[0]!)!.id}`)]
   const isSkewed = view.faults.some(({ command }) => command.kind === 'clock')
   if (isSkewed)
     return optionsOf(view).resolution === 'wallClock'
@@ -122,8 +125,7 @@ function reply({ id, f, client, key, outcome, result }: Operation, { truth }: Vi
   if (f === 'read') {
     const value = formatValue(key, result as Value)
     if (isConflict(key, result)) return `${client} got conflicting values, ${value}`
-    if (key === CART)
-      return value === 'empty' ? `${client} got an empty cart` : `${client} got the cart ${value}`
+    if (key === CART) return `${client} got ${describeCart(value)}`
     return key === BALANCE ? `${client} got a balance of ${value}` : null
   }
   const { write } = truth.lineage[id]!
@@ -131,7 +133,13 @@ function reply({ id, f, client, key, outcome, result }: Operation, { truth }: Vi
     .filter(({ counts }) => hasSeen(counts, write))
     .map((region) => region.id)
   const verb = f === 'withdraw' ? 'Approved' : 'Acknowledged'
-  if (holders.length === 0) return verb
+  // A region that has seen a lost write has no copy of it.
+  if (holders.length === 0 || truth.wrong.some(({ operation }) => operation === id)) return verb
   if (holders.length === truth.regions.length) return `${verb} with a copy in every region`
   return `${verb} while only ${listNodes(holders)} had it`
+}
+
+/** `value` is formatted: "jam+tea". */
+function describeCart(value: string): string {
+  return value === 'empty' ? 'an empty cart' : `a cart containing ${listed(value.split('+'))}`
 }

@@ -31,7 +31,8 @@ function drawMember(id: kit.NodeId, memory: MemberMemory | null, { nodes }: Pict
   if (memory === null) return base
   const [suspects, dead] = [listedAs(memory, 'suspect'), listedAs(memory, 'dead')]
   const [status, accused] = suspects.length > 0 ? (['suspect', suspects] as const) : (['dead', dead] as const)
-  const who = accused.length === 1 ? accused[0]! : String(accused.length)
+  const upCount = `${listedAs(memory, 'alive').length}/${Object.keys(memory.members).length} up`
+  const opinion = accused.length === 1 ? `${accused[0]}${status === 'dead' ? ' dead' : '?'}` : upCount
   const { incarnation } = memory.members[id]!
   const isMisjudged = kit
     .nodesRunning(nodes, 'member')
@@ -44,7 +45,7 @@ function drawMember(id: kit.NodeId, memory: MemberMemory | null, { nodes }: Pict
   return {
     ...base,
     hue: STATUS_HUES[accused.length === 0 ? 'alive' : status],
-    value: accused.length === 0 ? 'all up' : `${who}${status === 'dead' ? ' dead' : '?'}`,
+    value: accused.length === 0 ? 'all up' : opinion,
     role: isMisjudged || suspects.length === 0 ? role : beliefs[0]!,
     caption: beliefs[0] ?? 'lists all as alive',
     detail: role || null,

@@ -139,7 +139,7 @@ describe('multileader', () => {
         "You wrote x=2 as c2 → Acknowledged while only US had it → The write was lost",
         "You set US’s clock 2,000 ms behind → US discarded x=4, whose timestamp was lower than that of x=3 → The acknowledged write x=4 was lost",
         "You wrote x=3 as c1 → Acknowledged while only EU and US had it",
-        "You wrote x=4 as c2 → Acknowledged with a copy in every region, but the write was already lost",
+        "You wrote x=4 as c2 → Acknowledged, but the write was already lost",
       ]
     `)
   })
@@ -151,6 +151,21 @@ describe('multileader', () => {
         "You healed everything → Anti-entropy sent EU 2 writes that it had missed → The acknowledged write x=13 was lost",
       ]
     `)
+  })
+
+  test('an idle system is not said to have replicated or accepted anything', async () => {
+    expect(await run('multileader', IDLE, '1000 sever EU,US; 4000')).toEqual([
+      'You cut the link between EU and US → Anti-entropy can relay writes through Asia',
+    ])
+    expect(await run('multileader', IDLE, '1000 cut EU,c1; 4000 heal; 7000')).toContain(
+      'You cut off EU and c1 → Each region could accept writes without waiting for the others',
+    )
+  })
+
+  test('a cart is read as a list of items', async () => {
+    const script =
+      '1000 c1 add key=cart value=jam; 2000 c1 add key=cart value=tea; 3000 c3 read key=cart; 4000'
+    expect((await run('multileader', IDLE, script)).at(-1)).toMatch(/c3 got a cart containing jam and tea$/)
   })
 
   test('withdrawals overdraw the account locally, and wait for the home region otherwise', async () => {
@@ -186,6 +201,24 @@ test('paxos: an adopted value, a minority and a majority of crashed acceptors', 
       "You crashed a2 → Only 1 of 3 acceptors is available, so no value can be chosen",
     ]
   `)
+})
+
+test.each([3000, 4100])('paxos: without a majority from %i ms, overdue requests lower availability', (ms) => {
+  const session = play(open('paxos/sandbox'), `${ms} crash a1; ${ms + 300} cut a2; ${ms + 3300}`)
+  const { availability, errorRate } = session.state.frame.clients!.outcome
+  expect(errorRate).toBe(0)
+  expect(availability).toBeLessThan(0.9)
+})
+
+test('gossip: a member shows how many it lists as alive', () => {
+  const { nodes } = play(open('gossip/sandbox'), '4000 cut n1,n2; 11000').state.frame.cluster
+  expect(nodes.slice(0, 5).map(({ value }) => value)).toEqual([
+    '2/5 up',
+    '2/5 up',
+    '3/5 up',
+    '3/5 up',
+    '3/5 up',
+  ])
 })
 
 test('paxos: a restarted acceptor says what it recovered or forgot', async () => {
