@@ -1,5 +1,6 @@
 // The named shapes of a cut, as people say them, made into explicit links. A shape is only a way to write a list
-// of links: what is stored, shared and healed is the list, under the shape's name.
+// of links: what is stored, shared and healed is the list, under the shape's name. Names are part of fingerprints:
+// `cutTitle` words them for display.
 
 import type { Link } from '../../engine/intervention.ts'
 import type { NodeId } from '../../engine/process.ts'

@@ -47,7 +47,7 @@ function eventSentence(command: Command, names: Names): string {
     case 'resume':
       return `${command.node} ${command.kind}s`
     case 'cut':
-      return `The network is partitioned: ${command.name}`
+      return `The network is partitioned: ${cutTitle(command.name)}`
     case 'tell':
       return `${command.node} ${orderPredicate(command.order, names)}`
     case 'message':
@@ -83,7 +83,7 @@ function phrase(given: Command, names: Names): string {
     case 'clock':
       return `skew ${command.node}’s clock: ${clockWords(command)}`
     case 'cut':
-      return `cut the network: ${command.name}`
+      return `cut the network: ${cutTitle(command.name)}`
     case 'latency':
       return `set the latency ${onLinks(command.links)} to ${latencyWords(command.latency)}`
     case 'loss':
@@ -151,7 +151,7 @@ export function faultTitle(command: Command): string {
     case 'degrade':
       return `${command.node} ${command.name}`
     case 'cut':
-      return command.name
+      return cutTitle(command.name)
     case 'latency':
       return `latency ${latencyWords(command.latency)} ${onLinks(command.links)}`
     case 'loss':
@@ -165,6 +165,22 @@ export function faultTitle(command: Command): string {
     default:
       return actionTitle(command)
   }
+}
+
+const CUT_TITLES: readonly (readonly [RegExp, string])[] = [
+  [/^(\S+) alone(?: with the clients)?$/, '$1 cut off from the other servers'],
+  [/^(\S+) hears nobody$/, '$1 cannot receive from the other servers'],
+  [/^nobody hears (\S+)$/, '$1 cannot send to the other servers'],
+  [/^(\S+) is the only bridge$/, 'two sides connected only through $1'],
+  [/^every node sees another majority$/, 'each node reaches a different majority'],
+  [/^(.+) against (.+)$/, '$1 cut off from $2'],
+  [/^(\S+) to (\S+) cut$/, '$1 cannot send to $2'],
+]
+
+/** The name of a cut is part of a run's fingerprint, so generated names are reworded only for display. */
+export function cutTitle(name: string): string {
+  const rule = CUT_TITLES.find(([pattern]) => pattern.test(name))
+  return rule === undefined ? name : name.replace(...rule)
 }
 
 /** What a fault does to a link, beside the spring that shows it; null if nothing. */

@@ -1,5 +1,6 @@
 // Every command in words: as a button, as a sentence in the feed, and as a chip while it is in force.
 import { expect, test } from 'vitest'
+import { alone, deaf, mute, shape } from '../../../src/kit/chaos/partitions.ts'
 import type { Command } from '../../../src/kit/engineTypes.ts'
 import { actionTitle, effectText, faultTitle, interventionSentence } from '../../../src/lab/words/titles.ts'
 
@@ -148,4 +149,20 @@ test('a receipt in words', () => {
     '2 writes not persisted by fsync',
   )
   expect(effectText({ kind: 'heal' }, nothing)).toBe('no effect on this run')
+})
+
+test('generated cuts keep their names, which fingerprints include, and are shown in standard terms', () => {
+  const servers = ['n1', 'n2', 'n3']
+  const cuts = [
+    alone('n1', servers),
+    deaf('n1', servers),
+    mute('n1', servers),
+    shape('halves', servers, 'n1'),
+  ]
+  expect(cuts.map((cut) => [cut.name, faultTitle({ kind: 'cut', ...cut })])).toEqual([
+    ['n1 alone with the clients', 'n1 cut off from the other servers'],
+    ['n1 hears nobody', 'n1 cannot receive from the other servers'],
+    ['nobody hears n1', 'n1 cannot send to the other servers'],
+    ['n1, n2 against n3', 'n1, n2 cut off from n3'],
+  ])
 })
