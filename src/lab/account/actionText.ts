@@ -7,7 +7,7 @@ import { isDrillId } from '../../kit/challenge/drillId.ts'
 import type { Command, Order } from '../../kit/engineTypes.ts'
 import { listed } from '../../kit/explain/obstacles.ts'
 import { milliseconds } from '../../kit/system/words.ts'
-import { interventionSentence, type Names, resolveHeal } from '../words/titles.ts'
+import { cutTitle, interventionSentence, type Names, resolveHeal } from '../words/titles.ts'
 import type { Action } from './actions.ts'
 
 export interface ActionContext {
@@ -98,7 +98,7 @@ function describeCut({ name, links }: Extract<Command, { kind: 'cut' }>, context
   const side = /^(.+) cut off(?: from the others)?$/.exec(name)?.[1]
   if (side !== undefined) return `cut off ${nameNodes(side.split(/, | and /), context)}`
   const ends = [...new Set(links.flat())]
-  if (ends.length !== 2) return `partitioned the network: ${name}`
+  if (ends.length !== 2) return `partitioned the network: ${cutTitle(name)}`
   return `cut the link ${links.length === 1 ? `from ${ends[0]} to ${ends[1]}` : `between ${listed(ends)}`}`
 }
 

@@ -2,6 +2,7 @@
 
 import type { Command, Link } from '../../kit/engineTypes.ts'
 import type { WallPicture } from '../../kit/pictures/picture.ts'
+import { cutTitle } from '../words/titles.ts'
 
 /**
  * A cut as a wall between two sides, where its links are all there are between two sides; otherwise sides are empty.
@@ -20,7 +21,7 @@ export function wallOf(
   const isComplete =
     pairs.length * (isOneWay ? 1 : 2) === arrows.size &&
     links.every(([from, to]) => here.includes(from) !== here.includes(to))
-  return { fault, name, sides: isComplete ? sides : [[], []], isOneWay, links }
+  return { fault, name: cutTitle(name), sides: isComplete ? sides : [[], []], isOneWay, links }
 }
 
 function oneWaySides(links: readonly Link[]): [string[], string[]] {
