@@ -101,11 +101,19 @@ function describeFailure(result: FailureFound): string[] {
   ]
 }
 
-function describeSteps({ account, failure }: FailureFound): readonly string[] {
-  const actions = account.actions.filter(({ id }) => id !== SANDBOX_ID)
+function describeSteps({ account, leadUp, failure }: FailureFound): readonly string[] {
+  // The failure has the last line to itself.
+  const told = account.actions.flatMap((each) => each.consequences).find(({ topic }) => topic === failure.id)
+  const actions = account.actions
+    .filter(({ id }) => id !== SANDBOX_ID)
+    .map((each) => ({ ...each, consequences: each.consequences.filter((line) => line !== told) }))
+  const last = {
+    text: `Failure at event ${failure.event}: ${(told ?? failure).text}`,
+    atUs: failure.atMs * 1000,
+  }
   return [
     ...formatAccount({ actions }),
-    `  The failure is at event ${failure.event}, ${milliseconds(failure.atMs * 1000)} ms.`,
+    ...[...leadUp, last].map(({ text, atUs }) => `${milliseconds(atUs).padStart(9)} ms  ${text}`),
   ]
 }
 

@@ -106,7 +106,9 @@ function outcomeLines(measured: MeasuredOutcome): string[] {
 }
 
 export function describeNoViolation(isHarmed: boolean): string {
-  return isHarmed ? 'the guarantees of this configuration do not cover this harm' : 'every guarantee held'
+  return isHarmed
+    ? 'no guarantee was violated: this configuration does not promise to prevent the harm above'
+    : 'every guarantee held'
 }
 
 /** Rows of a trace, one line each: time, kind, node and what was noted. */

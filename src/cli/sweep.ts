@@ -62,7 +62,8 @@ export async function sweep(target: string, options: SweepOptions): Promise<numb
   const answer = await interruptibly((signal) =>
     sweepSeeds(job, seeds, { signal, onProgress: (done) => bar.update(done) }),
   ).finally(() => bar.stop())
-  return report(withCommands(answer, target, options), options)
+  const guarantees = place.sim.invariants.filter(({ unless }) => unless === undefined).map(({ id }) => id)
+  return report(withCommands({ ...answer, guarantees }, target, options), options)
 }
 
 export function merge(files: readonly string[], options: Pick<SweepOptions, 'json'>): number {
@@ -128,7 +129,12 @@ function describeSweep(answer: SweepAnswer): string[] {
     lines.push(`${title} in ${counted(count, 'seed')}, first in seed ${firstSeed}`)
     if (HARMS_WITH_LINKS.includes(kind)) lines.push(describeLink(harmLinks[kind]))
   }
-  if (violations.length === 0) lines.push(describeNoViolation(harms.length > 0 || stuck.length > 0))
+  if (violations.length === 0) {
+    const isHarmed = harms.length > 0 || stuck.length > 0
+    lines.push(describeNoViolation(isHarmed))
+    if (isHarmed && answer.guarantees?.length)
+      lines.push(`held in every seed: ${answer.guarantees.join(', ')}`)
+  }
   for (const { invariant, seeds: count, sentence, cluster, link, reproduce: command } of violations) {
     lines.push(`broken in ${counted(count, 'seed')}: ${invariant}`, `  ${sentence}`)
     lines.push(...describeRun(command, cluster, link))

@@ -30,6 +30,8 @@ export interface Shard {
 export interface SweepAnswer {
   /** On the command line: what was swept. */
   readonly target?: string | undefined
+  /** On the command line: the guarantees that apply under any settings. */
+  readonly guarantees?: readonly string[] | undefined
   readonly seeds: number
   /** False when it was interrupted. */
   readonly whole: boolean
@@ -81,6 +83,7 @@ export function combineAnswers(parts: readonly SweepAnswer[]): SweepAnswer {
       .harmLinks[kind] ?? null
   return {
     target: parts[0]!.target,
+    guarantees: parts[0]!.guarantees,
     seeds: sum('seeds'),
     whole: parts.every(({ whole }) => whole),
     events: sum('events'),

@@ -44,6 +44,7 @@ const optionalText = v.optional(v.string())
 const shardSchema = v.object({
   shard: v.object({ index: count, count: v.pipe(count, v.maxValue(MAX_SHARDS)), sweep: v.string() }),
   target: optionalText,
+  guarantees: v.optional(v.array(v.string())),
   seeds: count,
   whole: v.boolean(),
   events: count,

@@ -79,3 +79,13 @@ test('an empty shard says that it checked nothing, and still merges', async () =
   const others = [1, 2].map((index) => ({ ...empty, seeds: 1, shard: { ...empty.shard!, index } }))
   expect(mergeSweeps([empty, ...others])).toMatchObject({ seeds: 2, whole: true })
 })
+
+test('a sweep that only loses availability names the guarantees that held', async () => {
+  const { out } = await run('sweep paxos --seeds 1..3 --chaos --until 4s')
+  expect(out).toMatch(/no guarantee was violated.*\nheld in every seed: agreement, validity/)
+})
+
+test('the steps of a failure without a fault end with its cause and the failure', async () => {
+  const { out } = await run('break multileader --target lostWrite --faults none')
+  expect(out).toMatch(/ms {2}\w+ discarded .*\n.* ms {2}Failure at event \d+: 1 acknowledged write lost\n\n/)
+})

@@ -11,6 +11,7 @@ import { AccountBuilder, loadSystem, lookAheadOf } from '../account/account.ts'
 import { type Account, withoutFuture } from '../account/picture.ts'
 import type { Playhead } from '../timeline/seek.ts'
 import { Timeline } from '../timeline/timeline.ts'
+import { listLeadUp } from './leadUp.ts'
 import type { FailingRun, Meter } from './replay.ts'
 import { SAFER_TIME_FACTOR, type SaferCandidate } from './safer.ts'
 import { type Candidate, toDocument, toSpec } from './schedule.ts'
@@ -35,17 +36,19 @@ export async function reportFailure(
   tried: Meter,
 ): Promise<FailureFound> {
   const document = withPlayhead(run, run.endUs, run.events)
-  const account = await narrateRun(run, { us: run.endUs, row: run.events - 1 })
+  const { account, log } = await explainRun(run, { us: run.endUs, row: run.events - 1 })
+  const leadUp = listLeadUp(run.failure, account, log)
   return {
     found: true,
     link: await writeLink(document, [space.sim]),
-    walkthrough: await writeWalkthrough(run, document, account, scriptFailure(run)),
+    walkthrough: await writeWalkthrough(run, document, account, scriptFailure(run), leadUp),
     interventions: run.moves.length,
     events: run.events,
     failure: run.failure,
     settings: space.fixed === null ? describeSettings(space.sim, document.settings) : [],
     note: hasAddedWorkload(space, run) ? 'The workload was off, so the search turned it on.' : null,
     account,
+    leadUp,
     safer: safer && (await reportSafer(safer, run)),
     tried: describeEffort(space, tried),
     document,
@@ -82,6 +85,10 @@ export function withPlayhead(
 
 /** The account as the page gives it with its playhead at this moment. */
 export async function narrateRun(candidate: Candidate, playhead: Playhead): Promise<Account> {
+  return (await explainRun(candidate, playhead)).account
+}
+
+async function explainRun(candidate: Candidate, playhead: Playhead) {
   const spec = toSpec(candidate)
   const timeline = new Timeline(spec)
   timeline.extendTo(playhead.us)
@@ -89,7 +96,8 @@ export async function narrateRun(candidate: Candidate, playhead: Playhead): Prom
     timeline,
     plannedIds: new Set(),
   })
-  return withoutFuture(builder.build(playhead, lookAheadOf(playhead)), playhead.row)
+  const account = withoutFuture(builder.build(playhead, lookAheadOf(playhead)), playhead.row)
+  return { account, log: builder.blame.log }
 }
 
 async function reportSafer(safer: SaferCandidate, run: FailingRun): Promise<SaferRun> {

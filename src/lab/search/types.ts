@@ -3,7 +3,7 @@
 import type { RunDocument } from '../../document/document.ts'
 import type { Settings } from '../../engine/process.ts'
 import type { RunOutcome } from '../../kit/outcome/outcome.ts'
-import type { Account } from '../account/picture.ts'
+import type { Account, AccountLine } from '../account/picture.ts'
 
 export const TARGET_TITLES = {
   any: 'Any failure except an outage',
@@ -143,6 +143,8 @@ export interface FailureFound {
   /** Says so if the search had to turn the workload on. */
   readonly note: string | null
   readonly account: Account
+  /** The last events before the failure that the account leaves out. */
+  readonly leadUp: readonly AccountLine[]
   readonly safer: SaferRun | null
   readonly tried: SearchEffort
 }

@@ -36,6 +36,7 @@ export async function writeWalkthrough(
   document: RunDocument,
   account: Account,
   { title, opening, closing, verdict, focusUs, reword }: Script,
+  leadUp: readonly AccountLine[] = [],
 ): Promise<string> {
   const timeline = new Timeline(toSpec(candidate))
   const end = { row: document.at!.row!, atUs: document.at!.us }
@@ -47,7 +48,8 @@ export async function writeWalkthrough(
   ])
   const told = listSteps(lines).map((step) => (step.row > end.row ? { ...step, ...end } : step))
   const context = listContext(candidate, timeline, end.row, focusUs, told)
-  const middle = [...told, ...context].sort((a, b) => a.row - b.row).slice(2 - STORY_LIMITS.steps)
+  const ending = listSteps(leadUp).filter((step) => context.every(({ row }) => row !== step.row))
+  const middle = [...told, ...context, ...ending].sort((a, b) => a.row - b.row).slice(2 - STORY_LIMITS.steps)
   const firstRow = Math.min(trace.rowAt(0), (middle[0] ?? end).row - 1)
   const isClosed = middle.some(({ row, text }) => row === end.row && text.includes(closing ?? ''))
   const steps = [

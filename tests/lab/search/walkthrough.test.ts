@@ -55,3 +55,12 @@ test('a failure that takes no fault still has steps that lead to it', async () =
   expect(captions.filter((caption) => / accepts /.test(caption))).toHaveLength(2)
   expect(last.lostWrites).toBe(1)
 })
+
+test.runIf(IS_LONG)('a failure long after its fault ends the steps, with its cause', async () => {
+  const line = 'users (2 req/s, 100% writes) -> api -> queue -> worker -> db'
+  const document = { ...documentOf('load/own', {}, line), v: 5, grammar: 2 } as const
+  const found = await find({ subject: { document }, target: 'duplicate', faults: ['partition'] })
+  const cause = 'queue requeued jobs after their visibility timeout'
+  expect((await play(found.walkthrough)).captions.at(-2)).toBe(`${cause}.`)
+  expect(found.leadUp.at(-1)!.text).toBe(cause)
+})
