@@ -94,6 +94,10 @@ const CLAIMS = (
     ['sharded|partitioned|shards', checkShards],
     ['cluster(?:ed|s)?|distributed|ensemble|fleet|farm|load-balanced', checkServers],
     ['auto-?scal(?:ed|ing)|asg', checkScaling],
+    [
+      'geo|geodns',
+      (component, wires) => component.kind === 'balancer' && checkPlaces('in us and eu')(component, wires),
+    ],
     ['sticky|affinity', () => 'sessions are not modeled'],
     ['idempotent', checkKeys],
     ['rate-?limited|throttled', checkLimit],

@@ -8,8 +8,10 @@ import {
   isElected,
   isQueueKind,
   isRouterKind,
+  isUnnamedZone,
   type Notice,
   note,
+  regionsOf,
   warning,
   wordsOf,
 } from '../../../src/kit/design/index.ts'
@@ -147,6 +149,16 @@ const checkSlowTail: Rule = ({ name, incoming, outgoing, estimates, wired: { des
         `${Number((tail * 100).toPrecision(2))}% of calls from ${name} to ${callee.name} exceed the timeout of ${formatTime(Number(timeoutUs))}, and are just as slow on a retry. Raise the timeout.`,
     ]
   })
+
+const checkRegions: Rule = ({ component: { placement }, name, wired: { design } }) => {
+  const isNumbered = (region: string) => /^region-\d$/.test(region)
+  const named = regionsOf(design).filter((region) => !isNumbered(region) && !isUnnamedZone(region))
+  return [
+    named.length > 0 &&
+      placement.some(({ region }) => isNumbered(region)) &&
+      `The regions of ${name} are separate from ${named.join(' and ')}. To share them, write “${name} (in ${named.join(' and ')})”.`,
+  ]
+}
 
 const checkCache: Rule = ({ component, name, incoming, outgoing, estimates }) => {
   if (!isCacheKind(component.kind) || incoming.length === 0) return []
@@ -355,6 +367,7 @@ export function findNotices(wired: Wired, estimates: Estimates): Notice[] {
         checkCapacity,
         checkTimeouts,
         checkSlowTail,
+        checkRegions,
         checkCache,
         checkOptions,
         checkReplication,

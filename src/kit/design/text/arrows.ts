@@ -6,7 +6,7 @@ import { kindOfName } from '../kinds.ts'
 import { addArrows, type Draft, MAX_MENTIONS, type Mention } from './draft.ts'
 import { BRACKETS, type Fragment, inside, slice } from './fragment.ts'
 
-const LABELLED = String.raw`-+\s*${BRACKETS}\s*-+>|--(?![->])[^>\n;]+?--+>|-\.(?![-.])[^>\n;]+?\.->|==(?![=>])[^>\n;]+?==>|\s-\w[\w ]*-+>`
+const LABELLED = String.raw`-+\s*${BRACKETS}\s*-+>|--(?![->])[^>\n;]+?--+>|-\.(?![-.])[^>\n;]+?\.->|==(?![=>])[^>\n;]+?==>|\s-\w[\w %]*-+>`
 const PLAIN = String.raw`<?(?:[-=~—–]+|-\.+-)>+|[→⟶⇒➔➜➡↔⇄]\uFE0F?|<[-=]+|←|>+|--+`
 const VERBS =
   '(?:(?:talk|connect|write|send|publish|go|route|forward)(?:e?s)?(?: requests| traffic| them| it)?|falls? back) to|go(?:es)? through|reads? from|calls?|in front of|(?:uses?|checks?|hits?|quer(?:y|ies))(?= (?:an?|the) )'

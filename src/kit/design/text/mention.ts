@@ -79,10 +79,13 @@ export function parseMention(
   }
 }
 
-/** "eu api" is in eu, or in eu-west-1 if that is the only such region in the text. */
+/** "eu api" and "api eu" are in eu, or in eu-west-1 if that is the only such region in the text. */
 function regionInName(name: string, regions: readonly string[]): string | null {
-  const [place = '', second] = name.split(' ')
-  if (second === undefined || !/^(?:us|eu|asia)(?:-|$)/i.test(place) || !isRegionName(place)) return null
+  const words = name.split(' ')
+  const place = [words[0]!, words.at(-1)!].find(
+    (word) => /^(?:us|eu|asia|ap)(?:-|$)/i.test(word) && isRegionName(word),
+  )
+  if (words.length === 1 || place === undefined) return null
   const inside = regions.filter(
     (region) => region.toLowerCase().startsWith(`${place.toLowerCase()}-`) && /\d$|west$|east$/.test(region),
   )
@@ -96,6 +99,7 @@ const ALL_SPECS = [...KINDS.flatMap(({ kind }) => optionsOfKind(kind)), ...SHORT
 /** True if an item of a list is an option of the item before it, as in "api 3 pods, 5ms". */
 export function isTrailingOption({ text }: Fragment, previous: Fragment): boolean {
   if (mask(previous).includes(': ') && !text.includes(':')) return true
+  if (/ with /.test(mask(previous)) && matchOptions(text, CALL_OPTIONS) !== null) return true
   // "server 1, server 2"
   if (text.split(' ')[0]!.toLowerCase() === previous.text.split(' ')[0]!.toLowerCase()) return false
   const isComponent =

@@ -132,7 +132,7 @@ function parseAddition(statement: Fragment, { draft, region }: Context): boolean
     const [verb = ''] = /^(?:has|have|is|are|uses?|runs?(?: on)?) +(?:about +)?/i.exec(rest.text) ?? []
     if (
       known === undefined ||
-      !/^[\p{L} ]+[:=] *\d|^(?:ha|is|are|use|run)\w* /iu.test(rest.text) ||
+      !/^[\p{L} ]+(?:[:=]| is) *\d|^(?:ha|is|are|use|run)\w* /iu.test(rest.text) ||
       /[([]/.test(name.text)
     )
       continue

@@ -109,6 +109,8 @@ test.each([
     /^14% of calls from users to api exceed the timeout/,
   ],
   ['users -> login (bcrypt 25ms)', /is read as “25ms”/],
+  ['users -> api (in eu) -> db (raft, 3 regions)', /^The regions of db are separate from eu/],
+  ['users -> geo dns -> api', /^“geo” in the name geo-dns has no effect/],
   ['users -> api (long polling)', /“long polling” on api is ignored/],
   ['users -> api; billing-service -> db', /^Nothing calls billing-service/],
 ])('%s gets a warning', (text, warning) => {

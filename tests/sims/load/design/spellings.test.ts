@@ -125,6 +125,11 @@ test.each([
   ],
   ['api -> pg-east -> pg-west (async replication)', 'api -> pg-east (async, 1 replica)'],
   ['Stores: 6000 requests/min\nStores -> order router', 'Stores:users (100/s) -> order-router:service'],
+  ['api calls pay with a 2 second timeout and retries once', 'api -[timeout 2s, 1 retry]-> pay'],
+  [
+    'gw -80%-> cache -> db eu-west-1\nCache hit rate is 95%.',
+    'gw -[80%]-> cache (95% hit rate) -> db-eu-west-1 (in eu-west-1)',
+  ],
   ['api -> orders : database', 'api -> orders:store'],
   ['users -> cdn -->|5% miss| api', 'users -> cdn (95% hit rate) -> api'],
   ['users -> api\n  |-> db\n  └─ queue -> mailer', 'users -> api -> db; api -> queue -> mailer'],
