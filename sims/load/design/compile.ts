@@ -17,10 +17,11 @@ import type { ScenarioNode } from '../../../src/kit/index.ts'
 import type { Wired } from './defaults.ts'
 import { Estimates } from './demand.ts'
 import { buildNodes } from './nodes.ts'
+import { findNotes } from './notes.ts'
 import type { Problem } from './problem.ts'
 import { findSizeProblem, findStructuralProblem } from './problems.ts'
 import { describeSlice, findIndivisible, sliceDesign } from './slice.ts'
-import { findNotices } from './warnings.ts'
+import { findWarnings } from './warnings.ts'
 import { wireDesign } from './wiring.ts'
 
 export interface Compiled {
@@ -46,7 +47,8 @@ export function compile(text: string): TextReading<Compiled> {
   const estimates = new Estimates(wired)
   const sliceLabel = wired.design.slice === 1 ? null : describeSlice(wired.design, estimates)
   const notices = [
-    ...findNotices(wired, estimates),
+    ...findWarnings(wired, estimates),
+    ...findNotes(wired, estimates),
     ...parsed.notices,
     ...completed.notices,
     ...explainKinds(parsed),

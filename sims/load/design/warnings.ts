@@ -1,7 +1,6 @@
-// Finds what cannot work in a design that can run, and says how its arrows were interpreted.
+// Finds what cannot work in a design that can run.
 
 import {
-  type Component,
   databaseOf,
   formatQuantity,
   isCacheKind,
@@ -10,10 +9,8 @@ import {
   isRouterKind,
   isUnnamedZone,
   type Notice,
-  note,
   regionsOf,
   warning,
-  wordsOf,
 } from '../../../src/kit/design/index.ts'
 import { exp } from '../../../src/kit/index.ts'
 import { countUnits } from './databases.ts'
@@ -21,18 +18,8 @@ import { callOptionsInEffect, distanceUs, type Wired } from './defaults.ts'
 import { type Estimates, totalOf } from './demand.ts'
 import { findEmptyClaims } from './names.ts'
 import { formatRate } from './problem.ts'
-import { carriesRequests, downstreamOf, originOf, type Wire, wiresFrom, wiresTo } from './wiring.ts'
-
-interface Subject {
-  readonly component: Component
-  readonly name: string
-  readonly incoming: readonly Wire[]
-  readonly outgoing: readonly Wire[]
-  readonly wired: Wired
-  readonly estimates: Estimates
-}
-
-type Rule = (subject: Subject) => readonly (string | false)[]
+import { applyRules, namesOf, type Rule } from './rule.ts'
+import { downstreamOf, type Wire, wiresFrom } from './wiring.ts'
 
 const S = 1_000_000
 /** Below this a cache only adds a hop. */
@@ -43,7 +30,6 @@ const formatTime = (us: number) =>
   formatQuantity('time', us < 1_000 ? Math.round(us) : Math.round(us / 1_000) * 1_000)
 /** Above 99%, the decimals are what matters. */
 const percent = (share: number) => `${Number((share * 100).toFixed(share > 0.99 ? 2 : 0))}%`
-const namesOf = (wires: readonly Wire[]) => wires.flatMap(({ targets }) => targets.map(({ name }) => name))
 
 const checkReach: Rule = ({ component, name, incoming, outgoing, wired: { wires } }) => {
   const consumers = outgoing.flatMap(({ targets }) => targets)
@@ -260,121 +246,17 @@ const checkReplication: Rule = ({ component, name, estimates, wired: { design } 
 const checkName: Rule = ({ component, incoming, outgoing }) =>
   findEmptyClaims(component, [...incoming, ...outgoing])
 
-const explainCalls: Rule = ({ component, name, outgoing, wired: { wires } }) => {
-  const { kind } = component
-  const calls = namesOf(outgoing.filter((wire) => wire.role === 'call' && carriesRequests(wire)))
-  const stemOf = (each: string) => each.replace(/-?(?:\d+|\b[a-z])$/i, '')
-  const siblings = calls.filter((each) =>
-    calls.some((other) => other !== each && stemOf(other) === stemOf(each)),
-  )
-  const balanced = outgoing
-    .filter(
-      ({ role, connections }) =>
-        role === 'balanced' && !connections.some(({ options }) => 'share' in options),
-    )
-    .flatMap(({ targets }) =>
-      targets.filter(({ placement }) => placement.length === 0).map((each) => each.name),
-    )
-  const drawn = outgoing.filter(
-    ({ role, connections }) => role === 'fallback' && connections[0]!.from === name,
-  )
-  return [
-    ...outgoing
-      .filter(({ role }) => role === 'lookup')
-      .map(
-        (lookup) =>
-          `${name} reads ${namesOf([lookup])} first, and ${namesOf([originOf(lookup, wires)])} only on a miss.`,
-      ),
-    drawn.length > 0 &&
-      `${name} reaches ${namesOf(drawn).join(' and ')} through its cache, and directly only while the cache is down.`,
-    siblings.length > 1 &&
-      `${name} calls each of ${siblings.join(', ')} for every request. Put a load balancer in between to pick one.`,
-    isRouterKind(kind) &&
-      new Set(balanced.map((each) => wordsOf(each)[0])).size > 1 &&
-      `${name} sends each request to any one of ${balanced.join(', ')}. It does not route by path.`,
-    kind === 'store' && calls.length > 0 && `${name} waits for ${calls.join(' and ')} on every request.`,
-    kind === 'queue' &&
-      outgoing.length > 1 &&
-      `${namesOf(outgoing).join(' and ')} compete for the jobs of ${name}. Write ${name}:log to give each one every job.`,
+export function findWarnings(wired: Wired, estimates: Estimates): Notice[] {
+  const rules = [
+    checkReach,
+    checkCapacity,
+    checkTimeouts,
+    checkSlowTail,
+    checkRegions,
+    checkCache,
+    checkOptions,
+    checkReplication,
+    checkName,
   ]
-}
-
-/** Several arrows from the users are often meant as a split of the traffic. */
-const explainPaths: Rule = ({ component, name, outgoing, estimates }) => {
-  const isAlways = ({ role, connections: [call] }: Wire) =>
-    role === 'call' && (call!.options.share ?? 1) === 1 && (call!.options.operations ?? 'all') === 'all'
-  const paths = namesOf(outgoing.filter(isAlways))
-  if (component.kind !== 'users' || paths.length < 2) return []
-  const rate = Math.ceil(totalOf(estimates.demandOf(component)) / paths.length) || 1
-  return [
-    `Every request of ${name} calls ${paths.join(' and ')}. To split the traffic, start each path from its own users, as in “other-users (${rate} req/s) -> ${paths.at(-1)}”.`,
-  ]
-}
-
-const explainFills: Rule = ({ component: { kind, options }, name, incoming, outgoing, wired: { wires } }) => {
-  const origins = [
-    ...outgoing,
-    ...incoming.filter(({ role }) => role === 'lookup').map((lookup) => originOf(lookup, wires)),
-  ]
-  const lagging = origins
-    .flatMap(({ targets }) => targets)
-    .find((each) => each.options.readFrom === 'replicas')
-  return [
-    isCacheKind(kind) &&
-      !('versionCheck' in options) &&
-      lagging !== undefined &&
-      `${name} rejects stale fills from the replicas of ${lagging.name}. Redis and Memcached keep them until the TTL: for that, write “${name} (no version check)”.`,
-  ]
-}
-
-const explainDefaults: Rule = ({ component, name, estimates }) => {
-  const { kind, count, options } = component
-  const isPlain = kind === 'store' && (options.replication ?? 'none') === 'none'
-  const [keys, writes] = [estimates.number(component, 'keys'), estimates.number(component, 'writes')]
-  return [
-    isPlain && count > 1 && !('shards' in options) && `${name} is ${count} shards without replicas.`,
-    kind === 'users' &&
-      keys > 0 &&
-      !('keys' in options) &&
-      `Workload of ${name}: ${keys} keys, ${formatQuantity('share', writes)} writes.`,
-    kind === 'limiter' &&
-      !('rateLimit' in options) &&
-      `${name} admits ${formatRate(estimates.number(component, 'rateLimit'))}.`,
-  ]
-}
-
-export function findNotices(wired: Wired, estimates: Estimates): Notice[] {
-  const subjects = wired.design.components.map(
-    (component): Subject => ({
-      component,
-      name: component.name,
-      incoming: wiresTo(wired.wires, component),
-      outgoing: wiresFrom(wired.wires, component),
-      wired,
-      estimates,
-    }),
-  )
-  const apply = (rules: readonly Rule[], create: typeof note) =>
-    subjects.flatMap((subject) =>
-      rules
-        .flatMap((rule) => rule(subject))
-        .flatMap((text) => (text === false ? [] : [create(text, subject.name)])),
-    )
-  return [
-    ...apply(
-      [
-        checkReach,
-        checkCapacity,
-        checkTimeouts,
-        checkSlowTail,
-        checkRegions,
-        checkCache,
-        checkOptions,
-        checkReplication,
-        checkName,
-      ],
-      warning,
-    ),
-    ...apply([explainCalls, explainPaths, explainFills, explainDefaults], note),
-  ]
+  return applyRules(rules, warning, wired, estimates)
 }

@@ -1,0 +1,35 @@
+// A rule looks at one component in its design, and returns what there is to say about it.
+
+import type { Component, Notice } from '../../../src/kit/design/index.ts'
+import type { Wired } from './defaults.ts'
+import type { Estimates } from './demand.ts'
+import { type Wire, wiresFrom, wiresTo } from './wiring.ts'
+
+interface Subject {
+  readonly component: Component
+  readonly name: string
+  readonly incoming: readonly Wire[]
+  readonly outgoing: readonly Wire[]
+  readonly wired: Wired
+  readonly estimates: Estimates
+}
+
+export type Rule = (subject: Subject) => readonly (string | false)[]
+
+export const namesOf = (wires: readonly Wire[]): string[] =>
+  wires.flatMap(({ targets }) => targets.map(({ name }) => name))
+
+export function applyRules(
+  rules: readonly Rule[],
+  create: (text: string, component: string) => Notice,
+  wired: Wired,
+  estimates: Estimates,
+): Notice[] {
+  return wired.design.components.flatMap((component) => {
+    const { name } = component
+    const [incoming, outgoing] = [wiresTo(wired.wires, component), wiresFrom(wired.wires, component)]
+    return rules
+      .flatMap((rule) => rule({ component, name, incoming, outgoing, wired, estimates }))
+      .flatMap((text) => (text === false ? [] : [create(text, name)]))
+  })
+}
