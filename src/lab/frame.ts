@@ -45,6 +45,8 @@ export interface FeedLine {
   readonly landmark: Landmark['kind'] | null
   /** The event that caused this one; null for a root: the start, or a person. */
   readonly cause: number | null
+  /** In the answer to "Why?": one of the events that together make an anomaly, so it must not be left out. */
+  readonly isEvidence?: true
 }
 
 export interface Landmark {

@@ -274,10 +274,14 @@ export interface SimNarration<S extends SystemTypes = AnySystem> {
   readonly onBehalf?: readonly (TimerName<S> | 'restart')[]
 }
 
-/** Another node's silence, or the same node's latest note with one of these codes, unless one of `unless` came after it. */
+/**
+ * Another node's silence; the same node's latest note with one of these codes, unless one of `unless` came after it; or the
+ * rows of several events that together make an anomaly, which also explain the reply to `client`.
+ */
 export type DecisionBasis =
   | { readonly silenceOf: NodeId }
   | { readonly notes: readonly string[]; readonly unless?: readonly string[] }
+  | { readonly evidence: readonly number[]; readonly client: NodeId }
 
 /** What is measured and charted. */
 export interface SimMeasurement<S extends SystemTypes = AnySystem> {

@@ -32,6 +32,20 @@ export function chainOf(run: CausalRun, row: number): readonly number[] {
   return rows
 }
 
+/** The events that make up the anomaly that this event completes, or reports to its client; empty for other events. */
+export function listEvidence({ trace, basisOf }: CausalRun, row: number): readonly number[] {
+  const listAt = (noted: number, receiver?: string) =>
+    trace.notes(noted).flatMap(({ code, params }) => {
+      const basis = basisOf?.(code, params)
+      return basis && 'evidence' in basis && (receiver ?? basis.client) === basis.client
+        ? [noted, ...basis.evidence]
+        : []
+    })
+  const reported =
+    trace.kind(row) === 'deliver' ? listAt(trace.cause(row), trace.nodeIds[trace.node(row)]) : []
+  return [...listAt(row), ...reported]
+}
+
 /** The first event that this one brought about; null if there was none. */
 export function effectOf({ trace }: CausalRun, row: number): number | null {
   const end = Math.min(trace.rows, row + FARTHEST_EFFECT)
@@ -55,7 +69,7 @@ function decisionCause(run: CausalRun, row: number): number | null {
       .notes(row)
       .map(({ code, params }) => basisOf(code, params))
       .find(Boolean)
-  if (!basis) return null
+  if (!basis || 'evidence' in basis) return null
   if ('silenceOf' in basis) return silenceCause(run, row, basis.silenceOf)
   for (let earlier = row; earlier >= 0; earlier--) {
     if (trace.node(earlier) !== trace.node(row)) continue

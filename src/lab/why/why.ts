@@ -5,7 +5,7 @@ import { statusOf } from '../frame/clusterOf.ts'
 import type { FeedLine } from '../frame.ts'
 import type { Timeline } from '../timeline/timeline.ts'
 import { type Narrated, narrate } from '../words/narrate.ts'
-import { type CausalRun, effectOf } from './causes.ts'
+import { type CausalRun, effectOf, listEvidence } from './causes.ts'
 import { type Field, lastChange } from './lastChange.ts'
 
 /** What can be asked about. A path without names is the node as a whole. */
@@ -34,10 +34,27 @@ export function whyOf(
 ): Chain {
   const row = rowOf(timeline, asked, now)
   if (row === null) return NOTHING
+  const evidence = listEvidence(causal, row)
+  const rows = evidence.length === 0 ? explain(row) : mergeEvidence(causal, explain(row), evidence)
   return {
-    lines: explain(row).map((each) => narrate(narrated, each)),
+    lines: rows.map((each) => ({
+      ...narrate(narrated, each),
+      ...(evidence.includes(each) && { isEvidence: true }),
+    })),
     effect: effectOf(causal, row),
   }
+}
+
+/** Evidence replaces the chain, except for the event that is asked about and any fault that is to blame. Latest first. */
+function mergeEvidence(
+  { trace, commandOf }: CausalRun,
+  chain: readonly number[],
+  evidence: readonly number[],
+): number[] {
+  const faults = chain.filter(
+    (row) => trace.kind(row) === 'intervention' && commandOf(trace.label(row))?.kind !== 'tell',
+  )
+  return [...new Set([chain[0]!, ...evidence, ...faults])].sort((a, b) => b - a)
 }
 
 /** The last event up to the playhead that decided what is asked about; null if there was none yet. */

@@ -10,13 +10,17 @@ export function LessonWhy() {
   const withLabels = useNodeLabels()
   const chain = useChain().lines.filter(({ kind }, i) => i === 0 || kind !== 'boot')
   // A long chain loses its middle: its root is the fault or request that explains the rest.
-  const causes = chain.filter((_, i) => i < MAX_CAUSES - 1 || i === chain.length - 1).reverse()
+  const causes = chain
+    .filter(({ isEvidence }, i) => isEvidence || i < MAX_CAUSES - 1 || i === chain.length - 1)
+    .reverse()
   return (
     <section className="lesson-causes" aria-labelledby="why-title">
       <h2 id="why-title">What led to this</h2>
       <ol>
-        {causes.map(({ row, text, also }, i) => (
-          <li key={row}>{withLabels([text, ...(i === causes.length - 1 ? also : [])].join('. '))}.</li>
+        {causes.map(({ row, text, also, isEvidence }, i) => (
+          <li key={row}>
+            {withLabels([text, ...(isEvidence || i === causes.length - 1 ? also : [])].join('. '))}.
+          </li>
         ))}
       </ol>
       <WhyNot />
