@@ -3,7 +3,7 @@
 
 import type { NodeId } from '../../src/kit/index.ts'
 import { DEFAULT_ROWS, settingsOf } from './settings.ts'
-import { isWrite, type Row, type SqlError } from './sql.ts'
+import { formatRows, isWrite, nameRange, type Range, type Row, type SqlError } from './sql.ts'
 import { type Effect, findTransaction, type Store, type Transaction } from './store/mvcc.ts'
 import {
   abort,
@@ -206,13 +206,19 @@ function apply(memory: DatabaseMemory, effect: Effect, ctx: DatabaseCtx): void {
 
 function logStatement({ xid, statement, rows }: Effect & { kind: 'executed' }, ctx: DatabaseCtx): void {
   const { verb, key } = statement
-  if (verb === 'select') return ctx.note('read', xid, rows.length)
+  if (verb === 'select') return logSelect(xid, statement, rows, ctx)
   if (rows[0] === undefined) return ctx.note('noRow', xid, key)
-  if (!isWrite(verb)) return ctx.note('locked', xid, key)
+  if (!isWrite(verb)) return ctx.note('locked', xid, formatRows(rows))
   const value = verb === 'delete' ? null : rows[0][1]
   ctx.append('wal', { xid, key, value })
   if (value === null) ctx.note('deleted', xid, key)
   else ctx.note('wrote', xid, key, value)
+}
+
+function logSelect(xid: number, range: Range, rows: readonly Row[], ctx: DatabaseCtx): void {
+  if (!ctx.isRecorded) return
+  if (range.key === range.lastKey && rows.length > 0) ctx.note('read', xid, formatRows(rows))
+  else ctx.note('searched', xid, nameRange(range), formatRows(rows))
 }
 
 /** Does nothing if the request has been answered, or the client has moved on. */

@@ -2,9 +2,11 @@
 
 import {
   CLIENT_KIND,
+  type DecisionBasis,
   defineSim,
   MS,
   nodeKind,
+  noteReader,
   numberedNodes,
   soleLeader,
   withOwn,
@@ -78,6 +80,9 @@ export const sim = defineSim<System>({
     account: () => import('./account.ts').then(({ account }) => account),
     describeOrder,
     waits: ['retry'],
+    basisOf: noteReader<System['notes']>(words).matchNotes<DecisionBasis>({
+      anomaly: ({ client, evidence }) => ({ client, evidence: evidence.split(',').map(Number) }),
+    }),
   },
   measurement: { metrics },
   ...withOwn([lostUpdate, readSkew, writeSkew, crashRecovery], {

@@ -62,6 +62,10 @@ export function formatRange({ key, lastKey }: Range): string {
   return key === ALL_KEYS.key ? '*' : key === lastKey ? key : `${key}..${lastKey}`
 }
 
+export function nameRange(range: Range): string {
+  return range.key === ALL_KEYS.key ? 'the whole table' : formatRange(range)
+}
+
 export function formatStatement({ verb, key, lastKey, value }: Statement): string {
   switch (verb) {
     case 'select':

@@ -25,10 +25,13 @@ export type Message =
   | { readonly type: 'Keepalive' }
 
 /** The fields of notes and violations that are not numbers. */
-interface Fields extends Record<'client' | 'key' | 'sql' | 'reply' | 'order' | 'found' | 'expected', string> {
+interface Fields
+  extends Record<'client' | 'key' | 'sql' | 'reply' | 'order' | 'range' | 'found' | 'expected', string> {
   why: keyof typeof reasons
   anomaly: string
   explanation: string
+  /** Trace rows, separated by commas. */
+  evidence: string
 }
 
 export interface System {

@@ -6,12 +6,18 @@ import { covers, type Level, type Range, type Row } from '../sql.ts'
 export type AnomalyKind = 'lost update' | 'non-repeatable read' | 'phantom read' | 'read skew' | 'write skew'
 
 /** It saw the first `asOf` commits that wrote anything. `rows` is the result of a SELECT; a write reads its key too. */
-export type Read = Range & { readonly asOf: number; readonly rows: readonly Row[] | null }
-export type Write = readonly [key: string, value: number | null]
+export type Read = Range & {
+  readonly asOf: number
+  readonly rows: readonly Row[] | null
+  readonly event: number
+}
+export type Write = readonly [key: string, value: number | null, event: number]
 
 export interface Finished {
   readonly xid: number
   readonly level: Level
+  /** The trace row of its commit. Reads and writes have theirs too. */
+  readonly event: number
   /** How many writing transactions had committed, including this one. */
   readonly position: number
   readonly reads: readonly Read[]
@@ -24,12 +30,14 @@ export interface Anomaly {
   readonly kind: AnomalyKind
   /** The other transactions on the cycle, starting with one whose write was missed. */
   readonly others: readonly Finished[]
+  /** Of a lost update: the row that was overwritten. */
+  readonly key?: string
 }
 
 interface ChangedRead {
   readonly key: string
-  /** What the second SELECT asked for. */
-  readonly range: Range
+  readonly first: Read
+  readonly second: Read
   /** Undefined if the SELECT did not return the row. */
   readonly before: number | undefined
   readonly after: number | undefined
@@ -57,7 +65,7 @@ export function findChangedRead({ reads }: Finished, writer: Finished): ChangedR
     const second = selects.find(({ asOf }) => asOf >= writer.position)
     if (first === undefined || second === undefined) continue
     const [before, after] = [first, second].map(({ rows }) => rows!.find((row) => row[0] === key)?.[1])
-    if (before !== after) return { key, range: second, before, after }
+    if (before !== after) return { key, first, second, before, after }
   }
   return null
 }
@@ -65,8 +73,8 @@ export function findChangedRead({ reads }: Finished, writer: Finished): ChangedR
 /** A phantom is a row that appears, or that leaves a range. A row that is read by its key and then changes is not one. */
 function nameSingleCycle(changed: ChangedRead | null): AnomalyKind {
   if (changed === null) return 'read skew'
-  const { range, before, after } = changed
-  const isPhantom = before === undefined || (after === undefined && range.key !== range.lastKey)
+  const { second, before, after } = changed
+  const isPhantom = before === undefined || (after === undefined && second.key !== second.lastKey)
   return isPhantom ? 'phantom read' : 'non-repeatable read'
 }
 

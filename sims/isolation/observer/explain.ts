@@ -1,8 +1,8 @@
 // Says how the transactions on a dependency cycle formed an anomaly: who read and wrote what.
 
 import { counted } from '../../../src/kit/index.ts'
-import { ALL_KEYS, covers, formatRange, type Range } from '../sql.ts'
-import { type Anomaly, buildsOn, type Finished, findChangedRead } from './anomalies.ts'
+import { covers, formatRange, nameRange } from '../sql.ts'
+import { type Anomaly, buildsOn, type Finished, findChangedRead, type Read, type Write } from './anomalies.ts'
 
 const MAX_EDGES = 3
 
@@ -13,7 +13,7 @@ export function explainAnomaly(last: Finished, { kind, others }: Anomaly): strin
   if (kind === 'write skew' && others.length === 1) {
     const [first, second] = [findMissed(other, last), findMissed(last, other)]
     const [a, b] = [`T${other.xid}`, `T${last.xid}`]
-    return `Each missed the other’s write: ${a} read ${first.range} and wrote ${second.key}, while ${b} read ${second.range} and wrote ${first.key}`
+    return `Each missed the other’s write: ${a} read ${nameRange(first.read)} and wrote ${second.key}, while ${b} read ${nameRange(second.read)} and wrote ${first.key}`
   }
   const cycle = [last, ...others]
   const edges = cycle.slice(0, MAX_EDGES).map((from, i) => {
@@ -25,36 +25,68 @@ export function explainAnomaly(last: Finished, { kind, others }: Anomaly): strin
 }
 
 function describeChangedRead(reader: Finished, writer: Finished): string {
-  const { key, range, before, after } = findChangedRead(reader, writer)!
+  const { key, second, before, after } = findChangedRead(reader, writer)!
   const [verb, seen] =
     before === undefined
       ? ['inserted', `found ${key} only the second time`]
       : after === undefined
         ? ['deleted', `found ${key} only the first time`]
         : ['updated', `got ${key}=${before}, then ${key}=${after}`]
-  return `T${reader.xid} repeated SELECT ${formatRange(range)} after T${writer.xid} ${verb} ${key}, and ${seen}`
+  return `T${reader.xid} repeated SELECT ${formatRange(second)} after T${writer.xid} ${verb} ${key}, and ${seen}`
 }
 
 function describeMiss(reader: Finished, writer: Finished): string {
-  const { range, key } = findMissed(reader, writer)
-  return `T${reader.xid} read ${range} without seeing T${writer.xid}’s write to ${key}`
+  const { read, key } = findMissed(reader, writer)
+  return `T${reader.xid} read ${nameRange(read)} without seeing T${writer.xid}’s write to ${key}`
 }
 
 function describeDependency(earlier: Finished, later: Finished): string {
-  const [key] = earlier.writes.find((write) => buildsOn(later, { ...earlier, writes: [write] }))!
-  const verb = later.writes.some((write) => write[0] === key) ? 'overwrote' : 'saw'
-  return `T${later.xid} ${verb} T${earlier.xid}’s write to ${key}`
+  const key = findDependency(earlier, later)
+  return `T${later.xid} ${findWrite(later, key) ? 'overwrote' : 'saw'} T${earlier.xid}’s write to ${key}`
+}
+
+/** The trace rows of the reads, writes and commits that make the anomaly, apart from the last commit. */
+export function listEvents(last: Finished, { kind, others, key }: Anomaly): number[] {
+  const other = others[0]!
+  const commits = others.map(({ event }) => event)
+  if (kind === 'phantom read' || kind === 'non-repeatable read') {
+    const changed = findChangedRead(last, other)!
+    return [changed.first.event, findWrite(other, changed.key)![2], other.event, changed.second.event]
+  }
+  if (key !== undefined) {
+    const events = [last, other].flatMap((each) => [
+      each.reads.findLast(
+        (read) => read.asOf < other.position && covers(read, key) && (each === last || read.rows !== null),
+      )?.event,
+      findWrite(each, key)?.[2],
+    ])
+    return [...events.filter((event) => event !== undefined), ...commits]
+  }
+  const edges = [last, ...others].flatMap((from, i) => {
+    const to = others[i] ?? last
+    if (i > 0 && buildsOn(to, from)) {
+      const shared = findDependency(from, to)
+      const seen = to.reads.find((read) => read.asOf >= from.position && covers(read, shared))
+      return [findWrite(from, shared)![2], findWrite(to, shared)?.[2] ?? seen!.event]
+    }
+    const missed = findMissed(from, to)
+    return [missed.read.event, findWrite(to, missed.key)![2]]
+  })
+  return [...edges, ...commits]
+}
+
+function findWrite({ writes }: Finished, key: string): Write | undefined {
+  return writes.find((write) => write[0] === key)
+}
+
+/** The key of the first write that `later` read or overwrote. */
+function findDependency(earlier: Finished, later: Finished): string {
+  return earlier.writes.find((write) => buildsOn(later, { ...earlier, writes: [write] }))![0]
 }
 
 /** The first read that missed a write, and the key of that write. */
-function findMissed({ reads }: Finished, { position, writes }: Finished): { range: string; key: string } {
+function findMissed({ reads }: Finished, { position, writes }: Finished): { read: Read; key: string } {
   return reads
     .filter(({ asOf }) => asOf < position)
-    .flatMap((read) =>
-      writes.flatMap(([key]) => (covers(read, key) ? [{ range: nameRange(read), key }] : [])),
-    )[0]!
-}
-
-function nameRange(range: Range): string {
-  return range.key === ALL_KEYS.key ? 'the whole table' : formatRange(range)
+    .flatMap((read) => writes.flatMap(([key]) => (covers(read, key) ? [{ read, key }] : [])))[0]!
 }

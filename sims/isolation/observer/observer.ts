@@ -23,7 +23,7 @@ import {
   trimWindow,
   type Write,
 } from './anomalies.ts'
-import { explainAnomaly } from './explain.ts'
+import { explainAnomaly, listEvents } from './explain.ts'
 
 const MIN_WINDOW = 8
 const LEVELS: readonly Level[] = ['read-committed', 'snapshot', 'serializable']
@@ -40,7 +40,7 @@ interface Open {
   writes: Write[] | null
   hasReusedKey: boolean
   /** A transaction whose update it overwrote without having read it. */
-  overwritten: number | null
+  overwritten: { readonly xid: number; readonly key: string } | null
   /** Its commit request, once it has a commit record. */
   commit: { readonly operation: number; readonly isSynchronous: boolean } | null
   waiting: { readonly holder: number; readonly sinceUs: number } | null
@@ -127,7 +127,7 @@ function onEffect(truth: Truth, effect: Effect, world: WorldView, report: Report
   open.start ??= { asOf: truth.commits.length, table: truth.table }
   stopWaiting(truth, open, world)
   if (effect.kind === 'blocked') open.waiting = { holder: effect.holder, sinceUs: world.nowUs }
-  else if (effect.kind === 'executed') onStatement(truth, open, effect, report)
+  else if (effect.kind === 'executed') onStatement(truth, open, effect, world.row, report)
   else truth.open = truth.open.filter((each) => each !== open)
   if (effect.kind === 'committing') {
     open.commit = { operation: effect.request, isSynchronous: world.settings.synchronousCommit === true }
@@ -141,7 +141,13 @@ function stopWaiting(truth: Truth, open: Open, { nowUs }: WorldView): void {
   open.waiting = null
 }
 
-function onStatement(truth: Truth, open: Open, effect: Effect & { kind: 'executed' }, report: Report): void {
+function onStatement(
+  truth: Truth,
+  open: Open,
+  effect: Effect & { kind: 'executed' },
+  event: number,
+  report: Report,
+): void {
   const { verb, key, lastKey } = effect.statement
   const [row] = effect.rows
   const isLocked = verb !== 'select' && row !== undefined
@@ -150,16 +156,17 @@ function onStatement(truth: Truth, open: Open, effect: Effect & { kind: 'execute
   if (verb === 'select') checkRead(open, isLatest ? truth.table : open.start!.table, effect, report)
   if (verb === 'set' && isLocked) {
     const read = open.reads.findLast((each) => covers(each, key))
-    open.overwritten ??= read === undefined ? null : findWriter(truth, key, read.asOf)
+    const xid = read === undefined ? null : findWriter(truth, key, read.asOf)
+    if (xid !== null) open.overwritten ??= { xid, key }
   }
   // As in PostgreSQL, an INSERT may reuse a key that was deleted after the snapshot. Textbook snapshot isolation would abort.
   if (verb === 'insert' && open.level === 'snapshot' && findWriter(truth, key, open.start!.asOf) !== null)
     open.hasReusedKey = true
-  open.reads.push({ key, lastKey, asOf, rows: isWrite(verb) ? null : effect.rows })
+  open.reads.push({ key, lastKey, asOf, rows: isWrite(verb) ? null : effect.rows, event })
   if (!isWrite(verb) || row === undefined) return
   open.writes = open.writes?.filter((write) => write[0] !== key) ?? []
-  if (verb !== 'delete') open.writes.push([key, row[1]])
-  else if (truth.table.some((each) => each[0] === key)) open.writes.push([key, null])
+  if (verb !== 'delete') open.writes.push([key, row[1], event])
+  else if (truth.table.some((each) => each[0] === key)) open.writes.push([key, null, event])
 }
 
 function checkRead(
@@ -196,11 +203,19 @@ function onCommit(truth: Truth, open: Open, world: WorldView, report: Report): v
   )
   const missed = concurrent.filter((other) => misses(open, other))
   const level = open.hasReusedKey ? 'read-committed' : open.level
-  const finished = { xid, level, position, reads, writes, firstMissed: missed[0]?.position ?? position }
-  const overwritten = missed.filter((other) => other.xid === open.overwritten)
+  const finished = {
+    xid,
+    level,
+    event: world.row,
+    position,
+    reads,
+    writes,
+    firstMissed: missed[0]?.position ?? position,
+  }
+  const overwritten = missed.filter((other) => other.xid === open.overwritten?.xid)
   const anomaly: Anomaly | null =
     overwritten.length > 0
-      ? { kind: 'lost update', others: overwritten }
+      ? { kind: 'lost update', others: overwritten, key: open.overwritten!.key }
       : findAnomaly(finished, missed, truth.window)
   if (anomaly !== null) onAnomaly(truth, open, finished, anomaly, world, report)
   truth.window.push(Object.freeze(finished))
@@ -239,7 +254,8 @@ function onAnomaly(
       explanation,
     }),
   )
-  report.note('anomaly', xid, kind, other, explanation)
+  const { client } = world.history[commit!.operation]!
+  report.note('anomaly', client, kind, explanation, listEvents(finished, anomaly).join())
 }
 
 /** The disk has already lost its unsynced writes, so its commit records tell which commits survive. */

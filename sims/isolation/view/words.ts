@@ -15,10 +15,11 @@ export const notes = {
   retransmits: '{node} has no result yet, so it retransmits the statement',
   lateReply: '{node} ignores a late or duplicate reply',
   'began(xid, client)': '{node} begins T{xid} for {client}',
-  'read(xid, count)': 'T{xid} reads {count:rows} from its snapshot',
+  'read(xid, found)': 'T{xid} reads {found}',
+  'searched(xid, range, found)': 'T{xid} reads {range} and finds {found}',
   'wrote(xid, key, value)': 'T{xid} creates the row version {key}={value} and logs it',
   'deleted(xid, key)': 'T{xid} marks {key} as deleted and logs it',
-  'locked(xid, key)': 'T{xid} locks the row {key} and reads it',
+  'locked(xid, found)': 'T{xid} reads {found} and locks the row',
   'noRow(xid, key)': 'T{xid} finds no row {key}, so it changes nothing',
   'blocked(xid, key, holder)': 'T{xid} waits for the row lock on {key}, which T{holder} holds',
   'aborted(xid, why)': 'T{xid} aborts: {why:reason}',
@@ -29,7 +30,8 @@ export const notes = {
   'checkpoint(count)': '{node} writes a checkpoint, which replaces {count} log records',
   'recovered(redone, discarded)':
     '{node} recovers from its log: it replays {redone:transactions} and discards {discarded} without a commit record',
-  'anomaly(xid, anomaly, other, explanation)': 'T{xid} commits with an anomaly: {anomaly}. {explanation}',
+  'anomaly(client, anomaly, explanation, evidence)':
+    '{client}’s transaction has an anomaly: {anomaly}. {explanation}',
 }
 
 export const reasons = {
