@@ -20,6 +20,7 @@ import { listCommitted } from '../store/wal.ts'
 import type { NodeView, PictureView } from '../system.ts'
 
 const MAX_STATEMENTS = 24
+/** Automatic transactions pile up versions behind an old snapshot. By hand, all are shown. */
 const MAX_UNSEEN_VERSIONS = 3
 const MAX_LOG_RECORDS = 8
 
@@ -48,13 +49,17 @@ export function picture(view: PictureView): ReturnType<Sim['picture']> {
   const server = findDatabase(view)
   const store = server.memory?.store
   const { columns, showsLog } = schemaOf(server)
+  const maxUnseen = view.settings.workloadEveryUs === 0 ? Number.POSITIVE_INFINITY : MAX_UNSEEN_VERSIONS
   const database: DatabasePicture = {
     node: server.id,
     level: LEVEL_NAMES[settingsOf(view).isolation],
     columns,
     sessions: view.nodes.filter((node) => node.process === 'client').map((node) => drawSession(node, server)),
     statements: view.history.slice(-MAX_STATEMENTS).map((operation) => drawStatement(operation, view)),
-    rows: store?.rows.filter(({ versions }) => versions.length > 0).map((row) => drawRow(row, store)) ?? null,
+    rows:
+      store?.rows
+        .filter(({ versions }) => versions.length > 0)
+        .map((row) => drawRow(row, store, maxUnseen)) ?? null,
     wal: showsLog || server.memory?.bootUs !== 0 ? drawWal(server) : null,
   }
   return { nodes: view.nodes.map((node) => drawNode(node, database)), table: null, charts: [], database }
@@ -111,7 +116,11 @@ function drawStatement(operation: Operation, view: PictureView): StatementPictur
   return anomaly === undefined ? draw('done', answer) : draw('anomaly', anomaly.word)
 }
 
-function drawRow({ key, versions, lockedBy }: VersionedRow, store: Store): VersionedRowPicture {
+function drawRow(
+  { key, versions, lockedBy }: VersionedRow,
+  store: Store,
+  maxUnseen: number,
+): VersionedRowPicture {
   const now = takeSnapshot(store)
   const isCommitted = (xid: number | null) => xid !== null && findTransaction(store, xid) === undefined
   const all = versions.map((version): VersionedRowPicture['versions'][number] => {
@@ -121,8 +130,7 @@ function drawRow({ key, versions, lockedBy }: VersionedRow, store: Store): Versi
     return { value, xmin, xmax, state, visibleTo: [...new Set(readers.map(({ session }) => session))] }
   })
   const shown = all.filter(
-    ({ visibleTo, state }, i) =>
-      visibleTo.length > 0 || state === 'current' || i >= all.length - MAX_UNSEEN_VERSIONS,
+    ({ visibleTo, state }, i) => visibleTo.length > 0 || state === 'current' || i >= all.length - maxUnseen,
   )
   return { key, versions: shown, hidden: all.length - shown.length, lockedBy }
 }

@@ -57,10 +57,7 @@ interface Rows {
 const Actions = memo(function Actions({ account, triggers, isDrill, ...rows }: Props & Rows) {
   const list = useRef<HTMLOListElement>(null)
   // The dependencies are deliberate extras: the newest line scrolls into view.
-  useEffect(
-    () => void list.current?.querySelector('[aria-current]')?.scrollIntoView({ block: 'nearest' }),
-    [rows.reachedRow, account.actions.length],
-  )
+  useEffect(() => showCurrentLine(list.current!), [rows.reachedRow, account.actions.length])
   return (
     <section className="sandbox-account" aria-labelledby="sandbox-account">
       <header>
@@ -82,6 +79,14 @@ const Actions = memo(function Actions({ account, triggers, isDrill, ...rows }: P
     </section>
   )
 })
+
+/** Where the stage and the panel scroll together, the stage must stay in view. */
+function showCurrentLine(list: HTMLElement): void {
+  const page = list.closest('main')
+  const top = page?.scrollTop
+  list.querySelector('[aria-current]')?.scrollIntoView({ block: 'nearest' })
+  if (page?.scrollTop !== top) page?.scrollTo({ top: top! })
+}
 
 function Undo() {
   const { lab, player } = useWorkspace()

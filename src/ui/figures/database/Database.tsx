@@ -23,9 +23,13 @@ interface DatabaseProps {
 
 export function Database(props: DatabaseProps) {
   const { picture, isCompact = false } = props
+  const counts = {
+    '--sessions': picture.sessions.length,
+    '--versions': picture.rows?.flatMap(({ versions }) => versions).length ?? 3,
+  }
   return (
     <figure className="database" aria-label="Sessions and row versions" data-compact={isCompact || undefined}>
-      <div className="database-parts" style={{ '--sessions': picture.sessions.length } as CSSProperties}>
+      <div className="database-parts" style={counts as CSSProperties}>
         {!isCompact && picture.sessions.length > 0 && <Sessions {...props} />}
         <div className="database-server">
           {!isCompact && <Heading {...props} node={picture.node} hue={null} status={picture.level} />}
