@@ -2,7 +2,7 @@
 // are kept, and each goes on where it stopped.
 
 import type { Intervention } from '../../engine/intervention.ts'
-import type { Action } from './actions.ts'
+import { type Action, isEndedBy, isRepair } from './actions.ts'
 import { FindingLog } from './findings.ts'
 import { Replay, type ReplayPlan, secondBefore } from './replay.ts'
 import type { System } from './requestWatch.ts'
@@ -21,7 +21,7 @@ export interface Subject {
 }
 
 export interface Variant {
-  /** It is taken back, with every later action. Client requests stay, because they are the workload. */
+  /** It is taken back, with every later action except client requests and the repairs of earlier faults. */
   readonly suspect: Action
   /** Earlier actions that are taken back too. */
   readonly excused: readonly Action[]
@@ -84,7 +84,15 @@ function planRerun(
   { suspect, excused, salt }: Variant,
   healUs: number,
 ): Pick<ReplayPlan, 'spec' | 'start' | 'fromUs'> {
-  const undone = [...excused, ...actions.slice(actions.indexOf(suspect)).filter((each) => !each.isRequest)]
+  const index = actions.indexOf(suspect)
+  const earlier = actions
+    .slice(0, index)
+    .filter((each) => each.untilUs >= suspect.atUs && !excused.includes(each))
+  // Without its repair, a brief earlier fault would become a lasting one, and be blamed for what the suspect did.
+  const stays = (action: Action) =>
+    action.isRequest ||
+    (action !== suspect && isRepair(action) && earlier.some((each) => isEndedBy(each, action)))
+  const undone = [...excused, ...actions.slice(index).filter((each) => !stays(each))]
   const removed = new Set(undone.filter(({ atUs }) => atUs >= healUs))
   const kept = actions.filter((each) => !removed.has(each)).flatMap(({ interventions }) => interventions)
   const heals = undone

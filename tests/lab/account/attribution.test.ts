@@ -78,6 +78,13 @@ test.each(Object.keys(SETUPS))(
   TIMEOUT_MS,
 )
 
+test('a pause that ended just after the fault is not blamed as if it had lasted', async () => {
+  const { session, fault, nudge } = drawTrial('gossip', 51)
+  const both = [...fault, ...nudge]
+  const blamed = { account: ['fault'], why: 'fault' }
+  expect(await askBlame(session, both, findSymptoms(session, both))).toEqual([blamed, blamed])
+})
+
 /** Systems that harm their clients without any fault. */
 const HARMFUL: Readonly<Record<string, Setup>> = {
   replication: { line: 'n*3 + m + c*3', settings: { reads: 'anywhere', applyDelayUs: 200_000 } },

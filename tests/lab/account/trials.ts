@@ -116,6 +116,10 @@ const HARMS: Readonly<Record<string, RegExp>> = {
   partialResults: /wrong total/,
   backlog: /waited for more than 5 s/,
   lostUpdates: /updates? w\w+ lost/,
+  readSkews: /read skew/,
+  writeSkews: /write skew/,
+  phantomReads: /phantom read/,
+  nonRepeatableReads: /non-repeatable read/,
   resurrectedItems: /returned to the cart/,
   falsePositives: /false positive/,
 }
