@@ -3,10 +3,10 @@
 import type { WorldSpec } from '../../engine/world.ts'
 import { listNodes } from '../../kit/account/reach.ts'
 import type { AccountWords } from '../../kit/account/words.ts'
-import { isDrillId } from '../../kit/challenge/drillId.ts'
 import type { Command, Order } from '../../kit/engineTypes.ts'
 import { listed } from '../../kit/explain/obstacles.ts'
 import { milliseconds } from '../../kit/system/words.ts'
+import { findDoer } from '../words/doer.ts'
 import { interventionSentence, type Names, resolveHeal } from '../words/titles.ts'
 import type { Action } from './actions.ts'
 
@@ -42,9 +42,9 @@ export function describeAction(action: Action, context: ActionContext): string {
   const phrases = [...new Set(commands.map((command) => describeAmong(command, commands, context)))]
   const named =
     phrases.length > MAX_PHRASES ? [phrases[0]!, `made ${phrases.length - 1} more changes`] : phrases
-  if (isDrillId(action.id)) return `The drill ${listed(named)}`
-  if (action.isPlanned) return `${client ?? 'The scenario'} ${listed(named)}`
-  return `You ${listed(named)}${client !== null && context.words.namesClient ? ` as ${client}` : ''}`
+  const doer = findDoer(action.id, action.isPlanned)
+  if (doer === 'scenario' && client !== null) return `${client} ${listed(named)}`
+  return `${doer === 'you' ? 'You' : `The ${doer}`} ${listed(named)}${client !== null && context.words.namesClient ? ` as ${client}` : ''}`
 }
 
 /** Commands that do the same to several nodes share one phrase. */

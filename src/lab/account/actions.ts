@@ -7,6 +7,7 @@ import type { AccountWords } from '../../kit/account/words.ts'
 import { START_WORKLOAD } from '../../kit/client/workload.ts'
 import type { Sim } from '../../kit/system/sim.ts'
 import { SANDBOX_ID } from '../sandbox/marker.ts'
+import { findDoer } from '../words/doer.ts'
 
 export interface Action {
   /** The id of its first intervention. */
@@ -80,7 +81,8 @@ export function groupActions(
 /** Commands that are injected together share `after`; separate clicks on a paused run do not. */
 function isSameAction(last: Action, next: Action, { after = 0 }: Intervention): boolean {
   const isSameMoment = last.atUs === next.atUs && (last.interventions[0]!.after ?? 0) === after
-  return isSameMoment && last.isPlanned === next.isPlanned && !last.isRequest && !next.isRequest
+  const isSameDoer = findDoer(last.id, last.isPlanned) === findDoer(next.id, next.isPlanned)
+  return isSameMoment && isSameDoer && !last.isRequest && !next.isRequest
 }
 
 /** It only ends faults. */

@@ -102,7 +102,11 @@ function runHypotheses(setup: Setup, window: Window): Hypothesis[] {
   const world = createWorld(toSpec({ ...setup, moves: [] }))
   world.advanceTo(atUs - 1)
   return listSuspects(setup.place.sim, world).map((suspect) => {
-    const run = { ...setup, moves: [{ atUs, untilUs, command: suspect.command, victims: [suspect.node] }] }
+    const run = {
+      ...setup,
+      moves: [{ atUs, untilUs, command: suspect.command, victims: [suspect.node] }],
+      doer: 'scenario' as const,
+    }
     const observation = observe(run)
     return { suspect, run, ...observation, clues: readClues(observation.evidence, suspect.node, window) }
   })

@@ -190,7 +190,7 @@ function chipsOf(world: World, end: World, { interventionOf }: Narrated): FaultC
     // A fault that touches something later must not be called harmless now.
     const later = effectText(command, end.faultImpacts[id] ?? receipt)
     const effect = now === NO_EFFECT && later !== NO_EFFECT ? 'no effect yet' : now
-    const isPlanned = interventionOf(id)?.doer === 'scenario'
+    const isPlanned = (interventionOf(id)?.doer ?? 'you') !== 'you'
     return { id, title: faultTitle(command), sinceUs, isPlanned, receipt, effect }
   })
 }

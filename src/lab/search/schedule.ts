@@ -1,11 +1,11 @@
 // A candidate run: a document without generated interventions, and the moves that the search adds to it.
 
 import { type Place, type RunDocument, specOfRun } from '../../document/document.ts'
-import { handId } from '../../document/links/pack.ts'
 import { type Command, type Intervention, PERSISTENT } from '../../engine/intervention.ts'
 import type { NodeId } from '../../engine/process.ts'
 import type { WorldSpec } from '../../engine/world.ts'
 import { isFault } from '../impact/isFault.ts'
+import { createGeneratedId } from '../words/doer.ts'
 import type { FaultLimits } from './types.ts'
 
 /** A request, an operator's command, or a fault together with its end. */
@@ -35,6 +35,8 @@ export interface Setup {
 export interface Candidate extends Setup {
   /** In order of their start. */
   readonly moves: readonly Move[]
+  /** Who is said to make the moves, if not the search. */
+  readonly doer?: 'scenario'
 }
 
 export const NEVER = Number.POSITIVE_INFINITY
@@ -47,16 +49,19 @@ export function withRulesRestored({ place, document, moves }: Candidate): Candid
   return { place, document: { ...document, broken: [] }, moves }
 }
 
-export function toDocument({ document, moves }: Candidate): RunDocument {
-  return { ...document, added: [...document.added, ...toInterventions(moves)] }
+export function toDocument({ document, moves, doer }: Candidate): RunDocument {
+  return { ...document, added: [...document.added, ...toInterventions(moves, doer)] }
 }
 
 export function toSpec(candidate: Candidate): WorldSpec {
   return specOfRun(candidate.place, toDocument(candidate))
 }
 
-/** Ids follow the order in time, which keeps links short and the ids of past interventions stable. */
-export function toInterventions(moves: readonly Move[]): Intervention[] {
+/** Ids follow the order in time, which keeps the ids of past interventions stable. */
+export function toInterventions(
+  moves: readonly Move[],
+  doer: 'scenario' | 'search' = 'search',
+): Intervention[] {
   const ends = moves.filter(({ untilUs }) => untilUs !== NEVER)
   const steps = [
     ...ends.map((move) => ({ move, atUs: move.untilUs, isEnd: true })),
@@ -64,7 +69,7 @@ export function toInterventions(moves: readonly Move[]): Intervention[] {
   ].sort((a, b) => a.atUs - b.atUs)
   const ids = new Map<Move, string>()
   return steps.map(({ move, atUs, isEnd }, i) => {
-    const id = handId(i + 1)
+    const id = createGeneratedId(doer, i)
     if (!isEnd) ids.set(move, id)
     return { id, atUs, do: isEnd ? endOf(move.command, ids.get(move)!) : move.command }
   })

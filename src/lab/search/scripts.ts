@@ -9,8 +9,6 @@ import type { Script } from './walkthrough.ts'
 
 const MAX_NAMED_GUARANTEES = 2
 
-const reword: Script['reword'] = ({ text }) => text.replace(/^You /, 'The search ')
-
 export function scriptFailure({ failure, moves, document, place, endUs }: FailingRun): Script {
   const faults = countFaults(moves)
   const rules = place.sim.rules
@@ -23,7 +21,6 @@ export function scriptFailure({ failure, moves, document, place, endUs }: Failin
     closing: failure.explanation,
     verdict: failure.text,
     focusUs: endUs,
-    reword,
   }
 }
 
@@ -42,6 +39,5 @@ export function scriptSafer(
     closing: `This time the failure does not happen.${cost}`,
     verdict: target === 'anomaly' ? 'The anomaly is gone' : `No ${TARGET_TITLES[target].toLowerCase()}`,
     focusUs: endUs,
-    reword,
   }
 }

@@ -21,8 +21,8 @@ export interface Script {
   readonly verdict: string
   /** When the failure happens, or would have. The events just before it get the most steps. */
   readonly focusUs: number
-  /** An account says "You crashed n1", but the reader did not inject these faults. */
-  readonly reword: (action: Account['actions'][number]) => string
+  /** The caption of an action, in place of the account's. */
+  readonly reword?: (action: Account['actions'][number]) => string
 }
 
 const MAX_REPLIES = 6
@@ -42,7 +42,7 @@ export async function writeWalkthrough(
   timeline.extendTo(end.atUs)
   const { trace } = timeline
   const lines = account.actions.flatMap((action) => [
-    ...(isConfiguration(action.id) ? [] : [{ ...action, text: reword(action) }]),
+    ...(isConfiguration(action.id) ? [] : [{ ...action, text: reword?.(action) ?? action.text }]),
     ...action.consequences,
   ])
   const told = listSteps(lines).map((step) => (step.row > end.row ? { ...step, ...end } : step))

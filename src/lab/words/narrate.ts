@@ -2,14 +2,14 @@
 // what it did; without one, the arrival, the timer, the loss or the person's intervention is told.
 
 import type { Trace, TraceMessage } from '../../engine/trace.ts'
-import { isDrillId } from '../../kit/challenge/drillId.ts'
 import type { Command, Intervention, Scalar } from '../../kit/engineTypes.ts'
 import type { Hue } from '../../kit/pictures/picture.ts'
 import type { SettingSpec, Sim } from '../../kit/system/sim.ts'
 import { fill, milliseconds } from '../../kit/system/words.ts'
 import type { SettingValue } from '../../kit/system/worldSpec.ts'
 import type { FeedLine, Landmark } from '../frame.ts'
-import { type Doer, disturbance, interventionSentence, type Names } from './titles.ts'
+import { type Doer, findDoer } from './doer.ts'
+import { disturbance, interventionSentence, type Names } from './titles.ts'
 
 /** What narration needs to know about a run. */
 export interface Narrated {
@@ -28,8 +28,7 @@ export function doersOf(
   const isPlanned = new Set(planned.map(({ id }) => id))
   return (id) => {
     const intervention = byId.get(id)
-    const doer = isPlanned.has(id) || isDrillId(id) ? 'scenario' : 'you'
-    return intervention === undefined ? null : { intervention, doer }
+    return intervention === undefined ? null : { intervention, doer: findDoer(id, isPlanned.has(id)) }
   }
 }
 
@@ -160,7 +159,8 @@ function lossSentence(run: Narrated, message: TraceMessage): string {
 /** Why a message of the trace died. */
 export function reasonLost(run: Narrated, { reason, to, fault }: TraceMessage): string {
   const found = fault === null ? null : run.interventionOf(fault)
-  if (reason === 'dropped') return found?.doer === 'scenario' ? 'the scenario dropped it' : 'you dropped it'
+  if (reason === 'dropped')
+    return found === null || found.doer === 'you' ? 'you dropped it' : `the ${found.doer} dropped it`
   return lossReason(reason ?? 'loss', to, found?.intervention.do ?? null)
 }
 

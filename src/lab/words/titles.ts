@@ -4,9 +4,7 @@
 import { typicalMaxUs } from '../../engine/distribution.ts'
 import type { Command, Distribution, FaultImpact, Links, MessageAct, Order } from '../../kit/engineTypes.ts'
 import { milliseconds } from '../../kit/system/words.ts'
-
-/** Who caused an intervention. */
-export type Doer = 'you' | 'scenario'
+import type { Doer } from './doer.ts'
 
 /** What ids stand for in a run. */
 export interface Names {
@@ -32,13 +30,13 @@ export function actionTitle(command: Command, order = IDS_ALONE.order): string {
   return text.charAt(0).toUpperCase() + text.slice(1)
 }
 
-/** "You crash n1" for the user's own action; "n1 crashes" for one that the scenario planned. */
+/** "You crash n1" for the user's own action; "n1 crashes" for any other. */
 export function interventionSentence(command: Command, doer: Doer, names: Names = IDS_ALONE): string {
   if (doer === 'you') return `You ${phrase(command, names)}`
-  return eventSentence(resolveHeal(command, names), names)
+  return eventSentence(resolveHeal(command, names), doer, names)
 }
 
-function eventSentence(command: Command, names: Names): string {
+function eventSentence(command: Command, doer: Doer, names: Names): string {
   switch (command.kind) {
     case 'crash':
       return `${command.node} crashes${command.loseDisk === true ? ' and loses its disk' : ''}`
@@ -60,7 +58,7 @@ function eventSentence(command: Command, names: Names): string {
       return `${command.node} is now ${command.name}`
     default:
       // Every phrase starts with a regular verb.
-      return `The scenario ${phrase(command, names).replace(' ', 's ')}`
+      return `The ${doer} ${phrase(command, names).replace(' ', 's ')}`
   }
 }
 

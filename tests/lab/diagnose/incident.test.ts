@@ -22,6 +22,7 @@ test.each(SYSTEMS)('%s: one fault, one right choice, and a reason against each o
   const faults = document.added.filter((each) => each.do.kind !== 'heal')
   expect([problem, faults.length]).toEqual([null, 1])
   expect(JSON.stringify(faults)).toContain(`"${solution.node}"`)
+  expect(solution.account.actions.map(({ text }) => text).join()).not.toContain('You ')
   expect(shown.symptoms).not.toEqual([])
   const ids = shown.components.flatMap(({ choices }) => choices.map(({ id }) => id))
   expect([solution.choice, ...Object.keys(solution.rebuttals)].sort()).toEqual(ids.sort())
@@ -29,7 +30,9 @@ test.each(SYSTEMS)('%s: one fault, one right choice, and a reason against each o
   expect(solution.ambiguity !== null).toBe(right.title.includes(' or '))
   const servers = shown.evidence.nodes.filter(({ isServer }) => isServer)
   expect(shown.components.length).toBeGreaterThanOrEqual(Math.min(2, servers.length))
-  expect(JSON.stringify([shown.symptoms, shown.evidence])).not.toMatch(/crash|pause|cut off|partition|"h1"/i)
+  expect(JSON.stringify([shown.symptoms, shown.evidence])).not.toMatch(
+    /crash|pause|cut off|partition|"scenario1"/i,
+  )
 })
 
 test('the same seed gives the same puzzle, and another seed another', async () => {

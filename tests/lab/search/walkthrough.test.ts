@@ -2,8 +2,10 @@
 
 import { expect, test } from 'vitest'
 import { SIMS } from '../../../src/app/registry.ts'
+import { drawTrial } from '../../../src/lab/batch/trial.ts'
 import { createLocalLab } from '../../../src/lab/remote/local.ts'
 import type { FailureFound, SearchRequest } from '../../../src/lab/search/types.ts'
+import { doersOf } from '../../../src/lab/words/narrate.ts'
 import { IS_LONG } from '../../effort.ts'
 import { documentOf, search, showsFailure } from '../../search/measure.ts'
 
@@ -30,8 +32,11 @@ function onDesign(database: string): SearchRequest {
   return { subject: { document }, target: 'lostWrite', faults: IS_LONG ? undefined : ['crash'] }
 }
 
+let lostWrite: Promise<FailureFound> | undefined
+const findLostWrite = () => (lostWrite ??= find(onDesign('primary + 2 replicas, async')))
+
 test('an async database in a design loses a write, and semi-sync keeps it', async () => {
-  const { walkthrough, safer, failure, document } = await find(onDesign('primary + 2 replicas, async'))
+  const { walkthrough, safer, failure, document } = await findLostWrite()
   const failing = await play(walkthrough)
   expect([failing.first.requests, failing.last.lostWrites]).toEqual([0, 1])
   expect(failing.captions).toContain('The search crashed the database primary, db-1.')
@@ -54,4 +59,29 @@ test('a failure that takes no fault still has steps that lead to it', async () =
   expect(captions[0]).toBe('This run fails without any fault.')
   expect(captions.filter((caption) => / accepts /.test(caption))).toHaveLength(2)
   expect(last.lostWrites).toBe(1)
+})
+
+test('a found run names the user only for a fault that the user adds', async () => {
+  const { walkthrough } = await findLostWrite()
+  const lab = createLocalLab(SIMS)
+  const { row } = (await lab.open(walkthrough)).run.beats.at(-1)!
+  await lab.seek({ row })
+  expect((await lab.why({ row })).lines.at(-1)).toMatchObject({
+    kind: 'intervention',
+    text: expect.not.stringMatching(/you/i),
+  })
+  expect(lab.getState().frame.faults.map(({ isPlanned }) => isPlanned)).not.toContain(false)
+  await lab.setStory(null)
+  await lab.inject({ kind: 'pause', node: 'users' })
+  const texts = (await lab.account()).actions.map(({ text }) => text)
+  expect(texts.filter((text) => !text.startsWith('The search '))).toEqual(['You paused users'])
+})
+
+test.each(SIMS)('$id: no fault of a chaos sweep is the user’s', (sim) => {
+  const options = { settings: {}, broken: [], isChaotic: true, endUs: 10_000_000 }
+  const faults = ['1', '2', '3', '4', '5', '6'].flatMap(
+    (seed) => drawTrial(sim, sim.scenarios[0]!, seed, false, options).faults,
+  )
+  const find = doersOf(faults, [])
+  expect(new Set(faults.map(({ id }) => find(id)!.doer))).toEqual(new Set(['sweep']))
 })

@@ -5,6 +5,7 @@ import { useEffect, useMemo, useState } from 'react'
 import { addDrillResult } from '../../../lab/grade/drillAccount.ts'
 import type { SandboxPicture } from '../../../lab/sandbox/picture.ts'
 import type { Tools } from '../../../lab/sandbox/tools.ts'
+import { findDoer } from '../../../lab/words/doer.ts'
 import { action } from '../../actions/action.ts'
 import { lessonCommands } from '../../actions/inspect.ts'
 import { Boundary } from '../../base/Boundary.tsx'
@@ -82,6 +83,7 @@ function Experiment({ sandbox, onCompare }: { sandbox: SandboxPicture; onCompare
   const plainAccount = useAccount()
   const account = useMemo(() => addDrillResult(plainAccount, drill), [plainAccount, drill])
   const canCompare = sandbox.alternatives.length > 0 && account.actions.length > 0
+  const isMine = account.actions.every(({ id }) => findDoer(id) === 'you')
   useSandboxKeys(toolbox.actor)
   useBriefFramesWhilePlaying()
   return (
@@ -104,7 +106,7 @@ function Experiment({ sandbox, onCompare }: { sandbox: SandboxPicture; onCompare
             <div className="sandbox-next">
               {canCompare && (
                 <button type="button" className="primary" onClick={onCompare}>
-                  {`Replay ${drill ? 'the drill' : 'my faults'} with ${sandbox.alternatives[0]}`}
+                  {`Replay ${drill ? 'the drill' : isMine ? 'my faults' : 'these faults'} with ${sandbox.alternatives[0]}`}
                 </button>
               )}
               <FindFailure className={canCompare ? 'btn' : 'primary'} />
