@@ -17,14 +17,15 @@ export class Shapes {
   pack(message: Message, values: Scalars): number {
     const { shapes } = this
     const { type } = message
-    const from = values.length
+    // The values are the same for any shape, so they are written while the first candidate is compared.
+    let target: Scalars | null = values
     for (let i = 0; i < shapes.length; i++) {
       if (shapes[i]!.type !== type) continue
-      if (write(message, shapes[i]!.keys, values)) return i
-      values.truncate(from)
+      if (write(message, shapes[i]!.keys, target)) return i
+      target = null
     }
     const keys = Object.keys(message).filter((key) => key !== 'type' && key !== UNHASHED_FIELD)
-    write(message, keys, values)
+    write(message, keys, target)
     return shapes.push({ type, keys }) - 1
   }
 
@@ -42,13 +43,14 @@ export class Shapes {
 }
 
 /** False unless the message has these keys, in this order. */
-function write(message: Message, keys: readonly string[], values: Scalars): boolean {
+function write(message: Message, keys: readonly string[], values: Scalars | null): boolean {
   const fields = message as unknown as Readonly<Record<string, unknown>>
   let at = 0
+  let isSame = true
   for (const key in fields) {
     if (key === 'type' || key === UNHASHED_FIELD) continue
-    if (keys[at++] !== key) return false
-    values.push(fields[key])
+    isSame &&= at < keys.length && keys[at++] === key
+    values?.push(fields[key])
   }
-  return at === keys.length
+  return isSame && at === keys.length
 }
