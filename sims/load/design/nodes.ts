@@ -13,6 +13,7 @@ import {
   regionsOf,
 } from '../../../src/kit/design/index.ts'
 import type { Json, Plan, ScenarioNode } from '../../../src/kit/index.ts'
+import { merged } from '../parts/merged.ts'
 import type { CallPlan, GroupPlan, ShardPlan } from '../plan.ts'
 import { CALL_DEFAULTS, TAKE_DEFAULTS } from '../text/options.ts'
 import { SCALING_DEFAULTS, withScaler } from '../text/scaling.ts'
@@ -74,7 +75,7 @@ function hostNode(component: Component, index: number, isManager: boolean, plan:
   const own = isManager
     ? { box: component.name, ...planTemplateOf('balancer'), calls: {} }
     : shareWorkers(plan, shard)
-  return { process, plan: { ...own, shard } as unknown as Plan }
+  return { process, plan: merged(own, { shard }) as unknown as Plan }
 }
 
 /** In a quorum, N nodes work on each request. Only the coordinator's share is simulated, so it gets 1/N of the capacity. */
@@ -172,11 +173,11 @@ function buildCall(wire: Wire, region: string | null, wired: Wired): CallPlan {
     role !== 'consume' &&
     !(isRouterKind(from.kind) && from.placement.length < 2)
   const local = servers.filter((server) => region !== null && server.region === region).map(({ id }) => id)
-  return {
-    ...toPlan(
-      { ...CALL_DEFAULTS },
-      { ...routingDefaults(wire, design), ...own, ...options[0], ...(role === 'balanced' && { share: 1 }) },
-    ),
+  const configured = toPlan(
+    { ...CALL_DEFAULTS },
+    { ...routingDefaults(wire, design), ...own, ...options[0], ...(role === 'balanced' && { share: 1 }) },
+  )
+  return merged(configured, {
     ownsKeys,
     to: servers.map(({ id }) => id),
     step,
@@ -192,7 +193,7 @@ function buildCall(wire: Wire, region: string | null, wired: Wired): CallPlan {
     ...(cache && { cache }),
     ...(unlessHit && { unlessHit }),
     ...(onlyIfDown && { onlyIfDown }),
-  } as CallPlan
+  }) as CallPlan
 }
 
 function buildTake(wire: Wire, { design }: Wired): Json {
