@@ -50,6 +50,7 @@ export const hosted: HostedProtocol<Disk, Memory> = {
   messageTypes: ['Report', 'Fence', 'View', 'Promote', 'Append', 'Appended'],
   settings: (roundTripUs) => ({
     ...Object.fromEntries(settings.map((spec) => [spec.key, spec.default])),
+    batchIntervalUs: 4_000,
     heartbeatUs: 100_000,
     leaseUs: 300_000 + 2 * roundTripUs,
   }),

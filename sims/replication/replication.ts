@@ -21,12 +21,28 @@ import { configurationOf, cutLog, type Hop, isFirst, persist, type ReplicaCtx, t
 /** A new entry of the first may be sent at once, or when the lag of this system has passed. */
 export function shipNew(state: State, ctx: ReplicaCtx): void {
   const { disk, memory } = state
-  const { shipDelayUs } = settingsOf(ctx)
   const index = disk.log.length
-  if (shipDelayUs === 0 && memory.toShip.length === 0) memory.shippable = index
-  else memory.toShip.push({ index, atUs: ctx.now() + shipDelayUs })
-  if (memory.toShip.length === 1) ctx.setTimer('ship', shipDelayUs)
+  const atUs = scheduleShipment(state, ctx)
+  if (atUs === ctx.now() && memory.toShip.length === 0) memory.shippable = index
+  else memory.toShip.push({ index, atUs })
+  if (memory.toShip.length === 1) ctx.setTimer('ship', atUs - ctx.now())
   sendNews(state, ctx)
+}
+
+/**
+ * When a new entry leaves. Batches are at least an interval apart, so a write on an idle primary does not wait. An entry
+ * joins the batch nearest to its due time, which keeps the mean lag.
+ */
+function scheduleShipment({ memory }: State, ctx: ReplicaCtx): number {
+  const { acks, shipDelayUs, batchIntervalUs = 0 } = settingsOf(ctx)
+  const dueUs = ctx.now() + shipDelayUs
+  // What an async primary holds back can be lost, so without lag it holds nothing back.
+  const intervalUs = acks === 'none' ? Math.min(batchIntervalUs, shipDelayUs) : batchIntervalUs
+  if (intervalUs === 0) return dueUs
+  const latestUs = memory.latestBatchUs ?? -intervalUs
+  const joinsLatest = latestUs > ctx.now() && dueUs <= latestUs + intervalUs / 2
+  memory.latestBatchUs = joinsLatest ? latestUs : Math.max(dueUs, latestUs + intervalUs)
+  return memory.latestBatchUs
 }
 
 /** Entries that have waited long enough are sent. */

@@ -14,6 +14,8 @@ export interface ReplicationSettings {
   readonly whenCutOff: 'refuse' | 'answer'
   readonly conflicts: 'siblings' | 'lastWriter' | 'merge'
   readonly shipDelayUs: number
+  /** The minimum time between two batches of entries. Only hosted.ts sets it. */
+  readonly batchIntervalUs?: number
   readonly applyDelayUs: number
   readonly leaseUs: number
   readonly heartbeatUs: number

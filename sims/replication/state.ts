@@ -110,6 +110,8 @@ export interface Memory {
   /** Delayed work: entries become visible, or are sent on, at these moments of its own clock. */
   toApply: { readonly index: number; readonly atUs: number }[]
   toShip: { readonly index: number; readonly atUs: number }[]
+  /** When the latest batch left or will leave, on its own clock. Absent without batching. */
+  latestBatchUs?: number
   /** Entries that are old enough to be sent. */
   shippable: number
   /** It no longer waits for acknowledgements. */

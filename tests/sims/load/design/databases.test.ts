@@ -79,6 +79,42 @@ describe('lost writes on failover', () => {
   })
 })
 
+describe('batched replication', () => {
+  const write = (rate: number, options: string, seconds: number, faults: Fault[] = [], seed = 1) =>
+    run(
+      `users (${rate} rps, 100% writes) -> db (${options}, 1ms, constant, 32 workers)`,
+      seconds,
+      faults,
+      seed,
+    )
+
+  // Four events serve a write. Replicating each write separately would take at least four more.
+  test.each(['async', 'semi-sync', 'sync'])('a busy %s primary sends many writes at once', (mode) => {
+    const { world, outcome } = write(2000, mode, 1)
+    expect(world.rows / outcome.requests).toBeLessThan(6.5)
+    expect(outcome.failed).toBe(0)
+  })
+
+  // Raft makes the same round trip without batching.
+  test.each([
+    [10, 0.5],
+    [1000, 2],
+  ])('at %i writes/s, the median semi-sync write waits less than %f ms for its batch', (rate, maxMs) => {
+    const p50Ms = (mode: string) => write(rate, mode, 500 / rate).outcome.p50Ms!
+    expect(p50Ms('semi-sync') - p50Ms('raft')).toBeLessThan(maxMs)
+  })
+
+  test('a busy async primary loses no more than its lag implies', () => {
+    const faults = [...crashAt(0.1, 'db-1'), ...crashAt(0.15, 'users')]
+    const lost = (lagMs: number) =>
+      mean(
+        seeds(30).map((seed) => write(1000, `async, lag ${lagMs}ms`, 0.8, faults, seed).outcome.lostWrites!),
+      )
+    expect(lost(0)).toBe(0)
+    expectNear(lost(10), 10, 0.25)
+  })
+})
+
 describe('stale reads', () => {
   const staleShare = (options: string, seconds = 4, faults: Fault[] = []) => {
     const { outcome } = run(`users (200 rps, 1 key, 5% writes) -> db (${options}, 1ms)`, seconds, faults)
