@@ -6,6 +6,7 @@ import { boxPlan } from '../plan.ts'
 import type { NodeView } from '../system.ts'
 import { boxBetween, placesOf } from '../view/gauges.ts'
 import { downstreamOf } from './callGraph.ts'
+import { findImbalance } from './imbalance.ts'
 import type { Measurement } from './measurement.ts'
 import type { Usage } from './resources.ts'
 
@@ -52,7 +53,11 @@ export function rankComponents(
     const busy = Math.max(0, ...own.map((one) => (one.resource === 'workers' ? one.utilization! : 0)))
     const servers = nodes.filter((node) => boxPlan(node).box === box)
     const refused = Math.max(...servers.map((node) => (isServer(node) ? node.memory!.refused : 0)))
-    return { box, busy, refused, resource, utilization }
+    const imbalance = findImbalance(
+      nodes,
+      own.filter((one) => one.resource === resource),
+    )
+    return { box, busy, refused, resource, utilization, ...(imbalance && { imbalance }) }
   })
 }
 

@@ -12,11 +12,13 @@ import { gauges } from '../view/gauges.ts'
 interface Slots {
   readonly box: string
   readonly resource: 'threads' | 'connection pool' | 'partitions' | 'consumers'
+  /** Set where each server of `box` has one set of them. */
+  readonly server?: string
   readonly size: number
   readonly inUse: () => number
 }
 
-export interface Occupancy extends Pick<Slots, 'box' | 'resource'> {
+export interface Occupancy extends Pick<Slots, 'box' | 'resource' | 'server'> {
   utilization: number
   /** Share of the time in which no slot was free. */
   fullShare: number
@@ -67,7 +69,11 @@ export function measureWindow(run: LoadRun, windowUs: number): Measurement {
 
 function sampleSlots(run: LoadRun, slots: readonly Slots[], windowUs: number): readonly Occupancy[] {
   const fromUs = run.nowUs
-  const occupancy = slots.map(({ box, resource }) => ({ box, resource, utilization: 0, fullShare: 0 }))
+  const occupancy = slots.map(({ size: _size, inUse: _inUse, ...slot }) => ({
+    ...slot,
+    utilization: 0,
+    fullShare: 0,
+  }))
   for (let sample = 1; sample <= SAMPLES; sample++) {
     run.advanceTo(fromUs + Math.floor((windowUs * sample) / SAMPLES))
     slots.forEach(({ size, inUse }, i) => {
@@ -88,7 +94,13 @@ function slotsOf(node: NodeView, nodes: readonly NodeView[]): readonly Slots[] {
   const { box, threads, calls } = boxPlan(node)
   const slots: Slots[] = []
   if (isServer(node) && threads > 0)
-    slots.push({ box, resource: 'threads', size: threads, inUse: () => inside(node.memory!.jobs) })
+    slots.push({
+      box,
+      server: node.id,
+      resource: 'threads',
+      size: threads,
+      inUse: () => inside(node.memory!.jobs),
+    })
   for (const call of node.memory!.calls) {
     const { pool: size, to } = calls[call.box]!
     const callee = boxPlan(nodes.find(({ id }) => id === to[0])!).box

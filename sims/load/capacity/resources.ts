@@ -8,6 +8,8 @@ import { downstreamOf } from './callGraph.ts'
 import type { Measurement, Occupancy } from './measurement.ts'
 
 export interface Usage extends Pick<ComponentLoad, 'box' | 'resource' | 'utilization'> {
+  /** Set where each server of `box` has the resource for itself. */
+  readonly server?: string
   /** Ranks resources: the utilization, or more for one that rejects bursts before it is fully used. */
   readonly pressure: number
 }
@@ -24,7 +26,7 @@ export function usageOf(measured: Measurement): readonly Usage[] {
     return [
       workerUsage(measured, node, came, busyUs / 1_000_000 / seconds),
       ...limiterUsage(measured, node, came),
-    ]
+    ].map((usage) => ({ ...usage, server: nodes[node]!.id }))
   })
   return [...servers, ...occupancy.map(slotUsage)]
 }
@@ -64,10 +66,10 @@ function limiterUsage(
   return [{ box, resource: 'rate limit', utilization, pressure }]
 }
 
-function slotUsage({ box, resource, utilization, fullShare }: Occupancy): Usage {
+function slotUsage({ fullShare, ...slots }: Occupancy): Usage {
   // A full pool rejects calls. Requests wait for the other slots.
-  const pressure = pressureOf(utilization, resource === 'connection pool' ? fullShare : 0)
-  return { box, resource, utilization, pressure: MAX_SLOT_PRESSURE * Math.min(1, pressure) }
+  const pressure = pressureOf(slots.utilization, slots.resource === 'connection pool' ? fullShare : 0)
+  return { ...slots, pressure: MAX_SLOT_PRESSURE * Math.min(1, pressure) }
 }
 
 function pressureOf(utilization: number, refusedShare: number): number {

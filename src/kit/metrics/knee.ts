@@ -21,8 +21,24 @@ export interface ComponentLoad {
   readonly resource: Resource
   /** Of that resource, from 0 to 1; null where it is not measured. */
   readonly utilization: number | null
+  /** Present if its servers use that resource unevenly. */
+  readonly imbalance?: Imbalance
   /** An autoscaled component is measured at its maximum size, which its autoscaler may never ask for. */
   readonly autoscaling?: { readonly servers: number; readonly isAboveTarget: boolean }
+}
+
+export interface Imbalance {
+  /** The busiest server and those close to it, busiest first. `role` is "primary" or "leader". */
+  readonly hot: readonly {
+    readonly server: string
+    readonly role: string | null
+    readonly utilization: number
+  }[]
+  readonly others: {
+    readonly count: number
+    readonly meanUtilization: number
+    readonly maxUtilization: number
+  }
 }
 
 /** The steady state at one load. */

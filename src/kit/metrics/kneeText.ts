@@ -1,5 +1,6 @@
 // The result of a capacity search as text, shared by the command line and the page.
 
+import { listNodes } from '../account/reach.ts'
 import { grouped } from '../util/result.ts'
 import { type ComponentLoad, type Knee, type LoadPoint, MAX_LOAD_PER_S } from './knee.ts'
 
@@ -29,7 +30,7 @@ export function formatPoint({
 
 /** The verdict first, then what qualifies it. */
 export function describeKnee(knee: Knee): readonly string[] {
-  return [...describeLimit(knee), ...describeAutoscaling(knee)]
+  return [...describeLimit(knee), ...describeImbalance(knee), ...describeAutoscaling(knee)]
 }
 
 /** Capacity is limited by timeouts and errors, so a design can be within it and still miss its latency goal. */
@@ -79,6 +80,22 @@ function describeSymptom({ offered, errorRate, backlog }: LoadPoint): string {
     : `At ${formatRate(offered)}, the backlog in ${backlog.box} grows by ${formatNumber(backlog.growthPerS)} per second.`
 }
 
+function describeImbalance({ most, over, bottleneck }: Knee): readonly string[] {
+  const tightest = over === null ? most?.boxes[0] : bottleneck
+  if (tightest?.imbalance === undefined) return []
+  const { hot, others } = tightest.imbalance
+  const names = listNodes(hot.map(({ server, role }) => (role === null ? server : `${server} (${role})`)))
+  const range = [...new Set([hot.at(-1)!, hot[0]!].map(({ utilization }) => formatShare(utilization)))]
+  const [mean, max] = [others.meanUtilization, others.maxUtilization].map(formatShare)
+  const rest =
+    others.count === 1
+      ? `server is at ${mean}`
+      : `${others.count} servers average ${mean}${max === mean ? '' : ` (at most ${max})`}`
+  return [
+    `Load on ${tightest.box} is uneven: ${names} ${hot.length === 1 ? 'is' : 'are'} at ${range.join(' to ')}, while the other ${rest}.`,
+  ]
+}
+
 function describeAutoscaling({ most, over, bottleneck }: Knee): readonly string[] {
   return ((over ?? most)?.boxes ?? []).flatMap(({ box, autoscaling }) => {
     if (autoscaling === undefined) return []
@@ -90,8 +107,13 @@ function describeAutoscaling({ most, over, bottleneck }: Knee): readonly string[
   })
 }
 
-function formatComponent({ box, resource, utilization }: ComponentLoad): string {
-  return `${box} (${resource}${utilization === null ? '' : ` ${Math.round(100 * utilization)}% used`})`
+function formatComponent({ box, resource, utilization, imbalance }: ComponentLoad): string {
+  const where = imbalance === undefined ? '' : ` on ${imbalance.hot[0]!.server}`
+  return `${box} (${resource}${utilization === null ? '' : ` ${formatShare(utilization)} used`}${where})`
+}
+
+function formatShare(share: number): string {
+  return `${Math.round(100 * share)}%`
 }
 
 function formatErrors(share: number): string {

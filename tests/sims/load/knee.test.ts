@@ -21,6 +21,7 @@ test('the component with the least capacity is the bottleneck', () => {
 })
 
 const search = (line: string) => findKnee([sim], documentWith(line))!
+const searchDesign = (line: string) => findKnee([sim], { ...documentWith(line), v: 5, grammar: 2 })!
 
 function expectNear(perS: number | null | undefined, expectedPerS: number): void {
   expect(perS).toBeGreaterThan(0.85 * expectedPerS)
@@ -71,6 +72,34 @@ test.each([
   ['1 thread', /all 2 servers\. .* may never scale that far/],
 ])('the result states what it assumes of an autoscaler: %s', (option, caveat) => {
   expect(describeKnee(search(`users(50/s) -> lb -> api*2(scales from 1, ${option})`)).at(-1)).toMatch(caveat)
+})
+
+test('a hot shard is named, with the load on the other shards', () => {
+  const knee = searchDesign('users(60/s, 100 keys) -> api(64 workers, 1ms) -> db(16 shards, 1 worker, 50ms)')
+  const { hot, others } = knee.bottleneck!.imbalance!
+  expect(hot).toHaveLength(1)
+  expect(others.count).toBe(15)
+  // All shards together work 50 ms for each request.
+  expectNear(hot[0]!.utilization + 15 * others.meanUtilization, 0.05 * knee.over!.inTime)
+  expect(describeKnee(knee)[0]).toContain(`% used on ${hot[0]!.server}).`)
+  expect(describeKnee(knee).join(' ')).toMatch(
+    /uneven: db\d+ is at \d+%, while the other 15 servers average \d\d%/,
+  )
+})
+
+test.each([
+  [
+    'db(primary + 2 replicas, 2 shards, 1 worker, 50ms)',
+    /db-s\d-1 \(primary\) and db-s\d-1 \(primary\) are at .* other 4 /,
+  ],
+  [
+    'db(primary + 1 replica, 1 worker, 1ms)',
+    /By extrapolation.* uneven: db-1 \(primary\) is at \d+%, while the other server is at 0%/,
+  ],
+  ['lb(hash by key) -> app x4(1 worker, 50ms)', /uneven: app\d is at/, '1 key'],
+  ['lb -> app x4(1 worker, 50ms)', /^(?!.*(uneven|used on))/],
+])('the result says whether load is uneven: %s', (tail, text, keys = 'no keys') => {
+  expect(describeKnee(searchDesign(`users(20/s, ${keys}) -> ${tail}`)).join(' ')).toMatch(text)
 })
 
 /** The round trip in which a consumer fetches its next job. */

@@ -1,0 +1,36 @@
+// Finds the servers that carry most of a component's load: a hot shard, or a primary beside idle replicas.
+
+import type { ComponentLoad } from '../../../src/kit/index.ts'
+import { leaderTitle, listShards } from '../database/status.ts'
+import type { NodeView } from '../system.ts'
+import type { Usage } from './resources.ts'
+
+/** As shares of the busiest server's utilization: the others' mean in an uneven component, and a server that is hot too. */
+const UNEVEN_SHARE = 0.75
+const HOT_SHARE = 0.9
+
+/** `usage` is of one resource of one component. */
+export function findImbalance(
+  nodes: readonly NodeView[],
+  usage: readonly Usage[],
+): ComponentLoad['imbalance'] {
+  const servers = usage
+    .flatMap(({ server, utilization }) =>
+      server === undefined || utilization === null ? [] : { server, utilization },
+    )
+    .sort((a, b) => b.utilization - a.utilization)
+  if (servers.length < 2) return undefined
+  const peak = servers[0]!.utilization
+  if (meanOf(servers.slice(1)) >= UNEVEN_SHARE * peak) return undefined
+  const hot = servers.filter(({ utilization }) => utilization >= HOT_SHARE * peak)
+  const others = servers.slice(hot.length)
+  const roles = new Map(listShards(nodes).map(({ leader, plan }) => [leader?.id, leaderTitle(plan)]))
+  return {
+    hot: hot.map((one) => ({ ...one, role: roles.get(one.server) ?? null })),
+    others: { count: others.length, meanUtilization: meanOf(others), maxUtilization: others[0]!.utilization },
+  }
+}
+
+function meanOf(servers: readonly { readonly utilization: number }[]): number {
+  return servers.reduce((sum, { utilization }) => sum + utilization, 0) / servers.length
+}
