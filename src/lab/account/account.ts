@@ -123,7 +123,14 @@ export class AccountBuilder {
       const { roles } = this.blame.log.occurrences.get(action.id)!
       this.texts.set(
         action.id,
-        describeAction(action, { words, names, isRequest: action.isRequest, nodes: this.spec.nodes, roles }),
+        describeAction(action, {
+          words,
+          names,
+          isRequest: action.isRequest,
+          nodes: this.spec.nodes,
+          servers: sim.servers,
+          roles,
+        }),
       )
     }
     return this.texts.get(action.id)!

@@ -15,6 +15,8 @@ export interface ActionContext {
   readonly names: Names
   readonly isRequest: boolean
   readonly nodes: WorldSpec['nodes']
+  /** The processes that are not clients. */
+  readonly servers: readonly string[]
   /** Just before the action, by node. */
   readonly roles: ReadonlyMap<string, string>
 }
@@ -102,12 +104,15 @@ function describeCut({ name, links }: Extract<Command, { kind: 'cut' }>, context
   return `cut the link ${links.length === 1 ? `from ${ends[0]} to ${ends[1]}` : `between ${listed(ends)}`}`
 }
 
-function nameNodes(ids: readonly string[], { nodes, roles }: ActionContext): string {
+function nameNodes(ids: readonly string[], { nodes, servers, roles }: ActionContext): string {
   if (ids.length === 1) return roles.has(ids[0]!) ? `${roles.get(ids[0]!)}, ${ids[0]}` : ids[0]!
   const region = nodes.find(({ id }) => id === ids[0])?.region
   const inside = nodes.filter((node) => region !== undefined && node.region === region)
-  const isRegion = inside.length === ids.length && inside.every(({ id }) => ids.includes(id))
-  return isRegion ? `every node in ${region}` : listNodes(ids)
+  const isAll = (some: typeof nodes) => some.length === ids.length && some.every(({ id }) => ids.includes(id))
+  if (isAll(inside)) return `every node in ${region}`
+  return isAll(inside.filter(({ process }) => servers.includes(process.name)))
+    ? `every server in ${region}`
+    : listNodes(ids)
 }
 
 function describeOrder({ name, key, value, to }: Order, node: string | null): string {

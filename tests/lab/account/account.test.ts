@@ -190,6 +190,12 @@ describe('blame', () => {
   })
 })
 
+test('a region is named even though its clients stay up', async () => {
+  const line = 'eu[n1 + n2 + c1] -40ms- asia[n3 + n4 + n5]'
+  const { actions } = await play(open('raft', { line }), '1000 crash n1,n2').account()
+  expect(actions[0]!.text).toBe('You crashed every server in eu')
+})
+
 test('interventions that are injected together are one action, and clicks on a paused run are not', async () => {
   const line = 'eu[n1 + n2 + n3 + c1] -40ms- asia[n4 + n5]'
   const session = play(open('raft', { line }), '4000 crash n4,n5; 4000 slow c1 1')
