@@ -205,7 +205,7 @@ export interface Lab {
    * branch of its own, and the run it left stays as it was.
    */
   inject(command: Command): Promise<LabState>
-  /** Several at once, undone as one: “Lose dublin”. */
+  /** Several at once, undone as one: “Take down dublin”. */
   injectAll(title: string, commands: readonly Command[]): Promise<LabState>
   /** Opens a lesson as a sandbox, arms a trigger, replays with other settings, or drops or delays a message. */
   editSandbox(edit: SandboxEdit): Promise<LabState>

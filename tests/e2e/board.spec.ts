@@ -53,7 +53,7 @@ test('a cluster is sketched on an empty board, and a region is cut off, lost and
   await button(page, 'Watch it run').click()
   await choose(page, 'Region eu', 'Cut off eu')
   await expect(page.locator('.stage .wall-bent')).toHaveCount(1)
-  await choose(page, 'Region eu', 'Lose eu')
+  await choose(page, 'Region eu', 'Take down eu')
   await expect.poll(() => statusOf(page, 'n2')).toBe('crashed')
   await choose(page, 'Region eu', 'Bring back eu')
   await expect.poll(async () => (await labState(page)).frame.faults).toEqual([])
@@ -87,6 +87,6 @@ test('keys, commands and the line build too, and a step shows the run', async ({
 
 test('a system under load loses a region too', async ({ page }) => {
   await openLab(page, ownLink('load', 'eu[users + api] -40ms- us[db]; users -> api -> db'))
-  await choose(page, 'Choose a fault', 'Lose us')
+  await choose(page, 'Choose a fault', 'Take down us')
   await expect.poll(() => statusOf(page, 'db')).toBe('crashed')
 })

@@ -1,10 +1,11 @@
-// What can be done to a whole region at once: cut it off, lose it, bring it back.
+// What can be done to a whole region at once: take it down, cut it off, bring it back.
 
+import { listNodes } from '../../kit/account/reach.ts'
 import { cutRegion } from '../../kit/chaos/partitions.ts'
 import type { Command } from '../../kit/engineTypes.ts'
 import type { Workspace } from '../state/workspace.ts'
 import { type Action, action } from './action.ts'
-import { areCut, list, servers } from './names.ts'
+import { areCut, servers } from './names.ts'
 
 export function regionActions({ lab, player }: Workspace, region: string): readonly Action[] {
   const { frame } = lab.getState()
@@ -35,30 +36,30 @@ export function regionActions({ lab, player }: Workspace, region: string): reado
             title,
             scope,
             group,
-            also: 'region zone',
+            also: 'region zone lose outage',
             run,
           }),
         ]
   }
   return [
     ...make(
-      'Cut off',
-      'No message gets in or out',
-      walls.length > 0 || areCut(frame, cut.links) ? [] : [{ kind: 'cut', ...cut }],
-    ),
-    ...make(
-      'Lose',
-      `Crashes ${list(up)}`,
+      'Take down',
+      `Crashes ${listNodes(up)}`,
       up.map((node) => ({ kind: 'crash', node })),
     ),
     ...make(
       'Bring back',
-      down.length > 0 ? `Restarts ${list(down)}` : 'Heals the cut',
+      down.length > 0 ? `Restarts ${listNodes(down)}` : 'Heals the cut',
       [
         ...walls.map(({ fault }): Command => ({ kind: 'heal', fault })),
         ...down.map((node): Command => ({ kind: 'restart', node })),
       ],
       'Heal and undo',
+    ),
+    ...make(
+      'Cut off',
+      'No message gets in or out',
+      walls.length > 0 || areCut(frame, cut.links) ? [] : [{ kind: 'cut', ...cut }],
     ),
   ]
 }
