@@ -82,7 +82,14 @@ export function flowOf(view: PictureView): FlowPicture {
     ...(databases.length > 0 && { databases }),
     wires: places.wires.map((place) => wireOf(view, place, lately)),
     hopUs: (latencyMinUs + latencyMaxUs) / 2,
+    ...(isInOutage(view) && { isOutage: true }),
   }
+}
+
+/** A second without a success is no outage by itself: traffic may be that light. */
+function isInOutage({ truth, nowUs }: PictureView): boolean {
+  const { failingUs, answeredUs } = truth.ledger.tally.outages
+  return failingUs !== null && nowUs - answeredUs >= S
 }
 
 function boxOf(view: PictureView, node: PictureNode, at: number, lately: Lately): BoxPicture {

@@ -7,6 +7,8 @@ export interface FlowPicture {
   readonly wires: readonly WirePicture[]
   /** How long a message is on its way between two boxes, as a rule. */
   readonly hopUs: number
+  /** Users' requests are failing, and none has succeeded for a second or more. */
+  readonly isOutage?: true
   /** The stores that run a replication protocol. Each of their servers is also among `boxes`. */
   readonly databases?: readonly DatabasePicture[]
 }

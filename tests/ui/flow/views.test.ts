@@ -160,3 +160,16 @@ test('a database shows its busiest node, and has room for the captions of its re
     expect(Math.min(x + w / 2, db.w - x - w / 2)).toBeGreaterThan(textWidth(`${id} primary`, 12) / 2)
   }
 })
+
+test('an outage lasts from a second after the last success until the next one', async () => {
+  const lab = await openDesign('users (50/s) -> api')
+  const isOutageAt = async (us: number) => {
+    await lab.seek({ us })
+    return lab.getState().frame.flow!.isOutage === true
+  }
+  expect(await isOutageAt(1_000_000)).toBe(false)
+  await lab.inject({ kind: 'crash', node: 'api' })
+  expect([await isOutageAt(1_500_000), await isOutageAt(3_000_000)]).toEqual([false, true])
+  await lab.inject({ kind: 'restart', node: 'api' })
+  expect(await isOutageAt(3_500_000)).toBe(false)
+})
