@@ -124,7 +124,7 @@ export const sandbox: Sandbox<LoadSystem> = {
     crashAfterWrite('afterCommit', 'raftNode', 'leader'),
   ],
   figures: [
-    { id: 'p99Ms', title: 'p99 latency' },
+    { id: 'p99Ms', title: 'p99 of successes' },
     { id: 'lostWrites', title: 'Lost writes' },
   ],
 }

@@ -3,6 +3,8 @@
 import { listNodes } from '../../kit/account/reach.ts'
 import { cutRegion } from '../../kit/chaos/partitions.ts'
 import type { Command } from '../../kit/engineTypes.ts'
+import type { MapPicture } from '../../kit/pictures/picture.ts'
+import { describeRegion } from '../base/format.ts'
 import type { Workspace } from '../state/workspace.ts'
 import { type Action, action } from './action.ts'
 import { areCut, servers } from './names.ts'
@@ -69,4 +71,14 @@ export function everyRegionAction(workspace: Workspace): readonly Action[] {
   return [...new Set(nodes.flatMap(({ region }) => region ?? []))].flatMap((region) =>
     regionActions(workspace, region),
   )
+}
+
+export function hasRegions(map: MapPicture | undefined): boolean {
+  return map?.nodes.some(({ region }) => region !== null) === true
+}
+
+/** "db-1 in eu", or just the name where there are no regions. */
+export function nameWithRegion(id: string, map: MapPicture | undefined): string {
+  const region = map?.nodes.find((node) => node.id === id)?.region ?? null
+  return hasRegions(map) ? `${id} ${describeRegion(region)}` : id
 }

@@ -50,3 +50,8 @@ function listed(items: readonly Json[], limit: number): string {
 function short(text: string, limit: number): string {
   return text.length > limit ? `${text.slice(0, limit - 1)}…` : text
 }
+
+/** In a design that has regions, it matters that a server is in none: no regional outage reaches it. */
+export function describeRegion(region: string | null): string {
+  return region === null ? 'in no region' : `in ${region}`
+}

@@ -15,6 +15,7 @@ import { KINDS, kindSpecOf } from '../../../kit/design/kinds.ts'
 import type { ComponentModel, DesignModel, OptionField } from '../../../kit/design/model.ts'
 import { action } from '../../actions/action.ts'
 import { ActionsButton } from '../../actions/Menus.tsx'
+import { nameWithRegion } from '../../actions/regions.ts'
 import { isSame } from '../../base/selectable.ts'
 import { KindIcon } from '../../figures/flow/KindIcon.tsx'
 import { useSampledFrame } from './DesignCanvas.tsx'
@@ -150,7 +151,8 @@ function Calls({ component: { name, kind }, model }: Props) {
 
 /** The canvas has room for the state of each replica only when it is large and has one shard. */
 function ReplicaStates({ name }: { readonly name: string }) {
-  const { databases, boxes = [] } = useSampledFrame().flow ?? {}
+  const { flow, cluster } = useSampledFrame()
+  const { databases, boxes = [] } = flow ?? {}
   const shards = databases?.find(({ box }) => box === name)?.shards ?? []
   if (shards.length === 0) return null
   return (
@@ -160,7 +162,7 @@ function ReplicaStates({ name }: { readonly name: string }) {
         const { status, says = [] } = boxes.find((box) => box.node === node) ?? {}
         return (
           <p key={node} className="design-replica">
-            <b>{node}</b>{' '}
+            <b>{nameWithRegion(node, cluster.map)}</b>{' '}
             <span>{status === 'up' ? [role, lag ?? says[0]].filter(Boolean).join(', ') : status}</span>
           </p>
         )

@@ -9,6 +9,8 @@ import { ResultMark } from '../panels/Result.tsx'
 import { formatDuration } from './time.ts'
 
 const AVAILABILITY: OutcomeFigure = { id: 'availability', title: 'Availability' }
+const P99 = 'p99Ms'
+const P99_HELP = 'Successful requests since the start of the run. It has no value while every request fails.'
 /** These get a check mark at zero. Other figures, such as keys moved, are not harms in themselves. */
 const HARM_COUNTS = ['lostWrites', 'staleReads', 'duplicateWrites', 'conflictingReads']
 
@@ -29,13 +31,16 @@ export function LiveOutcome({ figures }: { readonly figures: readonly OutcomeFig
 
 function Figure({ id, title }: OutcomeFigure) {
   const text = useLabPart(({ frame }) =>
-    formatFigure(id, frame.clients && readFigure(frame.clients.outcome, id)),
+    formatFigure(
+      id,
+      id === P99 && frame.flow?.isOutage ? null : frame.clients && readFigure(frame.clients.outcome, id),
+    ),
   )
   const isHarmed = useLabPart(
     ({ frame }) => frame.clients?.outcome.harms.some(({ kind }) => kind === id) === true,
   )
   return (
-    <div data-harmed={isHarmed || undefined}>
+    <div data-harmed={isHarmed || undefined} title={id === P99 ? P99_HELP : undefined}>
       <dt>{title}</dt>
       <dd translate="no">
         {text}

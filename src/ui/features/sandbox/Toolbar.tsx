@@ -1,6 +1,6 @@
 // The sandbox's tools. A request tool acts at once if there is only one client to send it.
 
-import { Clock, Cross, Crosshair, type LucideIcon, MousePointer2, Scissors, Zap } from 'lucide-react'
+import { Clock, Cross, Crosshair, Globe, type LucideIcon, MousePointer2, Scissors, Zap } from 'lucide-react'
 import { memo } from 'react'
 import { Toolbar as AriaToolbar } from 'react-aria-components'
 import type { SandboxPicture } from '../../../lab/sandbox/picture.ts'
@@ -9,6 +9,7 @@ import { action } from '../../actions/action.ts'
 import { inject } from '../../actions/faults.ts'
 import { ActionsButton } from '../../actions/Menus.tsx'
 import { changeRun } from '../../actions/playback.ts'
+import { everyRegionAction, hasRegions } from '../../actions/regions.ts'
 import { useLabPart, useWorkspace, type Workspace } from '../../state/workspace.ts'
 import { REQUEST_ICONS } from './icons.ts'
 import { sendRequest, useToolState } from './useTools.ts'
@@ -41,6 +42,7 @@ export const Toolbar = memo(function Toolbar({ actor, sandbox: { requests, trigg
   const workspace = useWorkspace()
   const current = useToolState(actor).context.tool
   const hasFaults = useLabPart(({ frame }) => frame.faults.length > 0)
+  const isDesignWithRegions = useLabPart(({ frame }) => frame.flow !== null && hasRegions(frame.cluster.map))
   const onlyClient = useLabPart(({ frame }) => {
     const clients = frame.cluster.nodes.filter(({ glyph }) => glyph === 'client')
     return clients.length === 1 ? clients[0]!.id : null
@@ -65,6 +67,11 @@ export const Toolbar = memo(function Toolbar({ actor, sandbox: { requests, trigg
       {FAULT_TOOLS.map(([tool, title, Icon]) => (
         <ToolButton key={tool} title={title} Icon={Icon} {...mode(tool)} />
       ))}
+      {isDesignWithRegions && (
+        <ActionsButton label="Region" className="sandbox-tool" actions={() => everyRegionAction(workspace)}>
+          <Globe size={20} aria-hidden /> Region
+        </ActionsButton>
+      )}
       {triggers.length > 0 && (
         <ActionsButton label="Trigger" className="sandbox-tool" actions={listTriggers}>
           <Crosshair size={20} aria-hidden /> Trigger

@@ -6,6 +6,7 @@ import type { SandboxPicture } from '../../../lab/sandbox/picture.ts'
 import { createTools, type Tool, type Tools } from '../../../lab/sandbox/tools.ts'
 import { nodeOf } from '../../actions/names.ts'
 import { changeRun, holdPlayback } from '../../actions/playback.ts'
+import { nameWithRegion } from '../../actions/regions.ts'
 import type { Thing } from '../../base/selectable.ts'
 import { useWorkspace, type Workspace } from '../../state/workspace.ts'
 import { type Choice, findMessage, listChoices, partitionOf } from './commands.ts'
@@ -87,7 +88,8 @@ function describe(frame: Frame, target: Thing): string {
   if (target.kind === 'link') return `Link ${target.a}–${target.b}`
   if (target.kind === 'node') {
     const { label = target.id, role } = nodeOf(frame, target.id) ?? {}
-    return role ? `${label}, ${role}` : label
+    const name = frame.flow === null ? label : nameWithRegion(target.id, frame.cluster.map)
+    return role ? `${name}, ${role}` : name
   }
   const message = findMessage(frame, target.id)
   return message ? `${message.caption}, ${message.from} to ${message.to}` : 'Message'

@@ -3,6 +3,7 @@
 import { CircleX } from 'lucide-react'
 import type { ReactNode } from 'react'
 import type { ReplicaPicture } from '../../../kit/pictures/flowPicture.ts'
+import { describeRegion } from '../../base/format.ts'
 import { thingKey } from '../../base/selectable.ts'
 import { along, angleDeg, centre, direction, moved, pathOf } from '../shared/geometry.ts'
 import { Cut, Label } from './CallEdge.tsx'
@@ -73,7 +74,7 @@ export function Replicas({ component, children }: Props & { readonly children: R
               lag: null,
             }
           }
-          region={findRegion(component) === null ? region : null}
+          region={region}
         />
       ))}
     </>
@@ -82,25 +83,32 @@ export function Replicas({ component, children }: Props & { readonly children: R
 
 function Replica({ component, replica, region }: Props & { replica: ReplicaPicture; region: string | null }) {
   const { node, role, kind, lag } = replica
-  const { servers, editing } = useScene()
+  const { components, servers, editing } = useScene()
   const box = servers.get(node)?.box
   // Faults and their consequences name the server.
   const name = editing ? '' : `${node} `
   const state = box === undefined || box.status === 'up' ? role : box.status
   const load =
     typeof box?.load === 'number' && box.status === 'up' ? `${Math.round(box.load * 100)}% busy` : ''
+  const hasRegions = components.some((each) => each.servers.some((server) => server.region !== null))
+  const where = hasRegions ? describeRegion(region) : null
+  const spread = findRegion(component) === null && region
   return (
     <Server
       id={node}
       place={component.places.get(node)!}
       className={`flow-replica ${kind}`}
-      duty={[role, lag].filter(Boolean).join(', ')}
+      duty={[role, where, lag].filter(Boolean).join(', ')}
+      title={[node, where].filter(Boolean).join(' ')}
     >
       <b>{kind === 'manager' ? 'M' : role[0]!.toUpperCase()}</b>
       {component.form === 'ring' && kind !== 'manager' && (
         <span className="flow-caption">
-          <Lines lines={[`${name}${state}`, [region, lag ?? load].filter(Boolean).join(', ')]} />
+          <Lines lines={[`${name}${state}`, [spread, lag ?? load].filter(Boolean).join(', ')]} />
         </span>
+      )}
+      {component.form === 'ring' && kind === 'manager' && where !== null && (
+        <span className="flow-caption flow-line">{`manager ${where}`}</span>
       )}
     </Server>
   )

@@ -19,10 +19,12 @@ interface ServerProps {
   readonly className: string
   /** In a replicated database: "replica, 70 ms behind". */
   readonly duty?: string
+  /** Its tooltip. Default: its id. */
+  readonly title?: string
   readonly children?: ReactNode
 }
 
-export function Server({ id, place, className, duty, children }: ServerProps) {
+export function Server({ id, place, className, duty, title = id, children }: ServerProps) {
   const { servers, acting, press } = useScene()
   const view = servers.get(id)
   const describe = () => (view === undefined ? id : describeServer(view, duty))
@@ -30,7 +32,7 @@ export function Server({ id, place, className, duty, children }: ServerProps) {
     <div
       className={`flow-server ${className}`}
       style={placeAt(place)}
-      title={id}
+      title={title}
       data-status={view?.box.status}
       data-out={Boolean(view?.out) || undefined}
       data-faulty={Boolean(view?.badges.length) || undefined}

@@ -1,6 +1,7 @@
 // The size of each component and the position of its servers, at zoom 1. They are computed and not measured, so that the
 // layout is ready for the first paint.
 
+import { describeRegion } from '../../base/format.ts'
 import { around, type Box, type Point } from '../shared/geometry.ts'
 import { textWidth } from '../shared/textWidth.ts'
 import type { FlowComponent } from './graph.ts'
@@ -36,7 +37,11 @@ export function measure(component: FlowComponent, { isVertical, isExpanded }: St
   if (shards !== null) {
     const isRing = isExpanded && shards.length === 1 && shards[0]!.length <= MAX_IN_RING
     const managers = ids.filter((id) => !shards.some((shard) => shard.includes(id)))
-    return isRing ? measureRing(shards[0]!, managers, titlePx) : measureShards(shards, managers, titlePx)
+    if (!isRing) return measureShards(shards, managers, titlePx)
+    // The manager's region shares a line with the title.
+    const manager = servers.find(({ id }) => id === managers[0])
+    const regionPx = manager ? textWidth(`manager ${describeRegion(manager.region)}`, 12) : 0
+    return measureRing(shards[0]!, managers, titlePx + regionPx)
   }
   if (ids.length > 1)
     return isExpanded && !isVertical && ids.length <= MAX_STACKED
