@@ -1,10 +1,13 @@
-// What can be done to a whole region at once: cut it off, lose it, bring it back.
+// What can be done to a whole region at once: take it down, cut it off, bring it back.
 
+import { listNodes } from '../../kit/account/reach.ts'
 import { cutRegion } from '../../kit/chaos/partitions.ts'
 import type { Command } from '../../kit/engineTypes.ts'
+import type { MapPicture } from '../../kit/pictures/picture.ts'
+import { describeRegion } from '../base/format.ts'
 import type { Workspace } from '../state/workspace.ts'
 import { type Action, action } from './action.ts'
-import { areCut, list, servers } from './names.ts'
+import { areCut, servers } from './names.ts'
 
 export function regionActions({ lab, player }: Workspace, region: string): readonly Action[] {
   const { frame } = lab.getState()
@@ -35,30 +38,30 @@ export function regionActions({ lab, player }: Workspace, region: string): reado
             title,
             scope,
             group,
-            also: 'region zone',
+            also: 'region zone lose outage',
             run,
           }),
         ]
   }
   return [
     ...make(
-      'Cut off',
-      'No message gets in or out',
-      walls.length > 0 || areCut(frame, cut.links) ? [] : [{ kind: 'cut', ...cut }],
-    ),
-    ...make(
-      'Lose',
-      `Crashes ${list(up)}`,
+      'Take down',
+      `Crashes ${listNodes(up)}`,
       up.map((node) => ({ kind: 'crash', node })),
     ),
     ...make(
       'Bring back',
-      down.length > 0 ? `Restarts ${list(down)}` : 'Heals the cut',
+      down.length > 0 ? `Restarts ${listNodes(down)}` : 'Heals the cut',
       [
         ...walls.map(({ fault }): Command => ({ kind: 'heal', fault })),
         ...down.map((node): Command => ({ kind: 'restart', node })),
       ],
       'Heal and undo',
+    ),
+    ...make(
+      'Cut off',
+      'No message gets in or out',
+      walls.length > 0 || areCut(frame, cut.links) ? [] : [{ kind: 'cut', ...cut }],
     ),
   ]
 }
@@ -68,4 +71,14 @@ export function everyRegionAction(workspace: Workspace): readonly Action[] {
   return [...new Set(nodes.flatMap(({ region }) => region ?? []))].flatMap((region) =>
     regionActions(workspace, region),
   )
+}
+
+export function hasRegions(map: MapPicture | undefined): boolean {
+  return map?.nodes.some(({ region }) => region !== null) === true
+}
+
+/** "db-1 in eu", or just the name where there are no regions. */
+export function nameWithRegion(id: string, map: MapPicture | undefined): string {
+  const region = map?.nodes.find((node) => node.id === id)?.region ?? null
+  return hasRegions(map) ? `${id} ${describeRegion(region)}` : id
 }
