@@ -9,6 +9,7 @@ import {
   wordsOf,
 } from '../../../src/kit/design/index.ts'
 import type { Wired } from './defaults.ts'
+import { IMPLIED_WORKLOAD } from './defaults.ts'
 import { type Estimates, totalOf } from './demand.ts'
 import { formatRate } from './problem.ts'
 import { applyRules, namesOf, type Rule } from './rule.ts'
@@ -85,12 +86,13 @@ const explainDefaults: Rule = ({ component, name, estimates }) => {
   const { kind, count, options } = component
   const isPlain = kind === 'store' && (options.replication ?? 'none') === 'none'
   const [keys, writes] = [estimates.number(component, 'keys'), estimates.number(component, 'writes')]
+  const isLowered = !('writes' in options) && writes < IMPLIED_WORKLOAD.writes
   return [
     isPlain && count > 1 && !('shards' in options) && `${name} is ${count} shards without replicas.`,
     kind === 'users' &&
       keys > 0 &&
       !('keys' in options) &&
-      `Workload of ${name}: ${keys} keys, ${formatQuantity('share', writes)} writes.`,
+      `Workload of ${name}: ${keys} keys, ${formatQuantity('share', writes)} writes${isLowered ? ', few enough for the stated hit rate' : ''}.`,
     kind === 'limiter' &&
       !('rateLimit' in options) &&
       `${name} admits ${formatRate(estimates.number(component, 'rateLimit'))}.`,

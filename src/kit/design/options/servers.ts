@@ -108,6 +108,8 @@ export const SERVER_OPTIONS = forKinds(SERVING, [
     'Requests that one server processes at once',
     {
       ...FROM_ONE,
+      // Somebody else scales it.
+      bare: ['external|third party|3rd party', 1_000],
       kinds: WORKING,
       basicFor: ['service'],
     },

@@ -99,8 +99,7 @@ export const UNMODELED: readonly Unmodeled[] = [
     reason: null,
   },
   {
-    pattern:
-      /^(?:stateless|external|internal|third[- ]party|3rd[- ]party)$|^l[47]$|^layer [47]$|^active[- /]active$/i,
+    pattern: /^(?:stateless|internal)$|^l[47]$|^layer [47]$|^active[- /]active$/i,
     kinds: ['service', 'balancer', 'limiter'],
     reason: null,
   },

@@ -75,7 +75,7 @@ export function split(fragment: Fragment, separator: RegExp): Split {
 }
 
 export function splitAtCommas(fragment: Fragment): Fragment[] {
-  return split(fragment, /[,;]/g).parts.filter(({ text }) => text !== '')
+  return split(fragment, /[,;]| (?=p9\d+ ?[=:])/g).parts.filter(({ text }) => text !== '')
 }
 
 /** Without its first and last character. */

@@ -18,14 +18,14 @@ import { rephraseMix } from './phrases.ts'
 
 const MAX_HEAD_LENGTH = 200
 const COUNT_AFTER =
-  /(?:[*×]|\sx)\s*(\d+)(?: (?:server|instance|node|pod|host|task|container)s?\b)?(?=\s*(?:$|[:@,]|~?\d|[\w-]+ ?=|(?:with|w\/|in|across|at)\s))|\s(\d+)[x×]\s*$/i
+  /(?:[*×]|\sx)\s*(\d+)(?: (?:server|instance|node|pod|host|task|container)s?\b)?(?=\s*(?:$|[:@,]|~?\d|[\w-]+ ?=|(?:with|w\/|in|across|at|for)\s))|\s(\d+)[x×]\s*$/i
 const COUNT_BEFORE = new RegExp(
   `^\\s*(?:(\\d[\\d,.]*[km]?(?: million)?)(?:\\s*[×*]\\s*|\\s*x\\s+|\\s+)|(${SMALL_NUMBER}|the)\\s+)(?=[\\p{L}"“'])`,
   'iu',
 )
 /** Where options begin without brackets. A number or version that ends the text is part of the name: "server 2". */
 const TAIL =
-  /:|@|,|\s(?:with|w\/|using|at|-|–|(?:send|make|generate|handle)s?(?= ~?\d))\s|\s(?=(?:in|across)\s|hits? (?:\w+ )?\d|~\d|\d(?!\d*[cgi]?\s*$)|[\w-]+\s*=)/i
+  /:|@|,|\s(?:with|w\/|using|at|-|–|(?:send|make|generate|handle)s?(?= ~?\d))\s|\s(?=(?:in|across)\s|for (?:reads|writes)$|hits? (?:\w+ )?\d|~\d|\d(?!\d*[cgi]?\s*$)|[\w-]+\s*=)/i
 const REPLICA_ROLE = /^(?:read[ -])?(?:replica|standby|secondary|slave|follower)$/i
 
 const USERS_SPECS = [...optionsOfKind('users'), ...SHORTHANDS.filter(({ kinds }) => kinds.includes('users'))]
@@ -126,7 +126,7 @@ function takeBrackets(fragment: Fragment): { head: Fragment; options: Fragment[]
     options.push(...splitAtCommas(inside(slice(fragment, index, index + found.length))))
     text = text.slice(0, index) + ' '.repeat(found.length) + text.slice(index + found.length)
     const next = slice(fragment, index + found.length)
-    if (index > 0 && /^(?!x\s*\d|(?:with|w\/|in|across|at)\s)\p{L}/iu.test(next.text))
+    if (index > 0 && /^(?!x\s*\d|(?:with|w\/|in|across|at|for)\s)\p{L}/iu.test(next.text))
       throw new ParseError(`An arrow is missing before “${quoted(next.text)}”`, next, `-> ${next.text}`)
   }
   return { head: slice({ ...fragment, text }, 0), options }

@@ -130,6 +130,11 @@ test.each([
     'gw -80%-> cache -> db eu-west-1\nCache hit rate is 95%.',
     'gw -[80%]-> cache (95% hit rate) -> db-eu-west-1 (in eu-west-1)',
   ],
+  [
+    'api -> db (primary) for writes\napi -> db replica x2 for reads',
+    'api -> db (2 replicas, reads from replicas)',
+  ],
+  ['api [p50=7ms p99=120ms] -> stripe (external)', 'api (10ms) -> stripe (1000 workers)'],
   ['api -> orders : database', 'api -> orders:store'],
   ['users -> cdn -->|5% miss| api', 'users -> cdn (95% hit rate) -> api'],
   ['users -> api\n  |-> db\n  └─ queue -> mailer', 'users -> api -> db; api -> queue -> mailer'],
