@@ -154,6 +154,18 @@ test('text and canvas follow each other, and a design that cannot run survives a
   expect(readFileSync(await download.path(), 'utf8')).toMatch(/^flowchart LR\n.*"billing"/s)
 })
 
+test('a guess about the text is shown while the user types', async ({ page }) => {
+  await open(page)
+  await button(page, 'Text').click()
+  await field(page, 'The design as text').fill('users -> api -> postgres (3 nodes)')
+  const guess = page.getByText('“3 nodes” on postgres is read as copies of the data')
+  await expect(guess).toBeVisible()
+  await button(page, 'Text').click()
+  await expect(guess).toBeHidden()
+  await page.getByText(/^Assumptions/).click()
+  await expect(guess).toBeVisible()
+})
+
 test('an old design is upgraded before it is edited, and the upgrade can be undone', async ({ page }) => {
   await openLab(page, `#/load/own?line=${encodeURIComponent('users -> api -> kafka')}&dice=2&v=4`)
   await expect(page.getByText('kafka changes its kind from service to log.')).toBeVisible()

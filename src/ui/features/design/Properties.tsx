@@ -14,24 +14,30 @@ import { QuantityField, TextField } from './Fields.tsx'
 import { More, Notices } from './panelParts.tsx'
 import { useEditor, useEditorPart } from './useEditor.ts'
 
-/** `brief`: the requirements of a challenge, which come before the design's own properties. */
-export function Properties({ brief }: { readonly brief: ReactNode }) {
+interface PropertiesProps {
+  /** The requirements of a challenge, which come before the design's own properties. */
+  readonly brief: ReactNode
+  readonly isTextOpen: boolean
+}
+
+export function Properties({ brief, isTextOpen }: PropertiesProps) {
   const model = useEditorPart((state) => state.model)
   const selection = useEditorPart((state) => state.selection)
   return (
     <aside className="design-properties" aria-label="Properties" tabIndex={-1}>
-      <Boundary what="this panel">{model !== null && <Panel {...{ model, selection, brief }} />}</Boundary>
+      <Boundary what="this panel">
+        {model !== null && <Panel {...{ model, selection, brief, isTextOpen }} />}
+      </Boundary>
     </aside>
   )
 }
 
-interface PanelProps {
+interface PanelProps extends PropertiesProps {
   readonly model: DesignModel
   readonly selection: Thing | null
-  readonly brief: ReactNode
 }
 
-function Panel({ model, selection, brief }: PanelProps) {
+function Panel({ model, selection, brief, isTextOpen }: PanelProps) {
   if (selection?.kind === 'link') {
     const { a, b } = selection
     const connection = model.connections.find(({ from, to }) => from === a && to === b)
@@ -51,14 +57,20 @@ function Panel({ model, selection, brief }: PanelProps) {
   const index = model.components.findIndex(({ name }) => name === selection?.id)
   // Keyed by position, so that the name field keeps the focus when it is applied.
   if (index >= 0) return <ComponentPanel key={index} component={model.components[index]!} model={model} />
-  const warnings = <Notices notices={model.notices} severity="warning" />
+  const notices = (
+    <>
+      <Notices notices={model.notices} severity="warning" />
+      {isTextOpen && <Assumptions model={model} isOpen />}
+    </>
+  )
   return brief ? (
     <>
-      {warnings}
+      {notices}
       {brief}
       <details className="design-more">
         <summary>This design</summary>
         <Overview model={model} />
+        {!isTextOpen && <Assumptions model={model} isOpen={false} />}
       </details>
     </>
   ) : (
@@ -66,13 +78,32 @@ function Panel({ model, selection, brief }: PanelProps) {
       <header>
         <h2>This design</h2>
       </header>
-      {warnings}
+      {notices}
       <Overview model={model} />
+      {!isTextOpen && <Assumptions model={model} isOpen={false} />}
     </>
   )
 }
 
-function Overview({ model: { notices, distances, design } }: { readonly model: DesignModel }) {
+/** Open while the user types, because a guess about the text must not go unnoticed. */
+function Assumptions({
+  model: { notices },
+  isOpen,
+}: {
+  readonly model: DesignModel
+  readonly isOpen: boolean
+}) {
+  const count = notices.filter(({ severity }) => severity === 'note').length
+  if (count === 0) return null
+  return (
+    <details className="design-more" open={isOpen}>
+      <summary>{`Assumptions (${count})`}</summary>
+      <Notices notices={notices} severity="note" />
+    </details>
+  )
+}
+
+function Overview({ model: { distances, design } }: { readonly model: DesignModel }) {
   const workspace = useWorkspace()
   const editor = useEditor()
   const hasDraft = useViewPart((view) => view.draft !== null)
@@ -122,7 +153,6 @@ function Overview({ model: { notices, distances, design } }: { readonly model: D
             })
           }
         />
-        <Notices notices={notices} severity="note" />
       </More>
     </>
   )

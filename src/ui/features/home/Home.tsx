@@ -19,7 +19,7 @@ export function Home({ alert }: { alert: React.ReactNode }) {
           <h1>Learn distributed systems by breaking them.</h1>
           <Demo />
           <p className="home-challenges">
-            <a href={CHALLENGES_LINK}>Or design a system and get it graded</a>, or{' '}
+            You can also <a href={CHALLENGES_LINK}>design a system and get it graded</a>, or{' '}
             <a href="#/diagnose">diagnose an incident</a>
           </p>
           {alert}

@@ -86,7 +86,7 @@ const Page = memo(function Page() {
           <Problem isTextOpen={panel === 'text'} onOpenText={() => setPanel('text')} />
           {panel === 'text' && <TextPanel />}
         </div>
-        <Properties brief={challenge && <ChallengePanel brief={challenge} />} />
+        <Properties isTextOpen={panel === 'text'} brief={challenge && <ChallengePanel brief={challenge} />} />
       </main>
       <RunBar>{attempt && <GradeControls attempt={attempt} />}</RunBar>
       {attempt && hasGrade && <Scorecard attempt={attempt} />}
