@@ -30,7 +30,7 @@ const ABORTS: Readonly<Partial<Record<SqlError, string>>> = {
   writeConflict: 'hit a serialization failure: the row had changed since its snapshot',
   dependencyCycle: 'hit a serialization failure: its read-write conflicts could form a cycle',
   deadlock: 'was aborted to break a deadlock',
-  duplicateKey: 'was aborted: duplicate key',
+  duplicateKey: 'failed with a duplicate key',
   alreadyAborted: 'had already been aborted',
 }
 

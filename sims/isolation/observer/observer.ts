@@ -26,6 +26,7 @@ import {
 import { explainAnomaly, listEvents } from './explain.ts'
 
 const MIN_WINDOW = 8
+const MAX_APPLIED = 24
 const LEVELS: readonly Level[] = ['read-committed', 'snapshot', 'serializable']
 const WEAKER_PARTICIPANT =
   'One of the transactions ran at a weaker level, or reinserted a concurrently deleted key.'
@@ -69,6 +70,8 @@ export interface Truth {
     readonly explanation: string
   }[]
   endedLockWaitUs: number
+  /** The latest reads, writes and commits, in the order in which they took effect. */
+  readonly applied: number[]
 }
 
 export const observer: Observer<Truth, System> = {
@@ -92,6 +95,7 @@ export const observer: Observer<Truth, System> = {
       lost: [],
       wrong: [],
       endedLockWaitUs: 0,
+      applied: [],
     }
   },
   after(truth, world, index, report) {
@@ -126,6 +130,8 @@ function onEffect(truth: Truth, effect: Effect, world: WorldView, report: Report
   const open = truth.open.find((each) => each.xid === xid)!
   open.start ??= { asOf: truth.commits.length, table: truth.table }
   stopWaiting(truth, open, world)
+  if (effect.kind === 'executed' || effect.kind === 'committed') truth.applied.push(effect.request)
+  if (truth.applied.length > MAX_APPLIED) truth.applied.shift()
   if (effect.kind === 'blocked') open.waiting = { holder: effect.holder, sinceUs: world.nowUs }
   else if (effect.kind === 'executed') onStatement(truth, open, effect, world.row, report)
   else truth.open = truth.open.filter((each) => each !== open)

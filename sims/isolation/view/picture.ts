@@ -55,7 +55,7 @@ export function picture(view: PictureView): ReturnType<Sim['picture']> {
     level: LEVEL_NAMES[settingsOf(view).isolation],
     columns,
     sessions: view.nodes.filter((node) => node.process === 'client').map((node) => drawSession(node, server)),
-    statements: view.history.slice(-MAX_STATEMENTS).map((operation) => drawStatement(operation, view)),
+    statements: listStatements(view).map((operation) => drawStatement(operation, view)),
     rows:
       store?.rows
         .filter(({ versions }) => versions.length > 0)
@@ -63,6 +63,22 @@ export function picture(view: PictureView): ReturnType<Sim['picture']> {
     wal: showsLog || server.memory?.bootUs !== 0 ? drawWal(server) : null,
   }
   return { nodes: view.nodes.map((node) => drawNode(node, database)), table: null, charts: [], database }
+}
+
+/**
+ * In the order in which they were sent, except that a commit comes after the statements that ran before it took effect.
+ * Otherwise a read that overlaps the commit's fsync would seem to miss committed data.
+ */
+function listStatements({ history, truth: { applied } }: PictureView): Operation[] {
+  const sent = history.slice(-MAX_STATEMENTS)
+  const placeOf = (operation: Operation, index: number) => {
+    const earlier =
+      operation.f === 'commit' ? applied.slice(0, Math.max(0, applied.indexOf(operation.id))) : []
+    const last = sent.findLastIndex(({ id }) => earlier.includes(id))
+    return last > index ? last + 0.5 : index
+  }
+  const places = new Map(sent.map((operation, index) => [operation, placeOf(operation, index)]))
+  return sent.sort((a, b) => places.get(a)! - places.get(b)!)
 }
 
 function drawNode(
