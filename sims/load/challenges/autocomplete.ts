@@ -60,7 +60,7 @@ export const challenge: Challenge = {
     {
       id: 'crash',
       title: 'Server crash',
-      goal: 'Survive the loss of a shard or service server',
+      goal: 'Survive the loss of a shard server or an application server',
       drill: {
         text: 'The busiest server of a shard or service crashes and stays down.',
         warmupS: 0.5,

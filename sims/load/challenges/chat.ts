@@ -39,7 +39,7 @@ export const challenge: Challenge = {
     {
       id: 'server',
       title: 'Server crash',
-      goal: 'Resume delivery after the loss of a service server',
+      goal: 'Resume delivery after the loss of an application server',
       drill: {
         text: 'The busiest server of a service crashes and stays down.',
         warmupS: 1,

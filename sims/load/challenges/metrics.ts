@@ -96,7 +96,7 @@ export const challenge: Challenge = {
   ],
   notSimulated: [
     'Dashboard queries, downsampling and retention',
-    'Loss of a service server that is not a consumer',
+    'Loss of an application server that is not a consumer',
     'Batching: each request is one sample',
     'Duplicates: storing a sample twice is taken to be harmless',
   ],

@@ -73,7 +73,7 @@ export const challenge: Challenge = {
     {
       id: 'server',
       title: 'Server crash',
-      goal: 'Keep serving feeds when a service server is lost',
+      goal: 'Keep serving feeds when an application server is lost',
       drill: SERVER_CRASH,
       limits: [
         { metric: 'errorRate', users: 'readers', max: 0.01, afterS: 4.5 },

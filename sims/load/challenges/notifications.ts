@@ -58,7 +58,7 @@ export const challenge: Challenge = {
     {
       id: 'server',
       title: 'Server crash',
-      goal: 'Send each email once when a service server is lost',
+      goal: 'Send each email once when an application server is lost',
       drill: {
         text: 'The busiest server of a service crashes, while a fifth of the provider’s responses are lost for 1 s.',
         seconds: 13,

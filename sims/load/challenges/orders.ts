@@ -99,7 +99,7 @@ export const challenge: Challenge = {
   notSimulated: [
     'Stock levels and overselling: a database error stands for a sold-out item',
     'Compensation: releasing a reservation after a failed payment, and refunds',
-    'Loss of a service server: a crash between the reservation and the charge needs a transactional outbox',
+    'Loss of an application server: a crash between the reservation and the charge needs a transactional outbox',
   ],
   answers: [
     {

@@ -35,7 +35,7 @@ export const challenge: Challenge = {
     {
       id: 'server',
       title: 'Server crash',
-      goal: 'Survive the loss of a service server',
+      goal: 'Survive the loss of an application server',
       drill: SERVER_CRASH,
       limits: [
         { metric: 'errorRate', max: 0.01, afterS: 4.5 },

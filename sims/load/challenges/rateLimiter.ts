@@ -67,7 +67,7 @@ export const challenge: Challenge = {
   ],
   notSimulated: [
     'Abuse while a shared counter is down',
-    'Loss of a service server that enforces no limit',
+    'Loss of an application server that enforces no limit',
     'Identifying clients',
     'Different quotas per plan or endpoint',
     'Clients that honor Retry-After',

@@ -28,7 +28,7 @@ export const challenge: Challenge = {
     {
       id: 'server',
       title: 'Server crash',
-      goal: 'Survive the loss of a service server',
+      goal: 'Survive the loss of an application server',
       drill: SERVER_CRASH,
       limits: [{ metric: 'errorRate', max: 0.01, afterS: 4.5 }],
     },
@@ -63,7 +63,7 @@ export const challenge: Challenge = {
   ],
   budget: 130,
   hints: [
-    'At peak there are 300 req/s. Compare that with the capacity of one service server and of one database node.',
+    'At peak there are 300 req/s. Compare that with the capacity of one application server and of one database node.',
     'Most requests read a few popular links. A cache or read replicas take that load off the primary.',
     'A load balancer with health checks stops sending requests to a server that has crashed.',
     'An async primary acknowledges a write before any replica has it. Which replication modes wait?',

@@ -18,10 +18,10 @@ import {
 
 const OBSTACLES = {
   unwritten: 'The database that it reads does not receive every write.',
-  optional: 'A call on the way is optional, so a request can succeed without it.',
-  partial: 'A call on the way is made for only some of the requests.',
-  queued: 'A queue on the way answers before the work is done.',
-  buffered: 'A write-back cache on the way acknowledges writes that it holds only in memory.',
+  optional: 'One of the calls that lead there is optional, so a request can succeed without it.',
+  partial: 'One of the calls that lead there is made for only some of the requests.',
+  queued: 'A queue in between answers before the work is done.',
+  buffered: 'A write-back cache in between acknowledges writes that it holds only in memory.',
   scattered: 'Requests are not routed by key, so a key ends up on several database servers.',
 }
 type Obstacle = keyof typeof OBSTACLES

@@ -84,6 +84,7 @@ function Experiment({ sandbox, onCompare }: { sandbox: SandboxPicture; onCompare
   const account = useMemo(() => addDrillResult(plainAccount, drill), [plainAccount, drill])
   const canCompare = sandbox.alternatives.length > 0 && account.actions.length > 0
   const isMine = account.actions.every(({ id }) => findDoer(id) === 'you')
+  const actions = account.actions.every(({ kind }) => kind === 'tell') ? 'requests' : 'faults'
   useSandboxKeys(toolbox.actor)
   useBriefFramesWhilePlaying()
   return (
@@ -106,7 +107,7 @@ function Experiment({ sandbox, onCompare }: { sandbox: SandboxPicture; onCompare
             <div className="sandbox-next">
               {canCompare && (
                 <button type="button" className="primary" onClick={onCompare}>
-                  {`Replay ${drill ? 'the drill' : isMine ? 'my faults' : 'these faults'} with ${sandbox.alternatives[0]}`}
+                  {`Replay ${drill ? 'the drill' : `${isMine ? 'my' : 'these'} ${actions}`} with ${sandbox.alternatives[0]}`}
                 </button>
               )}
               <FindFailure className={canCompare ? 'btn' : 'primary'} />
