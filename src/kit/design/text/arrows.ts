@@ -9,9 +9,9 @@ import { BRACKETS, type Fragment, inside, slice } from './fragment.ts'
 const LABELLED = String.raw`-+\s*${BRACKETS}\s*-+>|--(?![->])[^>\n;]+?--+>|-\.(?![-.])[^>\n;]+?\.->|==(?![=>])[^>\n;]+?==>|\s-\w[\w %]*-+>`
 const PLAIN = String.raw`<?(?:[-=~—–]+|-\.+-)>+|[→⟶⇒➔➜➡↔⇄]\uFE0F?|<[-=]+|←|>+|--+`
 const VERBS =
-  '(?:(?:talk|connect|write|send|publish|go|route|forward)(?:e?s)?(?: requests| traffic| them| it)?|falls? back) to|go(?:es)? through|reads? from|calls?|in front of|(?:uses?|checks?|hits?|quer(?:y|ies))(?= (?:an?|the) )'
+  '(?:(?:talk|connect|write|send|publish|go|route|forward)(?:e?s)?(?: requests| traffic| them| it)?|falls? back) to|go(?:es)? through|reads? from|calls|in front of|(?:call|uses?|checks?|hits?|quer(?:y|ies))(?= (?:an?|the) )'
 /** These name the callee first, because a queue delivers to its consumer. */
-const CONSUMES = 'consumes?(?: from)?|subscribes? to|pulls? from'
+const CONSUMES = 'consumes? from|consumes|subscribes? to|pulls? from'
 const SPOKEN = String.raw`(?:,?\s(?:which|that|and)(?=\s)|,(?= then| which| that))?\s(?:${VERBS}|(?:which|that) (?:uses?|checks?|quer(?:y|ies)|hits?)|${CONSUMES}|then(?: to)?|to)(?=\s+[\p{L}\d"(])`
 export const ARROW = new RegExp(String.raw`(?:${LABELLED}|${PLAIN}|${SPOKEN})(?:\s*\|[^|\n]*\|)?`, 'gu')
 

@@ -33,7 +33,8 @@ const WORK_OPTION =
 const DATA_OR_SERVICE = /^(?:store|kv|blob|index|storage|warehouse)(?:-servers?)?$/i
 const KIND_TITLE = /^(?:cache|database|service|load balancer|rate limiter)$/i
 const JOB_RUNNER = /worker|consumer|sidekiq|celery|resque/i
-const KEYWORD = /^(?:graph|flowchart|to|then|calls|and|with|using|at|in|across|x\d*)$|^(?:read|write)-/i
+const KEYWORD =
+  /^(?:graph|flowchart|to|then|calls|consumes|and|with|using|at|in|across|x\d*)$|^(?:read|write)-/i
 export const LEADERLESS_PRODUCT = /cassandra|scylla|dynamo|riak/i
 export const RAFT_PRODUCT = /etcd|zookeeper|consul|cockroach|tidb|tikv|yugabyte|spanner/i
 

@@ -51,9 +51,7 @@ export function describesArrow(text: string, isFromSource: boolean, callee: stri
 
 /** In `users -->|500 rps| lb -->|round robin| api -->|90% hits| cache` each label belongs to a component. */
 export function moveLabels(graph: Graph): Graph {
-  graph.calls.forEach((call) => {
-    moveEntryRate(call, graph)
-  })
+  for (const call of graph.calls) moveEntryRate(call, graph)
   const calls = graph.calls.map((call) => {
     const parts = call.label === null ? [] : splitAtCommas(call.label)
     const owners = parts.map((part) => findOwner(part, call, graph))

@@ -63,7 +63,7 @@ function checkWords(fragment: Fragment, words: readonly string[]): void {
   const isSentence =
     words.slice(1).some((word, i) => VERB.test(word) && !(i === words.length - 2 && NOUN.test(word))) ||
     words.slice(2, -1).some((word) => /^(?:check|query|use|hit)s?$/i.test(word)) ||
-    /^(?:which|that) /.test(text)
+    /^(?:which|that) |^\w+s (?:call|use|hit) /.test(text)
   if ((!isSentence && words.length <= 4) || PRODUCT_PHRASE.test(text)) return
   const advice = 'Connect components with arrows, as in “users -> api -> db”, or put a name in quotes'
   throw new ParseError(`“${quoted(text)}” reads like a sentence. ${advice}`, fragment)

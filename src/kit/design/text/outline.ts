@@ -23,52 +23,61 @@ const ARROW_LIST = /(?:\n +(?:-+>|→)[^\n]+){2,}/g
 /** "Speech to Text" */
 const CONVERTER = /(\p{Lu}[\p{L}\d]*) to (?=\p{Lu})/gu
 /** Its arrows carry only that operation. */
-export const OPERATION_PATH = /^(read|write)(?:s| path| flow)?:/i
+export const OPERATION_PATH = /^(read|write)(?:s| path| flow)?: /i
+/** "lb = nginx" */
 const DEFINITION = /^( *[\p{L}][\p{L}\p{N}_-]* +)=(?= [^>→\n]*$)/gmu
+/** "spikes to 10k", "kill 2 api at 30s" */
 const EVENT =
   /(?:, *)?\b(?:(?:spik|ramp|surg)\w* (?:up )?to \d|(?:kill|crash)(?:e?s)? (?:\S+ ){1,3}(?:at|after) \d)[^\n,;)\]>→-]*/gi
+const DRAWN_ARROW = /[-=]>|→/
+/** "lb -> 80% -> api" */
+const WEIGHT_BOX = /([-=]+>|→) *([\d.]+%) *(?:[-=]+>|→)/g
 
 export function flattenOutline(text: string, isRegion: (name: string) => boolean, notices: Notice[]): string {
-  const skip = (words: string) => {
-    notices.push(note(`“${quoted(words.trim())}” is read as a comment.`))
-    return ' '.repeat(words.length)
-  }
-  const ignore = (words: string) => {
-    notices.push(
-      warning(
-        `“${quoted(words.replace(/^,/, '').trim())}” is ignored: a design has no events. Use “Break it” to change traffic or crash a server.`,
-      ),
+  const body = removeRemarks(text, isRegion, notices)
+    .replace(OPTION_BLOCK, (block) => block.replace('\n', ' ').replaceAll('\n', ',').replaceAll(' - ', '   '))
+    .replace(DEFINITION, '$1:')
+    .replace(ON_MISS, (_, last: string, words: string) => last + ' '.repeat(words.length))
+    .replace(ARROW_LIST, (list) => markBranches(list, notices))
+    .replace(
+      WEIGHT_BOX,
+      (all, arrow: string, share: string) => arrow + `${share} `.padStart(all.length - arrow.length),
     )
+    .replace(/(\S) - >/g, '$1  ->')
+  return body.replace(/.+/g, /[>→:]/.test(text) ? joinConverters : dashesToArrows)
+}
+
+function removeRemarks(text: string, isRegion: (name: string) => boolean, notices: Notice[]): string {
+  const remove = (words: string, create: typeof note, reason: string) => {
+    notices.push(create(`“${quoted(words.replace(/^,/, '').trim())}” ${reason}.`))
     return ' '.repeat(words.length)
   }
+  const skip = (words: string) => remove(words, note, 'is read as a comment')
+  const noEvents = 'is ignored: a design has no events. Use “Break it” to change traffic or crash a server'
   return text
-    .replace(EVENT, ignore)
+    .replace(EVENT, (words) => remove(words, warning, noEvents))
     .replace(REMARK, skip)
     .replace(HEADING, (heading, name = '') => (isRegion(name.trim()) ? heading : skip(heading)))
     .replace(LEAD_IN, (leadIn, name: string, first: string) =>
       !isRegion(name) && isPathName(name, first) ? skip(leadIn) : leadIn,
     )
-    .replace(OPTION_BLOCK, (block) => block.replace('\n', ' ').replaceAll('\n', ',').replaceAll(' - ', '   '))
-    .replace(ON_MISS, (_, last: string, words: string) => last + ' '.repeat(words.length))
-    .replace(ARROW_LIST, (list) => markBranches(list, notices))
-    .replace(/.*(?:[-=]>|→).*/g, (line) =>
-      line.replace(CONVERTER, (all, word: string) => (kindOfName(word) ? all : `${word}-to-`)),
-    )
-    .replace(/.+/g, (line) =>
-      /[>→:]/.test(text) || line.split(' - ').length < 3 ? line : line.replaceAll(' - ', ' > '),
-    )
-    .replace(
-      /([-=]+>|→) *([\d.]+%) *(?:[-=]+>|→)/g,
-      (all, arrow: string, share: string) => arrow + `${share} `.padStart(all.length - arrow.length),
-    )
-    .replace(DEFINITION, '$1:')
-    .replace(/(\S) - >/g, '$1  ->')
+}
+
+/** Beside drawn arrows, "to" between two unknown names is part of a name. */
+function joinConverters(line: string): string {
+  if (!DRAWN_ARROW.test(line)) return line
+  return line.replace(CONVERTER, (all, word: string) => (kindOfName(word) ? all : `${word}-to-`))
+}
+
+/** "user - nginx - db". A single dash introduces options instead. */
+function dashesToArrows(line: string): string {
+  return line.split(' - ').length < 3 ? line : line.replaceAll(' - ', ' > ')
 }
 
 /** In "orders: service -> db" the word after the colon is a kind. */
 function isPathName(name: string, next: string): boolean {
   const kind = parseKind(next.trim())
-  if (OPERATION_PATH.test(`${name}:`)) return false
+  if (OPERATION_PATH.test(`${name}: `)) return false
   if (/\b(?:path|flow)$/i.test(name)) return true
   return kind === null ? isDescription(next.trim()) : kind === 'users' && next.trim().toLowerCase() !== kind
 }
