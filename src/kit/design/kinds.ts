@@ -51,7 +51,7 @@ export const KINDS: readonly KindSpec[] = [
     'store',
     'Database',
     'db',
-    'db database store datastore storage ledger disk sql nosql rdbms kv blob bucket warehouse repository archive lake index table shard primary master',
+    'db database store datastore storage ledger disk sql nosql rdbms kv blob bucket warehouse repository lake index table shard primary master',
     'postgres postgresql pg mysql mariadb sqlite oracle mssql sqlserver rds aurora mongo mongodb cassandra scylla ' +
       'scylladb dynamo dynamodb ddb cosmos cosmosdb spanner cockroach cockroachdb tidb yugabyte vitess bigtable hbase ' +
       'firestore couchbase couchdb riak neo4j elasticsearch opensearch solr clickhouse influxdb timescaledb bigquery ' +
