@@ -85,7 +85,7 @@ export const challenge: Challenge = {
     'File sizes and bandwidth',
     'Direct uploads with presigned URLs',
     'Consistency between images and metadata, such as orphaned blobs',
-    'Loss of a service or cache server',
+    'Loss of an application server or a cache server',
   ],
   answers: [
     {

@@ -73,7 +73,7 @@ export const challenge: Challenge = {
   notSimulated: [
     'Geospatial indexes, neighboring cells and splitting a hot cell',
     'Assigning a driver to exactly one rider',
-    'Loss of a service or cache server',
+    'Loss of an application server or a cache server',
   ],
   answers: [
     {

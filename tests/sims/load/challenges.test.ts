@@ -57,7 +57,7 @@ for (const id of ids) {
         const struck = targets.flatMap((target) => selectComponents(graded, target))
         for (const role of ['service', 'database', 'cache'] as const) {
           if (selectComponents(graded, role).every((each) => struck.includes(each))) continue
-          expect(listed).toContain(role)
+          expect(listed).toMatch(role === 'service' ? /service|application server/ : role)
           expect(brief.task).not.toContain('any one server')
         }
       }

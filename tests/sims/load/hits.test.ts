@@ -25,6 +25,7 @@ test('the chart has the share of hits of the last second, the picture that of ea
     settings: world.settings,
     broken: {},
     faults: [],
+    truth: world.truth,
   } as never
   const { flow } = picture(view)
   expect(flow.boxes.find(({ node }) => node === 'cache1')?.says[0]).toBe(
