@@ -228,5 +228,11 @@ function showAtTop(element: HTMLElement | null): (() => void) | undefined {
   if (element === null) return
   const observer = new ResizeObserver(() => element.parentElement?.scrollIntoView({ block: 'start' }))
   observer.observe(element)
-  return () => observer.disconnect()
+  // The section grows for it. CSS could see that with :has(), but Firefox 115 lacks it.
+  const section = element.closest('.sandbox-account')
+  section?.toggleAttribute('data-is-why-open', true)
+  return () => {
+    observer.disconnect()
+    section?.toggleAttribute('data-is-why-open', false)
+  }
 }

@@ -85,11 +85,12 @@ function Experiment({ sandbox, onCompare }: { sandbox: SandboxPicture; onCompare
   const canCompare = sandbox.alternatives.length > 0 && account.actions.length > 0
   const isMine = account.actions.every(({ id }) => findDoer(id) === 'you')
   const actions = account.actions.every(({ kind }) => kind === 'tell') ? 'requests' : 'faults'
+  const hasDatabase = useLabPart(({ frame }) => frame.database !== undefined)
   useSandboxKeys(toolbox.actor)
   useBriefFramesWhilePlaying()
   return (
     <>
-      <main className="sandbox-body">
+      <main className="sandbox-body" data-has-database={hasDatabase}>
         <div className="sandbox-scene">
           <Toolbar actor={toolbox.actor} sandbox={sandbox} />
           <Scene toolbox={toolbox} />
