@@ -235,6 +235,8 @@ test('at the run limit, the run is saved and a new one starts', async ({ page })
   await page.evaluate(() => window.netsplit.inject({ kind: 'crash', node: 'n3' }))
   await page.evaluate(() => window.netsplit.seek(599_900))
   await button(page, 'Play').click()
+  // The saved link is then the same as the address, and must still open the saved run.
+  await expect(page).toHaveURL(/t=600/)
   await button(page, 'Save this run and start again').click()
   await expect(button(page, 'Pause')).toBeVisible()
   expect(await faults(page)).toEqual([])

@@ -36,6 +36,13 @@ export function routeOf(hash: string): Route {
 
 /** The address as this page last wrote it: going back to it opens nothing anew. */
 let written = ''
+/** The address that the page has acted on. Any other one is a navigation in progress, which must not be written over. */
+let handled = ''
+
+/** Call when the run no longer is the one that the address names, so that a link to that one opens it again. */
+export function forgetAddress(): void {
+  written = ''
+}
 
 /** Shows the lab with the run that is open in it; `link` is that run's. */
 export function goToLab(link: string): void {
@@ -96,6 +103,10 @@ export function useRoute(workspace: Workspace, home: string): Route {
     if (route.page !== 'lab' || route.text === null || route.text === written) return
     void openLink(workspace, route.text, keptHere())
   }, [workspace, route])
+  // Deliberate extra dependency: the effects above have acted on this route.
+  useEffect(() => {
+    handled = location.hash
+  }, [route])
   useEffect(() => {
     if (page === 'gallery' || page === 'glossary') fetchCatalogue(workspace)
   }, [workspace, page])
@@ -125,7 +136,9 @@ function write(lab: Lab, address: string, isNew = false): void {
   // Null where all that was done is more than this browser takes: the link still holds the run and what it came from.
   for (const state of [{ kept: keptOf(lab.getState()) }, null]) {
     try {
-      return to(state)
+      to(state)
+      handled = location.hash
+      return
     } catch {
       // At last it stays as it is: some browsers let no framed page write an address.
     }
@@ -175,7 +188,9 @@ export function useAddress(workspace: Workspace, isLab: boolean, linkOf = linkHe
   // at the latest when the page is left.
   useEffect(() => {
     if (!isLab || tree === null) return
-    const keep = () => write(workspace.lab, location.hash)
+    const keep = () => {
+      if (location.hash === handled) write(workspace.lab, location.hash)
+    }
     const timer = setTimeout(keep, writtenMs + MIN_APART_MS - performance.now())
     for (const leaving of LEAVING) addEventListener(leaving, keep)
     return () => {
@@ -189,11 +204,10 @@ export function useAddress(workspace: Workspace, isLab: boolean, linkOf = linkHe
     let isStale = false
     const timer = setTimeout(
       () => {
-        const before = location.hash
         void linkOf(workspace).then((link) => {
           const at = link.indexOf('#')
           // Who changed the address in the meantime means to go there.
-          if (isStale || at < 0 || location.hash !== before) return
+          if (isStale || at < 0 || location.hash !== handled) return
           writeAddress(workspace.lab, link.slice(at))
         })
       },
