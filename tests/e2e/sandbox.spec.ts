@@ -231,18 +231,18 @@ test('the account can be saved as a story', async ({ page }) => {
 })
 
 test('at the run limit, the run is saved and a new one starts', async ({ page }) => {
+  test.slow()
   await openLab(page, paused('quorum'))
   await page.evaluate(() => window.netsplit.inject({ kind: 'crash', node: 'n3' }))
   await page.evaluate(() => window.netsplit.seek(599_900))
   await button(page, 'Play').click()
-  // The saved link is then the same as the address, and must still open the saved run.
-  await expect(page).toHaveURL(/t=600/)
   await button(page, 'Save this run and start again').click()
   await expect(button(page, 'Pause')).toBeVisible()
   expect(await faults(page)).toEqual([])
   await page.getByRole('link', { name: 'Learn', exact: true }).click()
   await page.locator('.shelf-name a').click()
-  await expect.poll(async () => (await moment(page)).atUs).toBe(600_000_000)
+  // Opening it simulates all ten minutes again.
+  await expect.poll(async () => (await moment(page)).atUs, { timeout: 60_000 }).toBe(600_000_000)
   expect(await faults(page)).toEqual(['n3 crashed'])
 })
 

@@ -1,7 +1,6 @@
 // Commands that move the playhead, and the sentences that go with them.
 
 import { stockLink } from '../../document/links/stockLink.ts'
-import { forgetAddress } from '../state/hooks/useRoute.ts'
 import { RATES } from '../state/player.ts'
 import { running, turnTo } from '../state/setList/position.ts'
 import { isOver, isSummedUp } from '../state/storyEnd.ts'
@@ -68,7 +67,6 @@ export function startOver({ lab, player, view }: Workspace): void {
   // Only there: the playhead on its way back would see it all once more.
   const asNew = () => view.set({ begun: view.get().begun + 1 })
   player.pause()
-  forgetAddress()
   if (isHanded || isOwnStory || line?.isOwn) {
     // A cluster of one's own stays, and so do the faults that a story of one's own tells of.
     if (isHanded) void lab.branch('main')

@@ -39,11 +39,6 @@ let written = ''
 /** The address that the page has acted on. Any other one is a navigation in progress, which must not be written over. */
 let handled = ''
 
-/** Call when the run no longer is the one that the address names, so that a link to that one opens it again. */
-export function forgetAddress(): void {
-  written = ''
-}
-
 /** Shows the lab with the run that is open in it; `link` is that run's. */
 export function goToLab(link: string): void {
   written = link
