@@ -13,13 +13,18 @@ async function send(page: Page, session: string, sql: string, reply: string) {
   await expect(statements.nth(count)).toContainText(`${session}: ${sql} ${reply}`)
 }
 
-test('a lost update by hand becomes a serialization failure at snapshot isolation', async ({ page }) => {
+/** T101 has read a, and T102 has only begun. */
+async function beginTwoTransactions(page: Page): Promise<void> {
   await openLab(page, '#/isolation/sandbox')
   await page.getByRole('button', { name: 'By hand' }).click()
   await expect(page.locator('.database-statements li')).toHaveCount(0)
   await send(page, 'c1', 'BEGIN', 'T101')
   await send(page, 'c1', 'SELECT a', '100')
   await send(page, 'c2', 'BEGIN', 'T102')
+}
+
+test('a lost update by hand becomes a serialization failure at snapshot isolation', async ({ page }) => {
+  await beginTwoTransactions(page)
   await send(page, 'c2', 'UPDATE a += 1', 'OK')
   await send(page, 'c1', 'UPDATE a = 101', 'waiting for T102')
   await send(page, 'c2', 'COMMIT', 'OK')
@@ -36,12 +41,7 @@ for (const [width, height] of [
     page,
   }) => {
     await page.setViewportSize({ width, height })
-    await openLab(page, '#/isolation/sandbox')
-    await page.getByRole('button', { name: 'By hand' }).click()
-    await expect(page.locator('.database-statements li')).toHaveCount(0)
-    await send(page, 'c1', 'BEGIN', 'T101')
-    await send(page, 'c1', 'SELECT a', '100')
-    await send(page, 'c2', 'BEGIN', 'T102')
+    await beginTwoTransactions(page)
     for (const sql of ['INSERT x = 1', 'INSERT y = 1', ...Array(4).fill('UPDATE a += 1')])
       await send(page, 'c2', sql, 'OK')
     const versions = page.locator('.database-versions data')
