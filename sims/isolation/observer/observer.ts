@@ -70,7 +70,7 @@ export interface Truth {
     readonly explanation: string
   }[]
   endedLockWaitUs: number
-  /** The latest reads, writes and commits, in the order in which they took effect. */
+  /** Operation ids of the latest reads, writes and commits, in the order in which they took effect. */
   readonly applied: number[]
 }
 

@@ -123,10 +123,13 @@ const CHANGES_MEANING =
   /\b(?:no|not|never|per|each|total|reads?|writes?|min|max|avg|average|less|more|over|under|every|after|rtt|ping|network)\b/i
 const ALL_SPECS = [...new Set([...specsByKind.values()].flat())]
 
-/** "long polling", "external": words that are no option of any kind, and no misspelling of one. */
+/** "long polling", "images": words that are no option of any kind, and no misspelling of one. */
 export function isDescription(text: string): boolean {
-  const isOption = [text, `${text} 1`, `${text} 1s`].some((words) => matchOptions(words, ALL_SPECS) !== null)
-  return /^\p{L}[\p{L} /'’.!?-]+$/u.test(text) && !isOption && suggestOption(text, ALL_SPECS) === null
+  return (
+    /^\p{L}[\p{L} /'’.!?-]+$/u.test(text) &&
+    [text, `${text} 1`, `${text} 1s`].every((words) => matchOptions(words, ALL_SPECS) === null) &&
+    suggestOption(text, ALL_SPECS) === null
+  )
 }
 
 function parseOption(text: string, source: Fragment, kind: Kind, bracket: Bracket): boolean {

@@ -67,7 +67,7 @@ export function parseMention(
   // "postgres (read replica)" is a second box beside "postgres", unlike "postgres with read replica".
   const role = all.some(({ text }) => /primary|master|leader/i.test(text))
     ? undefined
-    : (/w/.test(tail?.[0] ?? '') ? options : all).find(({ text }) => REPLICA_ROLE.test(text))
+    : (/with|w\//.test(tail?.[0] ?? '') ? options : all).find(({ text }) => REPLICA_ROLE.test(text))
   const name = parseName(role === undefined ? words : { ...words, text: `${words.text}-replica` }, isLabel)
   return {
     ...base,
@@ -94,7 +94,7 @@ function regionInName(name: string, regions: readonly string[]): string | null {
 
 const COUNTED_COMPONENT =
   /^\d+ (?:\w+ )?(?:worker|consumer|user|client|replica|standby|secondarie|follower|slave)s?$/i
-const ALL_SPECS = [...KINDS.flatMap(({ kind }) => optionsOfKind(kind)), ...SHORTHANDS, ...CALL_OPTIONS]
+const TRAILING_SPECS = [...KINDS.flatMap(({ kind }) => optionsOfKind(kind)), ...SHORTHANDS, ...CALL_OPTIONS]
 
 /** True if an item of a list is an option of the item before it, as in "api 3 pods, 5ms". */
 export function isTrailingOption({ text }: Fragment, previous: Fragment): boolean {
@@ -104,7 +104,9 @@ export function isTrailingOption({ text }: Fragment, previous: Fragment): boolea
   if (text.split(' ')[0]!.toLowerCase() === previous.text.split(' ')[0]!.toLowerCase()) return false
   const isComponent =
     COUNTED_COMPONENT.test(text) || (/^\d+ servers$/i.test(text) && /^\d/.test(previous.text))
-  return /(?:^|[\s=:~])\d/.test(text) && !isComponent && matchOptions(rephraseMix(text), ALL_SPECS) !== null
+  return (
+    /(?:^|[\s=:~])\d/.test(text) && !isComponent && matchOptions(rephraseMix(text), TRAILING_SPECS) !== null
+  )
 }
 
 /** True for "a, round robin, 5s", as opposed to a list of components. */
@@ -115,7 +117,7 @@ export function containsOption(list: Fragment): boolean {
       !COUNTED_COMPONENT.test(text) &&
       kindOfName(text) === null &&
       !/^\d+ \w+$|^\w+ x?\d+$/.test(text) &&
-      matchOptions(text, ALL_SPECS) !== null,
+      matchOptions(text, TRAILING_SPECS) !== null,
   )
 }
 

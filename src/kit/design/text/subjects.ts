@@ -90,7 +90,7 @@ function foldWorkload(subjects: readonly Subject[], calls: readonly Call[]): Sub
   const sources = uncalled.filter(
     (subject) => isCaller(subject) && (kindOfName(subject.name) ?? 'users') === 'users',
   )
-  const notes = uncalled.filter(
+  const workloads = uncalled.filter(
     (subject) =>
       !isCaller(subject) &&
       !hasExplicitKind(subject) &&
@@ -98,8 +98,8 @@ function foldWorkload(subjects: readonly Subject[], calls: readonly Call[]): Sub
       subject.mentions[0]!.options.length > 0,
   )
   if (sources.length !== 1) return [...subjects]
-  sources[0]!.mentions.push(...notes.flatMap(({ mentions }) => mentions))
-  return subjects.filter((subject) => !notes.includes(subject))
+  sources[0]!.mentions.push(...workloads.flatMap(({ mentions }) => mentions))
+  return subjects.filter((subject) => !workloads.includes(subject))
 }
 
 export const WORKLOAD = /^(?:traffic|load|workload)$/i
