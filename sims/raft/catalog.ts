@@ -8,6 +8,7 @@ export const catalog: Catalog = {
   topic: {
     title: 'Raft',
     question: 'How is a leader elected?',
+    sandboxId: 'raft/sandbox-2',
     order: 10,
     isFeatured: true,
     core: [

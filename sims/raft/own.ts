@@ -36,6 +36,10 @@ export const own: OwnCluster = {
   },
   // Clients need enough retries to outlast the first election.
   sandbox: { line: 'n*5 + c1', settings: { workloadKeys: 1, clientTimeoutUs: 500_000, clientRetries: 7 } },
+  revisedSandbox: {
+    line: 'n*5 + Alice:client + Bob:client',
+    settings: { workloadKeys: 1, clientTimeoutUs: 500_000, clientRetries: 7, workloadEveryUs: 900_000 },
+  },
 }
 
 function isSpare(node: ClusterNode): boolean {

@@ -31,6 +31,10 @@ const ELECTIONS: SettingControl = {
 }
 
 export const sandbox: Sandbox<RaftSystem> = {
+  guarantee: ({ reads }) =>
+    reads === 'local'
+      ? 'Acknowledged writes are never lost. Local reads can be stale.'
+      : 'Acknowledged writes are never lost and reads are never stale. Progress needs a majority.',
   controls: () => [READS, ELECTIONS],
   triggers: [
     {

@@ -20,9 +20,10 @@ import { settings } from './settings.ts'
 import { isRunning } from './state.ts'
 import type { ActionSpec, NodeView, NoteCode, RaftSystem } from './system.ts'
 import { arrival, describe, look } from './view/describe.ts'
+import { label } from './view/entryText.ts'
 import { COUNTED_NOTES, metrics } from './view/metrics.ts'
 import { nodeActions } from './view/nodeActions.ts'
-import { answer, label, picture } from './view/picture.ts'
+import { answer, picture } from './view/picture.ts'
 import { matchNotes, readNote, words } from './view/words.ts'
 
 /** All servers in one rack, and a new leader within a few hundredths of a second. */
@@ -164,7 +165,7 @@ export const sim = defineSim<RaftSystem>({
         '–': 'not participating',
         c: 'client',
       },
-      arc: 'election timeout',
+      legend: { committed: 'committed', pending: 'not committed', volatile: 'not on disk yet', hue: 'term' },
     },
     picture,
     knowing: () => import('./view/knowing.ts').then(({ knowing }) => knowing),

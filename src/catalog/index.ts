@@ -21,7 +21,8 @@ export const LESSON_TOPICS = Object.entries(BY_PATH)
   )
   .sort((a, b) => a.order - b.order)
 
-export const SANDBOXES = LESSON_TOPICS.map(({ system, title, sandbox = title }) => ({
+export const SANDBOXES = LESSON_TOPICS.map(({ system, title, sandbox = title, sandboxId }) => ({
+  id: sandboxId ?? `${system}/sandbox`,
   system,
   title: sandbox,
 }))

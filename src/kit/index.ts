@@ -128,6 +128,16 @@ export type {
 } from './pictures/flowPicture.ts'
 export type { Heard, Knowing, KnownNode, OwnPast, SenderClaim } from './pictures/localView.ts'
 export {
+  counterPart,
+  logPart,
+  type NodePart,
+  type PartValue,
+  queuePart,
+  type RowPicture,
+  tablePart,
+  timerPart,
+} from './pictures/nodeParts.ts'
+export {
   type ArcsPicture,
   type ChartPicture,
   type DrawnNode,

@@ -24,6 +24,7 @@ import type { TablePicture } from '../kit/pictures/tablePicture.ts'
 import type { HoldPicture, TransactionsPicture } from '../kit/pictures/transactionsPicture.ts'
 import type { StepFigure } from '../kit/story/scenario.ts'
 import type { NodeChoice } from '../kit/system/sim.ts'
+import type { ClientStatus } from './frame/clientStatus.ts'
 
 /** One event in the feed. */
 export interface FeedLine {
@@ -104,6 +105,8 @@ export interface Frame {
   readonly charts: readonly ChartPicture[]
   readonly ring: RingPicture | null
   readonly transactions: TransactionsPicture | null
+  /** Also in a brief frame, which leaves `transactions` out. */
+  readonly hasTransactions: boolean
   readonly database?: DatabasePicture
   readonly flow: FlowPicture | null
   /** What is held, where there are no transactions that hold it. */
@@ -122,6 +125,7 @@ export interface Frame {
   readonly faults: readonly FaultChip[]
   /** What clients experienced up to here; null when the page shows only what one node knows. */
   readonly clients: MeasuredOutcome | null
+  readonly clientStatus: readonly ClientStatus[]
   readonly promises: readonly PromisePicture[]
   readonly nodes: readonly InspectedNode[]
   readonly metrics: readonly Metric[]

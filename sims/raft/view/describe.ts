@@ -1,5 +1,5 @@
-// Messages for people: one compact line, a mark with its hue, and a sentence. Made from scalars and lengths only, for
-// that is all a recorded message keeps.
+// Messages for people: one compact line, a mark with its hue, and a sentence. Except in `fullCaption`, they use only
+// scalars and lengths, which is all that a recorded message keeps.
 
 import { describeMessages, hueOf, type NodeId } from '../../../src/kit/index.ts'
 import type {
@@ -9,11 +9,12 @@ import type {
   ClientRequest,
   RaftMessage,
 } from '../messages.ts'
+import { entryText } from './entryText.ts'
 
 export const { describe, look, arrival } = describeMessages<RaftMessage>(
   {
     RequestVote: {
-      caption: 'request vote',
+      caption: (m) => `vote for me, t${m.term}`,
       mark: 'vote',
       details: (m) =>
         `term=${m.term} last=${m.lastLogIndex}/${m.lastLogTerm}${m.isTransfer ? ' transfer' : ''}`,
@@ -41,7 +42,8 @@ export const { describe, look, arrival } = describeMessages<RaftMessage>(
         `${from} ${m.voteGranted ? 'would' : 'would not'} vote for ${to}, but that pre-vote is over`,
     },
     AppendEntries: {
-      caption: (m) => (m.entries.length > 0 ? 'replicate' : null),
+      caption: (m) => (m.entries.length > 0 ? 'append' : null),
+      fullCaption: appendCaption,
       mark: (m) => (m.entries.length > 0 ? 'request' : 'heartbeat'),
       details: appendDetails,
       arrival: (m, from, to) =>
@@ -52,6 +54,7 @@ export const { describe, look, arrival } = describeMessages<RaftMessage>(
     AppendEntriesReply: {
       // Entry 1 is the first leader's no-op, whose ack would be mistaken for that of the first write.
       caption: (m) => (!m.success ? 'rejected' : m.matchIndex > 1 ? 'ack' : null),
+      fullCaption: (m) => (m.success ? `ack #${m.matchIndex}` : rejection(m)),
       mark: (m) => (m.success ? 'reply' : 'refusal'),
       details: (m) => `term=${m.term} ${m.success ? `match=${m.matchIndex}` : refusalDetails(m)}`,
       arrival: arrivalOfReply,
@@ -123,6 +126,15 @@ export const { describe, look, arrival } = describeMessages<RaftMessage>(
     arrival: (_m, from, to) => `${from} answers ${to}, which is no longer waiting`,
   },
 )
+
+function appendCaption({ entries }: AppendEntries): string {
+  return `append ${entryText(entries[0]!)}${entries.length > 1 ? ` +${entries.length - 1}` : ''}`
+}
+
+function rejection({ conflictIndex, conflictTerm, term }: AppendEntriesReply): string {
+  if (conflictIndex === 0) return `rejected: term ${term}`
+  return conflictTerm === 0 ? `no entry #${conflictIndex}` : `conflict at #${conflictIndex}`
+}
 
 /** "term=2 prev=1/1 +2 commit=1": pairs are index/term. */
 function appendDetails(m: AppendEntries): string {

@@ -16,7 +16,8 @@ import type { ClientQuery, ClientReply, ClientRequest, RaftMessage } from '../me
 import { type Disk, freshMemory, isRunning } from '../state.ts'
 import type { Knowing, OwnPast, PictureView } from '../system.ts'
 import { requestLabel } from './describe.ts'
-import { answer, label, logTable } from './picture.ts'
+import { label } from './entryText.ts'
+import { answer, logTable } from './picture.ts'
 import { server, type View } from './server.ts'
 
 export const knowing: Knowing = { self, claim, table, operations }
@@ -47,8 +48,6 @@ function drawnClient({ operations: asked, nowUs }: OwnPast): KnownNode {
     caption: last === undefined ? 'client' : `${label(last)}${told}`,
     detail: null,
     isBroken: false,
-    silence: null,
-    votes: null,
   }
 }
 

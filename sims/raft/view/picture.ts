@@ -1,4 +1,4 @@
-// Raft as pictures: servers with role, term, votes and silence; clients with what they wait for; logs side by side.
+// Raft as pictures: servers with their cards; clients with what they wait for; logs side by side.
 
 import {
   type CellPicture,
@@ -16,6 +16,7 @@ import { scalar } from '../apply.ts'
 import { compactedIndex, entriesFrom, entryAt, lastLogIndex, termAt } from '../log.ts'
 import type { Entry, Members } from '../state.ts'
 import type { NodeView, PictureView } from '../system.ts'
+import { entryText, label } from './entryText.ts'
 import { latestConfiguration, membersChange, membersText, serversIn } from './members.ts'
 import { chartOf } from './roleChart.ts'
 import { server, type View } from './server.ts'
@@ -47,14 +48,6 @@ function client({ memory }: NodeView<'client'>, view: PictureView): DrawnNode {
   if (task === null) return { ...CLIENT, ...asks, ...told(finished, view, label, answer) }
   const what = task.op === 'read' ? `read ${task.key}` : `${task.key}=${scalar(task.value)}`
   return { ...CLIENT, ...asks, caption: waiting(what, operation, queue.length, view) }
-}
-
-/** "x=7", "read x" */
-export function label({ f, key, value }: Pick<Operation, 'f' | 'key' | 'value'>): string {
-  if (f === 'read') return `read ${key}`
-  if (f === 'cas') return `${key}: ${(value as readonly unknown[]).map(String).join('→')}`
-  if (f === 'append') return `${key}+=${String(value)}`
-  return `${key}=${String(value)}`
 }
 
 export function answer({ f, outcome, result }: Pick<Operation, 'f' | 'outcome' | 'result'>): string {
@@ -184,11 +177,4 @@ function drawn(
     isMatched,
     ...(entry.op === 'configure' && { members: membersText(entry.value as Members, {}) }),
   }
-}
-
-export function entryText({ op, key, value, expect }: Entry): string {
-  if (op === 'noop') return 'nop'
-  if (op === 'configure') return 'cfg'
-  if (op === 'register') return 'reg'
-  return label({ f: op, key, value: op === 'cas' ? [expect, value] : value })
 }

@@ -27,3 +27,8 @@ export function lineLink(scenario: string, line: string): string {
 }
 
 export const CHALLENGES_LINK = '#/gallery/design'
+
+/** A revised sandbox has a number, because the released one must keep its run: `raft/sandbox-2`. */
+export function isSandboxId(scenarioId: string): boolean {
+  return /\/sandbox(-\d+)?$/.test(scenarioId)
+}

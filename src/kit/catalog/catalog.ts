@@ -18,6 +18,8 @@ export interface LessonTopic {
   readonly title: string
   /** The system's name in the sandbox, if the topic's title is not that. */
   readonly sandbox?: string
+  /** The scenario that the Sandbox menu opens. Default: `<system>/sandbox`. */
+  readonly sandboxId?: string
   readonly question: string
   /** Topics are listed in ascending order. */
   readonly order: number

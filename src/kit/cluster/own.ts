@@ -14,7 +14,14 @@ export interface OwnCluster extends Builder {
   /** Clients that work by themselves, and timeouts that are long enough for three continents. */
   readonly settings: Settings
   /** How the sandbox starts. Default: the first preset, with the same settings. */
-  readonly sandbox?: { readonly line?: string; readonly settings?: Settings }
+  readonly sandbox?: SandboxStart
+  /** `<sim>/sandbox-2`, if the sandbox should start differently. Links to the released one must keep their runs. */
+  readonly revisedSandbox?: SandboxStart
+}
+
+interface SandboxStart {
+  readonly line?: string
+  readonly settings?: Settings
 }
 
 /** At least one, and no client, unless something else is said. */
@@ -29,15 +36,24 @@ export function nodeKind(
 
 export const CLIENT_KIND: NodeKind = nodeKind('client', 'Client', 'c', { isClient: true, least: 0 })
 
-/** A sim's stories, followed by the two scenarios whose cluster can be edited. */
+/** A sim's stories, followed by the scenarios whose cluster can be edited. */
 export function withOwn(
   stories: readonly Scenario[],
   own: OwnCluster,
 ): Required<Pick<Sim, 'kit' | 'nodesOf' | 'scenarios'>> {
+  const { sim } = stories[0]!
+  const revised = own.revisedSandbox
+    ? [sandboxScenario(`${sim}/sandbox-2`, sim, own, own.revisedSandbox)]
+    : []
   return {
     kit: own.kit,
     nodesOf: (line, grammar) => nodesOfLine(line, own, grammar),
-    scenarios: [...stories, ownScenario(stories[0]!.sim, own), sandboxScenario(stories[0]!.sim, own)],
+    scenarios: [
+      ...stories,
+      ownScenario(sim, own),
+      sandboxScenario(`${sim}/sandbox`, sim, own, own.sandbox),
+      ...revised,
+    ],
   }
 }
 
@@ -52,12 +68,12 @@ function opensAt(story: Story): Row {
 /** Messages and requests are slow enough to follow by eye. */
 const SANDBOX_SETTINGS: Settings = { latencyMinUs: 25_000, latencyMaxUs: 40_000, workloadEveryUs: 600_000 }
 
-function sandboxScenario(sim: string, own: OwnCluster): Scenario {
-  const base = ownScenario(sim, own, own.sandbox?.line)
+function sandboxScenario(id: string, sim: string, own: OwnCluster, start: SandboxStart = {}): Scenario {
+  const base = ownScenario(sim, own, start.line)
   return {
     ...base,
-    id: `${sim}/sandbox`,
-    settings: { ...base.settings, ...SANDBOX_SETTINGS, ...own.sandbox?.settings },
+    id,
+    settings: { ...base.settings, ...SANDBOX_SETTINGS, ...start.settings },
   }
 }
 

@@ -13,8 +13,6 @@ export const PLAIN = {
   caption: '',
   detail: null,
   isBroken: false,
-  silence: null,
-  votes: null,
 } as const
 
 /** A client that is down. One that is up has another caption. */
@@ -28,7 +26,7 @@ export function waiting(
   { history, nowUs }: PictureView,
 ): string {
   const sinceUs = nowUs - (history[operation]?.invokedUs ?? nowUs)
-  return `${what}, waiting ${milliseconds(sinceUs)} ms${queued > 0 ? `, ${queued} more` : ''}`
+  return `${what}, waiting ${sinceUs < 1e6 ? `${milliseconds(sinceUs)} ms` : `${(Math.floor(sinceUs / 1e5) / 10).toFixed(1)} s`}${queued > 0 ? `, ${queued} more` : ''}`
 }
 
 /** "read x: 7, stale": the operation that ended last, if there is one, with its answer and what is wrong with that. */

@@ -4,6 +4,7 @@
 import type { ClusterNode } from '../cluster/cluster.ts'
 import type { MessageRef, Outcome, Violation } from '../engineTypes.ts'
 import type { Distance } from '../topology/topology.ts'
+import type { CounterPart, NodePart } from './nodeParts.ts'
 
 /** A cycle of four hues: term n takes hue ((n - 1) mod 4) + 1. null is ink: nobody's. */
 export type Hue = 1 | 2 | 3 | 4 | null
@@ -45,22 +46,26 @@ export interface NodePicture {
   readonly letter: string
   readonly hue: Hue
   readonly status: 'up' | 'crashed' | 'paused'
-  /** The value it holds, short enough to draw inside it: "x=7". */
+  /** In the top right corner of its card: "term 2". */
+  readonly headline?: CounterPart
+  /** The body of its card. A compact card shows only the first part and the first timer. */
+  readonly parts?: readonly NodePart[]
+  /** All that the smallest card shows of its state, in at most 8 characters: "x=7". */
   readonly value?: string
   /** Why that value cannot be relied on: "not committed". */
   readonly caveat?: string
   /** Its role in a word or two: "leader", "failover manager". */
   readonly role?: string
-  /** "follower, term 3" */
+  /** Its status in one phrase, shown under a client and read out for a server: "follower, term 3". */
   readonly caption: string
-  /** "1 of 3 votes", "y=1, waiting 226 ms" */
+  /** The last line of its card, in about 34 characters: what it waits for, or why it cannot proceed. */
   readonly detail: string | null
   /** The detail tells of a broken promise. */
   readonly isBroken: boolean
   /** Silence: an arc that grows from `fromUs` and closes at `untilUs`, when the node stands. */
-  readonly silence: { readonly fromUs: number; readonly untilUs: number } | null
+  readonly silence?: { readonly fromUs: number; readonly untilUs: number } | null | undefined
   /** One dot per vote needed for a majority; refusals follow. */
-  readonly votes: readonly ('has' | 'way' | 'open' | 'refused')[] | null
+  readonly votes?: readonly ('has' | 'way' | 'open' | 'refused')[] | null | undefined
   /** Lines below the detail, such as the votes of a second majority. */
   readonly more?: readonly NodeDetail[]
   /** It runs, but is no member: drawn pale. */
@@ -105,8 +110,6 @@ export interface FlightPicture {
   readonly isHeld: boolean
   /** A heartbeat, or the answer to one: drawn, but not spoken of. */
   readonly isQuiet: boolean
-  /** Of two runs in one picture, it is under way in this one only. */
-  readonly only?: 'here' | 'there'
 }
 
 /** A message that has ended, as a line between two lanes. */
@@ -164,11 +167,9 @@ export interface ArrowPicture extends Pick<FlightPicture, 'id' | 'from' | 'to' |
 
 /** What the stage needs to know about a whole story to position its nodes. */
 export interface LayoutHints {
-  /** Nodes that exchange more than background traffic. */
+  /** Nodes that exchange messages. */
   readonly pairs: readonly (readonly [string, string])[]
   readonly partitions: readonly WallPicture['sides'][]
-  /** Nodes stay where they are when the user draws a partition between them, unless its wall would divide a side. */
-  readonly isFixed?: true
 }
 
 export interface ClusterPicture {

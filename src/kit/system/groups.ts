@@ -205,6 +205,7 @@ export interface SimMessages {
     readonly label: string
     /** The text on its arrow in a lesson; null for background traffic. Default: the label. */
     readonly caption?: string | null
+    readonly fullCaption?: (completeMessage: Message) => string
   }
   /** Sentence for the arrival of a message when no note says more. */
   readonly arrival: (message: Message, from: NodeId, to: NodeId) => string

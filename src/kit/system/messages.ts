@@ -1,5 +1,5 @@
 // How messages are shown, from one table with a row per message type. A recorded message keeps only its scalars and the
-// lengths of its lists, so a row must use nothing else.
+// lengths of its lists, so a row must use nothing else, except in `fullCaption`.
 
 import type { Message, NodeId } from '../../engine/process.ts'
 import type { Hue, Mark } from '../pictures/picture.ts'
@@ -15,6 +15,8 @@ export interface MessageRow<M> {
   readonly label?: string | ((message: M) => string)
   /** For a learner, in at most 16 characters: "replicate x=2". Null or left out for background traffic. */
   readonly caption?: string | ((message: M) => string | null)
+  /** Replaces the caption on the stage. It gets the message as sent, with its lists and records: "append x=5". */
+  readonly fullCaption?: (message: M) => string
   /** Narrates an arrival that caused no note. Default: "n2 hears from n1: " and the description. */
   readonly arrival?: (message: M, from: NodeId, to: NodeId) => string
 }
@@ -39,12 +41,19 @@ export function describeMessages<M extends Message>(
   return {
     describe,
     look(m) {
-      const { mark = 'request', hue = null, label = m.type, caption = null } = rows.get(m.type) ?? {}
+      const {
+        mark = 'request',
+        hue = null,
+        label = m.type,
+        caption = null,
+        fullCaption,
+      } = rows.get(m.type) ?? {}
       return {
         mark: typeof mark === 'function' ? mark(m) : mark,
         hue: typeof hue === 'function' ? hue(m) : hue,
         label: typeof label === 'function' ? label(m) : label,
         ...(hasCaptions && { caption: typeof caption === 'function' ? caption(m) : caption }),
+        ...(fullCaption && { fullCaption }),
       }
     },
     arrival: (m, from, to) =>

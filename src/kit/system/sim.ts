@@ -7,6 +7,7 @@ import type { NodeOf, Operation } from '../../engine/observer.ts'
 import type { Message, NodeId, Order, Plan, Settings } from '../../engine/process.ts'
 import type { AnySystem, KeyedBy, RuleId, SystemTypes, TimerName } from '../../engine/systemTypes.ts'
 import type { WhyNotQuestion } from '../explain/question.ts'
+import type { Legend } from '../pictures/nodeParts.ts'
 import type {
   SimChaos,
   SimChecks,
@@ -184,6 +185,7 @@ export interface Symbols {
   readonly says?: string
   /** By the letter in the node: "L" is the leader. */
   readonly letters: Readonly<Record<string, string>>
+  readonly legend?: Legend
   /** What runs out when the arc around a node closes. */
   readonly arc?: string
 }

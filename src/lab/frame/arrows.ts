@@ -1,4 +1,4 @@
-// The messages that mattered since the previous step of a story. The lesson stage draws them as labelled arrows.
+// The messages that mattered since the previous step of a story. The stage draws them as labelled arrows.
 
 import type { TraceMessage } from '../../engine/trace.ts'
 import type { World } from '../../engine/world.ts'
@@ -7,6 +7,7 @@ import type { Sim } from '../../kit/system/sim.ts'
 import type { RunInfo } from '../frame.ts'
 import type { Narrated } from '../words/narrate.ts'
 import { serversOf } from './clusterOf.ts'
+import type { RecentPast } from './recentPast.ts'
 import { isQuietMessage } from './trails.ts'
 
 export const MAX_ARROWS = 7
@@ -20,7 +21,7 @@ type Source = Pick<Narrated, 'sim' | 'trace'>
 export type Steps = Pick<RunInfo, 'beats' | 'predict'>
 
 /** null for background traffic. A system without captions falls back to its message labels. */
-export function captionOf({ sim, trace }: Source, sent: TraceMessage): string | null {
+function captionOf({ sim, trace }: Source, sent: TraceMessage): string | null {
   const { label, caption = label } = sim.look(sent.message)
   return caption === null || isQuietMessage(sim, trace, sent) ? null : caption
 }
@@ -66,6 +67,20 @@ export function arrowsOf(
     servers,
     trace.message(row),
   )
+}
+
+export function withFullCaptions(
+  arrows: readonly ArrowPicture[],
+  { sim, trace }: Source,
+  recentPast: RecentPast,
+): ArrowPicture[] {
+  const captions = new Map<number, string>()
+  for (const id of arrows.map((arrow) => arrow.id).sort((a, b) => a - b)) {
+    const { fullCaption } = sim.look(trace.messageAt(id).message)
+    const message = fullCaption && recentPast.completeMessage(id)
+    if (fullCaption && message) captions.set(id, fullCaption(message))
+  }
+  return arrows.map((arrow) => ({ ...arrow, caption: captions.get(arrow.id) ?? arrow.caption }))
 }
 
 /**
@@ -116,8 +131,8 @@ function isOutdated(
   )
 }
 
-/** Messages that ended in or before this row are no longer shown. */
-function windowStart({ trace }: Source, { rows, nowUs, history }: World, { beats }: Steps): number {
+/** Messages that ended in or before this row are no longer shown, and changes up to it no longer highlighted. */
+export function windowStart({ trace }: Source, { rows, nowUs, history }: World, { beats }: Steps): number {
   const row = rows - 1
   const previous = beats.findLast((beat) => beat.row < row)?.row
   // A story that opens in the middle of a request shows that request, but none of the setup before it.

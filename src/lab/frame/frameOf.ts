@@ -21,12 +21,15 @@ import type { Reign } from '../timeline/reigns.ts'
 import type { Timeline } from '../timeline/timeline.ts'
 import { type Narrated, narrate } from '../words/narrate.ts'
 import { effectText, faultTitle } from '../words/titles.ts'
-import { arrowsOf, type Steps } from './arrows.ts'
+import { arrowsOf, type Steps, windowStart, withFullCaptions } from './arrows.ts'
+import { clientStatusOf } from './clientStatus.ts'
 import { clusterOf, pictureView, type SimPicture, serversOf } from './clusterOf.ts'
 import { inspectNodes } from './inspect.ts'
 import { layoutHintsOf, sandboxHintsOf } from './layoutHints.ts'
 import { mapOf, withDistance } from './map.ts'
 import { generalMetrics, metricsOf, serviceMetrics } from './metrics.ts'
+import { markChanges } from './partChanges.ts'
+import type { RecentPast } from './recentPast.ts'
 import { trailsOf } from './trails.ts'
 
 /** Of long runs a frame shows the latest of these. */
@@ -46,6 +49,7 @@ export interface FrameSource {
   readonly reigns: readonly Reign[] | null
   readonly narrated: Narrated
   readonly steps: Steps
+  readonly recentPast: RecentPast
   readonly isSandbox: boolean
   /** Set for a brief frame, which has this outcome and none of the parts that only Inspect shows. */
   readonly brief: MeasuredOutcome | null
@@ -63,16 +67,9 @@ export function frameOf(source: FrameSource): Frame {
   const view = pictureView(world, before, timeline.samples)
   const picture = sim.picture(source.brief === null ? view : { ...view, isBrief: true })
   const wrong = sim.wrong(world.truth, world.violations)
-  const cluster = {
-    ...withLabels(clusterOf(narrated, world, view, picture), source.scenario),
-    // Lessons with a ring or a flow show that figure instead of the cluster.
-    ...(!picture.ring &&
-      !picture.flow && {
-        arrows: arrowsOf(narrated, world, source.steps, wrong),
-        hints: source.isSandbox ? sandboxHintsOf(source) : layoutHintsOf(source),
-      }),
-  }
-  const map = mapOf(source.scenario, sim.kit, cluster.nodes)
+  const bare = withLabels(clusterOf(narrated, world, view, picture), source.scenario)
+  const cluster = picture.flow ? bare : { ...bare, ...stageOf(source, bare, wrong) }
+  const map = mapOf(source.scenario, cluster.nodes)
   return {
     row,
     rows: timeline.rows,
@@ -90,10 +87,29 @@ export function frameOf(source: FrameSource): Frame {
     changes,
     faults: chipsOf(world, timeline.end, narrated),
     clients: source.brief ?? measureOutcome(sim, world),
+    clientStatus: clientStatusOf(sim, world, cluster.nodes, wrong),
+    hasTransactions: picture.transactions !== undefined,
     promises: promisesOf(sim, world),
     settings: world.settings,
     brokenRules: Object.keys(world.broken).filter((rule) => world.broken[rule]),
     ties: tiesAt(timeline, row),
+  }
+}
+
+/** What the card stage draws besides the present state. A system under load has a figure of its own. */
+function stageOf(
+  source: FrameSource,
+  { nodes }: ClusterPicture,
+  wrong: ReturnType<Sim['wrong']>,
+): Pick<ClusterPicture, 'nodes' | 'arrows' | 'hints'> {
+  const { narrated, world, steps, recentPast } = source
+  const earlierRow = windowStart(narrated, world, steps)
+  // Before the first event no node has started, so everything would count as changed.
+  const earlier = earlierRow < 0 ? [] : recentPast.cardsAt(earlierRow)
+  return {
+    nodes: nodes.map((node, i) => markChanges(node, earlier[i])),
+    arrows: withFullCaptions(arrowsOf(narrated, world, steps, wrong), narrated, recentPast),
+    hints: source.isSandbox ? sandboxHintsOf(source) : layoutHintsOf(source),
   }
 }
 

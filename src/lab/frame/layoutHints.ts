@@ -7,7 +7,6 @@ import type { LayoutHints } from '../../kit/pictures/picture.ts'
 import type { Scenario } from '../../kit/story/scenario.ts'
 import { putContrast } from '../document/contrast.ts'
 import { Timeline } from '../timeline/timeline.ts'
-import { captionOf } from './arrows.ts'
 import { wallOf } from './walls.ts'
 
 const MAX_ROWS = 2_000
@@ -23,21 +22,18 @@ export function layoutHintsOf(place: Place): LayoutHints {
 export function sandboxHintsOf(place: Place): LayoutHints {
   const { pairs, partitions } = layoutHintsOf(place)
   const { sim, scenario } = place
-  if (scenario.isOwn !== true) return { pairs, partitions, isFixed: true }
+  if (scenario.isOwn !== true) return { pairs, partitions }
   const processOf = new Map(scenario.topology.map(({ id, process }) => [id, process]))
   const kindOf = (pair: readonly string[]) => String(pair.map((id) => processOf.get(id)).sort())
   const kinds = new Set(pairs.map(kindOf))
   const servers = scenario.topology.filter(({ process }) => sim.servers.includes(process)).map(({ id }) => id)
   const serverPairs = servers.flatMap((a, i) => servers.slice(i + 1).map((b) => [a, b] as const))
-  // Identical peers may exchange nothing but background traffic until something fails.
-  const arePeers = sim.servers.length === 1
   return {
     pairs: [
-      ...serverPairs.filter((pair) => arePeers || kinds.has(kindOf(pair))),
+      ...serverPairs.filter((pair) => kinds.has(kindOf(pair))),
       ...pairs.filter((pair) => pair.some((id) => !servers.includes(id))),
     ],
     partitions,
-    isFixed: true,
   }
 }
 
@@ -55,7 +51,7 @@ function pairsIn(place: Place, document: RunDocument): LayoutHints['pairs'] {
   timeline.extendTo(scenario.durationUs, MAX_ROWS)
   const { trace } = timeline
   return Array.from({ length: trace.messages }, (_, id) => trace.messageAt(id))
-    .filter((sent) => sent.from !== sent.to && captionOf({ sim, trace }, sent) !== null)
+    .filter(({ from, to }) => from !== to)
     .map(({ from, to }) => (from < to ? [from, to] : [to, from]))
 }
 

@@ -1,18 +1,12 @@
 // Regions, distances and places of a scenario's nodes, for the stage.
 
 import { farUs } from '../../engine/distance.ts'
-import type { ClusterKit } from '../../kit/cluster/cluster.ts'
-import { readCluster } from '../../kit/cluster/text.ts'
 import { percentile } from '../../kit/metrics/metric.ts'
 import type { FlowPicture } from '../../kit/pictures/flowPicture.ts'
 import type { MapPicture, NodePicture } from '../../kit/pictures/picture.ts'
 import type { Scenario } from '../../kit/story/scenario.ts'
 
-export function mapOf(
-  { topology, isOwn, line = '', grammar }: Scenario,
-  kit: ClusterKit | undefined,
-  drawn: readonly NodePicture[],
-): MapPicture | null {
+export function mapOf({ topology, isOwn }: Scenario, drawn: readonly NodePicture[]): MapPicture | null {
   const regions = [...new Set(topology.flatMap(({ region }) => region ?? []))]
   if (!isOwn && regions.length === 0) return null
   const nodes = topology.map(({ id, region = null, place = null }, i) => ({
@@ -27,10 +21,6 @@ export function mapOf(
       return us === undefined ? [] : [{ between: [a, b] as const, us }]
     }),
   )
-  // In the order of the line, as on the board, so that both lay them out alike.
-  const read = kit && readCluster(line, kit, grammar)
-  const order = read?.ok ? read.value.nodes.map(({ id }) => id) : []
-  nodes.sort((a, b) => order.indexOf(a.id) - order.indexOf(b.id))
   return { nodes, distances }
 }
 

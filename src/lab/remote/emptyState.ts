@@ -32,6 +32,8 @@ const FRAME: Frame = {
   charts: [],
   ring: null,
   transactions: null,
+  hasTransactions: false,
+  clientStatus: [],
   flow: null,
   holds: [],
   keys: [],

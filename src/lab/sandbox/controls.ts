@@ -25,9 +25,10 @@ export async function loadSandbox({ sandbox }: Sim): Promise<Sandbox> {
 export function describeSandbox(sandbox: Sandbox, place: Place, values: Settings): SandboxPicture {
   const settings = withLine(values, place)
   const controls = sandbox.controls?.(settings, place.scenario.topology) ?? []
-  const { requests = defaultRequests(place.sim), figures = DEFAULT_FIGURES } = sandbox
+  const { requests = defaultRequests(place.sim), figures = DEFAULT_FIGURES, guarantee = null } = sandbox
   const hasClients = place.scenario.topology.some(({ process }) => !place.sim.servers.includes(process))
   return {
+    guarantee: typeof guarantee === 'function' ? guarantee(settings) : guarantee,
     controls: controls.map(({ title, options }) => ({
       title,
       options: options.map((option) => ({ ...option, isChosen: isChosen(option, settings) })),

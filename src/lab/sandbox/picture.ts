@@ -4,6 +4,7 @@ import type { Settings } from '../../kit/engineTypes.ts'
 import type { OutcomeFigure, RequestTool, SettingOption } from '../../kit/sandbox/sandbox.ts'
 
 export interface SandboxPicture {
+  readonly guarantee: string | null
   readonly controls: readonly {
     readonly title: string
     readonly options: readonly (SettingOption & { readonly isChosen: boolean })[]

@@ -13,6 +13,7 @@ import { listOf } from '../document/listed.ts'
 import type { Recorded } from '../export/recorded.ts'
 import { pictureView } from '../frame/clusterOf.ts'
 import { frameOf } from '../frame/frameOf.ts'
+import { RecentPast } from '../frame/recentPast.ts'
 import type { FeedLine, Frame, Landmark, RunInfo } from '../frame.ts'
 import type { Target } from '../lab.ts'
 import { measureRecentOutcome } from '../sandbox/briefOutcome.ts'
@@ -48,6 +49,7 @@ export class Recording {
   private readonly editions: Editions
   private readonly interventions: readonly Intervention[]
   private readonly events: EventChanges
+  private recentPast: RecentPast | null = null
   private ownTelling: Telling | null = null
   /** What was done by hand, but not by whoever watches. */
   private given: readonly Intervention[] = []
@@ -178,6 +180,7 @@ export class Recording {
     this.catchUp()
     this.narration = null
     this.events.forget()
+    this.recentPast = null
   }
 
   seek(target: Target, from: Playhead): Playhead {
@@ -217,7 +220,9 @@ export class Recording {
     const narrated = this.narrated()
     const changed = isBrief ? NO_CHANGES : this.events.at(row)
     const world = this.world(playhead)
+    this.recentPast ??= new RecentPast(place.sim, timeline)
     return frameOf({
+      recentPast: this.recentPast,
       scenario: place.scenario,
       sim: place.sim,
       timeline,

@@ -14,15 +14,16 @@ import { Sampled } from './sampled.ts'
 
 /** No run on screen grows beyond this; the page says so instead of filling the memory. */
 export const MAX_ROWS = 2_000_000
-/** Lower than the engine's limit, because a timeline holds two worlds and their checkpoints. */
+/** Lower than the engine's limit, because a timeline holds several worlds and their checkpoints. */
 const BASE_STATE_BYTES = 50_000_000
 /** Room for logs and histories, which grow steadily in any long run. */
 const STATE_BYTES_PER_ROW = 45
 /** What a checkpoint costs, roughly: its nodes and streams, and a reference for each thing in a list. */
 const BYTES_OF_CHECKPOINT = 20_000
 const BYTES_OF_THING = 16
-/** Head and scratch. */
-const WORLDS = 2
+
+/** Each reader replays in its own world, so that one does not rewind another. */
+export type Cursor = 'playhead' | 'cards' | 'messages'
 
 export interface Checkpoint extends Mark {
   readonly us: number
@@ -51,7 +52,7 @@ export class Timeline {
   prints: readonly string[]
   private nextPrint = 0
   private head: World
-  private scratch: World
+  private readonly cursors = new Map<Cursor, World>()
   private checkpoints: readonly Checkpoint[]
   /** The next checkpoint is due at this many events. */
   private nextMark = 0
@@ -63,7 +64,6 @@ export class Timeline {
     this.prints = beginning?.prints ?? []
     this.trace = beginning?.trace ?? new Trace(spec.nodes.map(({ id }) => id))
     this.head = createWorld(spec, { trace: this.trace })
-    this.scratch = createWorld(spec)
     const start = { rows: 0, us: 0, size: 0, snapshot: this.head.snapshot() }
     this.checkpoints = beginning?.checkpoints ?? [start]
     this.stand()
@@ -139,13 +139,14 @@ export class Timeline {
 
   /**
    * The world just after the event in `row` (-1: before the first), at `us` or, without it, at that event's time.
-   * Valid until the next call; a caller may run it further, but not keep it.
+   * Valid until the next call with that cursor; a caller may run it further, but not keep it.
    */
-  at(row: number, us?: number): World {
-    const { scratch } = this
+  at(row: number, us?: number, cursor: Cursor = 'playhead'): World {
+    const scratch = this.cursors.get(cursor) ?? createWorld(this.spec)
+    this.cursors.set(cursor, scratch)
     // Playback only moves forward, and must not pay for a replay from the last checkpoint in every frame.
     const isOnTheWay = us !== undefined && scratch.rows === row + 1 && scratch.nowUs <= us
-    if (!isOnTheWay) this.standAt(row)
+    if (!isOnTheWay) this.standAt(scratch, row)
     if (us !== undefined && us > scratch.nowUs) scratch.advanceTo(us)
     return scratch
   }
@@ -154,7 +155,8 @@ export class Timeline {
   bytes(seen: Set<object> = new Set()): number {
     const own = this.checkpoints.filter((checkpoint) => !seen.has(checkpoint))
     for (const checkpoint of own) seen.add(checkpoint)
-    const size = own.reduce((sum, checkpoint) => sum + checkpoint.size, WORLDS * sizeOf(this.head))
+    const worlds = 1 + Math.max(1, this.cursors.size)
+    const size = own.reduce((sum, checkpoint) => sum + checkpoint.size, worlds * sizeOf(this.head))
     return this.trace.bytes(seen) + own.length * BYTES_OF_CHECKPOINT + size * BYTES_OF_THING
   }
 
@@ -170,7 +172,7 @@ export class Timeline {
     this.trace.truncate(this.checkpoints.at(-1)!.rows)
     this.samples.truncate(this.checkpoints.at(-1)!.us)
     this.head = createWorld(this.spec, { trace: this.trace })
-    this.scratch = createWorld(this.spec)
+    this.cursors.clear()
     this.stand()
     this.extendTo(us)
   }
@@ -196,8 +198,7 @@ export class Timeline {
     this.nextMark = rows + spacing(mark)
   }
 
-  private standAt(row: number): void {
-    const { scratch } = this
+  private standAt(scratch: World, row: number): void {
     const rows = Math.min(Math.max(row, -1), this.rows - 1) + 1
     const isExact = rows === 0 ? scratch.nowUs === 0 : scratch.nowUs === this.trace.atUs(rows - 1)
     if (scratch.rows === rows && isExact) return

@@ -1,0 +1,19 @@
+// Short names for operations and log entries.
+
+import type { Operation } from '../../../src/kit/index.ts'
+import type { Entry } from '../state.ts'
+
+/** "x=7", "read x" */
+export function label({ f, key, value }: Pick<Operation, 'f' | 'key' | 'value'>): string {
+  if (f === 'read') return `read ${key}`
+  if (f === 'cas') return `${key}: ${(value as readonly unknown[]).map(String).join('→')}`
+  if (f === 'append') return `${key}+=${String(value)}`
+  return `${key}=${String(value)}`
+}
+
+export function entryText({ op, key, value, expect }: Entry): string {
+  if (op === 'noop') return 'no-op'
+  if (op === 'configure') return 'config'
+  if (op === 'register') return 'client'
+  return label({ f: op, key, value: op === 'cas' ? [expect, value] : value })
+}

@@ -1,0 +1,78 @@
+// The last line of a server's card: what it is waiting for, from its own memory.
+
+import { counted } from '../../../src/kit/index.ts'
+import { countOf, isMember } from '../configuration.ts'
+import { entryAt, lastLogIndex } from '../log.ts'
+import type { Memory } from '../state.ts'
+import type { PictureView, RunningServer } from '../system.ts'
+import { entryText } from './entryText.ts'
+import {
+  type Half,
+  halfText,
+  halvesOf,
+  isDiskFull,
+  latestConfiguration,
+  membersChange,
+  serversIn,
+} from './members.ts'
+
+/** A healthy leader is only a few heartbeat rounds ahead of its acknowledgements, even across regions. */
+const MAX_UNANSWERED_ROUNDS = 5
+
+export function describeStatus(node: RunningServer, view: PictureView): string | null {
+  const { memory } = node
+  const halves = halvesOf(memory.configuration, view.broken)
+  if (memory.role === 'candidate' || memory.role === 'preCandidate') return describeVotes(memory, halves)
+  if (isDiskFull(node)) return 'disk full'
+  if (memory.transfer !== null) return `hands over to ${memory.transfer.target}`
+  if (isRemovedUnawares(node, view)) return 'does not know it was removed'
+  const news = memory.role === 'leader' ? describeLeader(node, halves) : describeReceiving(memory)
+  if (news !== null) return news
+  if (membersChange(serversIn(view.nodes))) return `majority: ${halves.map(halfText).join(' and ')}`
+  if (memory.role === 'leader') return null
+  return memory.leader === null ? 'knows no leader' : `follows ${memory.leader}`
+}
+
+export function isRemovedUnawares({ id, memory }: RunningServer, { nodes }: PictureView): boolean {
+  const latest = latestConfiguration(serversIn(nodes))
+  return latest.index > memory.configuration.index && !isMember(latest, id)
+}
+
+export function describeReceiving({ incoming, commitIndex }: Memory): string | null {
+  if (incoming === null || incoming.lastIndex <= commitIndex) return null
+  return `receiving a snapshot: ${counted(incoming.data.length, 'key')}`
+}
+
+function describeVotes({ role, votes }: Memory, halves: readonly Half[]): string {
+  const kind = role === 'preCandidate' ? 'pre-vote' : 'vote'
+  const count = ({ voters }: Half) => countOf(voters, (id) => votes[id] === true)
+  const refusals = Object.values(votes).filter((isGranted) => !isGranted).length
+  const tally =
+    halves.length === 1
+      ? `has ${counted(count(halves[0]!), kind)}, needs ${halves[0]!.needed}`
+      : halves.map((half) => `${count(half)} of ${half.needed} ${half.age}${kind}s`).join(', ')
+  return refusals === 0 ? tally : `${tally}; ${refusals} refused`
+}
+
+function describeLeader({ id, disk, memory }: RunningServer, halves: readonly Half[]): string | null {
+  const { commitIndex, matchIndex, ackedRound, round, reads } = memory
+  /** Null if every majority has acknowledged. */
+  const shortfall = (hasAcked: (server: string) => boolean) => {
+    const acks = ({ voters }: Half) => countOf(voters, (server) => server === id || hasAcked(server))
+    const half = halves.find((each) => acks(each) < each.needed)
+    return half
+      ? `${acks(half)} of ${half.voters.length}${half.age && ` ${half.age.trim()}`}, needs ${half.needed}`
+      : null
+  }
+  const index = commitIndex + 1
+  const entry = index <= lastLogIndex(disk) ? entryAt(disk, index) : undefined
+  if (entry !== undefined) {
+    const missing = shortfall((server) => (matchIndex[server] ?? 0) >= index)
+    if (missing !== null) return `${entryText(entry)} acked by ${missing}`
+    if (entry.term < disk.currentTerm) return `#${index} waits for an entry of term ${disk.currentTerm}`
+  }
+  const unconfirmed = reads[0] && shortfall((server) => (ackedRound[server] ?? 0) >= reads[0]!.round)
+  if (unconfirmed) return `read confirmed by ${unconfirmed}`
+  const unheard = shortfall((server) => (ackedRound[server] ?? 0) >= round - MAX_UNANSWERED_ROUNDS)
+  return unheard && `recent acks from ${unheard}`
+}

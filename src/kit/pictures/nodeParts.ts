@@ -1,0 +1,145 @@
+// The parts of a node's card: the state that decides what the node does next. A system fills them from the node's
+// memory and disk, and the stage draws them without knowing the protocol.
+//
+// A node must keep the same kinds of parts, with the same sizes, while its settings stay the same. Otherwise its card
+// would change size during a run. A crashed node keeps its parts too, and shows only what is on its disk.
+
+import type { Hue } from './picture.ts'
+
+/** The legend explains each state in the system's own words: see `Legend`. */
+export type ValueState = 'committed' | 'pending' | 'stale' | 'lost'
+
+export interface PartValue {
+  readonly text: string
+  /** Left out for a value that is simply there. */
+  readonly state?: ValueState
+  readonly hue?: Hue
+  /** It is not on disk, so a crash now would lose it. */
+  readonly isVolatile?: boolean
+  /** Set by the lab, not by systems: it was different a moment ago. */
+  readonly isChanged?: true
+}
+
+export interface LogEntryPicture extends PartValue {
+  readonly index: number
+  /** Printed next to the index: "t2" for term 2. */
+  readonly tag?: string
+}
+
+/** The end of a log. */
+export interface LogPart {
+  readonly kind: 'log'
+  /** Drawn only while the log is empty. */
+  readonly title: string
+  /** At most `LOG_WINDOW` consecutive entries, the oldest first. */
+  readonly entries: readonly LogEntryPicture[]
+  /** Shown if there are no entries: "snapshot up to 12". Default: "empty". */
+  readonly empty?: string
+  /** Set by the lab, not by systems: entries that were removed or overwritten a moment ago. */
+  readonly discarded?: readonly LogEntryPicture[]
+}
+
+export interface RowPicture extends PartValue {
+  /** Unique within its table. */
+  readonly key: string
+}
+
+export interface TablePart {
+  readonly kind: 'table'
+  readonly title: string
+  /** Lines reserved for rows. */
+  readonly lines: number
+  /** At most `lines` rows, the most important first. */
+  readonly rows: readonly RowPicture[]
+  /** Includes the rows that are left out. */
+  readonly total: number
+}
+
+/** Short items side by side: a queue, or a set such as the keys on a disk. */
+export interface QueuePart {
+  readonly kind: 'queue'
+  readonly title: string
+  readonly lines: number
+  /** The most important first. The card shows as many as fit, and counts the rest. */
+  readonly items: readonly PartValue[]
+  readonly total: number
+}
+
+export interface TimerPart {
+  readonly kind: 'timer'
+  readonly title: string
+  /** In simulated time. Null while the timer is not running. */
+  readonly span: { readonly fromUs: number; readonly untilUs: number } | null
+  /** Shown while it is not running: "expired". Default: "off". */
+  readonly idle?: string
+}
+
+/** One named value. Two counters in a row share a line. */
+export interface CounterPart extends PartValue {
+  readonly kind: 'counter'
+  readonly title: string
+}
+
+export type NodePart = LogPart | TablePart | QueuePart | TimerPart | CounterPart
+
+/** What the marks on a system's cards mean. A mark without an entry is left out of the legend. */
+export type Legend = Readonly<Partial<Record<ValueState | 'hue' | 'volatile', string>>>
+
+export const LOG_WINDOW = 4
+const MAX_ITEMS_PER_LINE = 8
+
+type Marks = Omit<PartValue, 'text' | 'isChanged'>
+
+/** A null or undefined value, such as memory after a crash, is drawn as a dash. */
+export function counterPart(
+  title: string,
+  value: string | number | null | undefined,
+  marks: Marks = {},
+): CounterPart {
+  const hasValue = value !== null && value !== undefined
+  return { kind: 'counter', title, text: hasValue ? String(value) : '–', ...(hasValue && marks) }
+}
+
+/** `timer` is one of the node's `timers` in the picture's view. */
+export function timerPart(
+  title: string,
+  timer: { readonly setUs: number; readonly dueUs: number } | null | undefined,
+  idle?: string,
+): TimerPart {
+  const span = timer ? { fromUs: timer.setUs, untilUs: timer.dueUs } : null
+  return { kind: 'timer', title, span, ...(idle !== undefined && { idle }) }
+}
+
+export function tablePart(title: string, lines: number, rows: readonly RowPicture[]): TablePart {
+  return { kind: 'table', title, lines, rows: rows.slice(0, lines), total: rows.length }
+}
+
+export function queuePart(title: string, lines: number, items: readonly PartValue[]): QueuePart {
+  return {
+    kind: 'queue',
+    title,
+    lines,
+    items: items.slice(0, lines * MAX_ITEMS_PER_LINE),
+    total: items.length,
+  }
+}
+
+export interface LogRange {
+  /** The first and the last index that the node holds. The log is empty if `first > last`. */
+  readonly first: number
+  readonly last: number
+  /** The last index of the longest copy of this log. A log that is slightly behind then looks shorter. */
+  readonly longest?: number
+}
+
+export function logPart(
+  title: string,
+  { first, last, longest = last }: LogRange,
+  entryAt: (index: number) => Omit<LogEntryPicture, 'index'>,
+): LogPart {
+  const end = Math.max(last, Math.min(longest, last + LOG_WINDOW / 2))
+  const entries: LogEntryPicture[] = []
+  for (let index = Math.max(first, end - LOG_WINDOW + 1); index <= last; index++)
+    entries.push({ index, ...entryAt(index) })
+  return { kind: 'log', title, entries }
+}
