@@ -8,7 +8,6 @@ import { createLocalLab } from '../../src/lab/remote/local.ts'
 import { createLocalRunner } from '../../src/lab/search/local.ts'
 import { keptOf } from '../../src/lab/session/kept.ts'
 import { Attempt } from '../../src/ui/features/challenge/attempt.ts'
-import { hasSimpleView } from '../../src/ui/state/lesson.ts'
 import { isChallenge, isDesigning } from '../../src/ui/state/view.ts'
 
 const CHALLENGE = 'load/url-shortener'
@@ -103,7 +102,7 @@ test('a candidate gets the canvas of a challenge, and its cost follows the desig
   const lab = createLocalLab([sim])
   await lab.open(lineLink(CHALLENGE, NO_DATABASE))
   const state = await lab.open(await lab.link({ for: 'audience' }))
-  const opensCanvas = hasSimpleView(state) && isDesigning({ designView: null }, state)
+  const opensCanvas = isDesigning({ designView: null }, state)
   expect([state.isHanded, isChallenge(state), opensCanvas]).toEqual([true, true, true])
   const [one, three] = await Promise.all([1, 3].map((n) => lab.priceDesign(`users -> api x${n}`)))
   expect(three!.total).toBe(3 * one!.total)

@@ -146,6 +146,8 @@ export function fakeFrame(state: FakeState): Frame {
     table: fakeTable(),
     ring: null,
     transactions: null,
+    hasTransactions: false,
+    clientStatus: [],
     flow: null,
     holds: [],
     keys: [],

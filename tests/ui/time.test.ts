@@ -1,21 +1,10 @@
-// The time pane and the scrub bar: where moments fall, and what is drawn at them.
+// The time pane: where moments fall, and what is drawn at them.
 
 import { describe, expect, test } from 'vitest'
-import { scrubGeometry, timeAt } from '../../src/ui/figures/scrubBar/scrubBar.ts'
 import { LARGE_SIZES, SIZES } from '../../src/ui/figures/shared/sizes.ts'
 import { milliseconds, timeTicks, withCommas } from '../../src/ui/figures/shared/time.ts'
-import { afterKey } from '../../src/ui/figures/shared/useSlider.ts'
 import { type TimePaneInput, timePaneGeometry, timePaneHead } from '../../src/ui/figures/timePane/timePane.ts'
-import {
-  AT_US,
-  mockBands,
-  mockCluster,
-  mockFaultSpans,
-  mockLandmarks,
-  mockLanes,
-  mockOperations,
-  mockTruth,
-} from './fixtures.ts'
+import { AT_US, mockCluster, mockFaultSpans, mockLanes, mockOperations, mockTruth } from './fixtures.ts'
 
 const pane: TimePaneInput = {
   nodes: ['n1', 'n2', 'n3', 'n4', 'n5'],
@@ -95,50 +84,5 @@ describe('the time pane', () => {
         if (op.answer && next?.label) expect(op.answer.x + op.answer.width).toBeLessThanOrEqual(next.label.x)
       }
     }
-  })
-})
-
-describe('the scrub bar', () => {
-  const input = {
-    endUs: 2_400_000,
-    seenUs: AT_US,
-    atUs: AT_US,
-    window: { fromUs: 1_080_000, untilUs: 1_440_000 },
-    bands: mockBands,
-    landmarks: mockLandmarks,
-    faultSpans: mockFaultSpans,
-    answersUs: [1_158_000],
-  }
-
-  test.each([300, 888, 2400])('a press at %d px wide leads back to the moment drawn there', (width) => {
-    const { needleX } = scrubGeometry(input, width, SIZES)
-    expect(Math.abs(timeAt(needleX, input.endUs, width) - AT_US)).toBeLessThan(2)
-  })
-
-  test('stays on its track', () => {
-    expect([timeAt(-50, 1000, 100), timeAt(500, 1000, 100)]).toEqual([0, 1000])
-  })
-
-  test('paints nothing ahead of what is known', () => {
-    const g = scrubGeometry({ ...input, seenUs: 1_300_000 }, 888, SIZES)
-    expect(g.elections).toHaveLength(1)
-    for (const mark of [...g.bands, ...g.spans]) expect(mark.x + mark.w).toBeLessThanOrEqual(g.seenX + 0.001)
-  })
-
-  test('draws two promises broken at once as one triangle', () => {
-    const twice = mockLandmarks.flatMap((mark) => [mark, mark])
-    expect(scrubGeometry({ ...input, landmarks: twice }, 888, SIZES).violations).toHaveLength(1)
-  })
-
-  test.each([
-    ['ArrowRight', 1100],
-    ['ArrowLeft', 900],
-    ['PageUp', null],
-    ['PageDown', null],
-    ['Home', 0],
-    ['End', 5000],
-    ['x', null],
-  ])('%s leads to %s', (key, expected) => {
-    expect(afterKey(key, 1000, 5000, 100)).toBe(expected)
   })
 })

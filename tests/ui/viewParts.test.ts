@@ -4,9 +4,9 @@ import fc from 'fast-check'
 import { beforeAll, describe, expect, test } from 'vitest'
 import { seenIn } from '../../src/document/links/see.ts'
 import type { LabState } from '../../src/lab/lab.ts'
-import { LAYOUTS } from '../../src/ui/state/layout.ts'
-import { BARS, PHONE_TABS, SIDE_TABS } from '../../src/ui/state/tabs.ts'
-import { createView, DIAGRAM, OPENING_VIEW, stagesOf, type View } from '../../src/ui/state/view.ts'
+import { parsePrefs } from '../../src/ui/state/prefs.ts'
+import { BARS, listTabs, PLACEMENT_VIEWS, TAB_TITLES } from '../../src/ui/state/tabs.ts'
+import { createView, DIAGRAM, OPENING_VIEW, type View } from '../../src/ui/state/view.ts'
 import { readView, writeView } from '../../src/ui/state/viewParts.ts'
 import { createFakeLab } from './fakeLab.ts'
 import { aKey, aPicture } from './ring/pictures.ts'
@@ -36,39 +36,41 @@ const things = () => {
 const ids = <T extends string>(tabs: readonly (readonly [T, string])[]) =>
   fc.constantFrom(...tabs.map(([id]) => id))
 
-/** Closed, or open in any way: a stretch is kept to the microsecond and the thousandth of a column. */
+/** A stretch is kept to the microsecond and the thousandth of a column. */
 const diagrams = () => {
   const from = fc.integer({ min: -5_000, max: 1_000_000 })
   const length = fc.integer({ min: 1, max: 500_000 })
   const open = fc.record<View['diagram']>({
-    isOpen: fc.constant(true),
     mode: fc.constantFrom('time', 'event'),
     span: fc.option(fc.tuple(from, length).map(([start, long]) => ({ from: start, to: start + long }))),
-    windowUs: fc.constant(null),
     hiddenMarks: fc.subarray(['heartbeat', 'vote', 'request']),
     hiddenNodes: fc.subarray(['n1', 'n3', 'c1']),
     isCollapsed: fc.boolean(),
     hasList: fc.boolean(),
   })
-  return fc.oneof(fc.constant(DIAGRAM), fc.constant({ ...DIAGRAM, isOpen: false }), open)
+  return fc.oneof(fc.constant(DIAGRAM), open)
 }
 
 test('1,000 random views come back from their links', () => {
   const views = fc.record({
     selection: things(),
-    layout: ids(LAYOUTS),
-    sideTab: ids(SIDE_TABS),
-    phoneTab: ids(PHONE_TABS),
+    isPresenting: fc.boolean(),
     spanUs: fc.integer({ min: 0, max: 9 }).map((power) => 25_000 * 2 ** power),
-    isCharted: fc.boolean(),
-    diagram: diagrams(),
-    stage: fc.option(fc.constantFrom(...stagesOf(state))),
     key: fc.constantFrom(null, 'post:001', 'a,b'),
-    bars: ids(BARS),
   })
+  const tab = (inspectTab: View['inspectTab']) => ({
+    isInspecting: fc.constant(true),
+    inspectTab: fc.constant(inspectTab),
+  })
+  const drawers = fc.oneof(
+    fc.constant({}),
+    fc.constantFrom(...listTabs(state)).chain((id) => fc.record(tab(id))),
+    fc.record({ ...tab('messages'), diagram: diagrams() }),
+    fc.record({ ...tab('placement'), placement: fc.option(ids(PLACEMENT_VIEWS)), bars: ids(BARS) }),
+  )
   fc.assert(
-    fc.property(views, (shown) => {
-      const view = { ...createView().get(), ...shown }
+    fc.property(views, drawers, (shown, drawer) => {
+      const view = { ...createView().get(), ...shown, ...drawer }
       const see = writeView(view, state)
       const link = linkWith(see)
       expect(seenIn(link)).toEqual(see)
@@ -91,13 +93,16 @@ test('a message that has gone is not written', () => {
 
 describe('what means nothing is named, and the rest holds', () => {
   test.each([
-    ['tab:zzz', `tab is zzz: it must be one of ${SIDE_TABS.map(([id]) => id).join(', ')}`],
+    [
+      'tab:zzz',
+      `tab is zzz: it must be one of ${Object.keys(TAB_TITLES).join(', ')}, story, feed, history, outline`,
+    ],
     ['layout:flying', 'layout is flying: it must be one of learning, debugging, presenting'],
     ['diagram:maybe', 'diagram is maybe: maybe means nothing here'],
     ['phone:', 'phone is : it must be one of cluster, time, log, why'],
     ['span:5ms', 'span is 5ms: it must be between 25ms and 12800ms'],
     ['span:soon', 'span is soon: it must be between 25ms and 12800ms'],
-    ['time:lanes', 'time is lanes: it must be charts'],
+    ['time:lanes', 'time is lanes: it must be one of charts'],
     ['select:node:n77', 'select is node:n77: it does not exist at this moment'],
     ['select:link:n1', 'select is link:n1: it does not exist at this moment'],
     ['select:message:x', 'select is message:x: it does not exist at this moment'],
@@ -115,7 +120,7 @@ describe('what means nothing is named, and the rest holds', () => {
     ['diagram:time,-n9', 'diagram is time,-n9: -n9 means nothing here'],
   ])('%s', (part, problem) => {
     const { seen, problems } = readView(['tab:feed', part], state)
-    expect([seen, problems]).toEqual([{ sideTab: 'feed' }, [problem]])
+    expect([seen, problems]).toEqual([{ isInspecting: true, inspectTab: 'events' }, [problem]])
   })
 
   test('10,000 mangled parts never throw', () => {
@@ -124,7 +129,7 @@ describe('what means nothing is named, and the rest holds', () => {
     fc.assert(
       fc.property(mangled, (pieces) => {
         const { seen, problems } = readView([pieces.join('')], state)
-        expect(Object.keys(seen).length + problems.length).toBe(1)
+        expect(Math.min(1, Object.keys(seen).length) + problems.length).toBe(1)
       }),
       { numRuns: 10_000, seed: 7 },
     )
@@ -134,16 +139,39 @@ describe('what means nothing is named, and the rest holds', () => {
 test('a figure of a placement means nothing where nothing is placed, nor a key that is not there', () => {
   const { frame, ...rest } = state
   const bare = { ...rest, frame: { ...frame, ring: null } }
-  expect(writeView({ ...createView().get(), stage: 'table', key: 'post:001' }, bare)).toEqual([])
+  expect(writeView({ ...createView().get(), placement: 'table', key: 'post:001' }, bare)).toEqual([])
   expect(readView(['stage:table', 'key:post:001'], bare)).toEqual({
     seen: {},
-    problems: [
-      'stage is table: this run has nothing but its cluster',
-      'key is post:001: there is no such key',
-    ],
+    problems: ['stage is table: this run places no keys', 'key is post:001: there is no such key'],
   })
   expect(readView(['stage:globe', 'key:post:7'], state).problems).toEqual([
-    'stage is globe: it must be one of cluster, ring, ruler, loads, table, schemes',
+    'stage is globe: it must be one of ring, ruler, loads, table, schemes, transactions, cluster, flow',
     'key is post:7: there is no such key',
   ])
+})
+
+test.each([
+  [['layout:learning', 'phone:cluster', 'stage:cluster', 'diagram:closed'], {}],
+  [['layout:debugging'], { inspectTab: 'messages' }],
+  [['layout:debugging', 'diagram:closed'], { inspectTab: 'events' }],
+  [['layout:presenting'], { isPresenting: true }],
+  [['tab:story'], { inspectTab: 'events' }],
+  [['tab:history', 'phone:why'], { inspectTab: 'clients' }],
+  [['tab:outline'], { inspectTab: 'node' }],
+  [['phone:log'], { inspectTab: 'logs' }],
+  [['time:charts'], { inspectTab: 'charts' }],
+  [['diagram:event'], { inspectTab: 'messages', diagram: { ...DIAGRAM, mode: 'event' } }],
+  [['stage:schemes'], { inspectTab: 'placement', placement: 'schemes' }],
+  [['bars:load'], { inspectTab: 'placement', bars: 'load' }],
+])('the released link parts %j open their nearest equivalent', (see, expected) => {
+  const seen = 'inspectTab' in expected ? { isInspecting: true, ...expected } : expected
+  expect(readView(see, state)).toEqual({ seen, problems: [] })
+})
+
+test('released preferences keep their choices, and their layouts become the drawer or the enlarged screen', () => {
+  const kept = { theme: 'dark', isLarge: true, keysOn: false, stopsAtViolation: false, isInspecting: false }
+  const released = { ...kept, sizes: { debugging: { side: 500 } } }
+  expect(parsePrefs({ ...released, layout: 'learning' })).toEqual(kept)
+  expect(parsePrefs({ ...released, layout: 'debugging' })).toEqual({ ...kept, isInspecting: true })
+  expect(parsePrefs({ ...released, layout: 'presenting' })).toEqual({ ...kept, isPresenting: true })
 })

@@ -1,4 +1,4 @@
-// Whether the editor of a story stands in the place of the reasons, and the commands that put it there.
+// Whether the story editor is open in the side panel, and the commands that open it.
 
 import { createStore, useStore } from '../base/store.ts'
 import { useLabPart, type Workspace } from '../state/workspace.ts'
@@ -7,7 +7,7 @@ import { type Action, action } from './action.ts'
 /** By its scenario: another one opens without the editor. */
 const writing = createStore<{ readonly scenario: string | null }>({ scenario: null })
 
-export function useWriting(): boolean {
+export function useIsWriting(): boolean {
   const { scenario } = useStore(writing)
   return useLabPart((state) => !state.isHanded && state.scenario.id === scenario)
 }
@@ -16,13 +16,12 @@ export function startWriting({ lab, player, view }: Workspace): void {
   player.pause()
   // An author moves freely through the run.
   void lab.predict('skip')
-  view.set({ dialog: null, phoneTab: 'why', isSideOpen: true, layout: 'learning' })
+  view.set({ dialog: null, isEditingCluster: false })
   writing.set({ scenario: lab.getState().scenario.id })
 }
 
-export function stopWriting({ view }: Workspace): void {
+export function stopWriting(): void {
   writing.set({ scenario: null })
-  view.set({ phoneTab: 'cluster' })
 }
 
 export function authorActions(workspace: Workspace): readonly Action[] {

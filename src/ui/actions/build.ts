@@ -7,7 +7,6 @@ import { startSandbox } from '../state/sandbox.ts'
 import { type DesignView, hasCanvas } from '../state/view.ts'
 import type { Workspace } from '../state/workspace.ts'
 import { type Action, action } from './action.ts'
-import { setInspecting } from './inspect.ts'
 import { holdPlayback } from './playback.ts'
 
 export function lineActions(workspace: Workspace): readonly Action[] {
@@ -42,8 +41,6 @@ export async function editDesign(workspace: Workspace): Promise<void> {
   if (design !== undefined) await openLink(workspace, design.link, design.kept)
   const { line, sim } = workspace.lab.getState()
   if (line === null) return
-  if (line.isOwn) workspace.view.set({ designView: 'design' })
-  if (workspace.view.get().isInspecting) await setInspecting(workspace, false)
   if (line.isOwn) showDesignAs(workspace, 'design')
   else goTo(ownLink(sim.id, line.text))
 }

@@ -9,7 +9,7 @@ import { lightLook } from '../figures/shared/canvasTheme.ts'
 import { fetchSliceLabel } from '../state/hooks/useSliceLabel.ts'
 import { linkHere } from '../state/openLink.ts'
 import { fillColumns, keptColumns } from '../state/runColumns.ts'
-import { isDiagramOpen } from '../state/view.ts'
+import { findOpenTab } from '../state/tabs.ts'
 import type { Workspace } from '../state/workspace.ts'
 import type { PictureFormat } from './diagram.ts'
 import { FORMAT_OF } from './diagram.ts'
@@ -61,7 +61,9 @@ async function sheetNow(workspace: Workspace): Promise<Sheet> {
   return {
     model,
     mode,
-    span: (isDiagramOpen(view.get()) ? span : null) ?? wholeSpan(columns, model.slots, mode),
+    span:
+      (findOpenTab(view.get(), lab.getState()) === 'messages' ? span : null) ??
+      wholeSpan(columns, model.slots, mode),
     playhead: { row: Math.min(frame.row, columns.rowCount - 1), atUs: frame.atUs },
     look: lightLook(),
     words: await wordsNow(workspace, columns.rowCount),

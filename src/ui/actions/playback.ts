@@ -1,7 +1,6 @@
 // Changing a run needs a playhead that stands still. A sandbox that was running continues afterwards.
 
 import { opened } from '../state/openLink.ts'
-import { isBuilding } from '../state/view.ts'
 import type { Workspace } from '../state/workspace.ts'
 
 /** Pauses, and returns the function that ends the hold. */
@@ -12,7 +11,7 @@ export function holdPlayback(workspace: Workspace): () => void {
   const run = opened.get()
   player.pause()
   const resume = () => {
-    const isCovered = view.get().dialog !== null || isBuilding(view.get(), lab.getState())
+    const isCovered = view.get().dialog !== null || view.get().isEditingCluster
     if (opened.get() === run && !lab.getState().isOwnStory && !isCovered) player.play()
   }
   // A menu closes just before it reports the choice, which has to reach the lab first.

@@ -2,8 +2,6 @@
 
 import { stockLink } from '../../document/links/stockLink.ts'
 import { RATES } from '../state/player.ts'
-import { running, turnTo } from '../state/setList/position.ts'
-import { isOver, isSummedUp } from '../state/storyEnd.ts'
 import type { Workspace } from '../state/workspace.ts'
 import { type Action, action } from './action.ts'
 
@@ -25,14 +23,8 @@ export function playingActions(workspace: Workspace): readonly Action[] {
     make('play', isPlaying ? 'Pause' : 'Play', ['Space', 'k'], player.toggle),
     make('nextEvent', 'Next event', ['ArrowRight', 'n'], by('event', 1)),
     make('previousEvent', 'Previous event', ['ArrowLeft', 'p'], by('event', -1), atStart),
-    make('nextBeat', 'Next step', ['PageDown'], () => goOn(workspace)),
-    make(
-      'previousBeat',
-      'Previous step',
-      ['PageUp'],
-      () => goBack(workspace),
-      running.get().place?.at ? null : atStart,
-    ),
+    make('nextBeat', 'Next step', ['PageDown'], by('beat', 1)),
+    make('previousBeat', 'Previous step', ['PageUp'], by('beat', -1), atStart),
     make('nextLandmark', 'Next key event', ['Shift+ArrowRight'], by('landmark', 1)),
     make('previousLandmark', 'Previous key event', ['Shift+ArrowLeft'], by('landmark', -1), atStart),
     make('faster', 'Play faster', ['l'], player.faster),
@@ -42,22 +34,6 @@ export function playingActions(workspace: Workspace): readonly Action[] {
     make('go', 'Go to a time or an event…', ['g'], () => workspace.view.set({ dialog: { kind: 'go' } })),
     make('reset', 'Start over', ['r'], () => startOver(workspace)),
   ]
-}
-
-/** To the next step of the story; from its last one to what it teaches, and from there on in a set list. */
-export function goOn({ lab, player, view }: Workspace): void {
-  const state = lab.getState()
-  const isEnd = isOver(state) && !player.getPlaying().isPlaying && state.compare === null
-  if (isEnd && isSummedUp(state, view.get()) && turnTo(1) !== null) return
-  if (!isEnd || isSummedUp(state, view.get())) return player.seek({ by: 'beat', step: 1 })
-  view.set({ summedUp: state.frame.fingerprint })
-}
-
-/** From the first step of a story in a set list, to the story before. */
-function goBack({ lab, player }: Workspace): void {
-  const { run, frame } = lab.getState()
-  if (run.stops.some(({ row }) => row < frame.row) || turnTo(-1) === null)
-    player.seek({ by: 'beat', step: -1 })
 }
 
 /** As it opened, with nothing done to it; what was done comes back with Undo. */
@@ -77,14 +53,18 @@ export function startOver({ lab, player, view }: Workspace): void {
   void lab.settled().then(asNew)
 }
 
+export function formatSpeed(rate: number): string {
+  return `${RATES[rate]!.usPerSecond / 1e6}×`
+}
+
 /** How fast, and whether a broken promise stops it. */
 export function rateActions({ player, prefs }: Workspace): readonly Action[] {
   const { stopsAtViolation } = prefs.get()
-  const rates = RATES.map(({ says }, rate) =>
+  const rates = RATES.map((_, rate) =>
     action({
       id: `rate.${rate}`,
-      title: says,
-      full: `Speed: ${says}`,
+      title: formatSpeed(rate),
+      full: `Speed: ${formatSpeed(rate)}`,
       group: 'Playback',
       isOn: player.getPlaying().rate === rate,
       run: () => player.setRate(rate),

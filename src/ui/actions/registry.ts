@@ -4,36 +4,36 @@
 import { glossaryLink } from '../base/glossaryLink.ts'
 import { goTo } from '../state/hooks/useRoute.ts'
 import type { Offers } from '../state/offers.ts'
-import { nextView } from '../state/tabs.ts'
 import { LONGEST_SPAN_US, SHORTEST_SPAN_US } from '../state/view.ts'
 import type { Workspace } from '../state/workspace.ts'
 import { type Action, action } from './action.ts'
 import { lookActions } from './appearance.ts'
-import { boardActions } from './board.ts'
+import { authorActions } from './authoring.ts'
 import { branchKeys } from './branches.ts'
 import { lineActions } from './build.ts'
+import { clusterActions } from './cluster.ts'
 import { besideAction, contrastAction } from './contrast.ts'
-import { diagramActions, diagramSaveActions } from './diagram.ts'
+import { diagramSaveActions } from './diagram.ts'
 import { actionsOn, inject, tellActions, worldActions } from './faults.ts'
 import { openFileAction, saveActions } from './files.ts'
-import { lessonCommands } from './inspect.ts'
-import { layoutActions, layoutKeys } from './layouts.ts'
+import { inspectActions } from './inspect.ts'
 import { seenActions } from './localView.ts'
+import { modeCommands } from './modeCommands.ts'
 import { servers } from './names.ts'
 import { playingActions } from './playing.ts'
+import { enlargeAction, presentAction } from './presenting.ts'
 import { stopSearchActions, untilAction } from './search.ts'
-import { stageActions } from './stages.ts'
 import { whyActions } from './why.ts'
 
 /** Everything that can be done now, in the order it is listed. The first with a key has that key. */
 export function actionsNow(workspace: Workspace, offers: Offers): readonly Action[] {
-  const lesson = lessonCommands.get(workspace)
+  const ofMode = modeCommands.get(workspace)?.()
   const common = commonActions(workspace, offers)
-  if (lesson === undefined) return common
-  const taken = lesson.flatMap(({ keys }) => keys)
-  const others = common.filter(({ id }) => lesson.every((own) => own.id !== id))
+  if (ofMode === undefined) return common
+  const taken = ofMode.flatMap(({ keys }) => keys)
+  const others = common.filter(({ id }) => ofMode.every((own) => own.id !== id))
   return [
-    ...lesson,
+    ...ofMode,
     ...others.map((each) => ({ ...each, keys: each.keys.filter((key) => !taken.includes(key)) })),
   ]
 }
@@ -43,7 +43,7 @@ function commonActions(workspace: Workspace, offers: Offers): readonly Action[] 
   const changed = [contrastAction(workspace), besideAction(workspace)].filter((each) => each !== null)
   return [
     ...stopSearchActions(workspace),
-    ...boardActions(workspace),
+    ...clusterActions(workspace),
     ...seenActions(workspace),
     ...playingActions(workspace),
     untilAction(workspace),
@@ -52,8 +52,7 @@ function commonActions(workspace: Workspace, offers: Offers): readonly Action[] 
     ...(offers.onClient === null ? [] : tellActions(workspace, offers.onClient.items, offers.onClient.id)),
     ...tellActions(workspace, offers.onAnything, null),
     ...healActions(workspace),
-    ...diagramActions(workspace),
-    ...stageActions(workspace),
+    ...inspectActions(workspace),
     ...branchKeys(workspace),
     ...selectActions(workspace),
     ...pageActions(workspace),
@@ -139,26 +138,11 @@ function pageActions(workspace: Workspace): readonly Action[] {
     make('share', 'Share this moment', ['y'], open('share')),
     make('odds', 'Was it luck? Run 200 futures', ['u'], open('odds')),
     make('keys', 'Show keyboard shortcuts', ['?'], open('keys')),
-    make('view', 'Next view', ['v'], () => nextView(workspace)),
-    make('filter', 'Filter the feed', ['/'], () =>
-      view.set({
-        sideTab: 'feed',
-        phoneTab: 'why',
-        isSideOpen: true,
-        filterAsked: view.get().filterAsked + 1,
-      }),
-    ),
-    make('interventions', 'Edit what is done to this run: disable, move, delete', [], () =>
-      view.set({ sideTab: 'rules', phoneTab: 'why', isSideOpen: true }),
-    ),
     make('closer', 'Show less time, closer', ['+', '='], () =>
       view.set({ spanUs: Math.max(SHORTEST_SPAN_US, view.get().spanUs / 2) }),
     ),
     make('wider', 'Show more time', ['-'], () =>
       view.set({ spanUs: Math.min(LONGEST_SPAN_US, view.get().spanUs * 2) }),
-    ),
-    make('charts', 'Switch between charts and lanes', [], () =>
-      view.set({ isCharted: !view.get().isCharted }),
     ),
     make('gallery', 'All scenarios', [], () => goTo('#/gallery')),
     make('glossary', 'Glossary: what a word means', ['b'], () => goTo(glossaryLink())),
@@ -166,8 +150,9 @@ function pageActions(workspace: Workspace): readonly Action[] {
     ...saveActions(workspace),
     ...diagramSaveActions(workspace),
     ...lookActions(workspace),
-    ...layoutKeys(workspace),
-    ...layoutActions(workspace),
+    ...authorActions(workspace),
+    enlargeAction(workspace),
+    presentAction(workspace),
   ]
 }
 

@@ -15,9 +15,8 @@ export async function ask(workspace: Workspace, asked: Asked, title: string | nu
   if (lines.length === 0) return view.set({ notice: 'Nothing has happened to it yet' })
   view.set({
     asked: chainFrom(workspace, lines, title),
-    sideTab: 'story',
-    phoneTab: 'why',
-    isSideOpen: true,
+    isInspecting: true,
+    inspectTab: 'events',
   })
 }
 

@@ -14,8 +14,8 @@ import {
   X,
   Zap,
 } from 'lucide-react'
-import type { RequestTool } from '../../../kit/sandbox/sandbox.ts'
-import type { ActionAccount } from '../../../lab/account/picture.ts'
+import type { RequestTool } from '../../kit/sandbox/sandbox.ts'
+import type { ActionAccount } from '../../lab/account/picture.ts'
 
 export const REQUEST_ICONS: Readonly<Record<RequestTool['icon'], LucideIcon>> = {
   write: Pencil,

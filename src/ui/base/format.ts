@@ -55,3 +55,12 @@ function short(text: string, limit: number): string {
 export function describeRegion(region: string | null): string {
   return region === null ? 'in no region' : `in ${region}`
 }
+
+/** Rounded down, for reading at a glance: "3.6 s". */
+export function formatSeconds(us: number): string {
+  return `${(Math.floor(us / 100_000) / 10).toFixed(1)} s`
+}
+
+export function formatDuration(us: number): string {
+  return us < 999_500 ? `${Math.round(us / 1000)} ms` : formatSeconds(Math.max(us, 1_000_000))
+}

@@ -1,20 +1,52 @@
-// Under a tenth of a second nothing; after that a sentence. Never a spinner. What cannot be loaded says why.
+// The workspace while there is no run to show yet, and a bar for when the simulation keeps the page waiting.
 
 import { useEffect, useState } from 'react'
-import { useLabPart } from '../state/workspace.ts'
+import { PageBar } from '../features/header/PageBar.tsx'
+import { usePlaying } from '../state/player.ts'
+import { useLabPart, useWorkspace } from '../state/workspace.ts'
 import { Stopped } from './Stopped.tsx'
 
-export function Loading() {
-  const [isLong, setLong] = useState(false)
+const POLL_MS = 300
+
+/** index.html shows the same frame until the scripts have loaded. */
+export function Loading({ text = 'Loading the system and simulating the run…' }: { readonly text?: string }) {
   const isStopped = useLabPart(({ stopped }) => stopped !== null)
-  useEffect(() => {
-    const timer = setTimeout(() => setLong(true), 100)
-    return () => clearTimeout(timer)
-  }, [])
   return (
-    <main className="loading" aria-busy={!isStopped}>
-      <h1 className="vh">Netsplit</h1>
-      {isStopped ? <Stopped /> : isLong && <p>Starting the simulation…</p>}
-    </main>
+    <div className="lab">
+      <PageBar section={null}>{false}</PageBar>
+      <main className="lab-waiting" aria-busy={!isStopped}>
+        <h1 className="vh">Netsplit</h1>
+        {isStopped ? (
+          <Stopped />
+        ) : (
+          <>
+            <p>{text}</p>
+            <progress aria-label="Loading" />
+          </>
+        )}
+      </main>
+      <div className="transport" />
+    </div>
+  )
+}
+
+export function BusyBar() {
+  const { lab, player } = useWorkspace()
+  const { isPlaying } = usePlaying(player)
+  const [isWaiting, setWaiting] = useState(false)
+  useEffect(() => {
+    if (isPlaying) return
+    let wasBusy = false
+    const timer = setInterval(() => {
+      setWaiting(wasBusy && lab.isBusy())
+      wasBusy = lab.isBusy()
+    }, POLL_MS)
+    return () => clearInterval(timer)
+  }, [lab, isPlaying])
+  if (!isWaiting || isPlaying) return null
+  return (
+    <p className="lab-busy">
+      Simulating… <progress aria-label="Simulating" />
+    </p>
   )
 }

@@ -3,7 +3,7 @@
 
 import type { Mark } from '../../kit/pictures/picture.ts'
 import type { LabState } from '../../lab/lab.ts'
-import { DIAGRAM, type DiagramSettings, isDiagramOpen, type View } from './view.ts'
+import { DIAGRAM, type DiagramSettings } from './view.ts'
 
 const MARKS: readonly Mark[] = [
   'request',
@@ -19,15 +19,9 @@ const MARKS: readonly Mark[] = [
 const UNIT = { time: 1000, event: 1 } as const
 const SUFFIX = { time: 'ms', event: '' } as const
 
-/** Put away where it is at home. */
-const CLOSED = 'closed'
-
-/** Null where it is as the layout has it. */
-export function spelledDiagram(view: Pick<View, 'diagram' | 'layout'>): string | null {
-  const { isOpen } = view.diagram
-  if (isOpen === false) return CLOSED
-  const text = isDiagramOpen(view) ? spelled(view.diagram) : null
-  return isOpen === null && text === spelled(DIAGRAM) ? null : text
+/** Null for the default settings. */
+export function spelledDiagram(diagram: DiagramSettings): string | null {
+  return spelled(diagram) === spelled(DIAGRAM) ? null : spelled(diagram)
 }
 
 function spelled({ mode, span, hiddenMarks, hiddenNodes, isCollapsed, hasList }: DiagramSettings): string {
@@ -47,11 +41,10 @@ export function diagramSpelled(
   text: string,
   { frame }: LabState,
 ): DiagramSettings | { readonly unknown: string } {
-  if (text === CLOSED) return { ...DIAGRAM, isOpen: false }
   const [mode, ...words] = text.split(',')
   if (mode !== 'time' && mode !== 'event') return { unknown: mode ?? '' }
   const isNode = (id: string) => frame.cluster.nodes.some((node) => node.id === id)
-  let settings: DiagramSettings = { ...DIAGRAM, isOpen: true, mode }
+  let settings: DiagramSettings = { ...DIAGRAM, mode }
   for (const word of words) {
     const change = read(word, settings, isNode)
     if (change === null) return { unknown: word }

@@ -7,7 +7,7 @@ import type { LabState } from '../../lab/lab.ts'
 import type { Kept } from '../../lab/session/kept.ts'
 import { createStore } from '../base/store.ts'
 import { setSandboxSpeed } from './sandbox.ts'
-import { isChallenge, isDesigning, OPENING_VIEW } from './view.ts'
+import { canEditCluster, isDesigning, OPENING_VIEW } from './view.ts'
 import { readView, writeView } from './viewParts.ts'
 import type { Workspace } from './workspace.ts'
 
@@ -56,14 +56,14 @@ export async function openLink(
   }
   const { seen, problems } = readView(seenIn(text), state)
   view.set({
-    // Inspect does not show a candidate the requirements.
-    isInspecting: prefs.get().isInspecting && !(state.isHanded && isChallenge(state)),
-    isBoardOpen: UNBUILT.test(text),
+    // A canvas needs the room.
+    isInspecting: prefs.get().isInspecting && !isDesigning({ designView: seen.designView ?? null }, state),
+    isEditingCluster: UNBUILT.test(text) && canEditCluster(state),
     ...seen,
     ...(problems.length > 0 && { notice: `In the link, ${oneSentence(problems)}` }),
   })
   if (state.isSandbox) setSandboxSpeed({ lab, player })
-  const isLive = SANDBOX.test(text) || (isDesigning(view.get(), state) && !view.get().isInspecting)
+  const isLive = SANDBOX.test(text) || isDesigning(view.get(), state)
   if (isLive && FRESH_LINK.test(text)) player.play()
   return state
 }

@@ -2,7 +2,6 @@
 // so that the stylesheet alone decides every colour.
 
 import { createStore, type Store } from '../base/store.ts'
-import { isLayout, type LayoutId, type LayoutSizes, readSizes } from './layout.ts'
 
 export type Theme = 'system' | 'light' | 'dark' | 'projector'
 
@@ -13,10 +12,11 @@ export interface Prefs {
   readonly keysOn: boolean
   /** Playing, and running until something, stop where a promise breaks. */
   readonly stopsAtViolation: boolean
-  /** Stories open in Inspect instead of the lesson view. */
+  /** Runs open with the Inspect drawer. */
   readonly isInspecting: boolean
-  readonly layout: LayoutId
-  readonly sizes: LayoutSizes
+  readonly isPresenting: boolean
+  /** The height of the drawer. Null: the default. */
+  readonly drawerPx: number | null
 }
 
 const THEMES: readonly Theme[] = ['system', 'light', 'dark', 'projector']
@@ -26,10 +26,12 @@ const DEFAULTS: Prefs = {
   keysOn: true,
   stopsAtViolation: true,
   isInspecting: false,
-  layout: 'learning',
-  sizes: {},
+  isPresenting: false,
+  drawerPx: null,
 }
 const KEY = 'netsplit.prefs'
+/** Version 1 had no number, and stored a layout and the sizes of its panes. */
+const VERSION = 2
 
 /** What to say once a choice could not be kept. */
 export const NOT_KEPT = 'This browser stores nothing for this page: your choices last until you close it'
@@ -70,25 +72,31 @@ function fromAddress(): Partial<Prefs> {
 
 function stored(): Partial<Prefs> {
   try {
-    const read = JSON.parse(localStorage.getItem(KEY) ?? '{}') as Partial<Prefs>
-    return {
-      ...(isTheme(read.theme) && { theme: read.theme }),
-      ...(typeof read.isLarge === 'boolean' && { isLarge: read.isLarge }),
-      ...(typeof read.keysOn === 'boolean' && { keysOn: read.keysOn }),
-      ...(typeof read.stopsAtViolation === 'boolean' && { stopsAtViolation: read.stopsAtViolation }),
-      ...(typeof read.isInspecting === 'boolean' && { isInspecting: read.isInspecting }),
-      ...(isLayout(read.layout) && { layout: read.layout }),
-      sizes: readSizes(read.sizes),
-    }
+    return parsePrefs(JSON.parse(localStorage.getItem(KEY) ?? '{}'))
   } catch {
     return {}
+  }
+}
+
+/** Keeps what is valid. The layouts of version 1 become their nearest equivalents. */
+export function parsePrefs(read: Readonly<Record<string, unknown>>): Partial<Prefs> {
+  const { theme, drawerPx, layout } = read
+  const switches = ['isLarge', 'keysOn', 'stopsAtViolation', 'isInspecting', 'isPresenting']
+  return {
+    ...Object.fromEntries(
+      switches.flatMap((key) => (typeof read[key] === 'boolean' ? [[key, read[key]]] : [])),
+    ),
+    ...(isTheme(theme) && { theme }),
+    ...(typeof drawerPx === 'number' && drawerPx > 0 && { drawerPx }),
+    ...(layout === 'debugging' && { isInspecting: true }),
+    ...(layout === 'presenting' && { isPresenting: true, isInspecting: false }),
   }
 }
 
 /** False where storage is blocked. */
 function keep(prefs: Prefs): boolean {
   try {
-    localStorage.setItem(KEY, JSON.stringify(prefs))
+    localStorage.setItem(KEY, JSON.stringify({ version: VERSION, ...prefs }))
     return true
   } catch {
     return false

@@ -13,7 +13,8 @@ export function shownOf(state: LabState): LabState {
 }
 
 function withLocalView(state: LabState, seen: NonNullable<LabState['seen']>): LabState {
-  const { frame, run } = state
+  const { run } = state
+  const { database: _, ...frame } = state.frame
   return {
     ...state,
     frame: {
@@ -22,6 +23,8 @@ function withLocalView(state: LabState, seen: NonNullable<LabState['seen']>): La
       now: null,
       faults: [],
       flow: null,
+      ring: null,
+      clientStatus: [],
       nodes: frame.nodes.filter(({ id }) => id === seen.node),
     },
     run: { ...run, landmarks: [], bands: [], faultSpans: [] },

@@ -1,34 +1,30 @@
-// The tabs of the side panel, the phone layout and the stage, with their titles.
+// The tabs of the Inspect drawer, and which of them a run has.
 
-import type { Measure, PhoneTab, SideTab, StageId } from './view.ts'
-import type { Workspace } from './workspace.ts'
+import type { LabState } from '../../lab/lab.ts'
+import type { InspectTab, Measure, PlacementView, View } from './view.ts'
 
-export const SIDE_TABS: readonly (readonly [SideTab, string])[] = [
-  ['story', 'Story'],
-  ['feed', 'Feed'],
-  ['node', 'Node'],
-  ['rules', 'Rules'],
-  ['history', 'History'],
-  ['outline', 'Outline'],
-]
-
-export const PHONE_TABS: readonly (readonly [PhoneTab, string])[] = [
-  ['cluster', 'Cluster'],
-  ['time', 'Time'],
-  ['log', 'Log'],
-  ['why', 'Why'],
-]
-
-export const STAGE_TITLES: Readonly<Record<StageId, string>> = {
-  cluster: 'Cluster',
-  ring: 'Ring',
-  ruler: 'Ruler',
-  loads: 'Loads',
-  table: 'Table',
-  schemes: 'Schemes',
+export const TAB_TITLES: Readonly<Record<InspectTab, string>> = {
+  messages: 'Messages',
+  placement: 'Placement',
   transactions: 'Transactions',
-  flow: 'System',
+  requests: 'Requests',
+  logs: 'Logs',
+  node: 'Node state',
+  events: 'Events',
+  clients: 'Clients',
+  charts: 'Charts',
+  guarantees: 'Guarantees',
+  rules: 'Faults and rules',
+  branches: 'Branches',
 }
+
+export const PLACEMENT_VIEWS: readonly (readonly [PlacementView, string])[] = [
+  ['ring', 'Ring'],
+  ['ruler', 'Ruler'],
+  ['loads', 'Loads'],
+  ['table', 'Table'],
+  ['schemes', 'Schemes'],
+]
 
 /** What the bars of the ring can be. */
 export const BARS: readonly (readonly [Measure, string])[] = [
@@ -37,16 +33,41 @@ export const BARS: readonly (readonly [Measure, string])[] = [
   ['load', 'Requests'],
 ]
 
-export function nextView({ view }: Workspace): void {
-  const { sideTab, phoneTab, isSideOpen } = view.get()
-  view.set({
-    sideTab: isSideOpen ? after(SIDE_TABS, sideTab) : sideTab,
-    phoneTab: after(PHONE_TABS, phoneTab),
-    isSideOpen: true,
-  })
+/** The other tabs would give away what a single node does not know. */
+const LOCAL_TABS: readonly InspectTab[] = ['clients', 'logs', 'node']
+const DETAILED_TABS: readonly InspectTab[] = ['transactions', 'logs', 'node', 'events', 'clients', 'charts']
+
+/** The list must not depend on whether the frame is brief, or tabs would come and go with playback. */
+export function listTabs({ frame, seen }: Pick<LabState, 'frame' | 'seen'>): readonly InspectTab[] {
+  if (seen !== null) return LOCAL_TABS
+  const isOffered: Partial<Record<InspectTab, boolean>> = {
+    placement: frame.ring !== null,
+    transactions: frame.hasTransactions,
+    requests: frame.flow !== null,
+    logs: frame.flow === null && frame.ring === null,
+    clients: frame.flow === null,
+  }
+  return (Object.keys(TAB_TITLES) as InspectTab[]).filter((tab) => isOffered[tab] ?? true)
 }
 
-function after<T extends string>(tabs: readonly (readonly [T, string])[], current: T): T {
-  const at = tabs.findIndex(([id]) => id === current)
-  return tabs[(at + 1) % tabs.length]?.[0] ?? current
+/** Null while the drawer is closed. */
+export function findOpenTab(
+  { isInspecting, inspectTab }: Pick<View, 'isInspecting' | 'inspectTab'>,
+  state: Pick<LabState, 'frame' | 'seen'>,
+): InspectTab | null {
+  if (!isInspecting) return null
+  const tabs = listTabs(state)
+  if (inspectTab !== null && tabs.includes(inspectTab)) return inspectTab
+  // Thousands of messages per second make no readable diagram.
+  return tabs.includes('requests') ? 'charts' : tabs[0]!
+}
+
+export function needsFullFrames(tab: InspectTab | null): boolean {
+  return tab !== null && DETAILED_TABS.includes(tab)
+}
+
+/** The default comes first. Ranges of keys lie side by side, not on a circle. */
+export function listPlacementViews({ frame }: Pick<LabState, 'frame'>): readonly PlacementView[] {
+  const views = PLACEMENT_VIEWS.map(([id]) => id)
+  return frame.ring?.ranges ? ['ruler', ...views.filter((id) => id !== 'ruler')] : views
 }

@@ -1,5 +1,6 @@
 // What the page is showing and what is selected in it. One selection for all views; nothing here is part of a run.
 
+import { isSandboxId } from '../../document/links/stockLink.ts'
 import type { Link } from '../../kit/engineTypes.ts'
 import type { Mark } from '../../kit/pictures/picture.ts'
 import type { FeedLine, MenuItem } from '../../lab/frame.ts'
@@ -8,16 +9,25 @@ import type { LabState } from '../../lab/lab.ts'
 import type { Kept } from '../../lab/session/kept.ts'
 import type { Thing } from '../base/selectable.ts'
 import { createStore, type Store } from '../base/store.ts'
-import type { LayoutId } from './layout.ts'
 
 /** What is selected: the same things that can be pointed at on the stage. */
 export type Selection = Thing
 
-export type SideTab = 'story' | 'feed' | 'node' | 'rules' | 'history' | 'outline'
-export type PhoneTab = 'cluster' | 'time' | 'log' | 'why'
+export type InspectTab =
+  | 'messages'
+  | 'placement'
+  | 'transactions'
+  | 'requests'
+  | 'logs'
+  | 'node'
+  | 'events'
+  | 'clients'
+  | 'charts'
+  | 'guarantees'
+  | 'rules'
+  | 'branches'
 
-/** What stands on the stage: the cluster, a figure of who keeps what, how transactions stand, or boxes under load. */
-export type StageId = 'cluster' | 'ring' | 'ruler' | 'loads' | 'table' | 'schemes' | 'transactions' | 'flow'
+export type PlacementView = 'ring' | 'ruler' | 'loads' | 'table' | 'schemes'
 
 export type DesignView = 'design' | 'sandbox'
 
@@ -62,14 +72,10 @@ export interface WatchedDrill extends DrillResult {
 
 /** How the diagram of the whole run is shown, while it is shown. */
 export interface DiagramSettings {
-  /** Null: as the layout has it. */
-  readonly isOpen: boolean | null
   /** True time, or one column an event. */
   readonly mode: 'time' | 'event'
   /** The stretch in view, in µs or in columns; null for all of it. */
   readonly span: { readonly from: number; readonly to: number } | null
-  /** The same stretch in true time, for the scrub bar; null for all of it. */
-  readonly windowUs: { readonly fromUs: number; readonly untilUs: number } | null
   readonly hiddenMarks: readonly Mark[]
   readonly hiddenNodes: readonly string[]
   /** Runs of local events share a column. */
@@ -79,14 +85,13 @@ export interface DiagramSettings {
 }
 
 export interface View {
-  /** The full view is shown in place of the lesson view. */
+  /** The Inspect drawer is open. */
   readonly isInspecting: boolean
-  readonly layout: LayoutId
+  /** Null: the default tab of the run. */
+  readonly inspectTab: InspectTab | null
+  /** The workspace is enlarged for a room. */
+  readonly isPresenting: boolean
   readonly selection: Selection | null
-  readonly sideTab: SideTab
-  readonly phoneTab: PhoneTab
-  /** The projector leaves the reasons out until they are asked for. */
-  readonly isSideOpen: boolean
   readonly dialog: OpenDialog | null
   /** An open context menu: whose, and where on the screen. */
   readonly menu: { readonly target: Selection; readonly x: number; readonly y: number } | null
@@ -102,23 +107,20 @@ export interface View {
   readonly isFolded: boolean
   /** How much time the lanes show. */
   readonly spanUs: number
-  /** Charts over time stand where the lanes do. */
-  readonly isCharted: boolean
   readonly asked: AskedChain | null
   /** Raised to move the keyboard's focus into the feed's filter. */
   readonly filterAsked: number
   /** Calls off the search that is going on. */
   readonly search: AbortController | null
   readonly diagram: DiagramSettings
-  /** Null: as the layout has it. */
-  readonly stage: StageId | null
+  /** Null: the default view of the placement scheme. */
+  readonly placement: PlacementView | null
   /** A key of the placement whose way is shown. */
   readonly key: string | null
   /** What the bars in the middle of the ring are. */
   readonly bars: Measure
-  /** The board stands in place of the run. */
-  readonly isBoardOpen: boolean
-  /** Which page shows an editable design outside Inspect. Null: the default of its scenario. */
+  readonly isEditingCluster: boolean
+  /** Which page shows an editable design. Null: the default of its scenario. */
   readonly designView: DesignView | null
   /** The text of an edited design that cannot run yet. The run is still that of the last one that could. */
   readonly draft: string | null
@@ -126,31 +128,17 @@ export interface View {
 }
 
 export const DIAGRAM: DiagramSettings = {
-  isOpen: null,
   mode: 'time',
   span: null,
-  windowUs: null,
   hiddenMarks: [],
   hiddenNodes: [],
   isCollapsed: true,
   hasList: false,
 }
 
-/** In debugging the diagram is at home. */
-export function isDiagramOpen({ diagram, layout }: Pick<View, 'diagram' | 'layout'>): boolean {
-  return diagram.isOpen ?? layout === 'debugging'
-}
-
 /** A cluster of one's own can be edited, but not by whoever was handed it. */
-export function hasBoard({ sim, line, isHanded }: LabState): boolean {
+export function canEditCluster({ sim, line, isHanded }: LabState): boolean {
   return sim.kit !== null && line?.isOwn === true && !isHanded
-}
-
-export function isBuilding(
-  { isBoardOpen, layout }: Pick<View, 'isBoardOpen' | 'layout'>,
-  state: LabState,
-): boolean {
-  return isBoardOpen && layout !== 'presenting' && hasBoard(state)
 }
 
 /** A candidate gets the canvas too, unless a question was asked about this very design. */
@@ -158,48 +146,21 @@ export function hasCanvas({ sim, line, isHanded, isOwnStory }: LabState): boolea
   return sim.kit === null && line?.isOwn === true && !(isHanded && isOwnStory)
 }
 
+/** The run is told step by step. A candidate gets the story even of a cluster that nobody wrote one for. */
+export function isStory(state: LabState): boolean {
+  return !state.isSandbox || state.isOwnStory || (state.isHanded && !hasCanvas(state))
+}
+
 export function isChallenge({ scenario, isOwnStory }: LabState): boolean {
   return scenario.design !== null && !isOwnStory
 }
 
 export function defaultDesignView({ scenario, isOwnStory }: LabState): DesignView {
-  return scenario.id.endsWith('/sandbox') || isOwnStory ? 'sandbox' : 'design'
+  return isSandboxId(scenario.id) || isOwnStory ? 'sandbox' : 'design'
 }
 
 export function isDesigning({ designView }: Pick<View, 'designView'>, state: LabState): boolean {
   return hasCanvas(state) && (designView ?? defaultDesignView(state)) === 'design'
-}
-
-const NO_CHOICE: readonly StageId[] = ['cluster']
-const PLACEMENT: readonly StageId[] = ['cluster', 'ring', 'ruler', 'loads', 'table', 'schemes']
-/** Ranges of keys lie side by side, not in a circle. */
-const BY_KEY: readonly StageId[] = ['cluster', 'ruler', 'ring', 'loads', 'table', 'schemes']
-const TRANSACTIONS: readonly StageId[] = ['cluster', 'transactions']
-const DATABASE: readonly StageId[] = ['transactions', 'cluster']
-const FLOW: readonly StageId[] = ['flow', 'cluster']
-
-/** What can stand on the stage of a run. Of what one node knows there is no more than its cluster. */
-export function stagesOf({ frame, seen }: Pick<LabState, 'frame' | 'seen'>): readonly StageId[] {
-  if (seen !== null) return NO_CHOICE
-  if (frame.flow !== null) return FLOW
-  if (frame.ring !== null) return frame.ring.ranges === null ? PLACEMENT : BY_KEY
-  if (frame.database !== undefined) return DATABASE
-  return frame.transactions === null ? NO_CHOICE : TRANSACTIONS
-}
-
-/** A figure of who keeps what takes the room of the lanes as well. */
-export function isPlacement(stage: StageId): stage is Exclude<StageId, 'cluster' | 'transactions' | 'flow'> {
-  return PLACEMENT.includes(stage) && stage !== 'cluster'
-}
-
-/** Otherwise the boxes, or the first figure of who keeps what. In debugging the stage is small, and the cluster is at home there. */
-export function stageOf(
-  { stage, layout }: Pick<View, 'stage' | 'layout'>,
-  stages: readonly StageId[],
-): StageId {
-  if (stage !== null && stages.includes(stage)) return stage
-  const usual = stages.find((id) => id === 'flow' || isPlacement(id)) ?? stages[0] ?? 'cluster'
-  return layout === 'debugging' ? 'cluster' : usual
 }
 
 /** How much time the lanes can show, at the least and at the most. */
@@ -209,17 +170,14 @@ export const LONGEST_SPAN_US = 12_800_000
 /** What is on show of a run that was just opened. */
 export const OPENING_VIEW = {
   selection: null,
-  sideTab: 'story',
-  phoneTab: 'cluster',
   dialog: null,
   menu: null,
   spanUs: 400_000,
-  isCharted: false,
   diagram: DIAGRAM,
-  stage: null,
+  placement: null,
   key: null,
   bars: 'keys',
-  isBoardOpen: false,
+  isEditingCluster: false,
   designView: null,
   draft: null,
   watched: null,
@@ -227,12 +185,12 @@ export const OPENING_VIEW = {
   isComparing: false,
 } as const satisfies Partial<View>
 
-export function createView(layout: LayoutId = 'learning', isInspecting = false): Store<View> {
+export function createView({ isInspecting = false, isPresenting = false } = {}): Store<View> {
   return createStore<View>({
     ...OPENING_VIEW,
-    layout,
     isInspecting,
-    isSideOpen: false,
+    isPresenting,
+    inspectTab: null,
     notice: '',
     isFolded: false,
     asked: null,

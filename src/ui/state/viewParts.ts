@@ -5,32 +5,53 @@ import { quoted, type Result } from '../../kit/util/result.ts'
 import type { LabState } from '../../lab/lab.ts'
 import type { Thing } from '../base/selectable.ts'
 import { diagramSpelled, spelledDiagram } from './diagramLink.ts'
-import { LAYOUTS } from './layout.ts'
-import { BARS, PHONE_TABS, SIDE_TABS } from './tabs.ts'
+import { BARS, findOpenTab, PLACEMENT_VIEWS, TAB_TITLES } from './tabs.ts'
 import {
+  canEditCluster,
   defaultDesignView,
   hasCanvas,
-  isBuilding,
+  type InspectTab,
   LONGEST_SPAN_US,
   OPENING_VIEW,
   SHORTEST_SPAN_US,
-  stagesOf,
   type View,
 } from './view.ts'
 
 export interface ViewPart {
-  /** As links spell it: `see=tab:feed` is the part "tab". */
+  /** As links spell it: `see=tab:events` is the part "tab". */
   readonly name: string
   /** What a link says of it; null for what need not be said. */
   readonly write: (view: View, state: LabState) => string | null
   /** What it means for the run that was opened, or a sentence on why it means nothing. */
-  readonly read: (text: string, state: LabState) => Result<Partial<View>>
+  readonly read: (text: string, state: LabState, earlier: Partial<View>) => Result<Partial<View>>
 }
 
-const DESIGN_VIEWS = [
-  ['design', 'Design'],
-  ['sandbox', 'Sandbox'],
-] as const
+const DESIGN_VIEWS: Choices = { design: { designView: 'design' }, sandbox: { designView: 'sandbox' } }
+
+function inTab(inspectTab: InspectTab): Partial<View> {
+  return { isInspecting: true, inspectTab }
+}
+
+type Choices = Readonly<Record<string, Partial<View>>>
+
+// Released links name layouts, tabs and figures that no longer exist. Each opens its nearest equivalent.
+const LAYOUTS: Choices = { learning: {}, debugging: inTab('messages'), presenting: { isPresenting: true } }
+const TABS: Choices = {
+  ...Object.fromEntries(Object.keys(TAB_TITLES).map((tab) => [tab, inTab(tab as InspectTab)])),
+  story: inTab('events'),
+  feed: inTab('events'),
+  history: inTab('clients'),
+  outline: inTab('node'),
+}
+const PHONE_TABS: Choices = { cluster: {}, time: inTab('clients'), log: inTab('logs'), why: inTab('events') }
+const STAGES: Choices = {
+  ...Object.fromEntries(
+    PLACEMENT_VIEWS.map(([placement]) => [placement, { ...inTab('placement'), placement }]),
+  ),
+  transactions: inTab('transactions'),
+  cluster: {},
+  flow: {},
+}
 
 const VIEW_PARTS: readonly ViewPart[] = [
   {
@@ -45,20 +66,16 @@ const VIEW_PARTS: readonly ViewPart[] = [
     },
   },
   {
-    // Not said of the first one: whoever opens the link keeps the layout of their own.
     name: 'layout',
-    write: ({ layout }) => (layout === LAYOUTS[0]?.[0] ? null : layout),
-    read: (text) => oneOf('layout', text, LAYOUTS, (layout) => ({ layout })),
+    write: ({ isPresenting }) => (isPresenting ? 'presenting' : null),
+    read: (text) => oneOf('layout', text, LAYOUTS),
   },
-  {
-    name: 'tab',
-    write: ({ sideTab }) => (sideTab === OPENING_VIEW.sideTab ? null : sideTab),
-    read: (text) => oneOf('tab', text, SIDE_TABS, (sideTab) => ({ sideTab })),
-  },
+  { name: 'tab', write: findOpenTab, read: (text) => oneOf('tab', text, TABS) },
   {
     name: 'phone',
-    write: ({ phoneTab }) => (phoneTab === OPENING_VIEW.phoneTab ? null : phoneTab),
-    read: (text) => oneOf('phone', text, PHONE_TABS, (phoneTab) => ({ phoneTab })),
+    write: () => null,
+    read: (text, _, earlier) =>
+      earlier.inspectTab && Object.hasOwn(PHONE_TABS, text) ? good({}) : oneOf('phone', text, PHONE_TABS),
   },
   {
     name: 'span',
@@ -72,38 +89,25 @@ const VIEW_PARTS: readonly ViewPart[] = [
           )
     },
   },
-  {
-    name: 'time',
-    write: ({ isCharted }) => (isCharted ? 'charts' : null),
-    read: (text) =>
-      text === 'charts' ? good({ isCharted: true }) : bad(`time is ${quoted(text)}: it must be charts`),
-  },
+  { name: 'time', write: () => null, read: (text) => oneOf('time', text, { charts: inTab('charts') }) },
   {
     name: 'diagram',
-    write: spelledDiagram,
-    read: (text, state) => {
+    write: (view, state) => (findOpenTab(view, state) === 'messages' ? spelledDiagram(view.diagram) : null),
+    read: (text, state, earlier) => {
+      if (text === 'closed') return good(earlier.inspectTab === 'messages' ? inTab('events') : {})
       const diagram = diagramSpelled(text, state)
       return 'unknown' in diagram
         ? bad(`diagram is ${quoted(text)}: ${quoted(diagram.unknown)} means nothing here`)
-        : good({ diagram })
+        : good({ ...inTab('messages'), diagram })
     },
   },
   {
     name: 'stage',
-    write: ({ stage }, state) => {
-      const stages = stagesOf(state)
-      return stage !== null && stages.length > 1 && stages.includes(stage) ? stage : null
-    },
-    read: (text, state) => {
-      const stages = stagesOf(state)
-      return stages.length < 2
-        ? bad(`stage is ${quoted(text)}: this run has nothing but its cluster`)
-        : oneOf(
-            'stage',
-            text,
-            stages.map((id) => [id, id] as const),
-            (stage) => ({ stage }),
-          )
+    write: (view, state) => (findOpenTab(view, state) === 'placement' ? view.placement : null),
+    read: (text, { frame }) => {
+      const isPlacement = PLACEMENT_VIEWS.some(([id]) => id === text)
+      if (isPlacement && frame.ring === null) return bad(`stage is ${quoted(text)}: this run places no keys`)
+      return text === 'transactions' && frame.database ? good({}) : oneOf('stage', text, STAGES)
     },
   },
   {
@@ -114,22 +118,24 @@ const VIEW_PARTS: readonly ViewPart[] = [
   },
   {
     name: 'bars',
-    write: ({ bars }, { frame }) => (bars === OPENING_VIEW.bars || frame.ring === null ? null : bars),
-    read: (text) => oneOf('bars', text, BARS, (bars) => ({ bars })),
+    write: (view, state) =>
+      view.bars !== OPENING_VIEW.bars && findOpenTab(view, state) === 'placement' ? view.bars : null,
+    read: (text) =>
+      oneOf('bars', text, Object.fromEntries(BARS.map(([bars]) => [bars, { ...inTab('placement'), bars }]))),
   },
   {
     // A link with a story opens on the story.
     name: 'board',
-    write: (view, state) => (isBuilding(view, state) && !state.isOwnStory ? 'open' : null),
-    read: (text) =>
-      text === 'open' ? good({ isBoardOpen: true }) : bad(`board is ${quoted(text)}: it must be open`),
+    write: (view, state) =>
+      view.isEditingCluster && canEditCluster(state) && !state.isOwnStory ? 'open' : null,
+    read: (text, state) => oneOf('board', text, { open: { isEditingCluster: canEditCluster(state) } }),
   },
   {
     name: 'view',
     write: ({ designView }, state) => (designView === defaultDesignView(state) ? null : designView),
     read: (text, state) =>
       hasCanvas(state)
-        ? oneOf('view', text, DESIGN_VIEWS, (designView) => ({ designView }))
+        ? oneOf('view', text, DESIGN_VIEWS)
         : bad(`view is ${quoted(text)}: this run has no design to edit`),
   },
   {
@@ -156,7 +162,7 @@ export function readView(see: readonly string[], state: LabState) {
     const colon = text.indexOf(':')
     const name = colon < 0 ? text : text.slice(0, colon)
     const part = VIEW_PARTS.find((one) => one.name === name)
-    const read = part?.read(text.slice(name.length + 1), state) ?? bad(unknownPart(name))
+    const read = part?.read(text.slice(name.length + 1), state, seen) ?? bad(unknownPart(name))
     if (read.ok) seen = { ...seen, ...read.value }
     else problems.push(read.error)
   }
@@ -198,15 +204,9 @@ function isKeyThere(key: string | null, { frame: { ring } }: LabState): boolean 
   return ring?.keys.some((each) => each.key === key) ?? false
 }
 
-function oneOf<T extends string>(
-  name: string,
-  text: string,
-  choices: readonly (readonly [T, string])[],
-  seen: (choice: T) => Partial<View>,
-): Result<Partial<View>> {
-  const found = choices.find(([id]) => id === text)
-  if (found !== undefined) return good(seen(found[0]))
-  return bad(`${name} is ${quoted(text)}: it must be one of ${choices.map(([id]) => id).join(', ')}`)
+function oneOf(name: string, text: string, choices: Choices): Result<Partial<View>> {
+  if (Object.hasOwn(choices, text)) return good(choices[text]!)
+  return bad(`${name} is ${quoted(text)}: it must be one of ${Object.keys(choices).join(', ')}`)
 }
 
 function good(value: Partial<View>): Result<Partial<View>> {

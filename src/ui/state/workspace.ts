@@ -43,7 +43,7 @@ export function createWorkspace(
   const catalogue = createStore<{ readonly list: readonly GallerySection[] }>({ list: [] })
   const say = (notice: string) => view.set({ notice })
   const prefs = createPrefs(say)
-  const view = createView(prefs.get().layout, prefs.get().isInspecting)
+  const view = createView(prefs.get())
   const stops = { get: () => prefs.get().stopsAtViolation, subscribe: prefs.subscribe }
   const player = createPlayer(lab, say, stops)
   lab.subscribe(() => {

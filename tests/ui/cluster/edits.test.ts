@@ -4,9 +4,9 @@ import { expect, test } from 'vitest'
 import type { Cluster } from '../../../src/kit/cluster/cluster.ts'
 import { readCluster, writeCluster } from '../../../src/kit/cluster/text.ts'
 import { createLocalLab } from '../../../src/lab/remote/local.ts'
-import { linkToBoard } from '../../../src/ui/actions/board.ts'
-import * as edits from '../../../src/ui/features/board/edits.ts'
-import { Sketch } from '../../../src/ui/features/board/sketch.ts'
+import { linkToEditor } from '../../../src/ui/actions/cluster.ts'
+import * as edits from '../../../src/ui/features/cluster/edits.ts'
+import { Sketch } from '../../../src/ui/features/cluster/sketch.ts'
 import { EVERY_SIM } from '../../sims/everySim.ts'
 
 const kit = EVERY_SIM.find(({ id }) => id === 'raft')!.kit!
@@ -46,11 +46,6 @@ test.each<[string, (cluster: Cluster) => Cluster, string]>([
   expect(writeCluster(edit(read(TWO)), kit)).toBe(line)
 })
 
-test('nodes that move together stop together at the edge', () => {
-  const moved = edits.shifted(read('a(at 10 10) + b(at 90 20) + d(at 5 5)'), ['a', 'b'], { x: 30, y: -30 })
-  expect(writeCluster(moved, kit)).toBe('a(at 20 0) + b(at 100 10) + d(at 5 5)')
-})
-
 test('bad names and distances are named', () => {
   for (const name of ['eu', 'n1', 'a + b', 'n*3', '9', 'constructor'])
     expect(edits.nameProblem(read(TWO), name, kit)).toContain(name)
@@ -77,7 +72,7 @@ test('a cluster that cannot run waits on the board, and faults follow what was r
   await sketch.settled()
   const { frame } = await lab.seek({ us: 3_000_000 })
   expect(frame.cluster.nodes[0]).toMatchObject({ id: 'b', status: 'crashed' })
-  expect(frame.cluster.map).toEqual(edits.mapOfCluster(sketch.cluster, kit))
+  expect(frame.cluster.map?.distances).toEqual(sketch.cluster.distances)
   await sketch.undo()
   expect(sketch.line).toBe(before)
 })
@@ -89,7 +84,7 @@ const STORIES = EVERY_SIM.filter((sim) => sim.kit !== undefined).flatMap(({ scen
 test.each(STORIES)('the cluster of %s can be used', async (id) => {
   const lab = createLocalLab(EVERY_SIM)
   const story = await lab.open(id)
-  const own = await lab.open(linkToBoard(story, story.scenario.line!))
+  const own = await lab.open(linkToEditor(story, story.scenario.line!))
   expect(own.trouble).toBeNull()
   expect(own.line).toEqual({ text: story.scenario.line, isOwn: true, grammar: 2 })
 })

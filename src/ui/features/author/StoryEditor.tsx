@@ -60,7 +60,7 @@ function Head() {
   const { lab } = workspace
   const lastAction = useLabPart((state) => state.lastAction)
   const close = () => {
-    stopWriting(workspace)
+    stopWriting()
     if (lab.getState().story !== null) void lab.rehearse()
   }
   return (
@@ -92,7 +92,7 @@ function HandOver() {
     void lab.link({ for: 'audience' }).then((text) => setLink(wholeLink(text)))
   }, [lab, tree])
   const begin = () => {
-    stopWriting(workspace)
+    stopWriting()
     present(workspace)
   }
   const copy = async () => {

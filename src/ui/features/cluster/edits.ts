@@ -1,11 +1,10 @@
-// Every change that the board can make to a cluster, as a pure function.
+// Every change that the editor can make to a cluster, as a pure function.
 
-import type { BoardPlace, Cluster, ClusterKit, ClusterNode, NodeKind } from '../../../kit/cluster/cluster.ts'
+import type { Cluster, ClusterKit, ClusterNode, NodeKind } from '../../../kit/cluster/cluster.ts'
 import { distanceBetween, LONGEST_DISTANCE_US } from '../../../kit/cluster/distances.ts'
 import { REGION_DISTANCE_US } from '../../../kit/cluster/freeForm.ts'
 import { spreadOver } from '../../../kit/cluster/regions.ts'
 import { readCluster } from '../../../kit/cluster/text.ts'
-import type { MapPicture } from '../../../kit/pictures/picture.ts'
 import type { Distance } from '../../../kit/topology/topology.ts'
 import { quoted, type Result } from '../../../kit/util/result.ts'
 
@@ -66,26 +65,6 @@ export function idsIn({ nodes }: Cluster, region: string | null): readonly strin
   return nodes.filter((node) => node.region === region).map(({ id }) => id)
 }
 
-/** Nodes that are not listed lose their places. */
-export function withPlaces(cluster: Cluster, places: ReadonlyMap<string, BoardPlace>): Cluster {
-  return { ...cluster, nodes: cluster.nodes.map((node) => ({ ...node, place: places.get(node.id) ?? null })) }
-}
-
-/** Moves placed nodes together, as far as all of them stay on the board. */
-export function shifted(cluster: Cluster, ids: readonly string[], by: BoardPlace): Cluster {
-  const places = cluster.nodes.flatMap(({ id, place }) => (ids.includes(id) && place ? [place] : []))
-  const step = (axis: 'x' | 'y'): number => {
-    const all = places.map((place) => place[axis])
-    return Math.max(-Math.min(...all), Math.min(100 - Math.max(...all), Math.round(by[axis])))
-  }
-  const nodes = cluster.nodes.map((node) =>
-    ids.includes(node.id) && node.place
-      ? { ...node, place: { x: node.place.x + step('x'), y: node.place.y + step('y') } }
-      : node,
-  )
-  return { ...cluster, nodes }
-}
-
 export function withDistance(cluster: Cluster, between: Distance['between'], us: number): Cluster {
   const old = distanceBetween(cluster.distances, ...between)
   return { ...cluster, distances: [...cluster.distances.filter((each) => each !== old), { between, us }] }
@@ -111,7 +90,7 @@ export function renamed({ nodes, regions, distances }: Cluster, from: string, to
   }
 }
 
-/** The nodes of a preset in the regions that are on the board, unless it has regions of its own. */
+/** The nodes of a preset in the cluster's regions, unless it has regions of its own. */
 export function withPreset(cluster: Cluster, preset: Cluster): Cluster {
   if (preset.regions.length > 0) return preset
   return withNodes(cluster, spreadOver(preset, { ...cluster, id: '', title: '' }).nodes)
@@ -133,18 +112,5 @@ export function readDistance(text: string): Result<number> {
   return {
     ok: false,
     error: `“${quoted(text)}” is not a distance: write 0 to ${LONGEST_DISTANCE_US / 1000} ms`,
-  }
-}
-
-export function mapOfCluster({ nodes, distances }: Cluster, { kinds }: ClusterKit): MapPicture {
-  const clients = kinds.filter(({ isClient }) => isClient).map(({ name }) => name)
-  return {
-    nodes: nodes.map(({ id, kind, region, place }) => ({
-      id,
-      region,
-      place,
-      isClient: clients.includes(kind),
-    })),
-    distances,
   }
 }

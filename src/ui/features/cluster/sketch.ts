@@ -1,4 +1,4 @@
-// The cluster on the board. An edit shows at once and then goes to the lab; one that cannot run stays here as a draft,
+// The cluster being edited. An edit shows at once and then goes to the lab; one that cannot run stays here as a draft,
 // with the reason, until a later edit completes it.
 
 import type { Cluster, ClusterKit } from '../../../kit/cluster/cluster.ts'

@@ -1,6 +1,6 @@
 // The tools of the diagram: how time is shown, what is left out, how near, and what to take away.
 
-import { ChevronDown, List, Minus, Plus, X } from 'lucide-react'
+import { ChevronDown, List, Minus, Plus } from 'lucide-react'
 import type { RefObject } from 'react'
 import {
   Button,
@@ -18,17 +18,14 @@ import {
 } from 'react-aria-components'
 import type { Mark } from '../../../kit/pictures/picture.ts'
 import { HEARTBEAT, MARKS } from '../../../lab/diagram/part.ts'
-import { closeDiagram, diagramSaveActions } from '../../actions/diagram.ts'
+import { diagramSaveActions } from '../../actions/diagram.ts'
 import { ActionsButton } from '../../actions/Menus.tsx'
 import { count } from '../../base/format.ts'
 import type { DiagramHandle } from '../../figures/diagram/Diagram.tsx'
 import type { Model } from '../../figures/diagram/model.ts'
 import { converted } from '../../figures/diagram/moves.ts'
-import { Plate } from '../../figures/glyphs/Plate.tsx'
-import { PLATE_WORDS, plateSize } from '../../figures/glyphs/plate.ts'
-import { useSizes } from '../../figures/shared/sizes.ts'
 import type { DiagramSettings } from '../../state/view.ts'
-import { useLab, useView, useWorkspace } from '../../state/workspace.ts'
+import { useView, useWorkspace } from '../../state/workspace.ts'
 
 const MARK_NAMES: Readonly<Record<Mark, string>> = {
   request: 'Requests',
@@ -59,8 +56,6 @@ export function DiagramTools({ model, handle, set }: Props) {
   const isQuietShown = !hiddenMarks.includes('heartbeat')
   return (
     <Toolbar className="diagram-tools" aria-label="Space-time diagram">
-      <h2>Space-time diagram</h2>
-      <UnsafePlate />
       <ToggleButtonGroup
         className="choices"
         aria-label="Axis"
@@ -111,34 +106,7 @@ export function DiagramTools({ model, handle, set }: Props) {
       >
         <List size={16} aria-hidden />
       </ToggleButton>
-      <Button
-        className="btn ic diagram-close"
-        aria-label="Close the diagram"
-        onPress={() => closeDiagram(workspace)}
-      >
-        <X size={18} aria-hidden />
-      </Button>
     </Toolbar>
-  )
-}
-
-/** A run with a rule left out says so wherever it is shown. */
-function UnsafePlate() {
-  const { frame } = useLab()
-  const sizes = useSizes()
-  if (frame.brokenRules.length === 0) return null
-  const { w, h } = plateSize(sizes)
-  return (
-    <svg
-      className="fig"
-      width={w + 2}
-      height={h + 2}
-      viewBox={`-1 -1 ${w + 2} ${h + 2}`}
-      role="img"
-      aria-label={PLATE_WORDS}
-    >
-      <Plate sizes={sizes} />
-    </svg>
   )
 }
 

@@ -1,7 +1,7 @@
 // The space-time diagram over the lab's state: all of the run, its tools, the names of its lanes, what is said of the
 // event that is pointed at, and the list that says the same in words.
 
-import { type RefObject, useCallback, useEffect, useMemo, useRef, useState } from 'react'
+import { useCallback, useMemo, useRef, useState } from 'react'
 import { MARKS } from '../../../lab/diagram/part.ts'
 import { ask } from '../../actions/why.ts'
 import { type Shape, useShape } from '../../base/useShape.ts'
@@ -12,23 +12,21 @@ import { useAskedChain } from '../../state/hooks/useChain.ts'
 import { useRunColumns } from '../../state/hooks/useRunColumns.ts'
 import { isAsked, usePlaying } from '../../state/player.ts'
 import type { DiagramSettings } from '../../state/view.ts'
-import { useLab, useView, useWorkspace } from '../../state/workspace.ts'
+import { useLabPart, useView, useWorkspace } from '../../state/workspace.ts'
 import { DiagramList } from './DiagramList.tsx'
-import { DiagramLogs } from './DiagramLogs.tsx'
 import { DiagramNames } from './DiagramNames.tsx'
 import { DiagramTip } from './DiagramTip.tsx'
 import { DiagramTools } from './DiagramTools.tsx'
 import './diagram.css'
 
-/** Room left of the axis for names, and right of it for logs. */
+/** Room left of the axis for names. */
 const GUTTER: Readonly<Record<Shape, number>> = { wide: 88, narrow: 60, phone: 40 }
-const LOGS = 250
 
 /** Fills the place it is given. */
 export function DiagramView() {
   const workspace = useWorkspace()
   const { lab, player, view } = workspace
-  const state = useLab()
+  const isFutureHidden = useLabPart(isAsked)
   const { selection, diagram: settings } = useView()
   const { isPlaying } = usePlaying(player)
   const asked = useAskedChain()
@@ -40,9 +38,6 @@ export function DiagramView() {
     view.set({ diagram: { ...view.get().diagram, ...change } })
   const chain = useMemo(() => asked?.lines.map(({ row }) => row) ?? [], [asked])
   const playhead = useCallback(() => ({ row: lab.getState().frame.row, atUs: player.nowUs() }), [lab, player])
-  const { table } = state.frame
-  useFramed(handle, model, settings, set)
-  const hasLogs = shape === 'wide' && table !== null && !settings.hasList
   return (
     <section className="diagram" aria-label="Space-time diagram" data-shape={shape}>
       <DiagramTools model={model} handle={handle} set={set} />
@@ -55,7 +50,7 @@ export function DiagramView() {
           playhead={playhead}
           onMoment={player.onMoment}
           isPlaying={isPlaying}
-          isFutureHidden={isAsked(state)}
+          isFutureHidden={isFutureHidden}
           chain={chain}
           selected={selection?.kind === 'node' ? selection.id : null}
           pointed={pointed}
@@ -63,13 +58,12 @@ export function DiagramView() {
           onPick={(target) => player.seek(target)}
           onAsk={(row) => void ask(workspace, { row }, null)}
           gutter={GUTTER[shape]}
-          margin={hasLogs ? LOGS : 0}
+          margin={0}
           handle={handle}
         >
           {(geometry: DiagramGeometry) => (
             <>
               <DiagramNames geometry={geometry} />
-              {hasLogs && <DiagramLogs table={table} geometry={geometry} />}
               {pointed !== null && (
                 <DiagramTip model={model} geometry={geometry} pointed={pointed} gutter={GUTTER[shape]} />
               )}
@@ -82,27 +76,9 @@ export function DiagramView() {
   )
 }
 
-/** The scrub bar frames what the diagram shows, unless that is all. */
-function useFramed(
-  handle: RefObject<DiagramHandle | null>,
-  model: Model,
-  { span, mode, windowUs }: DiagramSettings,
-  set: (change: Partial<DiagramSettings>) => void,
-): void {
-  // Deliberate extra dependency: in another run or mode the same stretch is another time
-  useEffect(() => {
-    const scale = handle.current?.geometry().scale
-    const next =
-      span === null || scale === undefined
-        ? null
-        : { fromUs: Math.max(0, Math.round(scale.usAt(0))), untilUs: Math.round(scale.usAt(scale.width)) }
-    if (next?.fromUs !== windowUs?.fromUs || next?.untilUs !== windowUs?.untilUs) set({ windowUs: next })
-  }, [handle, model, span, mode, windowUs, set])
-}
-
 function useModel({ hiddenMarks, hiddenNodes, isCollapsed }: DiagramSettings): Model {
   const { columns, version } = useRunColumns()
-  const { landmarks } = useLab().run
+  const landmarks = useLabPart(({ run }) => run.landmarks)
   // Deliberate extra dependency: the columns grow in place
   return useMemo(
     () =>

@@ -1,14 +1,12 @@
 // Charts over the lab's state: what was measured, what was broken, and the moment.
 
 import { useMemo } from 'react'
-import { Charts, type ChartsProps } from '../figures/charts/Charts.tsx'
-import { useCharts } from '../state/hooks/useCharts.ts'
-import { isAsked, useMoment } from '../state/player.ts'
-import { useLab, useWorkspace } from '../state/workspace.ts'
+import { Charts, type ChartsProps } from '../../figures/charts/Charts.tsx'
+import { useCharts } from '../../state/hooks/useCharts.ts'
+import { isAsked, useMoment } from '../../state/player.ts'
+import { useLab, useWorkspace } from '../../state/workspace.ts'
 
-export type ChartsViewProps = Pick<ChartsProps, 'part' | 'rowMost'>
-
-export function ChartsView(props: ChartsViewProps) {
+export function ChartsView(props: Pick<ChartsProps, 'rowMost'>) {
   const { player } = useWorkspace()
   const state = useLab()
   const picture = useCharts()

@@ -13,7 +13,7 @@ import { progressStore } from '../../state/progress/storage.ts'
 import { Courses } from '../courses/Courses.tsx'
 import { courseNamed } from '../courses/course.ts'
 import { findStoryToResume } from '../courses/resume.ts'
-import { Looks } from '../header/Bar.tsx'
+import { AppearanceButton } from '../header/AppearanceButton.tsx'
 import { PageBar } from '../header/PageBar.tsx'
 import { YourOwn } from '../shelf/YourOwn.tsx'
 import { answersTo, withoutBoards } from './galleryFilter.ts'
@@ -32,7 +32,7 @@ export function Gallery({ system }: { readonly system: string | null }) {
   return (
     <div className="gallery">
       <PageBar>
-        <Looks />
+        <AppearanceButton />
       </PageBar>
       <main>
         <h1>Lessons</h1>

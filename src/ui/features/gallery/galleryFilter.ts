@@ -2,6 +2,7 @@
 // the other stories that have the words in their title, in what they tell, in their name, or in the name of their system.
 
 import type { Term } from '../../../catalog/term.ts'
+import { isSandboxId } from '../../../document/links/stockLink.ts'
 import type { GallerySection, ScenarioCard } from '../../../lab/lab.ts'
 import { isNameOf, lookUp } from '../glossary/lookUp.ts'
 import { stem, wordsOf } from '../glossary/tokenize.ts'
@@ -65,7 +66,7 @@ export function matching(
 export function withoutBoards(catalogue: readonly GallerySection[]): readonly GallerySection[] {
   return only(
     catalogue,
-    ({ sim }, { id }) => id !== `${sim.id}/sandbox` && (sim.kit === null || id !== `${sim.id}/own`),
+    ({ sim }, { id }) => !isSandboxId(id) && (sim.kit === null || id !== `${sim.id}/own`),
   )
 }
 

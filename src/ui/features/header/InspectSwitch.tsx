@@ -1,34 +1,19 @@
-// The switch between the lesson view and the full view.
+// Opens and closes the Inspect drawer.
 
 import { setInspecting } from '../../actions/inspect.ts'
-import { hasSimpleView } from '../../state/lesson.ts'
-import { useLabPart, useWorkspace } from '../../state/workspace.ts'
+import { useViewPart, useWorkspace } from '../../state/workspace.ts'
 import './inspectSwitch.css'
 
-/** Each view has its own switch, so the new one has to take over the focus. */
-let wasToggled = false
-
-function restoreFocus(button: HTMLButtonElement | null): void {
-  if (button === null || !wasToggled) return
-  wasToggled = false
-  button.focus()
-}
-
-export function InspectSwitch({ isOn }: { readonly isOn: boolean }) {
+export function InspectSwitch() {
   const workspace = useWorkspace()
-  if (!useLabPart(hasSimpleView) && isOn) return null
-  const toggle = () => {
-    wasToggled = true
-    void setInspecting(workspace, !isOn)
-  }
+  const isOn = useViewPart((view) => view.isInspecting)
   return (
     <button
       type="button"
       role="switch"
       aria-checked={isOn}
       className="btn inspect-switch"
-      ref={restoreFocus}
-      onClick={toggle}
+      onClick={() => setInspecting(workspace, !isOn)}
     >
       Inspect <i />
     </button>

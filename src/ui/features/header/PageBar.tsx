@@ -1,4 +1,4 @@
-// The site navigation, on every page but lessons and Inspect.
+// The header of every page: the site navigation, a title, and tools.
 
 import { Search } from 'lucide-react'
 import { useState } from 'react'
@@ -6,20 +6,21 @@ import { stockLink } from '../../../document/links/stockLink.ts'
 import { printed } from '../../base/keys.ts'
 import { lazyView } from '../../base/lazy.ts'
 import { useWorkspace } from '../../state/workspace.ts'
-import { Brand } from './Bar.tsx'
+import { Logo } from './Logo.tsx'
 import './pageBar.css'
 
 const SandboxLinks = lazyView(async () => (await import('./SandboxLinks.tsx')).SandboxLinks)
 
-const SECTIONS = { Learn: '#/gallery', Sandbox: stockLink('raft/sandbox'), Design: stockLink('load/own') }
+const SECTIONS = { Learn: '#/gallery', Sandbox: stockLink('raft/sandbox-2'), Design: stockLink('load/own') }
 
 interface Props {
-  readonly section?: keyof typeof SECTIONS
+  readonly section?: keyof typeof SECTIONS | null
+  readonly title?: React.ReactNode
   /** In place of the search button. */
   readonly children?: React.ReactNode
 }
 
-export function PageBar({ section = 'Learn', children }: Props) {
+export function PageBar({ section = 'Learn', title: heading, children }: Props) {
   const { view } = useWorkspace()
   const [isHovered, setHovered] = useState(false)
   const link = (title: keyof typeof SECTIONS) => (
@@ -33,30 +34,37 @@ export function PageBar({ section = 'Learn', children }: Props) {
     </a>
   )
   return (
-    <header className="bar page-bar">
-      <Brand />
-      <nav aria-label="Sections">
-        {link('Learn')}
-        <div
-          onPointerEnter={({ pointerType }) => setHovered(pointerType === 'mouse')}
-          onPointerLeave={() => setHovered(false)}
-        >
-          {link('Sandbox')}
-          {isHovered && section !== 'Sandbox' && <SandboxLinks onFollow={() => setHovered(false)} />}
-        </div>
-        {link('Design')}
-      </nav>
-      <span className="bar-space" />
-      {children ?? (
-        <button
-          type="button"
-          className="btn page-search"
-          aria-label="Search"
-          onClick={() => view.set({ dialog: { kind: 'palette' } })}
-        >
-          <Search size={16} aria-hidden /> <span>Search</span> <kbd>{printed('Mod+k')}</kbd>
-        </button>
-      )}
+    <header className="page-bar">
+      <div>
+        <a className="brand" href="#/" aria-label="Netsplit home">
+          <Logo />
+          <span className="brand-name">Netsplit</span>
+        </a>
+        <nav aria-label="Sections">
+          {link('Learn')}
+          <div
+            onPointerEnter={({ pointerType }) => setHovered(pointerType === 'mouse')}
+            onPointerLeave={() => setHovered(false)}
+          >
+            {link('Sandbox')}
+            {isHovered && section !== 'Sandbox' && <SandboxLinks onFollow={() => setHovered(false)} />}
+          </div>
+          {link('Design')}
+        </nav>
+      </div>
+      <div className="bar-title">{heading}</div>
+      <div className="bar-tools">
+        {children ?? (
+          <button
+            type="button"
+            className="btn page-search"
+            aria-label="Search"
+            onClick={() => view.set({ dialog: { kind: 'palette' } })}
+          >
+            <Search size={16} aria-hidden /> <span>Search</span> <kbd>{printed('Mod+k')}</kbd>
+          </button>
+        )}
+      </div>
     </header>
   )
 }

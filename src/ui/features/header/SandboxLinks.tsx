@@ -6,8 +6,8 @@ import { stockLink } from '../../../document/links/stockLink.ts'
 export function SandboxLinks({ onFollow }: { readonly onFollow: () => void }) {
   return (
     <div className="sandbox-links">
-      {SANDBOXES.map(({ system, title }) => (
-        <a key={system} className="btn" href={stockLink(`${system}/sandbox`)} onClick={onFollow}>
+      {SANDBOXES.map(({ id, title }) => (
+        <a key={id} className="btn" href={stockLink(id)} onClick={onFollow}>
           {title}
         </a>
       ))}

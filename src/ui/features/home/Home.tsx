@@ -4,7 +4,7 @@ import { CHALLENGES_LINK } from '../../../document/links/stockLink.ts'
 import { Notice } from '../../actions/Notice.tsx'
 import { lazyView } from '../../base/lazy.ts'
 import { PageBar } from '../header/PageBar.tsx'
-import { LessonStage } from '../stage/LessonStage.tsx'
+import { StageView } from '../stage/StageView.tsx'
 import { Demo } from './Demo.tsx'
 import './home.css'
 
@@ -25,7 +25,7 @@ export function Home({ alert }: { alert: React.ReactNode }) {
           {alert}
         </div>
         <div className="home-stage">
-          <LessonStage />
+          <StageView />
         </div>
         <nav className="home-topics" aria-label="Topics">
           <FeaturedTopics />

@@ -6,26 +6,22 @@ import type { RingPicture } from '../../../kit/pictures/picture.ts'
 import { type Shape, useShape } from '../../base/useShape.ts'
 import { Loads } from '../../figures/ring/Loads.tsx'
 import { type RingModel, ringModel } from '../../figures/ring/model.ts'
-import { QuietRing } from '../../figures/ring/QuietRing.tsx'
 import { type PlacementProps, Ring } from '../../figures/ring/Ring.tsx'
 import { Ruler } from '../../figures/ring/Ruler.tsx'
 import { useLook } from '../../figures/shared/canvasTheme.ts'
 import { isCurtained } from '../../state/player.ts'
 import { nameOpenRun } from '../../state/runName.ts'
-import { BARS } from '../../state/tabs.ts'
-import type { Measure, StageId } from '../../state/view.ts'
+import { BARS, listPlacementViews, PLACEMENT_VIEWS } from '../../state/tabs.ts'
+import type { Measure, PlacementView } from '../../state/view.ts'
 import { useLab, useView, useWorkspace } from '../../state/workspace.ts'
 import { PlacementNumbers } from '../panels/PlacementNumbers.tsx'
 import { PlacementTable } from '../panels/PlacementTable.tsx'
 import { Schemes } from '../panels/Schemes.tsx'
-import type { LessonFigureProps } from './lessonFigure.ts'
-import { RingControls } from './RingControls.tsx'
-import { StageSwitch } from './StageSwitch.tsx'
+import './placement.css'
 
-type FigureId = Exclude<StageId, 'cluster' | 'transactions' | 'flow'>
-
-export function Placement({ stage }: { stage: FigureId }) {
+export function Placement() {
   const state = useLab()
+  const stage = useView().placement ?? listPlacementViews(state)[0]!
   const { frame, compare } = state
   const shape = useShape()
   const here = useModel(frame.ring)
@@ -37,7 +33,7 @@ export function Placement({ stage }: { stage: FigureId }) {
   return (
     <div className="placement" data-shape={shape}>
       <header className="placement-tools">
-        <StageSwitch />
+        <ViewSwitch current={stage} />
         {stage === 'ring' && <BarsSwitch />}
         {hasNumbers && <PlacementNumbers model={here} isInMiddle={false} />}
       </header>
@@ -69,20 +65,6 @@ export function Placement({ stage }: { stage: FigureId }) {
   )
 }
 
-export function LessonRing({
-  ring,
-  frame,
-  isCompact,
-  handlers,
-}: LessonFigureProps & { readonly ring: RingPicture }) {
-  const onPress = handlers && ((id: string) => handlers.onSelect?.({ kind: 'node', id }))
-  return (
-    <QuietRing model={useModel(ring)} cluster={frame.cluster} isCompact={isCompact} onPress={onPress}>
-      {onPress && <RingControls ring={ring} cluster={frame.cluster} onPress={onPress} />}
-    </QuietRing>
-  )
-}
-
 /** A frame is a new object at every event; what follows from it is worked out once for each. */
 function useModel(ring: RingPicture): RingModel
 function useModel(ring: RingPicture | null): RingModel | null
@@ -91,7 +73,7 @@ function useModel(ring: RingPicture | null): RingModel | null {
 }
 
 interface FigureProps {
-  readonly stage: Exclude<FigureId, 'table' | 'schemes'>
+  readonly stage: Exclude<PlacementView, 'table' | 'schemes'>
   readonly model: RingModel
   readonly shape: Shape
   readonly isAlone: boolean
@@ -140,6 +122,25 @@ function RingWithNumbers({ measure, ...props }: PlacementProps & { readonly meas
 function roomIn(free: number, letterPx: number): 'least' | 'less' | undefined {
   const heights = free / letterPx
   return heights < 5.2 ? 'least' : heights < 7.3 ? 'less' : undefined
+}
+
+function ViewSwitch({ current }: { readonly current: PlacementView }) {
+  const { view } = useWorkspace()
+  return (
+    <fieldset className="choices stage-switch" aria-label="View of the placement">
+      {PLACEMENT_VIEWS.map(([id, title]) => (
+        <button
+          key={id}
+          type="button"
+          aria-pressed={id === current}
+          data-selected={id === current || undefined}
+          onClick={() => view.set({ placement: id })}
+        >
+          {title}
+        </button>
+      ))}
+    </fieldset>
+  )
 }
 
 /** Where nothing is copied, copies are no measure. */

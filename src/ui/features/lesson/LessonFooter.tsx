@@ -1,31 +1,30 @@
-// Back, the caption and Next. The buttons stay mounted for the whole lesson, so they keep the focus.
+// What a story puts in the transport: its caption, and what Back and Next say and do.
 
-import { ArrowLeft, ArrowRight } from 'lucide-react'
 import { type Ref, useEffect, useState } from 'react'
 import { describeRequests } from '../../../kit/outcome/text.ts'
 import type { LabState } from '../../../lab/lab.ts'
 import type { LessonPhase } from '../../../lab/lessonFlow.ts'
 import { NEXT } from '../../../lab/words/next.ts'
+import { startWriting } from '../../actions/authoring.ts'
+import { startOver } from '../../actions/playing.ts'
 import { lazyView } from '../../base/lazy.ts'
 import { useStore } from '../../base/store.ts'
 import { useNodeLabels } from '../../state/hooks/useNodeLabels.ts'
-import { findCaption, findLessonPosition } from '../../state/lesson.ts'
+import { findCaption, findLessonPosition, hasVariant } from '../../state/lesson.ts'
 import { isAsked } from '../../state/player.ts'
 import { findPredictionResult, type PredictionResult } from '../../state/prediction.ts'
 import { running } from '../../state/setList/position.ts'
-import { useLabPart, useWorkspace } from '../../state/workspace.ts'
+import { useLabPart, useWorkspace, type Workspace } from '../../state/workspace.ts'
 import { Told } from '../glossary/Told.tsx'
 import { PredictionVerdict } from '../panels/Result.tsx'
 import { Offer } from '../practice/Offer.tsx'
+import { Caption, StepTransport } from '../transport/Transport.tsx'
 import { moveInLesson } from './navigation.ts'
 
 const NextLessonLabel = lazyView(
   async () => (await import('./NextLesson.tsx')).NextLessonLabel,
   () => <span>{NEXT}</span>,
 )
-
-/** Longer captions are set in smaller type. */
-const LONG_CAPTION_CHARS = 130
 
 /** A longer name on the button would squeeze the caption. */
 const MAX_VARIANT_NAME_CHARS = 20
@@ -49,10 +48,13 @@ export function LessonFooter({
   const result = useStoryPrediction()
   const isQuestion = useLabPart(isAsked)
   const isFirst = useLabPart((state) => phase === 'story' && !findLessonPosition(state, null).hasPreviousStep)
-  const isLast = useLabPart(
-    ({ scenario }) => phase === (scenario.contrast === null ? 'takeaway' : 'tradeoff'),
+  const isLast = useLabPart((state) => phase === (hasVariant(state) ? 'tradeoff' : 'takeaway'))
+  const ending = useLabPart((state) => findOwnEnding(state))
+  const isOwnEnd = isLast && ending !== null && place === null
+  const hasOptions = useLabPart(({ run }) => Boolean(run.predict?.options.length))
+  const label = useLabPart(({ press }) =>
+    isQuestion ? (hasOptions ? 'Skip' : 'Show what happens') : (press?.label ?? NEXT),
   )
-  const label = useLabPart(({ press }) => (isQuestion ? 'Skip' : (press?.label ?? NEXT)))
   const compareLabel = useLabPart(({ scenario }) => {
     const name = scenario.sides?.[1]
     return name !== undefined && name.length <= MAX_VARIANT_NAME_CHARS
@@ -60,41 +62,46 @@ export function LessonFooter({
       : 'Change one thing'
   })
   return (
-    <footer className="lesson-footer" data-last={isLast || undefined}>
-      <button
-        type="button"
-        className="btn lesson-back"
-        aria-disabled={isFirst && !place?.at}
-        onClick={() => moveInLesson(workspace, 'BACK')}
-      >
-        <ArrowLeft size={20} aria-hidden /> Back
-      </button>
-      {phase === 'tradeoff' ? (
-        result !== null && <PredictionVerdict result={result} showsQuestion />
-      ) : (
-        <Caption {...caption} />
-      )}
-      {isLast && (
-        <div className="lesson-follow-ups">
-          <Offer />
-        </div>
-      )}
-      <button
-        type="button"
-        ref={nextRef}
-        className={isQuestion ? 'btn lesson-next' : 'primary lesson-next'}
-        aria-disabled={isLast && place?.nextTitle === null}
-        onClick={() => moveInLesson(workspace, 'NEXT')}
-      >
-        {isLast && place === null ? (
+    <StepTransport
+      onBack={() => moveInLesson(workspace, 'BACK')}
+      onNext={() => (isOwnEnd ? ending.run(workspace) : moveInLesson(workspace, 'NEXT'))}
+      canGoBack={!isFirst || Boolean(place?.at)}
+      canGoOn={!isLast || place?.nextTitle !== null}
+      isNextQuiet={isQuestion && hasOptions}
+      nextRef={nextRef}
+      followUps={isLast && ending === null && <Offer />}
+      nextLabel={
+        isOwnEnd ? (
+          <span>{ending.label}</span>
+        ) : isLast && place === null ? (
           <NextLessonLabel />
         ) : (
           <span>{phase === 'takeaway' && !isLast ? compareLabel : label}</span>
-        )}
-        <ArrowRight size={20} aria-hidden />
-      </button>
-    </footer>
+        )
+      }
+    >
+      {phase === 'tradeoff' ? (
+        result !== null && <PredictionVerdict result={result} showsQuestion />
+      ) : (
+        <StepCaption {...caption} />
+      )}
+    </StepTransport>
   )
+}
+
+const OWN_ENDINGS = {
+  author: { label: 'Edit the story', run: startWriting },
+  candidate: {
+    label: 'Send the answer back',
+    run: ({ view }: Workspace) => view.set({ dialog: { kind: 'share' } }),
+  },
+  audience: { label: 'Start over', run: startOver },
+}
+
+/** A custom story belongs to no course, so it has no next lesson. */
+function findOwnEnding({ isHanded, isOwnStory, run }: LabState) {
+  if (isHanded) return run.predict === null ? OWN_ENDINGS.audience : OWN_ENDINGS.candidate
+  return isOwnStory ? OWN_ENDINGS.author : null
 }
 
 /** The variant asks no question, so the story's result is remembered for the trade-off page. */
@@ -109,20 +116,21 @@ function useStoryPrediction(): PredictionResult | null {
   return result
 }
 
-function summarize({ run, frame, canUndo, scenario }: LabState): string {
+function summarize({ run, frame, canUndo, scenario, isOwnStory }: LabState): string {
   if (run.experiment !== undefined && frame.clients !== null)
     return `${describeRequests(frame.clients.outcome)}. To return to the lesson, choose “Start over” from the menu.`
+  if (isOwnStory) return run.learnt ?? run.beats.at(-1)?.say ?? scenario.question
   return run.learnt ?? (canUndo ? CHANGED_RUN : scenario.blurb)
 }
 
-function Caption({ phase, isWhyOpen, onWhy }: CaptionProps) {
+function StepCaption({ phase, isWhyOpen, onWhy }: CaptionProps) {
   const withLabels = useNodeLabels()
   const isExperiment = useLabPart(({ run }) => run.experiment !== undefined)
   const isTakeaway = phase === 'takeaway'
   const text = useLabPart((state) => (isTakeaway ? summarize(state) : findCaption(state)))
   const hasCause = useLabPart(({ beat, frame }) => beat > 0 && frame.now !== null)
   return (
-    <div className="lesson-caption" data-long={text.length > LONG_CAPTION_CHARS || undefined}>
+    <Caption text={text}>
       {isTakeaway && <b className="strong">{isExperiment ? 'Outcome of your change: ' : 'Takeaway: '}</b>}
       <p role="status">
         <Told text={isExperiment ? withLabels(text) : text} />
@@ -132,6 +140,6 @@ function Caption({ phase, isWhyOpen, onWhy }: CaptionProps) {
           Why?
         </button>
       )}
-    </div>
+    </Caption>
   )
 }

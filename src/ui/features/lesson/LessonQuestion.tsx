@@ -1,14 +1,16 @@
-// The lesson's prediction. Choosing an option answers it and plays on.
+// The lesson's prediction. Choosing an option answers it and plays on. A candidate confirms the choice first.
 
-import { useEffect, useRef } from 'react'
-import { orderOptions } from '../../state/prediction.ts'
+import { useEffect, useRef, useState } from 'react'
+import { builtInStoryId, orderOptions } from '../../state/prediction.ts'
 import { useLab, useWorkspace } from '../../state/workspace.ts'
 import { Told } from '../glossary/Told.tsx'
 import { moveInLesson } from './navigation.ts'
 
 export function LessonQuestion() {
   const workspace = useWorkspace()
-  const { run, scenario } = useLab()
+  const state = useLab()
+  const { run, isHanded } = state
+  const [picked, setPicked] = useState<number | null>(null)
   const heading = useRef<HTMLHeadingElement>(null)
   // Taking the focus from Next announces the question, and keeps a repeated Enter from skipping it.
   useEffect(() => {
@@ -24,11 +26,22 @@ export function LessonQuestion() {
       <h2 id="ask-title" ref={heading} tabIndex={-1}>
         <Told text={run.predict.question} />
       </h2>
-      {orderOptions(run.predict.options, scenario.id).map(({ index, text }) => (
-        <button key={index} type="button" className="btn framed" onClick={() => choose(index)}>
+      {orderOptions(run.predict.options, builtInStoryId(state)).map(({ index, text }) => (
+        <button
+          key={index}
+          type="button"
+          className="btn framed"
+          aria-pressed={isHanded ? index === picked : undefined}
+          onClick={() => (isHanded ? setPicked(index) : choose(index))}
+        >
           {text}
         </button>
       ))}
+      {isHanded && run.predict.options.length > 0 && (
+        <button type="button" className="primary" disabled={picked === null} onClick={() => choose(picked!)}>
+          Lock in and continue
+        </button>
+      )}
     </section>
   )
 }

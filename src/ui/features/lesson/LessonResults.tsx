@@ -1,10 +1,11 @@
 // Below the stage: the worst harm so far, and the result of the prediction at the step that decides it.
 
+import type { LabState } from '../../../lab/lab.ts'
 import { SelectionTools } from '../../actions/SelectionTools.tsx'
 import { findLessonPosition } from '../../state/lesson.ts'
 import { usePlaying } from '../../state/player.ts'
 import { findPredictionResult } from '../../state/prediction.ts'
-import { useLab, useWorkspace } from '../../state/workspace.ts'
+import { useLab, useViewPart, useWorkspace } from '../../state/workspace.ts'
 import { Played } from '../panels/Played.tsx'
 import { PredictionVerdict, ResultMark } from '../panels/Result.tsx'
 import { findWorstHarm } from './harm.ts'
@@ -15,11 +16,15 @@ export function LessonResults() {
   const { run, beat, prediction, task } = state
   const harm = findWorstHarm(state)
   const isDecidingStep = task === null && beat > 0 && run.beats[beat - 1]?.row === prediction?.answerRow
-  const result = isDecidingStep ? findPredictionResult(state) : null
+  const summedUp = useViewPart((view) => view.summedUp)
+  // A custom story does not say which step decides its question, so its result comes with the takeaway.
+  const isOwnEnd = state.isOwnStory && findLessonPosition(state, summedUp).phase === 'takeaway'
+  const result = isDecidingStep || isOwnEnd ? findPredictionResult(state) : null
   return (
     <div className="lesson-results" aria-live="polite" aria-busy={isPlaying}>
       <SelectionTools />
       {result !== null && <PredictionVerdict result={result} />}
+      {result === null && state.isHanded && <GivenAnswer state={state} />}
       {harm !== null && (
         <p className="result lesson-harm" data-good={false}>
           <ResultMark isGood={false} />
@@ -29,4 +34,12 @@ export function LessonResults() {
       {task === null && !findLessonPosition(state, null).hasNextStep && <Played state={state} />}
     </div>
   )
+}
+
+/** Whoever opens a link that a candidate sent back looks for this first. */
+function GivenAnswer({ state: { prediction, run } }: { readonly state: LabState }) {
+  const options = run.predict?.options ?? []
+  const answer =
+    prediction?.skipped && options.length > 0 ? 'none (skipped)' : options[prediction?.chosen ?? -1]
+  return answer !== undefined && <p className="result">{`Answer given: ${answer}`}</p>
 }

@@ -1,65 +1,29 @@
-// The default tab: why this event happened, what it changed, what clients saw, and which guarantees hold.
+// The event at the playhead: why it happened, and what it changed.
 
 import { useState } from 'react'
-import type { PromisePicture } from '../../../kit/pictures/picture.ts'
-import { counted } from '../../../kit/system/words.ts'
 import type { FeedLine, FieldChange } from '../../../lab/frame.ts'
 import { clock, fieldName, fieldValue } from '../../base/format.ts'
-import { lazyView } from '../../base/lazy.ts'
-import { useShape } from '../../base/useShape.ts'
 import { useChain } from '../../state/hooks/useChain.ts'
 import { useLab, useLabPart, useWorkspace } from '../../state/workspace.ts'
-import { ClientOutcome } from './ClientOutcome.tsx'
-import { WhyNot } from './WhyNot.tsx'
 
-const OneRequest = lazyView(async () => (await import('./OneRequest.tsx')).OneRequest)
-
-/** Longer than this and the reasons would be pushed out of sight. */
-const SHOWN = 4
-
-export function Story() {
-  const { frame } = useLab()
-  // There it has a tab of its own.
-  const isPhone = useShape() === 'phone'
+export function EventDetails() {
   return (
     <>
       <Why />
-      {frame.flow !== null && !isPhone && <OneRequest />}
-      <WhyNot />
-      <Changes changes={frame.changes} />
-      {frame.clients !== null && (
-        <div className="verdict-foot">
-          <ClientOutcome outcome={frame.clients.outcome} />
-          <Promises promises={frame.promises} isHarmed={frame.clients.outcome.harms.length > 0} />
-        </div>
-      )}
+      <Changes changes={useLab().frame.changes} />
     </>
   )
 }
 
-/** Folded away until somebody asks, and open from then on. */
 function Changes({ changes }: { changes: readonly FieldChange[] }) {
-  const [isOpen, setOpen] = useState(false)
   const groups = alike(changes)
   return (
     <section aria-labelledby="changes-title">
-      <h3 id="changes-title">
-        What this event changed{' '}
-        {groups.length > 0 && (
-          <button
-            type="button"
-            className="plain quiet"
-            aria-expanded={isOpen}
-            onClick={() => setOpen(!isOpen)}
-          >
-            {isOpen ? 'Hide' : counted(groups.length, 'field')}
-          </button>
-        )}
-      </h3>
+      <h3 id="changes-title">What this event changed</h3>
       {groups.length === 0 && <p className="quiet">No state changed.</p>}
-      {isOpen && (
+      {groups.length > 0 && (
         <dl className="diff">
-          {groups.slice(0, SHOWN).map(({ name, path, before, after }) => (
+          {groups.map(({ name, path, before, after }) => (
             <div key={name}>
               <dt>{name}</dt>
               <dd className="data">
@@ -69,9 +33,6 @@ function Changes({ changes }: { changes: readonly FieldChange[] }) {
             </div>
           ))}
         </dl>
-      )}
-      {isOpen && groups.length > SHOWN && (
-        <p className="quiet">and {groups.length - SHOWN} more, in the Node tab</p>
       )}
     </section>
   )
@@ -132,7 +93,7 @@ function Why() {
         </p>
       )}
       {chain.length === 0 || isBefore ? (
-        <p className="quiet">Nothing has happened yet. Press the button above to begin.</p>
+        <p className="quiet">Nothing has happened yet.</p>
       ) : (
         <ol className="chain">
           {shown.map((line) => (
@@ -199,72 +160,4 @@ function Link({ line, isHere, isTold, isDetailed, onGo }: LinkProps) {
       {isTold && isDetailed && line.detail !== null && <p className="data quiet">{line.detail}</p>}
     </li>
   )
-}
-
-function summary(promises: readonly PromisePicture[], isHarmed: boolean): string {
-  const broken = promises.filter((promise) => promise.broken !== null).length
-  if (broken > 0) return `${broken} broken`
-  if (isHarmed) return 'do not cover this'
-  const made = promises.filter((promise) => promise.notMade === null).length
-  return made < promises.length ? `${made} hold, ${promises.length - made} not offered` : `all ${made} hold`
-}
-
-function Promises({ promises, isHarmed }: { promises: readonly PromisePicture[]; isHarmed: boolean }) {
-  const { player } = useWorkspace()
-  const [isOpen, setOpen] = useState(false)
-  const isWhole = promises.every(({ broken }) => broken === null)
-  const gaps = notMade(promises)
-  const sorted = promises
-    .filter(({ broken, notMade }) => broken !== null || notMade === null)
-    .sort((a, b) => Number(b.broken !== null) - Number(a.broken !== null))
-  return (
-    <section aria-labelledby="promises-title" className="guarantees">
-      <h3 id="promises-title">
-        Guarantees <span className={isWhole ? 'quiet' : 'broken'}>{summary(promises, isHarmed)}</span>
-      </h3>
-      <button
-        type="button"
-        className="plain promises-more"
-        aria-expanded={isOpen}
-        onClick={() => setOpen(!isOpen)}
-      >
-        {isOpen ? 'Hide' : 'Show all'}
-      </button>
-      <ul className="promises" data-folded={isOpen ? undefined : true}>
-        {sorted.map(({ id, title, formal, paper, broken }) =>
-          broken === null ? (
-            <li key={id} title={`${formal}, ${paper}`}>
-              {title}
-              <span className="vh"> holds ({formal.split(':')[0]})</span>
-            </li>
-          ) : (
-            <li key={id} className="broken">
-              <span>
-                {title}: {broken.detail} <span className="quiet">({formal.split(':')[0]})</span>
-              </span>
-              <button type="button" className="plain data" onClick={() => player.seek({ row: broken.row })}>
-                <span className="vh">Go to the violation: </span>
-                {clock(broken.atUs)}
-              </button>
-            </li>
-          ),
-        )}
-        {gaps.map(({ why, titles }) => (
-          <li key={why} className="not-made">
-            <span>
-              Not guaranteed, because {why}: <span className="quiet">{titles.join('; ')}</span>
-            </span>
-          </li>
-        ))}
-      </ul>
-    </section>
-  )
-}
-
-/** What the settings do not promise, by the reason. */
-function notMade(promises: readonly PromisePicture[]) {
-  const groups = new Map<string, string[]>()
-  for (const { notMade: why, title, broken } of promises)
-    if (why !== null && broken === null) groups.set(why, [...(groups.get(why) ?? []), title])
-  return [...groups].map(([why, titles]) => ({ why, titles }))
 }

@@ -9,7 +9,7 @@ import type { LabState } from '../../../lab/lab.ts'
 import { clock, count } from '../../base/format.ts'
 import { thingKey } from '../../base/selectable.ts'
 import { keyWord } from '../../figures/logTable/logTable.ts'
-import { heldWords } from '../../figures/stage/ariaLabels.ts'
+import { partWords } from '../../figures/stage/ariaLabels.ts'
 import type { Selection } from '../../state/view.ts'
 import { useLab, useView, useWorkspace } from '../../state/workspace.ts'
 
@@ -103,7 +103,7 @@ function outline({ frame }: LabState): readonly Branch[] {
         const status = node.status === 'up' || node.caption.includes(node.status) ? '' : `, ${node.status}`
         return {
           id: thingKey(target),
-          text: `${node.id}: ${[node.caption, ...heldWords(node)].filter((part) => part !== '').join(', ')}${status}`,
+          text: `${node.id}: ${[node.caption, ...(node.parts ?? []).map(partWords)].filter((part) => part !== '').join(', ')}${status}`,
           target,
           children: details(frame, node.id),
         }

@@ -12,13 +12,11 @@ import { FindFailure } from '../find/FindFailure.tsx'
 import { RuleControl, SettingControl } from '../settings/Controls.tsx'
 import { CompareButton } from './CompareButton.tsx'
 import { ContrastButton } from './ContrastButton.tsx'
-import { Interventions } from './Interventions.tsx'
 
 export function Tune() {
   return (
     <>
       <Contrast />
-      <Interventions />
       <Rules />
       <Settings />
       <Seed />

@@ -3,7 +3,6 @@
 import { useEffect, useRef, useState } from 'react'
 import type { Script } from '../../../lab/story/script.ts'
 import { useStore } from '../../base/store.ts'
-import { useNarration } from '../../state/hooks/useNarration.ts'
 import { isAsked } from '../../state/player.ts'
 import { running } from '../../state/setList/position.ts'
 import { isSummedUp } from '../../state/storyEnd.ts'
@@ -16,14 +15,13 @@ export function Prompter({ onMove }: { onMove: (move: Move) => void }) {
   const { frame, run, beat, prediction } = state
   const script = useScript()
   const { steps, question, notes } = script
-  const sentence = useNarration()
   const isEnd = isSummedUp(state, useView())
   const nextTitle = useStore(running).place?.nextTitle ?? null
   const isAsking = !isEnd && (isAsked(state) || frame.row === question?.row)
   const afterEnd = nextTitle === null ? 'Nothing: this is the end.' : `The story “${nextTitle}”`
   const pane = useRef<HTMLElement>(null)
   // Deliberate extra dependency: each step is read from its top
-  useEffect(() => void pane.current?.scrollTo(0, 0), [beat])
+  useEffect(() => void pane.current?.parentElement?.scrollTo(0, 0), [beat])
   const next = (
     <section aria-label="Up next">
       <h2>Up next</h2>
@@ -31,13 +29,9 @@ export function Prompter({ onMove }: { onMove: (move: Move) => void }) {
     </section>
   )
   return (
-    // biome-ignore lint/a11y/noNoninteractiveTabindex: long notes are scrolled by keyboard
-    <section className="prompter" aria-label="Script" tabIndex={0} ref={pane}>
+    <section className="prompter" aria-label="Script" ref={pane}>
       <section aria-label="This step">
         <h2>{isEnd ? 'The ending' : beat === 0 ? 'The opening' : `Step ${beat} of ${run.beats.length}`}</h2>
-        <p className="prompter-now" role="status">
-          {(isEnd && run.learnt) || sentence}
-        </p>
         <Notes text={steps.findLast(({ row }) => row <= frame.row)?.notes ?? ''} />
       </section>
       {!isAsking && next}

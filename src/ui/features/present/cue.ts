@@ -17,7 +17,7 @@ export interface Cue {
   readonly chosen: number | null
   readonly ending: { readonly learnt: string | null; readonly answer: number | null } | null
   readonly seenBy: string | null
-  readonly view: Pick<View, 'stage' | 'key' | 'bars' | 'selection'>
+  readonly view: Pick<View, 'isInspecting' | 'inspectTab' | 'placement' | 'key' | 'bars' | 'selection'>
   readonly theme: Theme
   /** In a set list: "2 of 4". */
   readonly place: string | null
@@ -26,7 +26,7 @@ export interface Cue {
 export function cueOf({ lab, view, prefs, player }: Workspace, link: string): Cue {
   const state = lab.getState()
   const { frame, prediction, run, seen } = state
-  const { stage, key, bars, selection } = view.get()
+  const { isInspecting, inspectTab, placement, key, bars, selection } = view.get()
   const { place } = running.get()
   const us = Math.floor(player.nowUs())
   const isEnd = isAnswered(state) && isSummedUp(state, view.get())
@@ -37,7 +37,7 @@ export function cueOf({ lab, view, prefs, player }: Workspace, link: string): Cu
     chosen: prediction?.chosen ?? null,
     ending: isEnd ? { learnt: run.learnt, answer: prediction?.answer ?? null } : null,
     seenBy: seen?.node ?? null,
-    view: { stage, key, bars, selection },
+    view: { isInspecting, inspectTab, placement, key, bars, selection },
     theme: prefs.get().theme,
     place: place && placeText(place),
   }

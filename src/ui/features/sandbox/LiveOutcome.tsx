@@ -1,31 +1,36 @@
-// "What clients saw": availability, two figures that the system chooses, and the worst harm that those do not cover.
+// Totals since the start of the run: failed requests, two figures that the system chooses, and the worst harm that those do not cover.
 
 import type { RunOutcome } from '../../../kit/outcome/outcome.ts'
 import type { OutcomeFigure } from '../../../kit/sandbox/sandbox.ts'
 import type { LabState } from '../../../lab/lab.ts'
-import { count } from '../../base/format.ts'
+import { count, formatDuration } from '../../base/format.ts'
 import { useLabPart } from '../../state/workspace.ts'
 import { ResultMark } from '../panels/Result.tsx'
-import { formatDuration } from './time.ts'
 
-const AVAILABILITY: OutcomeFigure = { id: 'availability', title: 'Availability' }
+export const AVAILABILITY: OutcomeFigure = { id: 'availability', title: 'Availability' }
+const FAILED: OutcomeFigure = { id: 'errors', title: 'Failed requests' }
 const P99 = 'p99Ms'
 const P99_HELP = 'Successful requests since the start of the run. It has no value while every request fails.'
 /** These get a check mark at zero. Other figures, such as keys moved, are not harms in themselves. */
-const HARM_COUNTS = ['lostWrites', 'staleReads', 'duplicateWrites', 'conflictingReads']
+const HARM_COUNTS = ['errors', 'lostWrites', 'staleReads', 'duplicateWrites', 'conflictingReads']
 
-export function LiveOutcome({ figures }: { readonly figures: readonly OutcomeFigure[] }) {
+export function LiveOutcome({
+  figures,
+  first = FAILED,
+}: {
+  readonly figures: readonly OutcomeFigure[]
+  readonly first?: OutcomeFigure
+}) {
   const other = useLabPart((state) => findOtherHarm(state, figures))
   return (
-    <section className="sandbox-outcome" aria-labelledby="sandbox-outcome">
-      <h2 id="sandbox-outcome">What clients saw</h2>
+    <div className="sandbox-outcome">
       <dl>
-        {[AVAILABILITY, ...figures].map((figure) => (
+        {[first, ...figures].map((figure) => (
           <Figure key={figure.id} {...figure} />
         ))}
       </dl>
       {other !== null && <p className="sandbox-harm">{other}</p>}
-    </section>
+    </div>
   )
 }
 
@@ -51,6 +56,7 @@ function Figure({ id, title }: OutcomeFigure) {
 }
 
 function readFigure(outcome: RunOutcome, id: string): number | null {
+  if (id === FAILED.id) return outcome.failed - outcome.declined
   const value = Object.hasOwn(outcome, id) ? outcome[id as keyof RunOutcome] : outcome.details[id]
   return typeof value === 'number' ? value : null
 }
@@ -62,9 +68,9 @@ function formatFigure(id: string, value: number | null): string {
   return id.endsWith('Ms') ? formatDuration(value * 1000) : count(value)
 }
 
-/** Failed and late requests already show in availability and in the account. */
+/** Failed and late requests already show in the timelines and in the account. */
 function findOtherHarm({ frame }: LabState, figures: readonly OutcomeFigure[]): string | null {
-  const shown = ['errors', 'slow', ...figures.map(({ id }) => id)]
+  const shown = ['errors', 'slow', 'overdue', 'stalls', ...figures.map(({ id }) => id)]
   const harm = frame.clients?.outcome.harms.find(({ kind }) => !shown.includes(kind))
   const violated = frame.promises.find(({ broken }) => broken !== null)
   return violated ? `Guarantee violated: ${violated.title}` : (harm?.text ?? null)

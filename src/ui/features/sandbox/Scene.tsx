@@ -10,15 +10,15 @@ import { inject } from '../../actions/faults.ts'
 import { list } from '../../actions/names.ts'
 import { thingKey } from '../../base/selectable.ts'
 import { useDrag } from '../../base/useDrag.ts'
-import { type Point, pathOf } from '../../figures/shared/geometry.ts'
+import { type Box, boxAt, type Point, pathOf } from '../../figures/shared/geometry.ts'
 import { findSide, type StrokeNode } from '../../figures/stage/stroke.ts'
 import { useNodeLabels } from '../../state/hooks/useNodeLabels.ts'
-import { useLabPart, useViewPart, useWorkspace } from '../../state/workspace.ts'
-import { LessonStage } from '../stage/LessonStage.tsx'
-import type { StageHandlers } from '../stage/lessonFigure.ts'
+import { useLabPart, useWorkspace } from '../../state/workspace.ts'
+import type { StageHandlers } from '../stage/figureProps.ts'
+import { StageView } from '../stage/StageView.tsx'
 import { type OpenMenu, type Toolbox, useToolState } from './useTools.ts'
 
-type DrawnNode = StrokeNode & { readonly radius: number }
+type DrawnNode = StrokeNode & { readonly box: Box }
 
 interface Stroke {
   readonly points: readonly Point[]
@@ -56,12 +56,13 @@ function chooseHints({ database, settings }: Frame): Hints {
 
 export function Scene({ toolbox: { actor, menu, openMenu } }: { readonly toolbox: Toolbox }) {
   const workspace = useWorkspace()
-  const box = useRef<HTMLElement>(null)
+  const box = useRef<HTMLDivElement>(null)
   const stroke = useStroke(box, actor)
   const { context, value } = useToolState(actor)
   const handlers = useMemo(
     (): StageHandlers => ({
-      onSelect: (target) => target !== null && actor.send({ type: 'PRESS', target }),
+      onSelect: (target) =>
+        target === null ? workspace.view.set({ selection: null }) : actor.send({ type: 'PRESS', target }),
       onMenu: openMenu,
       onHeal: (fault) => inject(workspace, { kind: 'heal', fault }),
     }),
@@ -70,11 +71,12 @@ export function Scene({ toolbox: { actor, menu, openMenu } }: { readonly toolbox
   const nodes = context.side.length === 0 ? [] : measureNodes(box.current!, workspace.lab.getState().frame)
   return (
     <>
-      <section ref={box} className="area-stage sandbox-stage" aria-label="Stage" data-tool={context.tool}>
-        <LessonStage handlers={handlers} />
-        <Preview stroke={stroke} side={nodes.filter(({ id }) => context.side.includes(id))} />
-      </section>
       <Hint actor={actor} isDrawing={value === 'drawing'} {...context} />
+      <StageView ref={box} handlers={handlers}>
+        {(stroke !== null || nodes.length > 0) && (
+          <Preview stroke={stroke} side={nodes.filter(({ id }) => context.side.includes(id))} />
+        )}
+      </StageView>
       {menu !== null && <TargetMenu menu={menu} box={box} />}
     </>
   )
@@ -87,7 +89,7 @@ function measureNodes(box: HTMLElement, { cluster }: Frame): DrawnNode[] {
     const rect = (element?.querySelector('.hit') ?? element)?.getBoundingClientRect()
     if (rect === undefined) return []
     const at = { x: rect.x + rect.width / 2 - origin.x, y: rect.y + rect.height / 2 - origin.y }
-    return [{ id, at, isClient: glyph === 'client', radius: Math.max(rect.width, rect.height) / 2 }]
+    return [{ id, at, isClient: glyph === 'client', box: boxAt(at, rect.width + 8, rect.height + 8) }]
   })
 }
 
@@ -129,12 +131,11 @@ function useStroke(box: RefObject<HTMLElement | null>, actor: Tools): Stroke | n
 }
 
 function Preview({ stroke, side }: { readonly stroke: Stroke | null; readonly side: readonly DrawnNode[] }) {
-  if (stroke === null && side.length === 0) return null
   return (
     <svg className="sandbox-preview" aria-hidden="true">
       {stroke && <path className="sandbox-area" d={pathOf(...stroke.area)} />}
-      {side.map(({ id, at, radius }) => (
-        <circle key={id} cx={at.x} cy={at.y} r={radius + 2} />
+      {side.map(({ id, box }) => (
+        <rect key={id} x={box.x} y={box.y} width={box.w} height={box.h} rx={12} />
       ))}
       {stroke && <path className="sandbox-stroke" d={pathOf(...stroke.points)} />}
     </svg>
@@ -167,12 +168,25 @@ function Hint({ actor, tool, side, isDrawing }: HintProps) {
 }
 
 function TargetMenu({ menu, box }: { readonly menu: OpenMenu; readonly box: RefObject<HTMLElement | null> }) {
-  const selection = useViewPart((view) => view.selection)
+  const { view } = useWorkspace()
   const [anchor] = useState(() => ({
-    current: (selection && findElement(box.current, thingKey(selection))) ?? box.current,
+    current: findElement(box.current, thingKey(menu.target)) ?? box.current,
   }))
   const actions = menu.choices.map((choice) =>
     action({ id: choice.title, title: choice.title, group: 'Break', run: () => menu.choose(choice) }),
   )
-  return <ActionMenu anchor={anchor} label={menu.title} actions={actions} onClose={menu.close} isTitled />
+  const showAll = () => {
+    const { x, bottom: y } = anchor.current!.getBoundingClientRect()
+    view.set({ menu: { target: menu.target, x, y } })
+  }
+  const more = action({ id: 'more', title: 'All actions…', group: 'Break', run: showAll })
+  return (
+    <ActionMenu
+      anchor={anchor}
+      label={menu.title}
+      actions={menu.target.kind === 'message' ? actions : [...actions, more]}
+      onClose={menu.close}
+      isTitled
+    />
+  )
 }

@@ -6,15 +6,23 @@ import type { SandboxPicture } from '../../../lab/sandbox/picture.ts'
 import { changeRun } from '../../actions/playback.ts'
 import { useWorkspace } from '../../state/workspace.ts'
 
-export const Settings = memo(function Settings({ controls }: Pick<SandboxPicture, 'controls'>) {
+export const Settings = memo(function Settings({
+  controls,
+  guarantee,
+}: Pick<SandboxPicture, 'controls' | 'guarantee'>) {
   const workspace = useWorkspace()
   const choose = ({ name, settings }: SettingOption) =>
     changeRun(workspace, () =>
       workspace.lab.editSandbox({ kind: 'settings', title: `Switch to ${name}`, settings }),
     )
-  if (controls.length === 0) return null
+  if (controls.length === 0 && guarantee === null) return null
   return (
     <section className="sandbox-settings" aria-label="Settings">
+      {guarantee !== null && (
+        <p className="sandbox-guarantee">
+          <b>Guarantee:</b> {guarantee}
+        </p>
+      )}
       {controls.map(({ title, options }) => (
         <div key={title}>
           <span aria-hidden>{title}</span>

@@ -1,17 +1,27 @@
 // The sandbox's tools. A request tool acts at once if there is only one client to send it.
 
-import { Clock, Cross, Crosshair, Globe, type LucideIcon, MousePointer2, Scissors, Zap } from 'lucide-react'
+import {
+  Clock,
+  Cross,
+  Crosshair,
+  Globe,
+  type LucideIcon,
+  MousePointer2,
+  Network,
+  Scissors,
+  Zap,
+} from 'lucide-react'
 import { memo } from 'react'
 import { Toolbar as AriaToolbar } from 'react-aria-components'
 import type { SandboxPicture } from '../../../lab/sandbox/picture.ts'
 import type { Tool, Tools } from '../../../lab/sandbox/tools.ts'
 import { action } from '../../actions/action.ts'
-import { inject } from '../../actions/faults.ts'
+import { inject, worldActions } from '../../actions/faults.ts'
 import { ActionsButton } from '../../actions/Menus.tsx'
 import { changeRun } from '../../actions/playback.ts'
 import { everyRegionAction, hasRegions } from '../../actions/regions.ts'
+import { REQUEST_ICONS } from '../../base/actionIcons.ts'
 import { useLabPart, useWorkspace, type Workspace } from '../../state/workspace.ts'
-import { REQUEST_ICONS } from './icons.ts'
 import { sendRequest, useToolState } from './useTools.ts'
 
 const FAULT_TOOLS: readonly (readonly [Tool, string, LucideIcon])[] = [
@@ -72,6 +82,9 @@ export const Toolbar = memo(function Toolbar({ actor, sandbox: { requests, trigg
           <Globe size={20} aria-hidden /> Region
         </ActionsButton>
       )}
+      <ActionsButton label="Network faults" className="sandbox-tool" actions={() => worldActions(workspace)}>
+        <Network size={20} aria-hidden /> Network
+      </ActionsButton>
       {triggers.length > 0 && (
         <ActionsButton label="Trigger" className="sandbox-tool" actions={listTriggers}>
           <Crosshair size={20} aria-hidden /> Trigger

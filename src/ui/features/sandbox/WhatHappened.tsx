@@ -7,15 +7,15 @@ import { addDrillResult } from '../../../lab/grade/drillAccount.ts'
 import type { LabState } from '../../../lab/lab.ts'
 import type { SandboxPicture } from '../../../lab/sandbox/picture.ts'
 import { changeRun } from '../../actions/playback.ts'
+import { iconOf } from '../../base/actionIcons.ts'
+import { formatDuration, formatSeconds } from '../../base/format.ts'
 import { findGradedDrill } from '../../state/hooks/useGradedDrill.ts'
 import { useNodeLabels } from '../../state/hooks/useNodeLabels.ts'
 import { useSeen } from '../../state/hooks/useSeen.ts'
 import { usePlaying } from '../../state/player.ts'
 import { useLabPart, useWorkspace, type Workspace } from '../../state/workspace.ts'
 import { LessonWhy } from '../lesson/LessonWhy.tsx'
-import { iconOf } from './icons.ts'
 import { armTrigger } from './Toolbar.tsx'
-import { formatDuration, formatSeconds } from './time.ts'
 
 export function listLines({ actions, miss }: Account): AccountLine[] {
   const lines = actions.flatMap((each) => [each, ...each.consequences])

@@ -102,12 +102,39 @@ function serverFaults(scene: Scene, node: string, items: readonly MenuItem[]): C
       : choice('Pause', { kind: 'pause', node }),
     ...isolation(scene, node),
     heal('Restore its speed', findFaults(scene, isSlowing), 'slow') ?? choice('Slow down', slow, 'slow'),
+    ...oneWayCuts(scene, node),
+    choice('Crash and wipe its disk', { kind: 'crash', node, loseDisk: true }),
     ...(correction ? [correction] : []),
   ]
 }
 
+function oneWayCuts({ frame }: Scene, node: string): Choice[] {
+  const cuts = [
+    {
+      title: 'Block incoming messages',
+      name: `${node} hears nothing`,
+      links: linksBetween(frame, [node], 'in'),
+    },
+    {
+      title: 'Block outgoing messages',
+      name: `${node} not heard`,
+      links: linksBetween(frame, [node], 'out'),
+    },
+  ]
+  return cuts.flatMap(({ title, name, links }) => {
+    const faults = frame.cluster.walls.filter((wall) => wall.isOneWay && String(wall.links) === String(links))
+    const healing = heal(
+      title.replace('Block', 'Unblock'),
+      faults.map(({ fault }) => fault),
+    )
+    return healing ?? (areCut(frame, links) ? [] : choice(title, { kind: 'cut', name, links }))
+  })
+}
+
 function isolation({ frame }: Scene, node: string): Choice[] {
-  const walls = frame.cluster.walls.filter(({ sides }) => sides.some((side) => side.join() === node))
+  const walls = frame.cluster.walls.filter(
+    ({ sides, isOneWay }) => !isOneWay && sides.some((side) => side.join() === node),
+  )
   const cut = partitionOf(frame, [node])
   const healing = heal(
     'Reconnect',
@@ -118,7 +145,7 @@ function isolation({ frame }: Scene, node: string): Choice[] {
 
 function linkChoices(scene: Scene, target: LinkThing): Choice[] {
   const { a, b } = target
-  const links = listLinks(target).both
+  const { both: links, forth, back } = listLinks(target)
   const affects = (kind: Command['kind']) => (command: Command) =>
     command.kind === kind &&
     'links' in command &&
@@ -129,6 +156,8 @@ function linkChoices(scene: Scene, target: LinkThing): Choice[] {
   const us = slowUs(SLOW_LINK, scene)
   return [
     choice('Cut the link', { kind: 'cut', name: `${a}–${b} cut`, links }, 'crash'),
+    choice(`Cut only ${a} → ${b}`, { kind: 'cut', name: `${a}→${b} cut`, links: forth }),
+    choice(`Cut only ${b} → ${a}`, { kind: 'cut', name: `${b}→${a} cut`, links: back }),
     heal('Restore the link’s speed', findFaults(scene, affects('latency')), 'slow') ??
       choice(
         `Slow the link to ${us / 1000} ms`,

@@ -4,7 +4,7 @@ import { useEffect, useState } from 'react'
 import type { Account } from '../../../lab/account/picture.ts'
 import type { Lab } from '../../../lab/lab.ts'
 import type { SandboxPicture } from '../../../lab/sandbox/picture.ts'
-import { type Player, usePlaying } from '../../state/player.ts'
+import type { Player } from '../../state/player.ts'
 import { useLabPart, useWorkspace } from '../../state/workspace.ts'
 
 const ACCOUNT_INTERVAL_MS = 250
@@ -17,16 +17,6 @@ export function useSandboxPicture(): SandboxPicture | null {
   // `key` is a deliberate extra dependency: the controls follow the cluster and its settings.
   useEffect(() => void lab.sandbox().then(setPicture), [lab, key])
   return picture
-}
-
-export function useBriefFramesWhilePlaying(): void {
-  const { lab, player } = useWorkspace()
-  const { isPlaying } = usePlaying(player)
-  useEffect(() => {
-    if (!isPlaying) return
-    lab.setBrief(true)
-    return () => lab.setBrief(false)
-  }, [lab, isPlaying])
 }
 
 export function useAccount(): Account {

@@ -12,6 +12,7 @@ import { useWorkspace, type Workspace } from '../../state/workspace.ts'
 import { type Choice, findMessage, listChoices, partitionOf } from './commands.ts'
 
 export interface OpenMenu {
+  readonly target: Thing
   readonly title: string
   readonly choices: readonly Choice[]
   readonly choose: (choice: Choice) => void
@@ -78,10 +79,14 @@ async function showMenu(
   view.set({ selection: target })
   const close = () => {
     setMenu(null)
-    view.set({ selection: null })
     release()
   }
-  setMenu({ title, choices, close, choose: (choice) => void perform(workspace, choice) })
+  // Dismissing the menu keeps the selection, so that a compact card stays expanded.
+  const choose = (choice: Choice) => {
+    view.set({ selection: null })
+    void perform(workspace, choice)
+  }
+  setMenu({ target, title, choices, close, choose })
 }
 
 function describe(frame: Frame, target: Thing): string {

@@ -2,6 +2,7 @@
 
 import { Pencil, Plus, X } from 'lucide-react'
 import { useEffect, useRef, useState } from 'react'
+import { SANDBOXES } from '../../../catalog/index.ts'
 import { stockLink } from '../../../document/links/stockLink.ts'
 import { download, openFileAction } from '../../actions/files.ts'
 import { useStore } from '../../base/store.ts'
@@ -28,7 +29,11 @@ export function YourOwn() {
       <div>
         <nav aria-label="Sandboxes">
           {buildable.map(({ sim }) => (
-            <a key={sim.id} className="btn framed" href={stockLink(`${sim.id}/sandbox`)}>
+            <a
+              key={sim.id}
+              className="btn framed"
+              href={stockLink(SANDBOXES.find(({ system }) => system === sim.id)?.id ?? `${sim.id}/sandbox`)}
+            >
               <Plus size={14} aria-hidden /> {sim.title}
             </a>
           ))}

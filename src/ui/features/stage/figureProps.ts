@@ -1,15 +1,14 @@
-// What every figure of a lesson is given.
+// What every figure on the stage is given.
 
 import type { Frame } from '../../../lab/frame.ts'
+import type { Thing } from '../../base/selectable.ts'
 import type { StageProps } from '../../figures/stage/Stage.tsx'
 
 export type StageHandlers = Pick<StageProps, 'onSelect' | 'onMenu' | 'onHeal'>
 
-export interface LessonFigureProps {
-  /** Set in the sandbox, whose tools decide what a press does. */
-  readonly handlers?: StageHandlers | undefined
+export interface FigureProps {
   readonly frame: Frame
-  /** A still does not follow the playhead and is not interactive. */
-  readonly isStill: boolean
-  readonly isCompact: boolean
+  /** Null for a still, which is not interactive and does not follow the playhead. */
+  readonly handlers: StageHandlers | null
+  readonly selected: Thing | null
 }

@@ -1,8 +1,8 @@
 // Geometry of the tree of runs: every branch is a line along time that leaves its parent's where the two stop being one
 // run. Pure; positions are pixels from the left of the track, which is as wide as the scrub bar's.
 
+import { scaleLinear } from 'd3-scale'
 import type { BranchPicture } from '../../../lab/session/branches.ts'
-import { scrubScale } from '../scrubBar/scrubBar.ts'
 import type { FigureSizes } from '../shared/sizes.ts'
 import { textWidth } from '../shared/textWidth.ts'
 
@@ -45,7 +45,7 @@ export function treeGeometry(
   width: number,
   sizes: Pick<FigureSizes, 'small' | 'hit'>,
 ): TreeGeometry {
-  const scale = scrubScale(endUs, width)
+  const scale = scaleLinear([0, Math.max(1, endUs)], [0, Math.max(1, width)]).clamp(true)
   const pitch = sizes.hit > COARSE ? sizes.hit : Math.max(PITCH, sizes.small + 10)
   const ordered = inRows(branches)
   const yOf = new Map(ordered.map(({ id }, row) => [id, (row + 0.5) * pitch]))

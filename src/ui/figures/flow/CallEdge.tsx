@@ -20,23 +20,21 @@ export type CallEdgeType = Edge<{ route: Route }, 'call'>
 
 export function CallEdge({ data }: EdgeProps<CallEdgeType>) {
   const { route } = data!
-  const { routes, isStream, acting, editing, selectedKey, press } = useScene()
+  const { routes, isStream, editing, selectedKey, press } = useScene()
   const view = routes.get(route.key)
   // React Flow takes over a new layout one render after the scene does.
   if (view === undefined) return null
-  const { from, to, role, way, senders, receivers, isMain } = route
+  const { from, to, role, way, isMain } = route
   const key = editing ? editorKey({ kind: 'link', a: from, b: to }) : thingKey(linkOf(route))
   const button = press(key, () => (editing ? `Connection from ${from} to ${to}` : describeRoute(route, view)))
   const line = pathOf(...way.points)
   const stripes = stripesOf(view.sum)
   const hasStream = isStream && stripes.width > 0
   const end = spotAt(way, 1)
-  const isPale = acting !== null && !senders.includes(acting.actor) && !receivers.includes(acting.actor)
   return (
     <svg className="fig" role="presentation">
       <g
         className="flow-wire"
-        data-pale={isPale || undefined}
         data-chosen={
           key === selectedKey || (editing?.dropTarget && editorKey(editing.dropTarget) === key) || undefined
         }

@@ -11,12 +11,10 @@ import { Hatched } from '../glyphs/Hatch.tsx'
 import type { Size } from '../shared/geometry.ts'
 import { SIZES, useSizes } from '../shared/sizes.ts'
 import { useBox } from '../shared/useBox.ts'
-import type { FlightView } from '../stage/flights.ts'
-import { FlightHead } from '../stage/StageFlight.tsx'
-import type { Acting } from '../stage/stage.ts'
 import { type GestureHandlers, type ThingProps, useStageGestures } from '../stage/useStageGestures.ts'
 import { CallEdge, type CallEdgeType } from './CallEdge.tsx'
 import { ComponentNode, type ComponentNodeType } from './ComponentNode.tsx'
+import { FlightHead, type FlightView } from './FlightHead.tsx'
 import { buildGraph, type FlowGraph } from './graph.ts'
 import { type Layout, layOut } from './layout.ts'
 import { placeAt } from './Server.tsx'
@@ -43,7 +41,6 @@ export interface FlowFigureProps extends GestureHandlers {
   readonly maxZoom?: number
   /** Dragging and pinching move the viewport. Leave it off where the parent has a drag gesture of its own. */
   readonly canPan?: boolean
-  readonly acting?: Acting | null
   readonly selected?: Thing | null
   readonly editing?: FlowEditing
   /** Shown in a corner. */
@@ -92,7 +89,7 @@ const Figure = memo(function Figure(
   props: FlowFigureProps & { box: RefObject<HTMLElement | null>; room: Size },
 ) {
   const { box, room, flow, cluster, atUs, isStream, selected, onSelect, canPan = false } = props
-  const { acting = null, editing = null } = props
+  const { editing = null } = props
   const layout = useLayout(props, room)
   const port = useViewport(layout, room)
   const views = useMemo(() => buildViews(layout, flow, cluster), [layout, flow, cluster])
@@ -113,7 +110,6 @@ const Figure = memo(function Figure(
     isVertical: layout.isVertical,
     isExpanded: layout.isExpanded,
     isStream,
-    acting,
     editing,
     selectedKey,
     press,
@@ -265,15 +261,7 @@ function Flights({ flights, port: { viewport }, selectedKey, handsOf }: FlightsP
         <g transform={`translate(${viewport.x} ${viewport.y}) scale(${viewport.zoom})`}>
           {flights.map((view) => {
             const key = `message ${view.flight.id}`
-            return (
-              <FlightHead
-                key={key}
-                view={view}
-                form={{ radius: 27, sizes: SIZES }}
-                hands={handsOf(key)}
-                isSelected={key === selectedKey}
-              />
-            )
+            return <FlightHead key={key} view={view} hands={handsOf(key)} isSelected={key === selectedKey} />
           })}
         </g>
       </Hatched>

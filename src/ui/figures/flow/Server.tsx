@@ -25,7 +25,7 @@ interface ServerProps {
 }
 
 export function Server({ id, place, className, duty, title = id, children }: ServerProps) {
-  const { servers, acting, press } = useScene()
+  const { servers, press } = useScene()
   const view = servers.get(id)
   const describe = () => (view === undefined ? id : describeServer(view, duty))
   return (
@@ -36,7 +36,6 @@ export function Server({ id, place, className, duty, title = id, children }: Ser
       data-status={view?.box.status}
       data-out={Boolean(view?.out) || undefined}
       data-faulty={Boolean(view?.badges.length) || undefined}
-      data-lit={acting?.actor === id || undefined}
       {...press(`node ${id}`, describe)}
     >
       <i className="hit" />

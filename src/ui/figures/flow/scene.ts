@@ -3,7 +3,6 @@
 
 import { createContext, use } from 'react'
 import type { Thing } from '../../base/selectable.ts'
-import type { Acting } from '../stage/stage.ts'
 import type { ThingProps } from '../stage/useStageGestures.ts'
 import type { PlacedComponent } from './layout.ts'
 import type { Style } from './shapes.ts'
@@ -26,7 +25,6 @@ export type Pressable = Partial<ThingProps> & {
 export interface Scene extends Views, Style {
   readonly components: readonly PlacedComponent[]
   readonly isStream: boolean
-  readonly acting: Acting | null
   readonly editing: FlowEditing | null
   readonly selectedKey: string | null
   /** The attributes that make an element the button for this key; none if it is not one in this mode. */

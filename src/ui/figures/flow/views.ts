@@ -8,7 +8,8 @@ import type {
 } from '../../../kit/pictures/flowPicture.ts'
 import type { ClusterPicture, FlightPicture, LinkPicture } from '../../../kit/pictures/picture.ts'
 import { type Box, centre, moved } from '../shared/geometry.ts'
-import type { FlightView } from '../stage/flights.ts'
+import { shareAt } from '../stage/moment.ts'
+import type { FlightView } from './FlightHead.tsx'
 import type { Layout } from './layout.ts'
 import { buildPolyline, type Polyline, spotAt } from './polyline.ts'
 import type { Route } from './routes.ts'
@@ -120,13 +121,12 @@ export function placeFlights(layout: Layout, flights: readonly FlightPicture[], 
     const back = forth ? undefined : findRoute(layout.routes, flight.to, flight.from)
     const way = (forth ?? back)?.way ?? findWayInside(layout, flight)
     if (way === null) return []
-    const share = shareOf(flight, atUs)
+    const share = shareAt(flight, atUs)
     const { at, angle } = spotAt(way, back ? 1 - share : share)
     const radians = (angle * Math.PI) / 180
     const isLost = flight.lost !== null && flight.lost.atUs <= atUs
     return {
       flight,
-      way: { from: way.points[0]!, to: way.points.at(-1)! },
       at: back ? moved(at, { x: -Math.sin(radians), y: Math.cos(radians) }, ASIDE_PX) : at,
       angle: back ? angle + 180 : angle,
       state: flight.isHeld ? 'held' : isLost ? 'lost' : 'moving',
@@ -144,11 +144,4 @@ function findWayInside({ components }: Layout, { from, to }: FlightPicture): Pol
   if (owner === undefined) return null
   const locate = (box: Box) => ({ at: moved(centre(box), owner, 1), towards: { x: 0, y: 0 } })
   return buildPolyline([locate(owner.places.get(from)!), locate(owner.places.get(to)!)])
-}
-
-/** A lost message stays where it was lost, and a held one halfway. */
-function shareOf({ sentUs, arrivesUs, lost, isHeld }: FlightPicture, atUs: number): number {
-  const untilUs = lost === null ? atUs : Math.min(atUs, lost.atUs)
-  const share = arrivesUs <= sentUs ? 1 : Math.max(0, Math.min(1, (untilUs - sentUs) / (arrivesUs - sentUs)))
-  return isHeld ? Math.min(0.5, share) : share
 }

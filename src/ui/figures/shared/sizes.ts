@@ -81,7 +81,7 @@ function watch(): void {
   }
   new MutationObserver(changed).observe(document.documentElement, {
     attributes: true,
-    attributeFilter: ['data-theme', 'data-scale', 'data-layout', 'data-many', 'data-own', 'style'],
+    attributeFilter: ['data-theme', 'data-scale', 'data-presenting', 'style'],
   })
   addEventListener('resize', changed)
   matchMedia('(pointer: coarse)').addEventListener('change', changed)

@@ -1,37 +1,54 @@
-// What a screen reader says of the things on the stage.
+// The stage in words, for screen readers and the outline.
 
+import type { NodePart, PartValue } from '../../../kit/pictures/nodeParts.ts'
 import type {
+  ArrowPicture,
   ClusterPicture,
   FlightPicture,
   LinkPicture,
   NodePicture,
 } from '../../../kit/pictures/picture.ts'
-import { heldText } from './nodeLabels.ts'
-import { arrowText } from './quiet/arrows.ts'
 
-/** "n2, candidate, term 4, 1 of 3 votes" */
-export function nodeWords(node: NodePicture): string {
-  const parts = [node.id, node.label ?? '', node.caption]
-  if (node.status !== 'up' && !node.caption.includes(node.status)) parts.push(node.status)
-  parts.push(...heldWords(node))
-  for (const { detail } of [node, ...(node.more ?? [])]) if (detail) parts.push(detail)
-  if (node.isInDoubt) parts.push('in doubt')
-  if (node.isHearsay) parts.push('as last heard')
-  parts.push(...node.badges)
-  if (node.unsyncedWrites > 0) parts.push(`${node.unsyncedWrites} not on disk`)
-  return parts.filter((part) => part !== '').join(', ')
+export function nameIn({ nodes }: Pick<ClusterPicture, 'nodes'>, id: string): string {
+  return nodes.find((node) => node.id === id)?.label ?? id
 }
 
-/** "x=7, not the same everywhere" */
-export function heldWords({ holds = [] }: NodePicture): readonly string[] {
-  return holds.map((held) => `${heldText(held)}${held.differs ? ', not the same everywhere' : ''}`)
+/** "n2, candidate, term 4, has 1 vote, needs 3" */
+export function nodeWords(node: NodePicture): string {
+  const words = [node.id, node.label, node.caption]
+  if (node.status !== 'up' && !node.caption.includes(node.status)) words.push(node.status)
+  words.push(node.detail ?? '', node.isInDoubt ? 'in doubt' : '', node.isHearsay ? 'as last heard' : '')
+  return [...words, ...node.badges, ...(node.parts ?? []).map(partWords)].filter(Boolean).join(', ')
+}
+
+/** "log: 4 x=2 (committed), 5 x=3 (pending)". Timers change too often to be read out. */
+export function partWords(part: NodePart): string {
+  const list = (values: readonly string[]) => `${part.title}: ${values.join(', ') || 'empty'}`
+  switch (part.kind) {
+    case 'log':
+      return list(part.entries.map((entry) => `${entry.index} ${valueWords(entry)}`))
+    case 'table':
+      return list(part.rows.map((row) => `${row.key} ${valueWords(row)}`))
+    case 'queue':
+      return list(part.items.map(valueWords))
+    case 'counter':
+      return `${part.title} ${valueWords(part)}`
+    case 'timer':
+      return ''
+  }
+}
+
+function valueWords({ text, state }: PartValue): string {
+  return state === undefined ? text : `${text} (${state})`
+}
+
+export function arrowText({ caption, flaw }: ArrowPicture): string {
+  return flaw === null ? caption : `${caption}, ${flaw}`
 }
 
 export function flightWords(flight: FlightPicture): string {
   const fate = flight.lost ? `, ${flight.lost.reason}` : flight.isHeld ? ', held' : ''
-  const run =
-    flight.only === undefined ? '' : flight.only === 'here' ? ', only here' : ', only in the other run'
-  return `${flight.label}, from ${flight.from} to ${flight.to}${fate}${run}`
+  return `${flight.label}, from ${flight.from} to ${flight.to}${fate}`
 }
 
 export function linkWords(link: LinkPicture): string {
@@ -44,14 +61,10 @@ export function linkWords(link: LinkPicture): string {
   return `link between ${link.a} and ${link.b}${cut}${link.disturbed ? `, ${link.disturbed}` : ''}`
 }
 
-export function clusterWords(cluster: ClusterPicture): string {
-  const flights = cluster.flights.length
-  return `Cluster: ${cluster.nodes.length} nodes, ${flights} ${flights === 1 ? 'message' : 'messages'} in flight`
-}
-
 /** "Cluster: 3 nodes. n1 holds x=2. Alice to n1: write x=2" */
-export function describeQuietStage({ nodes, walls, arrows = [] }: ClusterPicture): string {
-  const name = (id: string) => nodes.find((node) => node.id === id)?.label ?? id
+export function clusterWords(cluster: ClusterPicture): string {
+  const { nodes, walls, arrows = [] } = cluster
+  const name = (id: string) => nameIn(cluster, id)
   const fates = { flying: ', in flight', delivered: '', lost: ', dropped' }
   return [
     `Cluster: ${nodes.length} nodes`,

@@ -1,9 +1,10 @@
 // One tab stop for the whole stage: which thing has the focus, and where an arrow key takes it. Pure.
 
 import { type Thing, thingKey } from '../../base/selectable.ts'
-import { along, type Point } from '../shared/geometry.ts'
-import { pointOn } from './quiet/arrows.ts'
-import type { StageGeometry } from './stage.ts'
+import { centre, type Point } from '../shared/geometry.ts'
+import type { StagePlan } from './plan.ts'
+import { pointAt } from './routes.ts'
+import type { Scene } from './scene.ts'
 
 export interface Stop {
   readonly key: string
@@ -12,17 +13,15 @@ export interface Stop {
 }
 
 /** In reading order: nodes first, then messages, then links. */
-export function stopsOf(geometry: StageGeometry): readonly Stop[] {
+export function stopsOf({ boxes }: StagePlan, { arrows, dots, links }: Scene): readonly Stop[] {
   const stop = (thing: Thing, at: Point): Stop => ({ key: thingKey(thing), thing, at })
   return [
-    ...geometry.nodes.map(({ node, place }) => stop({ kind: 'node', id: node.id }, place.at)),
-    ...geometry.flights.map(({ flight, at }) => stop({ kind: 'message', id: flight.id }, at)),
-    ...(geometry.arrows ?? []).map(({ arrow, curve }) =>
-      stop({ kind: 'message', id: arrow.id }, pointOn(curve, 0.5)),
-    ),
-    ...geometry.links.map(({ link, whole }) =>
-      stop({ kind: 'link', a: link.a, b: link.b }, along(whole.from, whole.to, 0.5)),
-    ),
+    ...[...boxes].map(([id, box]) => stop({ kind: 'node', id }, centre(box))),
+    ...arrows.map(({ arrow, route }) => stop({ kind: 'message', id: arrow.id }, pointAt(route, 0.4))),
+    ...dots
+      .filter(({ isBackground }) => isBackground)
+      .map(({ flight, route }) => stop({ kind: 'message', id: flight.id }, pointAt(route, 0.25))),
+    ...links.map(({ link: { a, b }, route }) => stop({ kind: 'link', a, b }, pointAt(route, 0.5))),
   ]
 }
 

@@ -1,15 +1,12 @@
-// The Design page, at every screen size: palette, canvas and properties, between a title and the results of the run.
+// A design in the workspace: the palette and the canvas, with the properties beside them.
 
-import { Code, Ellipsis, Info, Redo2, Undo2 } from 'lucide-react'
-import { memo, useEffect, useState } from 'react'
+import { Code, Info, Redo2, Undo2 } from 'lucide-react'
+import { memo, useCallback, useEffect, useState } from 'react'
 import { CHALLENGES_LINK } from '../../../document/links/stockLink.ts'
 import type { ChallengeBrief } from '../../../kit/challenge/brief.ts'
 import { action } from '../../actions/action.ts'
-import { lookActions } from '../../actions/appearance.ts'
-import { openDialog, reviewLink } from '../../actions/build.ts'
-import { lessonCommands } from '../../actions/inspect.ts'
-import { ActionsButton } from '../../actions/Menus.tsx'
-import { actionsNow } from '../../actions/registry.ts'
+import { reviewLink } from '../../actions/build.ts'
+import { useModeCommands } from '../../actions/modeCommands.ts'
 import { Boundary } from '../../base/Boundary.tsx'
 import { getAttempt, useHasGrade } from '../../features/challenge/attempt.ts'
 import { ChallengePanel } from '../../features/challenge/ChallengePanel.tsx'
@@ -25,14 +22,11 @@ import { RunBar } from '../../features/design/RunBar.tsx'
 import { Problem, Status } from '../../features/design/Status.tsx'
 import { TextPanel } from '../../features/design/TextPanel.tsx'
 import { EditorContext, useEditor, useEditorPart, useOpenEditor } from '../../features/design/useEditor.ts'
-import { InspectSwitch } from '../../features/header/InspectSwitch.tsx'
-import { PageBar } from '../../features/header/PageBar.tsx'
-import { useBriefFramesWhilePlaying } from '../../features/sandbox/useSandbox.ts'
+import { Header } from '../../features/header/Header.tsx'
 import { goTo } from '../../state/hooks/useRoute.ts'
 import { isChallenge } from '../../state/view.ts'
 import { useLabPart, useViewPart, useWorkspace, type Workspace } from '../../state/workspace.ts'
-import { Trouble } from '../Trouble.tsx'
-import { useLayoutAttributes } from '../useLayoutAttributes.ts'
+import { Shell } from '../Shell.tsx'
 import '../../features/sandbox/sandbox.css'
 import '../../features/design/design.css'
 import '../../features/design/properties.css'
@@ -41,11 +35,9 @@ import '../../features/challenge/scorecard.css'
 /** On a phone the properties of the whole design open on request too. */
 type Panel = 'text' | 'details' | null
 
-export function DesignLab() {
+export function DesignMode() {
   const editor = useOpenEditor()
   const { player } = useWorkspace()
-  useLayoutAttributes('learning', null)
-  useBriefFramesWhilePlaying()
   useDesignKeys(editor)
   // A design must not keep running behind another page.
   useEffect(() => player.pause, [player])
@@ -59,20 +51,34 @@ export function DesignLab() {
 const Page = memo(function Page() {
   const [panel, setPanel] = useState<Panel>(null)
   const hasSelection = useEditorPart(({ selection }) => selection !== null)
+  const title = useLabPart(({ scenario }) => scenario.title)
   const challenge = useChallenge()
   const isCandidate = useLabPart((state) => state.isHanded)
   const attempt = challenge && getAttempt(challenge.id)
   const hasGrade = useHasGrade(attempt) && !isCandidate
   return (
     <div
-      className="lab design-page"
+      className="design-page"
       data-challenge={challenge?.id}
       data-graded={hasGrade || undefined}
       data-panel={panel === 'text' ? panel : hasSelection ? 'details' : panel}
     >
-      <Header />
-      <Trouble />
-      <main>
+      <Shell
+        mode="design"
+        header={<Header section="Design" title={<h1>{title}</h1>} menu={listMenu} />}
+        side={
+          <Properties
+            isTextOpen={panel === 'text'}
+            brief={challenge && <ChallengePanel brief={challenge} />}
+          />
+        }
+        transport={
+          <>
+            <RunBar>{attempt && <GradeControls attempt={attempt} />}</RunBar>
+            {attempt && hasGrade && <Scorecard attempt={attempt} />}
+          </>
+        }
+      >
         <Palette />
         <div className="design-scene">
           <div className="design-head">
@@ -86,17 +92,12 @@ const Page = memo(function Page() {
           <Problem isTextOpen={panel === 'text'} onOpenText={() => setPanel('text')} />
           {panel === 'text' && <TextPanel />}
         </div>
-        <Properties isTextOpen={panel === 'text'} brief={challenge && <ChallengePanel brief={challenge} />} />
-      </main>
-      <RunBar>{attempt && <GradeControls attempt={attempt} />}</RunBar>
-      {attempt && hasGrade && <Scorecard attempt={attempt} />}
+      </Shell>
     </div>
   )
 })
 
-const MENU = ['page.share', 'page.keep', 'page.file', 'page.present', 'page.palette']
-
-function listMore(workspace: Workspace) {
+function listMenu(workspace: Workspace) {
   const state = workspace.lab.getState()
   const review = action({
     id: 'build.review',
@@ -104,34 +105,13 @@ function listMore(workspace: Workspace) {
     group: 'Build',
     run: () => goTo(reviewLink(workspace)),
   })
-  return [
-    ...(state.isHanded && isChallenge(state) ? [review] : []),
-    ...actionsNow(workspace, workspace.offers.get()).filter(({ id }) => MENU.includes(id)),
-    ...lookActions(workspace),
-  ]
-}
-
-function Header() {
-  const workspace = useWorkspace()
-  return (
-    <PageBar section="Design">
-      <button type="button" className="btn page-label" onClick={() => openDialog(workspace, 'share')}>
-        Share
-      </button>
-      <ActionsButton label="Page menu" className="btn ic" actions={() => listMore(workspace)}>
-        <Ellipsis size={20} aria-hidden />
-      </ActionsButton>
-      <InspectSwitch isOn={false} />
-    </PageBar>
-  )
+  return state.isHanded && isChallenge(state) ? [review] : []
 }
 
 function Brief({ challenge }: { readonly challenge: ChallengeBrief | null }) {
-  const title = useLabPart(({ scenario }) => scenario.title)
   const isCandidate = useLabPart((state) => state.isHanded)
   return (
     <div className="design-brief">
-      <h1>{title}</h1>
       {!isCandidate && (
         <a href={CHALLENGES_LINK}>{challenge ? 'All challenges' : 'Take a graded challenge'}</a>
       )}
@@ -188,15 +168,14 @@ function Tools({ panel, onPanel }: { readonly panel: Panel; readonly onPanel: (p
 }
 
 function useDesignKeys(editor: Editor): void {
-  const workspace = useWorkspace()
-  useEffect(() => {
+  const list = useCallback(() => {
     const make = (id: string, title: string, keys: readonly string[], run: () => void) =>
       action({ id, title, keys, run, group: 'Build' })
-    lessonCommands.set(workspace, [
+    return [
       make('heal.undo', 'Undo', ['Mod+z'], editor.undo),
       make('heal.redo', 'Redo', ['Mod+Shift+z', 'Mod+y'], editor.redo),
       make('select.none', 'Clear the selection', ['Escape'], () => editor.select(null)),
-    ])
-    return () => void lessonCommands.delete(workspace)
-  }, [workspace, editor])
+    ]
+  }, [editor])
+  useModeCommands(list)
 }

@@ -1,115 +1,124 @@
-// The lesson view, at every screen size: one picture and one caption. A side panel opens only when the step needs it.
+// A story in the workspace: one picture and one caption. The side panel opens only when the step needs it.
 
-import { type ReactNode, type RefObject, useEffect, useRef, useState } from 'react'
+import { FlaskConical } from 'lucide-react'
+import { memo, type ReactNode, type RefObject, useCallback, useEffect, useRef, useState } from 'react'
 import type { StepFigure } from '../../../kit/story/scenario.ts'
 import { action } from '../../actions/action.ts'
-import { lessonCommands } from '../../actions/inspect.ts'
+import { useModeCommands } from '../../actions/modeCommands.ts'
+import { openInSandbox } from '../../actions/sandbox.ts'
 import { Boundary } from '../../base/Boundary.tsx'
 import { lazyView } from '../../base/lazy.ts'
-import { useShape } from '../../base/useShape.ts'
+import { Header } from '../../features/header/Header.tsx'
 import { LessonFooter } from '../../features/lesson/LessonFooter.tsx'
-import { LessonHeader } from '../../features/lesson/LessonHeader.tsx'
 import { LessonQuestion } from '../../features/lesson/LessonQuestion.tsx'
 import { LessonResults } from '../../features/lesson/LessonResults.tsx'
 import { LessonWhy } from '../../features/lesson/LessonWhy.tsx'
 import { moveInLesson } from '../../features/lesson/navigation.ts'
 import { Tradeoff } from '../../features/lesson/Tradeoff.tsx'
-import { LogView, TimeView } from '../../features/stage/Figures.tsx'
-import { LessonStage } from '../../features/stage/LessonStage.tsx'
-import { findLessonPosition } from '../../state/lesson.ts'
+import { StageView } from '../../features/stage/StageView.tsx'
+import { FullTransport } from '../../features/transport/Transport.tsx'
+import { countStepsReached, findLessonPosition, listSteps } from '../../state/lesson.ts'
 import { isAsked } from '../../state/player.ts'
 import { useLabPart, useViewPart, useWorkspace } from '../../state/workspace.ts'
-import { ChartsPlace, TimeBar } from '../ChartsPlace.tsx'
-import { Clock, Transport } from '../Transport.tsx'
-import { Trouble } from '../Trouble.tsx'
-import { useLayoutAttributes } from '../useLayoutAttributes.ts'
+import { Shell } from '../Shell.tsx'
 import '../../features/lesson/lesson.css'
 
 const Practising = lazyView(async () => (await import('../../features/practice/Practising.tsx')).Practising)
+const ChartsView = lazyView(async () => (await import('../../features/figures/ChartsView.tsx')).ChartsView)
+const LogView = lazyView(async () => (await import('../../features/figures/LogView.tsx')).LogView)
+const TimeView = lazyView(async () => (await import('../../features/figures/TimeView.tsx')).TimeView)
 
-/** A figure has the side panel to itself, so its rows are taller than in Inspect. */
-const ROW_PX = 40
 const CHART_ROW_PX = 30
 
 const FIGURES: Readonly<Record<StepFigure, ReactNode>> = {
   log: <LogView />,
-  chart: <ChartsPlace rowMost={CHART_ROW_PX} />,
+  chart: <ChartsView rowMost={CHART_ROW_PX} />,
   sequence: <TimeView isAlone />,
 }
 
-export function LessonLab() {
+export function LessonMode() {
+  const { player } = useWorkspace()
   const summedUp = useViewPart((view) => view.summedUp)
   const id = useLabPart(({ scenario }) => scenario.id)
   const isPractice = useLabPart(({ task }) => task !== null)
   const phase = useLabPart((state) => (isPractice ? 'practice' : findLessonPosition(state, summedUp).phase))
+  const isQuestion = useLabPart(isAsked)
+  const figure = useLabPart(({ run, beat }) => run.beats[beat - 1]?.show)
   const [isWhyOpen, toggleWhy] = useWhy(`${id} ${phase}`)
   const next = useRef<HTMLButtonElement>(null)
   useLessonKeys(!isPractice, toggleWhy)
   useFocusReturn(next)
-  useLayoutAttributes('learning', useShape() === 'wide' && !isPractice ? ROW_PX : null)
+  const hasPanel = phase !== 'tradeoff' && (isPractice || isQuestion || isWhyOpen || figure !== undefined)
   return (
-    <div className="lab lesson" data-phase={phase}>
-      <LessonHeader isSummary={phase === 'takeaway' || phase === 'tradeoff'} />
-      <main>
-        <Trouble />
-        <div className="lesson-body">
-          {phase === 'tradeoff' ? (
-            <Boundary what="the trade-off">
-              <Tradeoff />
-            </Boundary>
-          ) : (
-            <>
-              <div className="lesson-scene">
-                <section className="area-stage" aria-label="Stage">
-                  <LessonStage />
-                </section>
-                <LessonResults />
-              </div>
-              <Panel isPractice={isPractice} isWhyOpen={isWhyOpen} />
-            </>
-          )}
-        </div>
-      </main>
-      {phase === 'practice' ? (
-        <Timeline />
-      ) : (
-        <LessonFooter key={id} phase={phase} nextRef={next} isWhyOpen={isWhyOpen} onWhy={toggleWhy} />
-      )}
-    </div>
-  )
-}
-
-function Panel({ isPractice, isWhyOpen }: { isPractice: boolean; isWhyOpen: boolean }) {
-  const isQuestion = useLabPart(isAsked)
-  const figure = useLabPart(({ run, beat }) => run.beats[beat - 1]?.show)
-  if (!isPractice && !isQuestion && !isWhyOpen && figure === undefined) return null
-  return (
-    // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrolling region must be reachable by keyboard
-    <section className="lesson-panel" aria-label="This step" tabIndex={0}>
-      <Boundary what="this panel">
-        {isWhyOpen && <LessonWhy />}
-        {isQuestion && <LessonQuestion />}
-        {isPractice ? (
-          <Practising />
+    <Shell
+      mode="lesson"
+      needsDetails={isPractice || figure !== undefined}
+      header={
+        <LessonHeader isSummary={phase === 'takeaway' || phase === 'tradeoff'} isPractice={isPractice} />
+      }
+      side={
+        hasPanel && (
+          <div className="lesson-panel">
+            {isWhyOpen && <LessonWhy />}
+            {isQuestion && <LessonQuestion />}
+            {isPractice && <Practising />}
+            {!isPractice && !isWhyOpen && figure && <div data-figure={figure}>{FIGURES[figure]}</div>}
+          </div>
+        )
+      }
+      transport={
+        phase === 'practice' ? (
+          <FullTransport onStep={(step) => player.seek({ by: 'event', step })} />
         ) : (
-          figure !== undefined && !isWhyOpen && <div data-figure={figure}>{FIGURES[figure]}</div>
-        )}
-      </Boundary>
-    </section>
+          <LessonFooter key={id} phase={phase} nextRef={next} isWhyOpen={isWhyOpen} onWhy={toggleWhy} />
+        )
+      }
+    >
+      {phase === 'tradeoff' ? (
+        <Boundary what="the trade-off">
+          <Tradeoff />
+        </Boundary>
+      ) : (
+        <>
+          <StageView />
+          <LessonResults />
+        </>
+      )}
+    </Shell>
   )
 }
 
-function Timeline() {
-  return (
-    <footer className="lesson-timeline">
-      <TimeBar />
-      <div className="narrow-foot">
-        <Transport />
-        <Clock />
-      </div>
-    </footer>
-  )
+interface HeaderProps {
+  readonly isSummary: boolean
+  readonly isPractice: boolean
 }
+
+/** The story and its variant are counted separately, each with its summary as the last step. */
+const LessonHeader = memo(function LessonHeader({ isSummary, isPractice }: HeaderProps) {
+  const workspace = useWorkspace()
+  const title = useLabPart(({ scenario }) => scenario.title)
+  const isBuiltIn = useLabPart(({ isHanded, isOwnStory }) => !isHanded && !isOwnStory)
+  const progress = useLabPart((state) => {
+    const total = listSteps(state).length + 1
+    const step = isSummary ? total : countStepsReached(state)
+    const variant = isSummary ? 'Comparison' : (state.scenario.sides?.[1] ?? 'Variant')
+    return `${state.isContrast ? `${variant}, ` : ''}${step === 0 ? 'Start' : `${step} of ${total}`}`
+  })
+  return (
+    <Header section="Learn" title={<h1>{title}</h1>} progress={isPractice ? null : progress}>
+      {isBuiltIn && !isPractice && (
+        <button
+          type="button"
+          className="btn"
+          aria-label="Open in sandbox"
+          onClick={() => openInSandbox(workspace)}
+        >
+          <FlaskConical size={18} aria-hidden /> <span className="page-label">Open in sandbox</span>
+        </button>
+      )}
+    </Header>
+  )
+})
 
 /** "Why?" explains one event, so it closes as soon as the playhead moves. */
 function useWhy(page: string): readonly [boolean, () => void] {
@@ -124,19 +133,20 @@ function useWhy(page: string): readonly [boolean, () => void] {
   return [isOpen, toggle]
 }
 
+/** With something selected, E asks about that instead of the step. */
 function useLessonKeys(isActive: boolean, toggleWhy: () => void): void {
   const workspace = useWorkspace()
-  useEffect(() => {
-    if (!isActive) return
+  const list = useCallback(() => {
     const make = (id: string, title: string, keys: readonly string[], run: () => void) =>
       action({ id: `move.${id}`, title, keys, run, group: 'Playback' })
-    lessonCommands.set(workspace, [
+    if (!isActive) return []
+    return [
       make('nextBeat', 'Next step', ['ArrowRight', 'PageDown'], () => moveInLesson(workspace, 'NEXT')),
       make('previousBeat', 'Previous step', ['ArrowLeft', 'PageUp'], () => moveInLesson(workspace, 'BACK')),
-      make('why', 'Why?', ['e'], toggleWhy),
-    ])
-    return () => void lessonCommands.delete(workspace)
+      make('why', 'Why?', workspace.view.get().selection === null ? ['e'] : [], toggleWhy),
+    ]
   }, [workspace, isActive, toggleWhy])
+  useModeCommands(list)
 }
 
 /** When a question, a task or a lesson ends, the focused control disappears with it. Next takes over. */

@@ -1,18 +1,22 @@
-// The lesson view of a walkthrough: the stage, one caption, Back and Next.
+// A generated story in the workspace: a found failure, its safer setting, or an incident.
 
-import { ArrowLeft, ArrowRight, FlaskConical } from 'lucide-react'
-import { type ReactNode, useEffect, useState } from 'react'
+import { ArrowLeft, FlaskConical } from 'lucide-react'
+import { useEffect, useState } from 'react'
+import { ThingMenu } from '../../actions/Menus.tsx'
+import { Notice } from '../../actions/Notice.tsx'
 import { belongsToWidget, keyName } from '../../base/keys.ts'
+import { Dialogs } from '../../features/dialogs/Dialogs.tsx'
+import { Header } from '../../features/header/Header.tsx'
+import { LessonWhy } from '../../features/lesson/LessonWhy.tsx'
+import { ResultMark } from '../../features/panels/Result.tsx'
+import type { Walkthrough } from '../../features/replay/useWalkthrough.ts'
+import { StageView } from '../../features/stage/StageView.tsx'
+import { Caption, StepTransport } from '../../features/transport/Transport.tsx'
 import { useNodeLabels } from '../../state/hooks/useNodeLabels.ts'
 import { goTo } from '../../state/hooks/useRoute.ts'
 import { hasCanvas } from '../../state/view.ts'
 import { useLabPart, type Workspace } from '../../state/workspace.ts'
-import { Brand } from '../header/Bar.tsx'
-import { LessonWhy } from '../lesson/LessonWhy.tsx'
-import { ResultMark } from '../panels/Result.tsx'
-import { LessonStage } from '../stage/LessonStage.tsx'
-import type { StageHandlers } from '../stage/lessonFigure.ts'
-import type { Walkthrough } from './useWalkthrough.ts'
+import { Shell } from '../Shell.tsx'
 
 interface Props {
   readonly walkthrough: Walkthrough
@@ -21,14 +25,9 @@ interface Props {
   readonly isSafer: boolean
   /** Goes to the other run; null if there is only one. */
   readonly onSwitch: (() => void) | null
-  readonly alert: ReactNode
 }
 
-const LONG_CAPTION_CHARS = 130
-/** A replay is only watched. To change it, open it in the sandbox. */
-const NO_HANDLERS: StageHandlers = { onSelect() {}, onMenu() {} }
-
-export function Replay({ walkthrough, origin, isSafer, onSwitch, alert }: Props) {
+export function ReplayMode({ walkthrough, origin, isSafer, onSwitch }: Props) {
   const { workspace, title, steps, verdict } = walkthrough
   const { lab, player } = workspace
   const row = useLabPart(({ frame }) => frame.row)
@@ -56,102 +55,80 @@ export function Replay({ walkthrough, origin, isSafer, onSwitch, alert }: Props)
   }
   useArrowKeys((direction) => move(direction, false))
   const exit = origin === null ? 'Open in sandbox' : `Back to ${origin}`
-  return (
-    <div className="lab lesson replay">
-      <header className="lesson-header">
-        <nav aria-label="Breadcrumb">
-          <Brand />
-          {origin !== null && (
-            <button type="button" className="btn" aria-label={exit} onClick={leave}>
-              <ArrowLeft size={18} aria-hidden /> <span className="lesson-crumb">{exit}</span>
-            </button>
-          )}
-          <h1>{title}</h1>
-        </nav>
-        <p className="lesson-progress">
-          <span className="lesson-segments" aria-hidden>
-            {steps.map((step, i) => (
-              <i key={step.row} data-done={i <= index || undefined} />
-            ))}
-          </span>
-          <span>{`${index + 1} of ${steps.length}`}</span>
-        </p>
-        <div className="lesson-tools">
+  const hasWhy =
+    index > 0 && hasCause && row === steps[index]!.row && !(isLast && (isSafer || verdict === null))
+  const header = (
+    <Header section="Sandbox" title={<h1>{title}</h1>} progress={`${index + 1} of ${steps.length}`}>
+      {origin !== null && (
+        <button type="button" className="btn" aria-label={exit} onClick={leave}>
+          <ArrowLeft size={18} aria-hidden /> <span className="page-label">{exit}</span>
+        </button>
+      )}
+      <button
+        type="button"
+        className="btn"
+        aria-label="Open in sandbox"
+        onClick={() => openInSandbox(workspace)}
+      >
+        <FlaskConical size={18} aria-hidden /> <span className="page-label">Open in sandbox</span>
+      </button>
+    </Header>
+  )
+  const transport = (
+    <StepTransport
+      onBack={() => move(-1, false)}
+      onNext={() => move(1, isLast)}
+      canGoBack={index > 0 || isSafer}
+      nextLabel={<span>{offersSafer ? 'Try the safer setting' : isLast ? exit : 'Next'}</span>}
+      nextRef={takeFocus}
+    >
+      <Caption text={say}>
+        <p role="status">{withLabels(say)}</p>{' '}
+        {hasWhy && (
           <button
             type="button"
-            className="btn lesson-sandbox"
-            aria-label="Open in sandbox"
-            onClick={() => openInSandbox(workspace)}
+            className="lesson-why"
+            aria-expanded={isWhyOpen}
+            onClick={() => setWhyAt(isWhyOpen ? null : `${title} ${row}`)}
           >
-            <FlaskConical size={18} aria-hidden /> <span>Open in sandbox</span>
+            Why?
           </button>
-        </div>
-      </header>
-      <main>
-        {alert}
-        <div className="lesson-body">
-          <div className="lesson-scene">
-            <section className="area-stage" aria-label="Stage">
-              <WatchedStage key={title} />
-            </section>
-            <div className="lesson-results" aria-live="polite">
-              {isLast && verdict !== null && (
-                <p className={isSafer ? 'result' : 'result lesson-harm'} data-good={isSafer}>
-                  <ResultMark isGood={isSafer} />
-                  <b>{withLabels(verdict)}</b>
-                </p>
-              )}
-            </div>
+        )}
+      </Caption>
+    </StepTransport>
+  )
+  return (
+    <Shell
+      mode="lesson"
+      header={header}
+      transport={transport}
+      side={
+        isWhyOpen && (
+          <div className="lesson-panel">
+            <LessonWhy />
           </div>
-          {isWhyOpen && (
-            // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrolling region must be reachable by keyboard
-            <section className="lesson-panel" aria-label="This step" tabIndex={0}>
-              <LessonWhy />
-            </section>
-          )}
-        </div>
-      </main>
-      <footer className="lesson-footer">
-        <button
-          type="button"
-          className="btn lesson-back"
-          aria-disabled={index === 0 && !isSafer}
-          onClick={() => move(-1, false)}
-        >
-          <ArrowLeft size={20} aria-hidden /> Back
-        </button>
-        <div className="lesson-caption" data-long={say.length > LONG_CAPTION_CHARS || undefined}>
-          <p role="status">{withLabels(say)}</p>{' '}
-          {index > 0 &&
-            hasCause &&
-            row === steps[index]!.row &&
-            !(isLast && (isSafer || verdict === null)) && (
-              <button
-                type="button"
-                className="lesson-why"
-                aria-expanded={isWhyOpen}
-                onClick={() => setWhyAt(isWhyOpen ? null : `${title} ${row}`)}
-              >
-                Why?
-              </button>
-            )}
-        </div>
-        {/* biome-ignore lint/a11y/noAutofocus: the button that led here is gone */}
-        <button type="button" className="primary lesson-next" autoFocus onClick={() => move(1, isLast)}>
-          <span>{offersSafer ? 'Try the safer setting' : isLast ? exit : 'Next'}</span>
-          {(offersSafer || !isLast) && <ArrowRight size={20} aria-hidden />}
-        </button>
-      </footer>
-    </div>
+        )
+      }
+    >
+      <StageView key={title} />
+      <div className="lesson-results" aria-live="polite">
+        {isLast && verdict !== null && (
+          <p className={isSafer ? 'result' : 'result lesson-harm'} data-good={isSafer}>
+            <ResultMark isGood={isSafer} />
+            <b>{withLabels(verdict)}</b>
+          </p>
+        )}
+      </div>
+      <ThingMenu />
+      <Dialogs />
+      <Notice />
+    </Shell>
   )
 }
 
-/** A live ring or database has controls of its own, and nothing in it moves between events. */
-function WatchedStage() {
-  const still = useLabPart(({ frame }) =>
-    frame.ring !== null || frame.database !== undefined ? frame : null,
-  )
-  return still === null ? <LessonStage handlers={NO_HANDLERS} /> : <LessonStage frame={still} />
+/** The button that led here is gone. */
+function takeFocus(button: HTMLButtonElement | null): void {
+  button?.focus()
 }
 
 async function openInSandbox({ lab, player }: Workspace): Promise<void> {

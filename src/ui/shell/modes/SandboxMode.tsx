@@ -1,174 +1,209 @@
-// The sandbox, at every screen size: tools over the running system, and beside it what the user's actions caused.
+// A running system in the workspace: tools over the stage, and beside it what the user's actions caused.
 
-import { ArrowLeft } from 'lucide-react'
-import { useEffect, useMemo, useState } from 'react'
+import { ArrowLeft, ChevronDown, Pencil } from 'lucide-react'
+import { memo, useCallback, useEffect, useMemo, useState } from 'react'
+import { SANDBOXES } from '../../../catalog/index.ts'
+import { stockLink } from '../../../document/links/stockLink.ts'
 import { addDrillResult } from '../../../lab/grade/drillAccount.ts'
 import type { SandboxPicture } from '../../../lab/sandbox/picture.ts'
 import type { Tools } from '../../../lab/sandbox/tools.ts'
-import { findDoer } from '../../../lab/words/doer.ts'
-import { action } from '../../actions/action.ts'
-import { lessonCommands } from '../../actions/inspect.ts'
+import { type Action, action } from '../../actions/action.ts'
+import { startWriting, useIsWriting } from '../../actions/authoring.ts'
+import { editDesign } from '../../actions/build.ts'
+import { ActionsButton } from '../../actions/Menus.tsx'
+import { useModeCommands } from '../../actions/modeCommands.ts'
 import { Boundary } from '../../base/Boundary.tsx'
-import { useShape } from '../../base/useShape.ts'
-import { DrillOutcome } from '../../features/challenge/DrillOutcome.tsx'
-import { FindFailure } from '../../features/find/FindFailure.tsx'
+import { lazyView } from '../../base/lazy.ts'
+import { Header } from '../../features/header/Header.tsx'
 import { Tradeoff } from '../../features/lesson/Tradeoff.tsx'
-import { LiveOutcome } from '../../features/sandbox/LiveOutcome.tsx'
-import { Playback } from '../../features/sandbox/Playback.tsx'
 import { RunLimit } from '../../features/sandbox/RunLimit.tsx'
-import { SandboxHeader } from '../../features/sandbox/SandboxHeader.tsx'
 import { Scene } from '../../features/sandbox/Scene.tsx'
-import { Settings } from '../../features/sandbox/Settings.tsx'
 import { Toolbar } from '../../features/sandbox/Toolbar.tsx'
-import {
-  useAccount,
-  useBriefFramesWhilePlaying,
-  useSandboxPicture,
-} from '../../features/sandbox/useSandbox.ts'
+import { useAccount, useSandboxPicture } from '../../features/sandbox/useSandbox.ts'
 import { useToolbox } from '../../features/sandbox/useTools.ts'
-import { stepThroughAccount, WhatHappened } from '../../features/sandbox/WhatHappened.tsx'
-import { BoardPlace, useBuilding } from '../../features/stage/BoardPlace.tsx'
+import { stepThroughAccount } from '../../features/sandbox/WhatHappened.tsx'
+import { StageView } from '../../features/stage/StageView.tsx'
+import { FullTransport, Transport } from '../../features/transport/Transport.tsx'
 import { useGradedDrill } from '../../state/hooks/useGradedDrill.ts'
-import { addHistoryEntry } from '../../state/hooks/useRoute.ts'
-import { useLabPart, useViewPart, useWorkspace } from '../../state/workspace.ts'
-import { Trouble } from '../Trouble.tsx'
-import { useLayoutAttributes } from '../useLayoutAttributes.ts'
+import { addHistoryEntry, goTo } from '../../state/hooks/useRoute.ts'
+import { canEditCluster } from '../../state/view.ts'
+import { useLabPart, useViewPart, useWorkspace, type Workspace } from '../../state/workspace.ts'
+import { Loading } from '../Loading.tsx'
+import { Shell } from '../Shell.tsx'
+import { SandboxPanel } from './SandboxPanel.tsx'
 import '../../features/sandbox/sandbox.css'
-import '../../features/sandbox/sandboxSmall.css'
 
-export function SandboxLab() {
-  const id = useLabPart(({ scenario }) => scenario.id)
-  const isBuilding = useBuilding()
-  const isPhone = useShape() === 'phone'
+const ClusterTools = lazyView(
+  async () => (await import('../../features/cluster/ClusterEditor.tsx')).ClusterTools,
+)
+const ClusterPanel = lazyView(
+  async () => (await import('../../features/cluster/ClusterEditor.tsx')).ClusterPanel,
+)
+
+export function SandboxMode() {
   const { player } = useWorkspace()
-  useLayoutAttributes('learning', null)
+  const id = useLabPart(({ scenario }) => scenario.id)
+  const sandbox = useSandboxPicture()
+  const isComparing = useViewPart((view) => view.isComparing)
   // A sandbox must not keep running behind another page.
   useEffect(() => player.pause, [player])
-  return (
-    <div className="lab sandbox">
-      <SandboxHeader />
-      <Trouble />
-      {isBuilding ? (
-        <main className="sandbox-board" data-phone={isPhone || undefined}>
-          <BoardPlace />
-        </main>
-      ) : (
-        <Body key={id} />
-      )}
-    </div>
-  )
-}
-
-function Body() {
-  const workspace = useWorkspace()
-  const { player, view } = workspace
-  const sandbox = useSandboxPicture()
-  const isComparing = useViewPart((state) => state.isComparing)
-  const compare = async () => {
-    player.pause()
-    await addHistoryEntry(workspace)
-    view.set({ isComparing: true })
-  }
-  if (sandbox === null) return null
+  if (sandbox === null) return <Loading text="Loading the sandbox…" />
   return isComparing ? (
-    <Comparison alternatives={sandbox.alternatives} onBack={() => view.set({ isComparing: false })} />
+    <Comparison alternatives={sandbox.alternatives} />
   ) : (
-    <Experiment sandbox={sandbox} onCompare={compare} />
+    <Experiment key={id} sandbox={sandbox} />
   )
 }
 
-function Experiment({ sandbox, onCompare }: { sandbox: SandboxPicture; onCompare: () => void }) {
+function Experiment({ sandbox }: { readonly sandbox: SandboxPicture }) {
+  const workspace = useWorkspace()
   const toolbox = useToolbox(sandbox)
   const drill = useGradedDrill()
   const plainAccount = useAccount()
   const account = useMemo(() => addDrillResult(plainAccount, drill), [plainAccount, drill])
-  const canCompare = sandbox.alternatives.length > 0 && account.actions.length > 0
-  const isMine = account.actions.every(({ id }) => findDoer(id) === 'you')
-  const actions = account.actions.every(({ kind }) => kind === 'tell') ? 'requests' : 'faults'
-  const hasDatabase = useLabPart(({ frame }) => frame.database !== undefined)
-  useSandboxKeys(toolbox.actor)
-  useBriefFramesWhilePlaying()
+  const isWriting = useIsWriting()
+  const wantsEditor = useViewPart((view) => view.isEditingCluster)
+  const isEditing = useLabPart(canEditCluster) && wantsEditor
+  const step = useCallback(
+    (by: 1 | -1) =>
+      isWriting ? workspace.player.seek({ by: 'landmark', step: by }) : stepThroughAccount(workspace, by),
+    [workspace, isWriting],
+  )
+  const compare = async () => {
+    workspace.player.pause()
+    await addHistoryEntry(workspace)
+    workspace.view.set({ isComparing: true })
+  }
   return (
-    <>
-      <main className="sandbox-body" data-has-database={hasDatabase}>
-        <div className="sandbox-scene">
+    <Shell
+      mode="sandbox"
+      header={<SandboxHeader />}
+      side={
+        isEditing ? (
+          <ClusterPanel />
+        ) : (
+          <SandboxPanel sandbox={sandbox} account={account} drill={drill} onCompare={compare} />
+        )
+      }
+      transport={<FullTransport account={account} onStep={step} />}
+    >
+      {isEditing ? (
+        <>
+          <ClusterTools />
+          <StageView handlers={{ onSelect: (selection) => workspace.view.set({ selection }) }} />
+        </>
+      ) : (
+        <>
+          <Keys tools={toolbox.actor} onStep={step} />
           <Toolbar actor={toolbox.actor} sandbox={sandbox} />
           <Scene toolbox={toolbox} />
           <RunLimit />
-        </div>
-        <div className="sandbox-panel">
-          <Boundary what="this panel">
-            {drill ? (
-              <DrillOutcome requirement={drill.requirement} />
-            ) : (
-              <LiveOutcome figures={sandbox.figures} />
-            )}
-            <Settings controls={sandbox.controls} />
-            <WhatHappened account={account} triggers={sandbox.triggers} isDrill={drill !== null} />
-            <div className="sandbox-next">
-              {canCompare && (
-                <button type="button" className="primary" onClick={onCompare}>
-                  {`Replay ${drill ? 'the drill' : `${isMine ? 'my' : 'these'} ${actions}`} with ${sandbox.alternatives[0]}`}
-                </button>
-              )}
-              <FindFailure className={canCompare ? 'btn' : 'primary'} />
-            </div>
-          </Boundary>
-        </div>
-      </main>
-      <Playback account={account} />
-    </>
+        </>
+      )}
+    </Shell>
   )
 }
 
-function Comparison({ alternatives, onBack }: { alternatives: readonly string[]; onBack: () => void }) {
+function Comparison({ alternatives }: { readonly alternatives: readonly string[] }) {
+  const { view } = useWorkspace()
   const [chosen, setChosen] = useState(0)
   return (
-    <>
-      <main className="sandbox-comparison">
-        <Boundary what="the trade-off">
-          <Tradeoff alternative={chosen} />
-        </Boundary>
-      </main>
-      <footer className="sandbox-playback">
-        {/* biome-ignore lint/a11y/noAutofocus: the button that had the focus is gone */}
-        <button type="button" className="btn" autoFocus onClick={onBack}>
-          <ArrowLeft size={18} aria-hidden /> Back to the sandbox
-        </button>
-        {alternatives.length > 1 && (
-          <fieldset className="sandbox-alternatives" aria-label="Compare with">
-            <span aria-hidden>Compare with</span>
-            {alternatives.map((name, i) => (
-              <button
-                key={name}
-                type="button"
-                className="btn"
-                aria-pressed={i === chosen}
-                onClick={() => setChosen(i)}
-              >
-                {name}
-              </button>
-            ))}
-          </fieldset>
-        )}
-      </footer>
-    </>
+    <Shell
+      mode="sandbox"
+      header={<SandboxHeader />}
+      transport={
+        <Transport>
+          {/* biome-ignore lint/a11y/noAutofocus: the button that had the focus is gone */}
+          <button type="button" className="btn" autoFocus onClick={() => view.set({ isComparing: false })}>
+            <ArrowLeft size={18} aria-hidden /> Back to the sandbox
+          </button>
+          {alternatives.length > 1 && (
+            <fieldset className="sandbox-alternatives" aria-label="Compare with">
+              <span aria-hidden>Compare with</span>
+              {alternatives.map((name, i) => (
+                <button
+                  key={name}
+                  type="button"
+                  className="btn"
+                  aria-pressed={i === chosen}
+                  onClick={() => setChosen(i)}
+                >
+                  {name}
+                </button>
+              ))}
+            </fieldset>
+          )}
+        </Transport>
+      }
+    >
+      <Boundary what="the trade-off">
+        <Tradeoff alternative={chosen} />
+      </Boundary>
+    </Shell>
   )
 }
 
-function useSandboxKeys(tools: Tools): void {
+function listSystems(): Action[] {
+  return SANDBOXES.map(({ id, title }) =>
+    action({ id, title, group: 'Page', run: () => goTo(stockLink(id)) }),
+  )
+}
+
+function listMenu(workspace: Workspace): Action[] {
+  const saveAsStory = async () => {
+    const { isOwnStory } = await workspace.lab.saveAccountAsStory()
+    if (isOwnStory) startWriting(workspace)
+  }
+  const { isHanded } = workspace.lab.getState()
+  return isHanded
+    ? []
+    : [action({ id: 'story.save', title: 'Save as a story', group: 'Build', run: saveAsStory })]
+}
+
+const SandboxHeader = memo(function SandboxHeader() {
   const workspace = useWorkspace()
-  useEffect(() => {
+  const system = useLabPart(({ sim }) => (SANDBOXES.find((each) => each.system === sim.id) ?? sim).title)
+  const isDesign = useLabPart(({ line, frame }) => line !== null && frame.flow !== null)
+  const title = (
+    <>
+      <h1 className="vh">{`${system} sandbox`}</h1>
+      <ActionsButton label={`System: ${system}`} actions={listSystems}>
+        <span>{system}</span> <ChevronDown size={14} aria-hidden />
+      </ActionsButton>
+    </>
+  )
+  return (
+    <Header section="Sandbox" title={title} menu={listMenu}>
+      {isDesign && (
+        <button
+          type="button"
+          className="btn"
+          aria-label="Edit the design"
+          onClick={() => editDesign(workspace)}
+        >
+          <Pencil size={16} aria-hidden /> <span className="page-label">Edit the design</span>
+        </button>
+      )}
+    </Header>
+  )
+})
+
+function Keys({ tools, onStep }: { readonly tools: Tools; readonly onStep: (by: 1 | -1) => void }) {
+  const { lab, view } = useWorkspace()
+  const list = useCallback(() => {
     const make = (id: string, title: string, key: string, run: () => void) =>
       action({ id, title, keys: [key], run, group: 'Playback' })
-    lessonCommands.set(workspace, [
-      make('move.nextBeat', 'Next step', 'PageDown', () => stepThroughAccount(workspace, 1)),
-      make('move.previousBeat', 'Previous step', 'PageUp', () => stepThroughAccount(workspace, -1)),
-      make('select.none', 'Put the tool down', 'Escape', () => {
-        tools.send({ type: 'CANCEL' })
-        workspace.view.set({ selection: null })
-      }),
-    ])
-    return () => void lessonCommands.delete(workspace)
-  }, [workspace, tools])
+    const steps = [
+      make('move.nextBeat', 'Next step', 'PageDown', () => onStep(1)),
+      make('move.previousBeat', 'Previous step', 'PageUp', () => onStep(-1)),
+    ]
+    const cancel = make('select.none', 'Put the tool down', 'Escape', () => {
+      tools.send({ type: 'CANCEL' })
+      view.set({ selection: null })
+    })
+    // Escape first ends a search, or the view of one node.
+    return lab.getState().seen === null && view.get().search === null ? [...steps, cancel] : steps
+  }, [lab, view, tools, onStep])
+  useModeCommands(list)
+  return null
 }

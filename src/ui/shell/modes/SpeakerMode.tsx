@@ -1,76 +1,43 @@
-// The speaker's window: the run, to be broken as ever, and beside it the clock, the script and the clicker's two buttons.
+// A story in the speaker's window: the script beside the stage, and the clicker's two buttons.
 
 import { useCallback, useEffect, useRef } from 'react'
-import { SelectionTools } from '../../actions/SelectionTools.tsx'
 import { useStore } from '../../base/store.ts'
-import { Looks } from '../../features/header/Bar.tsx'
+import { Header } from '../../features/header/Header.tsx'
+import { LessonResults } from '../../features/lesson/LessonResults.tsx'
 import { InterviewClock } from '../../features/present/InterviewClock.tsx'
 import { lead } from '../../features/present/lead.ts'
 import type { Move } from '../../features/present/messages.ts'
 import { move, nextLabel } from '../../features/present/moves.ts'
 import { Prompter } from '../../features/present/Prompter.tsx'
 import { PAGE_KEYS, useClicker } from '../../features/present/useClicker.ts'
-import { StagePlace } from '../../features/stage/StagePlace.tsx'
+import { StageView } from '../../features/stage/StageView.tsx'
+import { Caption, StepTransport } from '../../features/transport/Transport.tsx'
+import { useCaption } from '../../state/hooks/useCaption.ts'
 import { endTalk, openAudience, speaking, type Talk } from '../../state/presentation/talk.ts'
 import { running } from '../../state/setList/position.ts'
 import { useLab, useLabPart, useView, useWorkspace } from '../../state/workspace.ts'
-import { TimeBar } from '../ChartsPlace.tsx'
-import { Faults } from '../Faults.tsx'
-import { KeyMetrics } from '../Metrics.tsx'
-import { PlayButton, Time } from '../Transport.tsx'
-import { Trouble } from '../Trouble.tsx'
+import { Shell } from '../Shell.tsx'
 import '../../features/present/present.css'
 
-export function SpeakerPage({ talk }: { talk: Talk }) {
+export function SpeakerMode() {
   const workspace = useWorkspace()
   const title = useLabPart(({ scenario }) => scenario.title)
   const onMove = useCallback((wanted: Move) => move(workspace, wanted), [workspace])
-  useEffect(() => lead(workspace, talk.id), [workspace, talk.id])
-  useEffect(() => {
-    // Figures and commands then know that there are neither lanes nor a board.
-    const { view, prefs } = workspace
-    view.set({ layout: 'presenting' })
-    return () => view.set({ layout: prefs.get().layout })
-  }, [workspace])
   useClicker(PAGE_KEYS, onMove)
   return (
-    <div className="lab speaker">
-      <header className="bar">
-        <h1>{title}</h1>
-        <span className="bar-space" />
-        <nav aria-label="Page">
-          <Looks />
-          <button type="button" className="btn" aria-keyshortcuts="Shift+Q" onClick={endTalk}>
-            Stop presenting <kbd aria-hidden>Shift Q</kbd>
-          </button>
-        </nav>
-      </header>
-      <main aria-label="Speaker’s window">
-        <AudienceLine />
-        <InterviewClock talk={talk} />
-        <Prompter onMove={onMove} />
-        <div className="speaker-run">
-          <Trouble />
-          <Faults />
-          <StagePlace />
-          <div className="speaker-tools">
-            <PlayButton />
-            <span className="data">
-              <Time />
-            </span>
-            <span className="bar-space" />
-            <SelectionTools />
-          </div>
-          <TimeBar />
-          <KeyMetrics />
-        </div>
-        <Clicker onMove={onMove} />
-      </main>
-    </div>
+    <Shell
+      mode="speaker"
+      header={<Header section="Learn" title={<h1>{title}</h1>} />}
+      side={<Prompter onMove={onMove} />}
+      transport={<Clicker onMove={onMove} />}
+    >
+      <StageView />
+      <LessonResults />
+    </Shell>
   )
 }
 
-/** Above the usual page, for a run without a script. */
+/** Above the workspace, in every mode. It keeps the audience's window up to date. */
 export function SpeakerBar({ talk }: { talk: Talk }) {
   const workspace = useWorkspace()
   useEffect(() => lead(workspace, talk.id), [workspace, talk.id])
@@ -110,22 +77,20 @@ function Clicker({ onMove }: { onMove: (move: Move) => void }) {
   useView()
   useStore(running)
   const label = nextLabel(useWorkspace())
+  const caption = useCaption()
   const button = useRef<HTMLButtonElement>(null)
   useEffect(() => button.current?.focus({ preventScroll: true }), [])
   return (
-    <nav className="speaker-clicker" aria-label="Steps">
-      <button type="button" className="btn" onClick={() => onMove({ kind: 'back' })}>
-        Back <kbd aria-hidden>PgUp</kbd>
-      </button>
-      <button
-        type="button"
-        className="primary"
-        ref={button}
-        aria-disabled={label === null}
-        onClick={() => onMove({ kind: 'next' })}
-      >
-        {label ?? 'The end'} <kbd aria-hidden>PgDn</kbd>
-      </button>
-    </nav>
+    <StepTransport
+      onBack={() => onMove({ kind: 'back' })}
+      onNext={() => onMove({ kind: 'next' })}
+      canGoOn={label !== null}
+      nextLabel={label ?? 'The end'}
+      nextRef={button}
+    >
+      <Caption text={caption}>
+        <p role="status">{caption}</p>
+      </Caption>
+    </StepTransport>
   )
 }

@@ -1,37 +1,45 @@
-// The audience's window: the presenting layout of one moment. It has no scrub bar, feed or menu, which would tell of what
+// The audience's window: the workspace, enlarged. It has no timeline, events or menu, which would tell of what
 // is to come, and it writes nothing into its address or history.
 
-import { ChevronLeft, ChevronRight, Maximize } from 'lucide-react'
+import { Maximize } from 'lucide-react'
 import { useCallback, useEffect, useState } from 'react'
 import { lazyView } from '../../base/lazy.ts'
 import { useStore } from '../../base/store.ts'
-import { useShape } from '../../base/useShape.ts'
+import { PageBar } from '../../features/header/PageBar.tsx'
 import type { Cue } from '../../features/present/cue.ts'
 import { createFollower } from '../../features/present/follow.ts'
 import { HELLO_MS, listen, type Move, post } from '../../features/present/messages.ts'
 import { Options } from '../../features/present/Options.tsx'
 import { PastChart } from '../../features/present/PastChart.tsx'
 import { type ClickerKeys, PAGE_KEYS, useClicker } from '../../features/present/useClicker.ts'
-import { useNarration } from '../../state/hooks/useNarration.ts'
+import { StageView, WATCH_ONLY } from '../../features/stage/StageView.tsx'
+import { Caption, StepTransport } from '../../features/transport/Transport.tsx'
+import { findCaption } from '../../state/lesson.ts'
 import { isQuestionLong } from '../../state/player.ts'
-import { isChallenge } from '../../state/view.ts'
-import { useLab, useLabPart, useWorkspace, WorkspaceContext } from '../../state/workspace.ts'
-import { KeyMetrics } from '../Metrics.tsx'
-import { PresentedStage } from '../PresentedStage.tsx'
-import { Time } from '../Transport.tsx'
-import { Trouble } from '../Trouble.tsx'
-import { useLayoutAttributes } from '../useLayoutAttributes.ts'
+import { findOpenTab } from '../../state/tabs.ts'
+import { type InspectTab, isChallenge, isStory } from '../../state/view.ts'
+import { useLabPart, useWorkspace, WorkspaceContext } from '../../state/workspace.ts'
+import { Shell } from '../Shell.tsx'
+import '../../features/sandbox/sandbox.css'
 import '../../features/present/present.css'
 
 const Requirements = lazyView(
   async () => (await import('../../features/challenge/Requirements.tsx')).AudienceRequirements,
 )
 
+const InspectPanel = lazyView(
+  async () => (await import('../../features/inspect/InspectPanel.tsx')).InspectPanel,
+)
+const ClientStatus = lazyView(
+  async () => (await import('../../features/sandbox/ClientStatus.tsx')).ClientStatus,
+)
+
+/** The tabs of the speaker's drawer that show nothing of the future. */
+const MIRRORED_TABS: readonly (InspectTab | null)[] = ['placement', 'transactions', 'logs']
 /** Some clickers send arrows. */
 const KEYS: ClickerKeys = { ...PAGE_KEYS, ArrowRight: 'next', ArrowLeft: 'back' }
-/** Letters of a sentence in the usual type. */
-const TWO_LINES = 160
-const ALONE = 'The speaker’s window is closed. Open a story and choose Layout, then “Present in two windows”.'
+const ALONE =
+  'The speaker’s window is closed. Open a story and choose “Present in two windows” from the menu.'
 
 export function AudiencePage({ talk }: { talk: string }) {
   const own = useWorkspace()
@@ -45,7 +53,7 @@ export function AudiencePage({ talk }: { talk: string }) {
     [talk, follow],
   )
   useEffect(() => {
-    own.view.set({ layout: 'presenting' })
+    own.view.set({ isPresenting: !matchMedia('(max-width: 640px)').matches })
     const hello = () => {
       setAlone(window.opener?.closed !== false)
       post(window.opener, talk, { kind: 'hello' })
@@ -74,47 +82,66 @@ interface Props {
 }
 
 function Slide({ cue, onMove }: Props) {
-  const { scenario, frame } = useLab()
-  const narration = useNarration()
+  const title = useLabPart(({ scenario }) => scenario.title)
+  const hasSteps = useLabPart(isStory)
   const hasRequirements = useLabPart(isChallenge)
-  const sentence = cue.ending?.learnt ?? narration
-  // A phone has no room for the large type.
-  useLayoutAttributes(useShape() === 'phone' ? 'learning' : 'presenting', null)
+  const hasChart = useLabPart(({ frame }) => frame.flow !== null)
+  const hasQuestion = useLabPart(
+    ({ run, frame }) => run.predict !== null && (run.predict.row === frame.row || cue.ending !== null),
+  )
+  const tab = useLabPart((state) => findOpenTab(cue.view, state))
+  const caption = useLabPart((state) => cue.ending?.learnt ?? findCaption(state))
   return (
-    <div className="audience">
-      <header>
-        <h1>{scenario.title}</h1>
-        <span className="quiet">{cue.place}</span>
-        <span className="data">
-          <Time />
-        </span>
-      </header>
-      <main>
-        <Trouble />
-        <ul className="chips" aria-label="Faults">
-          {frame.faults.map(({ id, title }) => (
-            <li key={id} className="chip">
-              <i className="swatch" aria-hidden />
-              {title}
-            </li>
-          ))}
-        </ul>
-        <div className="audience-scene">
-          <PresentedStage />
-          {hasRequirements ? <Requirements /> : <Question cue={cue} onMove={onMove} />}
-        </div>
-        {frame.flow !== null && <PastChart />}
-        {!hasRequirements && (
-          <p className="audience-says" role="status" data-long={sentence.length > TWO_LINES || undefined}>
-            {sentence}
-          </p>
-        )}
-      </main>
-      <footer>
-        <KeyMetrics />
-        <Buttons onMove={onMove} />
-      </footer>
-    </div>
+    <Shell
+      mode="audience"
+      needsDetails={tab !== null}
+      header={
+        <PageBar
+          section={null}
+          title={
+            <>
+              <h1>{title}</h1>
+              <span className="bar-progress">{cue.place}</span>
+            </>
+          }
+        >
+          <FullScreenButton />
+        </PageBar>
+      }
+      side={
+        hasRequirements ? (
+          <Requirements />
+        ) : hasQuestion ? (
+          <Question cue={cue} onMove={onMove} />
+        ) : (
+          !hasSteps && <ClientStatus figures={[]} />
+        )
+      }
+      drawer={
+        MIRRORED_TABS.includes(tab) && (
+          <div className="drawer drawer-panel" data-tab={tab} inert>
+            <InspectPanel tab={tab!} />
+          </div>
+        )
+      }
+      transport={
+        hasSteps && (
+          <StepTransport
+            onBack={() => onMove({ kind: 'back' })}
+            onNext={() => onMove({ kind: 'next' })}
+            nextLabel="Next"
+            isNextQuiet
+          >
+            <Caption text={caption}>
+              <p role="status">{caption}</p>
+            </Caption>
+          </StepTransport>
+        )
+      }
+    >
+      <StageView handlers={WATCH_ONLY} />
+      {hasChart && <PastChart />}
+    </Shell>
   )
 }
 
@@ -122,8 +149,7 @@ function Slide({ cue, onMove }: Props) {
 function Question({ cue: { chosen, ending }, onMove }: Props) {
   const predict = useLabPart(({ run }) => run.predict)
   const isLong = useLabPart(isQuestionLong)
-  const isHere = useLabPart(({ run, frame }) => run.predict?.row === frame.row)
-  if (predict === null || (!isHere && ending === null)) return null
+  if (predict === null) return null
   return (
     <section className="audience-asks" data-long={isLong || undefined} aria-label="Question">
       <h2>{predict.question}</h2>
@@ -137,34 +163,16 @@ function Question({ cue: { chosen, ending }, onMove }: Props) {
   )
 }
 
-function Buttons({ onMove }: Pick<Props, 'onMove'>) {
+function FullScreenButton() {
   const fill = () =>
     void (document.fullscreenElement
       ? document.exitFullscreen()
       : document.documentElement.requestFullscreen())
   return (
-    <nav aria-label="Steps">
-      <button
-        type="button"
-        className="btn ic"
-        aria-label="Previous step"
-        onClick={() => onMove({ kind: 'back' })}
-      >
-        <ChevronLeft aria-hidden />
+    document.fullscreenEnabled && (
+      <button type="button" className="btn ic" aria-label="Full screen" onClick={fill}>
+        <Maximize size={18} aria-hidden />
       </button>
-      <button
-        type="button"
-        className="btn ic"
-        aria-label="Next step"
-        onClick={() => onMove({ kind: 'next' })}
-      >
-        <ChevronRight aria-hidden />
-      </button>
-      {document.fullscreenEnabled && (
-        <button type="button" className="btn ic" aria-label="Full screen" onClick={fill}>
-          <Maximize size={18} aria-hidden />
-        </button>
-      )}
-    </nav>
+    )
   )
 }

@@ -4,11 +4,11 @@
 import { useEffect, useState } from 'react'
 import { Boundary } from '../../base/Boundary.tsx'
 import { PageBar } from '../../features/header/PageBar.tsx'
-import { Replay } from '../../features/replay/Replay.tsx'
 import { useWalkthrough } from '../../features/replay/useWalkthrough.ts'
 import { parseReplay, recallOrigin } from '../../state/replay.ts'
 import { WorkspaceContext } from '../../state/workspace.ts'
-import { Trouble } from '../Trouble.tsx'
+import { Loading } from '../Loading.tsx'
+import { ReplayMode } from '../modes/ReplayMode.tsx'
 import '../../features/lesson/lesson.css'
 import '../../features/replay/replay.css'
 
@@ -19,22 +19,16 @@ export function ReplayPage({ query }: { readonly query: string }) {
   const [run, safer] = [useWalkthrough(links.run), useWalkthrough(links.safer)]
   useEffect(() => setOrigin(recallOrigin()), [])
   const shown = isSafer ? safer : run
-  if (shown === null)
-    return (
-      <main className="loading" aria-busy>
-        <h1>Starting the replay…</h1>
-      </main>
-    )
+  if (shown === null) return <Loading text="Starting the replay…" />
   if (!shown.ok) return <Unreadable error={shown.error} />
   return (
     <WorkspaceContext value={shown.value.workspace}>
       <Boundary what="the replay">
-        <Replay
+        <ReplayMode
           walkthrough={shown.value}
           origin={origin}
           isSafer={isSafer}
           onSwitch={links.safer === null ? null : () => setSafer(!isSafer)}
-          alert={<Trouble />}
         />
       </Boundary>
     </WorkspaceContext>

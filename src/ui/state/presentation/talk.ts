@@ -39,8 +39,8 @@ function stored(): Talk | null {
 /** From the opening of the story, with its question open. */
 export function present({ lab, player, view }: Workspace): void {
   player.pause()
-  const { stage, draft } = view.get()
-  view.set({ ...OPENING_VIEW, stage, draft })
+  const { placement, draft, designView } = view.get()
+  view.set({ ...OPENING_VIEW, placement, draft, designView })
   void lab.compare(null)
   void lab.rehearse()
   beginTalk()

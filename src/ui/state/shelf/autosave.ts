@@ -2,6 +2,7 @@
 // on request.
 
 import { useEffect } from 'react'
+import { isSandboxId } from '../../../document/links/stockLink.ts'
 import { counted } from '../../../kit/system/words.ts'
 import type { LabState } from '../../../lab/lab.ts'
 import { useStore } from '../../base/store.ts'
@@ -43,7 +44,7 @@ function workNow(): Work | null {
 export function isWorthSaving(state: LabState): boolean {
   const { scenario, line, isOwnStory, isHanded } = state
   if (isHanded || isOwnStory) return !isHanded
-  return line?.isOwn === true && (documentOf(state)?.line !== undefined || !scenario.id.endsWith('/sandbox'))
+  return line?.isOwn === true && (documentOf(state)?.line !== undefined || !isSandboxId(scenario.id))
 }
 
 /** Is on the page while the run is one's own. */

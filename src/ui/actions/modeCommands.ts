@@ -1,0 +1,16 @@
+// Commands that only one mode of the workspace has, such as a lesson or the cluster editor. While it is open, they
+// replace the common commands that have the same id or key.
+
+import { useEffect } from 'react'
+import { useWorkspace, type Workspace } from '../state/workspace.ts'
+import type { Action } from './action.ts'
+
+export const modeCommands = new WeakMap<Workspace, () => readonly Action[]>()
+
+export function useModeCommands(list: () => readonly Action[]): void {
+  const workspace = useWorkspace()
+  useEffect(() => {
+    modeCommands.set(workspace, list)
+    return () => void modeCommands.delete(workspace)
+  }, [workspace, list])
+}

@@ -1,0 +1,38 @@
+// Presenting: the same screen enlarged, or a speaker's window with a second one for the audience.
+
+import { routeOf } from '../state/hooks/useRoute.ts'
+import { endTalk, present, speaking } from '../state/presentation/talk.ts'
+import type { Workspace } from '../state/workspace.ts'
+import { type Action, action } from './action.ts'
+
+export function enlargeAction({ view, prefs }: Workspace): Action {
+  const isPresenting = !view.get().isPresenting
+  return action({
+    id: 'page.enlarge',
+    title: 'Enlarge for presenting',
+    keys: ['m'],
+    also: 'layout projector',
+    group: 'Page',
+    isOn: !isPresenting,
+    run() {
+      view.set({ isPresenting })
+      prefs.set({ isPresenting })
+    },
+  })
+}
+
+export function presentAction(workspace: Workspace): Action {
+  const isOn = speaking.get().talk !== null
+  const isRun = !['gallery', 'glossary'].includes(routeOf(globalThis.location?.hash ?? '').page)
+  const handed = workspace.lab.getState().isHanded ? 'this is a candidate’s version' : null
+  return action({
+    id: 'page.present',
+    title: isOn ? 'Stop presenting' : 'Present in two windows',
+    // Not Escape: many clickers send it.
+    keys: isOn ? ['Shift+q'] : [],
+    also: 'speaker notes audience lecture interview clicker',
+    group: 'Page',
+    why: isOn ? null : isRun ? handed : 'open a story first',
+    run: isOn ? endTalk : () => present(workspace),
+  })
+}

@@ -1,0 +1,49 @@
+// The recent past as lanes: client operations against the true value, roles, locks and clocks.
+
+import { TimePane } from '../../figures/timePane/TimePane.tsx'
+import { useAskedChain } from '../../state/hooks/useChain.ts'
+import { isAsked, useMoment } from '../../state/player.ts'
+import { useLab, useView, useWorkspace } from '../../state/workspace.ts'
+
+/** The stretch of time the lanes show: the needle keeps its place in it once there is enough past. */
+function windowAt(atUs: number, spanUs: number): { readonly fromUs: number; readonly untilUs: number } {
+  const fromUs = Math.max(0, atUs - spanUs * 0.88)
+  return { fromUs, untilUs: fromUs + spanUs }
+}
+
+export function TimeView({ isAlone = false }: { readonly isAlone?: boolean }) {
+  const { player, view } = useWorkspace()
+  const state = useLab()
+  const { frame, run } = state
+  const { selection, spanUs } = useView()
+  const asked = useAskedChain()
+  const atUs = useMoment(player)
+  const { nodes, flights } = frame.cluster
+  const { fromUs, untilUs } = windowAt(atUs, spanUs)
+  const isClient = (id: string) => nodes.some((node) => node.id === id && node.glyph === 'client')
+  const ids = nodes.map(({ id }) => id)
+  return (
+    <TimePane
+      nodes={ids.filter((id) => !isClient(id))}
+      clients={ids.filter(isClient)}
+      lanes={frame.lanes}
+      operations={frame.operations}
+      truth={frame.truth}
+      flights={flights}
+      trails={frame.trails}
+      holds={frame.transactions?.holds ?? frame.holds}
+      records={frame.transactions?.records ?? []}
+      clocks={frame.clocks}
+      isAlone={isAlone}
+      faultSpans={run.faultSpans}
+      fromUs={fromUs}
+      toUs={untilUs}
+      atUs={atUs}
+      selected={selection?.kind === 'node' ? selection.id : null}
+      onSelect={(id) => view.set({ selection: { kind: 'node', id } })}
+      onSeek={(us) => player.seek({ us })}
+      isFutureHidden={isAsked(state)}
+      chain={asked?.lines ?? []}
+    />
+  )
+}

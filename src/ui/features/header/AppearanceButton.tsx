@@ -1,0 +1,15 @@
+// The menu of themes, for pages without the workspace's menu.
+
+import { ChevronDown } from 'lucide-react'
+import { lookActions } from '../../actions/appearance.ts'
+import { ActionsButton } from '../../actions/Menus.tsx'
+import { useWorkspace } from '../../state/workspace.ts'
+
+export function AppearanceButton() {
+  const workspace = useWorkspace()
+  return (
+    <ActionsButton label="Appearance" actions={() => lookActions(workspace)}>
+      Appearance <ChevronDown size={14} />
+    </ActionsButton>
+  )
+}

@@ -1,0 +1,66 @@
+// The workspace's header: the site navigation, the title, Share, a menu, and the Inspect switch.
+
+import { Ellipsis } from 'lucide-react'
+import type { ComponentProps, ReactNode } from 'react'
+import type { Action } from '../../actions/action.ts'
+import { lookActions } from '../../actions/appearance.ts'
+import { openDialog } from '../../actions/build.ts'
+import { ActionsButton } from '../../actions/Menus.tsx'
+import { actionsNow } from '../../actions/registry.ts'
+import { useWorkspace, type Workspace } from '../../state/workspace.ts'
+import { InspectSwitch } from './InspectSwitch.tsx'
+import { PageBar } from './PageBar.tsx'
+
+/** The rest is in the command palette. */
+const MENU = [
+  'move.reset',
+  'heal.undo',
+  'heal.redo',
+  'cluster.edit',
+  'story.write',
+  'page.share',
+  'page.keep',
+  'page.file',
+  'page.enlarge',
+  'page.present',
+  'page.palette',
+  'page.keys',
+]
+
+interface Props {
+  readonly section: ComponentProps<typeof PageBar>['section']
+  readonly title: ReactNode
+  /** "3 of 8" */
+  readonly progress?: string | null
+  /** This mode's own entries of the menu. */
+  readonly menu?: (workspace: Workspace) => readonly Action[]
+  /** This mode's own buttons. */
+  readonly children?: ReactNode
+}
+
+export function Header({ section = null, title, progress = null, menu, children }: Props) {
+  const workspace = useWorkspace()
+  const listMenu = () => {
+    const available = actionsNow(workspace, workspace.offers.get()).filter(({ why }) => why === null)
+    const common = MENU.flatMap((id) => available.find((each) => each.id === id) ?? [])
+    return [...(menu?.(workspace) ?? []), ...common, ...lookActions(workspace)]
+  }
+  const heading = (
+    <>
+      {title}
+      {progress !== null && <span className="bar-progress">{progress}</span>}
+    </>
+  )
+  return (
+    <PageBar section={section} title={heading}>
+      {children}
+      <button type="button" className="btn page-label" onClick={() => openDialog(workspace, 'share')}>
+        Share
+      </button>
+      <ActionsButton label="More" className="btn ic" actions={listMenu}>
+        <Ellipsis size={20} aria-hidden />
+      </ActionsButton>
+      <InspectSwitch />
+    </PageBar>
+  )
+}

@@ -1,0 +1,100 @@
+// The Inspect drawer: details of the run in tabs, with controls for stepping through single events.
+
+import { ChevronLeft, ChevronRight } from 'lucide-react'
+import { type CSSProperties, memo, useRef } from 'react'
+import { Tab, TabList, TabPanel, Tabs } from 'react-aria-components'
+import { clock, count } from '../../base/format.ts'
+import { useMoment } from '../../state/player.ts'
+import { findOpenTab, listTabs, TAB_TITLES } from '../../state/tabs.ts'
+import type { InspectTab } from '../../state/view.ts'
+import { useLabPart, usePrefs, useViewPart, useWorkspace } from '../../state/workspace.ts'
+import { PlayButton } from '../transport/Transport.tsx'
+import { InspectPanel } from './InspectPanel.tsx'
+import { Splitter } from './Splitter.tsx'
+
+export const Drawer = memo(function Drawer({ hasPlayButton }: { readonly hasPlayButton: boolean }) {
+  const { view } = useWorkspace()
+  const box = useRef<HTMLElement>(null)
+  const { drawerPx } = usePrefs()
+  const inspectTab = useViewPart((state) => state.inspectTab)
+  const open = useLabPart((state) => findOpenTab({ isInspecting: true, inspectTab }, state)!)
+  const tabs = useLabPart((state) => listTabs(state).join(' ')).split(' ') as InspectTab[]
+  return (
+    <section
+      ref={box}
+      id="drawer"
+      className="drawer"
+      aria-label="Inspect"
+      data-tab={open}
+      style={{ '--drawer': drawerPx ? `${drawerPx}px` : undefined } as CSSProperties}
+    >
+      <Splitter drawer={box} />
+      <Tabs
+        className="drawer-tabs"
+        selectedKey={open}
+        onSelectionChange={(key) => view.set({ inspectTab: key as InspectTab })}
+      >
+        <div className="drawer-head">
+          <TabList className="tabs" aria-label="Inspect">
+            {tabs.map((id) => (
+              <Tab key={id} id={id} className="tab">
+                {TAB_TITLES[id]}
+              </Tab>
+            ))}
+          </TabList>
+          <EventControls hasPlayButton={hasPlayButton} />
+        </div>
+        <TabPanel key={open} id={open} className="drawer-panel">
+          <InspectPanel tab={open} />
+        </TabPanel>
+      </Tabs>
+    </section>
+  )
+})
+
+function EventControls({ hasPlayButton }: { readonly hasPlayButton: boolean }) {
+  const { player, view } = useWorkspace()
+  return (
+    <fieldset className="drawer-events" aria-label="Events">
+      {hasPlayButton && <PlayButton />}
+      <button
+        type="button"
+        className="btn ic"
+        aria-label="Previous event"
+        title="Previous event (P)"
+        onClick={() => player.seek({ by: 'event', step: -1 })}
+      >
+        <ChevronLeft size={18} aria-hidden />
+      </button>
+      <button
+        type="button"
+        className="btn data"
+        aria-label="Go to a time or an event"
+        title="G"
+        onClick={() => view.set({ dialog: { kind: 'go' } })}
+      >
+        <Clock />
+      </button>
+      <button
+        type="button"
+        className="btn ic"
+        aria-label="Next event"
+        title="Next event (N)"
+        onClick={() => player.seek({ by: 'event', step: 1 })}
+      >
+        <ChevronRight size={18} aria-hidden />
+      </button>
+    </fieldset>
+  )
+}
+
+/** A component of its own, because it changes with every screen frame. */
+function Clock() {
+  const atUs = useMoment(useWorkspace().player)
+  const event = useLabPart(({ frame }) => `event ${count(frame.row + 1)} of ${count(frame.rows)}`)
+  return (
+    <span translate="no" title={event}>
+      {clock(atUs)}
+    </span>
+  )
+}

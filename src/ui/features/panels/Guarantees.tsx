@@ -1,0 +1,76 @@
+// Which guarantees hold at the playhead, which are broken, and what clients have experienced.
+
+import type { PromisePicture } from '../../../kit/pictures/picture.ts'
+import { clock } from '../../base/format.ts'
+import { useLab, useWorkspace } from '../../state/workspace.ts'
+import { ClientOutcome } from './ClientOutcome.tsx'
+
+export function Guarantees() {
+  const { clients, promises } = useLab().frame
+  if (clients === null) return null
+  return (
+    <>
+      <ClientOutcome outcome={clients.outcome} />
+      <Promises promises={promises} isHarmed={clients.outcome.harms.length > 0} />
+    </>
+  )
+}
+
+function summary(promises: readonly PromisePicture[], isHarmed: boolean): string {
+  const broken = promises.filter((promise) => promise.broken !== null).length
+  if (broken > 0) return `${broken} broken`
+  if (isHarmed) return 'do not cover this'
+  const made = promises.filter((promise) => promise.notMade === null).length
+  return made < promises.length ? `${made} hold, ${promises.length - made} not offered` : `all ${made} hold`
+}
+
+function Promises({ promises, isHarmed }: { promises: readonly PromisePicture[]; isHarmed: boolean }) {
+  const { player } = useWorkspace()
+  const isWhole = promises.every(({ broken }) => broken === null)
+  const gaps = notMade(promises)
+  const sorted = promises
+    .filter(({ broken, notMade }) => broken !== null || notMade === null)
+    .sort((a, b) => Number(b.broken !== null) - Number(a.broken !== null))
+  return (
+    <section aria-labelledby="promises-title" className="guarantees">
+      <h3 id="promises-title">
+        Guarantees <span className={isWhole ? 'quiet' : 'broken'}>{summary(promises, isHarmed)}</span>
+      </h3>
+      <ul className="promises">
+        {sorted.map(({ id, title, formal, paper, broken }) =>
+          broken === null ? (
+            <li key={id} title={`${formal}, ${paper}`}>
+              {title}
+              <span className="vh"> holds ({formal.split(':')[0]})</span>
+            </li>
+          ) : (
+            <li key={id} className="broken">
+              <span>
+                {title}: {broken.detail} <span className="quiet">({formal.split(':')[0]})</span>
+              </span>
+              <button type="button" className="plain data" onClick={() => player.seek({ row: broken.row })}>
+                <span className="vh">Go to the violation: </span>
+                {clock(broken.atUs)}
+              </button>
+            </li>
+          ),
+        )}
+        {gaps.map(({ why, titles }) => (
+          <li key={why} className="not-made">
+            <span>
+              Not guaranteed, because {why}: <span className="quiet">{titles.join('; ')}</span>
+            </span>
+          </li>
+        ))}
+      </ul>
+    </section>
+  )
+}
+
+/** What the settings do not promise, by the reason. */
+function notMade(promises: readonly PromisePicture[]) {
+  const groups = new Map<string, string[]>()
+  for (const { notMade: why, title, broken } of promises)
+    if (why !== null && broken === null) groups.set(why, [...(groups.get(why) ?? []), title])
+  return [...groups].map(([why, titles]) => ({ why, titles }))
+}

@@ -1,0 +1,32 @@
+// One sentence on how clients are being served right now.
+
+import type { ClientStatus } from '../../../lab/frame/clientStatus.ts'
+import type { Frame } from '../../../lab/frame.ts'
+import { formatSeconds } from '../../base/format.ts'
+
+export function describeClients({ clientStatus: clients }: Pick<Frame, 'clientStatus'>): {
+  text: string
+  isHarmed: boolean
+} {
+  const harmed = (text: string) => ({ text, isHarmed: true })
+  const stuck = clients.filter((client) => client.outage !== null)
+  if (stuck.length > 0) return harmed(describeOutage(stuck, clients.length))
+  const wrong = clients.find(({ wrongAnswer }) => wrongAnswer !== null)
+  if (wrong) return harmed(`${wrong.name} just got a wrong answer (${wrong.wrongAnswer})`)
+  const failed = clients.find(({ failure }) => failure !== null)
+  if (failed) return harmed(`${failed.name}: ${failed.failure}`)
+  if (clients.length === 0) return { text: 'This cluster has no clients', isHarmed: false }
+  const isIdle = clients.every(({ slots }) => slots.every((slot) => slot === 'idle'))
+  return { text: isIdle ? 'No recent requests' : 'Requests are succeeding', isHarmed: false }
+}
+
+/** With several clients, the duration is the one that holds for all of them. */
+function describeOutage(stuck: readonly ClientStatus[], clients: number): string {
+  const duration = formatSeconds(Math.min(...stuck.map(({ outage }) => outage!.durationUs)))
+  const what = stuck.some(({ outage }) => outage!.hasErrors) ? 'successful reply' : 'reply'
+  if (stuck.length === 1)
+    return `${stuck[0]!.name} ${stuck[0]!.isGroup ? 'have' : 'has'} had no ${what} for ${duration}`
+  if (stuck.length === clients) return `No client has had a ${what} for ${duration}`
+  const names = stuck.length === 2 ? stuck.map(({ name }) => name).join(' and ') : `${stuck.length} clients`
+  return `${names} have had no ${what} for ${duration}`
+}

@@ -1,0 +1,111 @@
+// The stage of the open run, in every mode: its figure, and below it the legend and what applies to the whole cluster.
+
+import { memo, type ReactNode, type Ref, useMemo } from 'react'
+import type { Frame } from '../../../lab/frame.ts'
+import type { LabState } from '../../../lab/lab.ts'
+import { Boundary } from '../../base/Boundary.tsx'
+import { formatDuration } from '../../base/format.ts'
+import { lazyView } from '../../base/lazy.ts'
+import { useShape } from '../../base/useShape.ts'
+import { Legend } from '../../figures/stage/Legend.tsx'
+import { findNetworkFault } from '../../figures/stage/scene.ts'
+import { useLabPart, useViewPart, useWorkspace } from '../../state/workspace.ts'
+import { ClusterStage } from './ClusterStage.tsx'
+import type { FigureProps, StageHandlers } from './figureProps.ts'
+import { SideBySide } from './SideBySide.tsx'
+
+const Waiting = () => <progress className="stage-waiting" aria-label="Loading the figure" />
+const FlowStage = lazyView(async () => (await import('./FlowStage.tsx')).FlowStage, Waiting)
+const RingStage = lazyView(async () => (await import('./RingStage.tsx')).RingStage, Waiting)
+const DatabaseStage = lazyView(async () => (await import('./DatabaseStage.tsx')).DatabaseStage, Waiting)
+
+/** The figure follows the playhead, but nothing in it can be pressed. */
+export const WATCH_ONLY: StageHandlers = {}
+
+interface Props {
+  /** Default: a press selects, and a right click opens the menu. */
+  readonly handlers?: StageHandlers
+  readonly ref?: Ref<HTMLDivElement>
+  /** Drawn over the figure. */
+  readonly children?: ReactNode
+}
+
+export const StageView = memo(function StageView({ handlers, ref, children }: Props) {
+  const selecting = useSelectingHandlers()
+  const selected = useViewPart((view) => view.selection)
+  return (
+    <section className="area-stage" aria-label="Stage">
+      <div className="stage-figure" ref={ref}>
+        <SideBySide>
+          {(frame, isOther) => (
+            <Figure
+              frame={frame}
+              handlers={isOther ? WATCH_ONLY : (handlers ?? selecting)}
+              selected={isOther ? null : selected}
+            />
+          )}
+        </SideBySide>
+        {children}
+      </div>
+      <Footnotes />
+    </section>
+  )
+})
+
+export function StageStill({ frame }: { readonly frame: Frame }) {
+  return <Figure frame={frame} handlers={null} selected={null} />
+}
+
+function Figure(props: FigureProps) {
+  const { flow, ring, database } = props.frame
+  const Chosen = database ? DatabaseStage : flow ? FlowStage : ring ? RingStage : ClusterStage
+  return (
+    <Boundary what="the stage">
+      <Chosen {...props} />
+    </Boundary>
+  )
+}
+
+function useSelectingHandlers(): StageHandlers {
+  const { view } = useWorkspace()
+  const isPhone = useShape() === 'phone'
+  return useMemo(
+    () => ({
+      onSelect: (selection) => view.set({ selection }),
+      onMenu: (target, place) =>
+        view.set({
+          selection: target,
+          ...(isPhone ? { dialog: { kind: 'sheet', target } } : { menu: { target, ...place } }),
+        }),
+    }),
+    [view, isPhone],
+  )
+}
+
+function Footnotes() {
+  const legend = useLabPart(({ sim, frame }) =>
+    frame.flow || frame.database ? undefined : sim.symbols.legend,
+  )
+  const warnings = useLabPart((state) => listWarnings(state).join('. '))
+  const distances = useLabPart(({ frame }) =>
+    (frame.cluster.map?.distances ?? [])
+      .map(({ between, us }) => `${between.join('–')} ${formatDuration(us)}`)
+      .join(', '),
+  )
+  return (
+    <div className="stage-foot">
+      {warnings !== '' && <p className="stage-warning">{warnings}</p>}
+      {distances !== '' && <p className="soft">{`One-way latency: ${distances}`}</p>}
+      {legend && <Legend texts={legend} />}
+    </div>
+  )
+}
+
+function listWarnings({ sim, frame }: LabState): string[] {
+  const rules = sim.rules.filter(({ id }) => frame.brokenRules.includes(id)).map(({ title }) => title)
+  const network = findNetworkFault(frame.cluster)
+  return [
+    ...(rules.length > 0 ? [`Unsafe variant: ${rules.join(', ')}`] : []),
+    ...(network ? [`All links: ${network}`] : []),
+  ]
+}

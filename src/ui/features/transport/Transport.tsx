@@ -1,0 +1,157 @@
+// The transport at the bottom of the workspace. A sandbox has all of it, a story only Back and Next around its caption,
+// and a design only Play.
+
+import { ArrowLeft, ArrowRight, ChevronDown, Pause, Play, Shuffle, StepBack, StepForward } from 'lucide-react'
+import { memo, type ReactNode, type Ref } from 'react'
+import type { Account } from '../../../lab/account/picture.ts'
+import { ActionsButton } from '../../actions/Menus.tsx'
+import { changeRun } from '../../actions/playback.ts'
+import { formatSpeed, rateActions } from '../../actions/playing.ts'
+import { usePlaying } from '../../state/player.ts'
+import { useLabPart, useWorkspace } from '../../state/workspace.ts'
+import { Timeline } from './Timeline.tsx'
+import './transport.css'
+
+export function Transport({
+  kind = 'full',
+  children,
+}: {
+  readonly kind?: 'full' | 'steps' | 'play'
+  readonly children: ReactNode
+}) {
+  return (
+    <footer className="transport" data-kind={kind}>
+      {children}
+    </footer>
+  )
+}
+
+export function PlayButton({ isDisabled = false }: { readonly isDisabled?: boolean }) {
+  const { lab, player } = useWorkspace()
+  const { isPlaying, isOnJourney } = usePlaying(player)
+  const isRunning = isPlaying && !isOnJourney
+  const toggle = async () => {
+    const { frame, run } = lab.getState()
+    if (!isPlaying && run.limit !== null && frame.atUs >= run.endUs) await lab.seek({ to: 'opening' })
+    player.toggle()
+  }
+  return (
+    <button
+      type="button"
+      className="btn ic play"
+      aria-label={isRunning ? 'Pause' : 'Play'}
+      title="Space"
+      disabled={isDisabled}
+      onClick={toggle}
+    >
+      {isRunning ? <Pause size={18} aria-hidden /> : <Play size={18} aria-hidden />}
+    </button>
+  )
+}
+
+interface FullProps {
+  /** Its actions and harms are marked on the timeline. */
+  readonly account?: Account
+  readonly onStep: (step: 1 | -1) => void
+}
+
+export const FullTransport = memo(function FullTransport({ account, onStep }: FullProps) {
+  const workspace = useWorkspace()
+  const speed = formatSpeed(usePlaying(workspace.player).rate)
+  return (
+    <Transport>
+      <PlayButton />
+      <button type="button" className="btn ic" aria-label="Back" onClick={() => onStep(-1)}>
+        <StepBack size={18} aria-hidden />
+      </button>
+      <button type="button" className="btn" onClick={() => onStep(1)}>
+        <StepForward size={18} aria-hidden /> Next
+      </button>
+      <Timeline account={account} />
+      <ActionsButton label={`Speed: ${speed}`} actions={() => rateActions(workspace)}>
+        {speed} <ChevronDown size={14} aria-hidden />
+      </ActionsButton>
+      {account && <Seed />}
+    </Transport>
+  )
+})
+
+interface StepProps {
+  readonly onBack: () => void
+  readonly onNext: () => void
+  readonly canGoBack?: boolean
+  readonly canGoOn?: boolean
+  readonly nextLabel: ReactNode
+  /** While a question is open, its options are the main action. */
+  readonly isNextQuiet?: boolean
+  readonly nextRef?: Ref<HTMLButtonElement>
+  /** Further buttons, before Next. */
+  readonly followUps?: ReactNode
+  /** The caption. */
+  readonly children: ReactNode
+}
+
+/** The buttons stay mounted for the whole story, so they keep the focus. */
+export function StepTransport({ canGoBack = true, canGoOn = true, ...props }: StepProps) {
+  return (
+    <Transport kind="steps">
+      <button type="button" className="btn lesson-back" aria-disabled={!canGoBack} onClick={props.onBack}>
+        <ArrowLeft size={20} aria-hidden /> Back
+      </button>
+      <div className="transport-caption">{props.children}</div>
+      <div className="transport-forward">
+        {props.followUps}
+        <button
+          type="button"
+          ref={props.nextRef}
+          className={`${props.isNextQuiet ? 'btn' : 'primary'} lesson-next`}
+          aria-disabled={!canGoOn}
+          onClick={props.onNext}
+        >
+          {props.nextLabel}
+          <ArrowRight size={20} aria-hidden />
+        </button>
+      </div>
+    </Transport>
+  )
+}
+
+/** Longer captions are set in smaller type. */
+const LONG_CAPTION_CHARS = 130
+
+export function Caption({ text, children }: { readonly text: string; readonly children: ReactNode }) {
+  return (
+    <div className="lesson-caption" data-long={text.length > LONG_CAPTION_CHARS || undefined}>
+      {children}
+    </div>
+  )
+}
+
+function Seed() {
+  const workspace = useWorkspace()
+  const seed = useLabPart((state) => state.seed)
+  const take = (next: string) => next !== seed && changeRun(workspace, () => workspace.lab.setSeed(next))
+  return (
+    <div className="transport-seed">
+      <label>
+        Seed{' '}
+        <input
+          key={seed}
+          className="text-input"
+          defaultValue={seed}
+          maxLength={100}
+          onBlur={({ target }) => take(target.value.trim() || seed)}
+          onKeyDown={({ key, currentTarget }) => key === 'Enter' && currentTarget.blur()}
+        />
+      </label>
+      <button
+        type="button"
+        className="btn ic"
+        aria-label="New random seed"
+        onClick={() => take(String(1 + Math.floor(Math.random() * 99_999)))}
+      >
+        <Shuffle size={16} aria-hidden />
+      </button>
+    </div>
+  )
+}

@@ -1,0 +1,36 @@
+// What the marks on the stage mean in this system, and the facts that belong to no single card or link.
+
+import { memo } from 'react'
+import type { Legend as LegendTexts, PartValue } from '../../../kit/pictures/nodeParts.ts'
+import { marksOf } from './Parts.tsx'
+
+const SAMPLES: readonly (readonly [keyof LegendTexts, Omit<PartValue, 'text'>])[] = [
+  ['committed', { state: 'committed' }],
+  ['pending', { state: 'pending' }],
+  ['stale', { state: 'stale' }],
+  ['lost', { state: 'lost' }],
+  ['volatile', { isVolatile: true }],
+]
+
+export const Legend = memo(function Legend({ texts }: { readonly texts: LegendTexts }) {
+  return (
+    <ul className="stage-legend" aria-label="Legend">
+      {SAMPLES.filter(([key]) => texts[key] !== undefined).map(([key, marks]) => (
+        <li key={key}>
+          <i className="card-value" {...marksOf(marks)} /> {texts[key]}
+        </li>
+      ))}
+      <li>
+        <i className="card-value" {...marksOf({ isChanged: true })} /> just changed
+      </li>
+      {texts.hue !== undefined && (
+        <li>
+          <i className="stage-hues" /> {`color: ${texts.hue}`}
+        </li>
+      )}
+      <li>
+        <b aria-hidden>✕</b> message dropped
+      </li>
+    </ul>
+  )
+})

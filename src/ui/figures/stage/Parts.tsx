@@ -1,0 +1,154 @@
+// The parts of a card. Each value carries its state as data attributes, which cards.css and the legend share.
+
+import { use } from 'react'
+import type {
+  CounterPart,
+  LogPart,
+  NodePart,
+  PartValue,
+  QueuePart,
+  TablePart,
+  TimerPart,
+} from '../../../kit/pictures/nodeParts.ts'
+import { formatDuration } from '../../base/format.ts'
+import { dataWidth, textWidth } from '../shared/textWidth.ts'
+import { contentWidth } from './cardSize.ts'
+import { MomentContext } from './moment.ts'
+
+const FONT_PX = 12
+/** A chip's padding, border and gap. */
+const CHIP_EXTRA_PX = 13
+const MORE_PX = 28
+
+export function marksOf({ state, hue, isVolatile, isChanged }: Omit<PartValue, 'text'>) {
+  return {
+    'data-state': state,
+    'data-hue': hue ?? undefined,
+    'data-volatile': isVolatile || undefined,
+    'data-changed': isChanged,
+  }
+}
+
+export function Part({ part }: { readonly part: NodePart }) {
+  switch (part.kind) {
+    case 'log':
+      return <Log {...part} />
+    case 'table':
+      return <Table {...part} />
+    case 'queue':
+      return <Queue {...part} widthPx={contentWidth('full')} />
+    case 'timer':
+      return <Timer {...part} />
+    case 'counter':
+      return <Counter {...part} />
+  }
+}
+
+/** The part on one line. */
+export function CompactPart({ part }: { readonly part: NodePart }) {
+  const widthPx = contentWidth('compact')
+  if (part.kind === 'counter' || part.kind === 'timer') return <Part part={part} />
+  const line = { kind: 'queue', title: '', lines: 1, widthPx } as const
+  if (part.kind === 'log') {
+    const newest = part.entries.slice(-countFitting([...part.entries].reverse(), widthPx, 1, 0, false))
+    return (
+      <Queue {...line} items={newest} total={newest.length} title={newest.length === 0 ? part.title : ''} />
+    )
+  }
+  const items =
+    part.kind === 'queue' ? part.items : part.rows.map((row) => ({ ...row, text: `${row.key} ${row.text}` }))
+  return <Queue {...line} items={items} total={part.total} title={items.length === 0 ? part.title : ''} />
+}
+
+function Log({ title, entries, empty = 'empty' }: LogPart) {
+  return (
+    <div className="card-log" data-part={title}>
+      {entries.length === 0 && <span className="card-title">{`${title}: ${empty}`}</span>}
+      {entries.map((entry) => (
+        <span key={entry.index} className="card-value" {...marksOf(entry)}>
+          <small>{entry.tag ? `${entry.index} ${entry.tag}` : `#${entry.index}`}</small>
+          <span>{entry.text}</span>
+        </span>
+      ))}
+    </div>
+  )
+}
+
+function Table({ title, lines, rows, total }: TablePart) {
+  return (
+    <div className="card-table" data-part={title} style={{ '--lines': lines } as React.CSSProperties}>
+      <span className="card-title">
+        <span>{total === 0 ? `${title}: none` : title}</span>
+        {total > rows.length && <span>{`+${total - rows.length} more`}</span>}
+      </span>
+      {rows.map(({ key, ...row }) => (
+        <span key={key} className="card-value" {...marksOf(row)}>
+          <span>{key}</span>
+          <span>{row.text}</span>
+        </span>
+      ))}
+    </div>
+  )
+}
+
+function Queue({ title, lines, items, total, widthPx }: QueuePart & { readonly widthPx: number }) {
+  const titlePx = title === '' ? 0 : textWidth(title, FONT_PX)
+  const fitsAll = total === countFitting(items, widthPx, lines, titlePx, false)
+  const shown = fitsAll ? items : items.slice(0, countFitting(items, widthPx, lines, titlePx, true))
+  return (
+    <div className="card-queue" data-part={title} style={{ '--lines': lines } as React.CSSProperties}>
+      {title !== '' && <span className="card-title">{total === 0 ? `${title}: none` : title}</span>}
+      {shown.map((item, i) => (
+        <span key={i} className="card-value" {...marksOf(item)}>
+          <span>{item.text}</span>
+        </span>
+      ))}
+      {total > shown.length && <span className="card-title">{`+${total - shown.length}`}</span>}
+    </div>
+  )
+}
+
+/** At least one, which is shortened if it is too long. */
+function countFitting(
+  items: readonly PartValue[],
+  widthPx: number,
+  lines: number,
+  startPx: number,
+  hasMore: boolean,
+): number {
+  let [line, usedPx] = [1, startPx]
+  const limitPx = () => widthPx + 3 - (hasMore && line === lines ? MORE_PX : 0)
+  const overflow = items.findIndex(({ text }) => {
+    const itemPx = dataWidth(text, FONT_PX) + CHIP_EXTRA_PX
+    if (usedPx + itemPx > limitPx()) [line, usedPx] = [line + 1, 0]
+    usedPx += itemPx
+    return line > lines
+  })
+  return overflow < 0 ? items.length : Math.max(1, overflow)
+}
+
+export function Counter({ title, ...value }: CounterPart) {
+  return (
+    <span className="card-counter" data-part={title}>
+      <span className="card-title">{title}</span>{' '}
+      <span className="card-value" {...marksOf(value)}>
+        <span>{value.text}</span>
+      </span>
+    </span>
+  )
+}
+
+export function Timer({ title, span, idle = 'off' }: TimerPart) {
+  const atUs = use(MomentContext)
+  const leftUs = span === null ? 0 : Math.max(0, span.untilUs - atUs)
+  const elapsed = span === null ? 0 : 1 - leftUs / Math.max(1, span.untilUs - span.fromUs)
+  return (
+    <span className="card-timer" data-part={title} data-idle={span === null || undefined}>
+      <span className="card-title">{title}</span>
+      <span className="card-bar">
+        <i style={{ transform: `scaleX(${Math.max(0, elapsed).toFixed(3)})` }} />
+      </span>
+      <span className="card-title">{span === null ? idle : formatDuration(leftUs)}</span>
+    </span>
+  )
+}

@@ -1,0 +1,227 @@
+// Everything between the cards: regions, links, walls and messages.
+
+import { type KeyboardEvent, use } from 'react'
+import { isReplyMark } from '../../../kit/pictures/picture.ts'
+import { isSame, type Thing } from '../../base/selectable.ts'
+import { useHatch } from '../glyphs/Hatch.tsx'
+import { LostMark, MessageMark } from '../glyphs/MessageMark.tsx'
+import { angleDeg, centre, type Point, pathOf, px } from '../shared/geometry.ts'
+import { flightWords, linkWords } from './ariaLabels.ts'
+import type { Label } from './labels.ts'
+import { MomentContext, shareAt } from './moment.ts'
+import type { StagePlan, WallView } from './plan.ts'
+import { pointAt } from './routes.ts'
+import type { ArrowView, DotView, LinkView, Scene } from './scene.ts'
+import type { ThingProps } from './useStageGestures.ts'
+
+interface Props {
+  readonly plan: StagePlan
+  readonly scene: Scene
+  readonly selected: Thing | null
+  /** Null where links and messages cannot be pressed. */
+  readonly handlersOf: ((thing: Thing) => ThingProps) | null
+  readonly onHeal: ((fault: string) => void) | undefined
+}
+
+const translate = ({ x, y }: Point) => `translate(${px(x)} ${px(y)})`
+
+export function Wires({ plan, scene, selected, handlersOf, onHeal }: Props) {
+  const pressable = (thing: Thing, label: string) =>
+    handlersOf && {
+      ...handlersOf(thing),
+      className: 'thing',
+      role: 'button',
+      'aria-label': label,
+      'aria-pressed': isSame(thing, selected),
+    }
+  return (
+    <>
+      {plan.regions.map((region) => (
+        <Region key={region.name} {...region} />
+      ))}
+      {scene.links.map((view) => (
+        <g
+          key={`${view.link.a} ${view.link.b}`}
+          {...pressable({ kind: 'link', a: view.link.a, b: view.link.b }, linkWords(view.link))}
+        >
+          <Link {...view} />
+        </g>
+      ))}
+      {plan.walls.map((wall) => (
+        <Wall key={wall.picture.fault} wall={wall} onHeal={onHeal} />
+      ))}
+      {scene.arrows.map(({ arrow, ...view }) => (
+        <g
+          key={arrow.id}
+          {...pressable({ kind: 'message', id: arrow.id }, `${arrow.caption}, ${arrow.from} to ${arrow.to}`)}
+        >
+          <Arrow arrow={arrow} {...view} />
+        </g>
+      ))}
+      {scene.dots.map((view) => (
+        <g
+          key={view.flight.id}
+          {...(view.isBackground &&
+            pressable({ kind: 'message', id: view.flight.id }, flightWords(view.flight)))}
+        >
+          <Dot {...view} />
+        </g>
+      ))}
+      <Labels scene={scene} />
+    </>
+  )
+}
+
+function Region({ name, outline }: StagePlan['regions'][number]) {
+  const top = Math.min(...outline.map(({ y }) => y))
+  const left = Math.min(...outline.filter(({ y }) => y === top).map(({ x }) => x))
+  return (
+    <g className="stage-region">
+      <path d={pathOf(...outline)} />
+      <text x={left + 8} y={top} dy=".3em">
+        {name}
+      </text>
+    </g>
+  )
+}
+
+function Link({ link, route, cut }: LinkView) {
+  const d = pathOf(...route)
+  const [from, to] = cut === 'back' ? [0.3, 0.2] : [0.7, 0.8]
+  return (
+    <>
+      <path d={d} className="target-band" />
+      <path
+        d={d}
+        className="link"
+        data-fault={cut !== 'none' ? 'cut' : link.disturbed === null ? undefined : 'disturbed'}
+      />
+      {cut !== 'none' && (
+        <g transform={translate(pointAt(route, 0.5))}>
+          <LostMark radius={9} />
+        </g>
+      )}
+      {(cut === 'forth' || cut === 'back') && (
+        <path
+          d="M-5 -6L3 0L-5 6"
+          className="x-quiet"
+          transform={`${translate(pointAt(route, to))} rotate(${px(angleDeg(pointAt(route, from), pointAt(route, to)))})`}
+        />
+      )}
+    </>
+  )
+}
+
+function Wall({
+  wall: { picture, lines },
+  onHeal,
+}: {
+  readonly wall: WallView
+  readonly onHeal: Props['onHeal']
+}) {
+  const hatch = useHatch()
+  const d = lines.map((line) => `${pathOf(...line)}${line.length > 2 ? 'Z' : ''}`).join('')
+  const heal = () => onHeal?.(picture.fault)
+  const onKeyDown = (event: KeyboardEvent) => {
+    if (event.key !== 'Enter' && event.key !== ' ') return
+    event.preventDefault()
+    heal()
+  }
+  const label = `Heal the partition: ${picture.name}`
+  return (
+    <g
+      {...(onHeal && {
+        className: 'thing',
+        role: 'button',
+        tabIndex: 0,
+        'aria-label': label,
+        onClick: heal,
+        onKeyDown,
+      })}
+    >
+      {onHeal && <title>{label}</title>}
+      <path d={d} className="target-band" />
+      <path d={d} className="wall-edge" />
+      <path d={d} className="wall-inside" />
+      <path d={d} className="wall-hatch" stroke={hatch} />
+    </g>
+  )
+}
+
+function colorOf({ arrow }: Pick<ArrowView, 'arrow'>) {
+  return {
+    'data-hue': arrow.hue ?? undefined,
+    className: arrow.flaw === null ? 'step-arrow' : 'step-arrow flawed',
+  }
+}
+
+function Arrow({ arrow, route, isDropped, label }: ArrowView) {
+  const d = pathOf(...route)
+  const end = route.at(-1)!
+  return (
+    <g {...colorOf({ arrow })}>
+      <path d={d} className="target-band" />
+      {label && (
+        <rect x={label.box.x} y={label.box.y} width={label.box.w} height={label.box.h} className="hit" />
+      )}
+      <path d={d} className={arrow.fate === 'flying' ? 'way in-flight' : 'way'} />
+      <g transform={translate(end)}>
+        {isDropped ? (
+          <LostMark radius={7} />
+        ) : (
+          <g transform={`rotate(${px(angleDeg(route.at(-2)!, end))}) translate(-4)`}>
+            <MessageMark mark={isReplyMark(arrow.mark) ? 'reply' : 'request'} radius={6.5} />
+          </g>
+        )}
+      </g>
+    </g>
+  )
+}
+
+function Dot({ flight, route, isBackground }: DotView) {
+  const atUs = use(MomentContext)
+  const isLost = flight.lost !== null && flight.lost.atUs <= atUs
+  if (isLost && !isBackground) return null
+  return (
+    <g transform={translate(pointAt(route, shareAt(flight, atUs)))} data-hue={flight.hue ?? undefined}>
+      {isBackground && <path d="M0 0h.1" className="target-band" />}
+      {isLost ? (
+        <path d="M-4 -4L4 4M4 -4L-4 4" className="x-quiet" />
+      ) : (
+        <circle r={isBackground ? 3.5 : 4.5} className={isBackground ? 'disc background-message' : 'disc'} />
+      )}
+    </g>
+  )
+}
+
+function Labels({ scene: { links, arrows, notes } }: { readonly scene: Scene }) {
+  return (
+    <g className="stage-labels">
+      {[...notes, ...links.flatMap(({ label }) => label ?? [])].map((label, i) => (
+        <g key={i} className="stage-note">
+          <LabelBox {...label} />
+        </g>
+      ))}
+      {arrows.map(
+        (view) =>
+          view.label && (
+            <g key={view.arrow.id} {...colorOf(view)}>
+              <LabelBox {...view.label} />
+            </g>
+          ),
+      )}
+    </g>
+  )
+}
+
+function LabelBox({ text, box }: Label) {
+  const { x, y } = centre(box)
+  return (
+    <>
+      <rect x={px(box.x)} y={px(box.y)} width={box.w} height={box.h} rx={4} />
+      <text x={px(x)} y={px(y)} dy=".35em" className="middle">
+        {text}
+      </text>
+    </>
+  )
+}

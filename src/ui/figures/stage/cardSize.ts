@@ -1,0 +1,63 @@
+// The size of a card at each level of detail. The heights match those in cards.css.
+
+import type { NodePart } from '../../../kit/pictures/nodeParts.ts'
+import type { NodePicture } from '../../../kit/pictures/picture.ts'
+import type { Size } from '../shared/geometry.ts'
+
+/** From the most detailed. `compact` shows one part and the status line, `mini` one part, and `tiny` one value. */
+export const DENSITIES = ['full', 'compact', 'mini', 'tiny'] as const
+export type Density = (typeof DENSITIES)[number]
+
+const CARD_WIDTH = { full: 228, compact: 140, mini: 140, tiny: 62 }
+const CARD_HEIGHT = { compact: 98, mini: 68, tiny: 38 }
+const CLIENT: Readonly<Record<Density, Size>> = {
+  full: { width: 112, height: 92 },
+  compact: { width: 84, height: 84 },
+  mini: { width: 96, height: 62 },
+  tiny: { width: 62, height: 38 },
+}
+/** Padding, border, header and status line. */
+const FRAME_HEIGHT = 54
+const LINE_HEIGHT = { log: 42, title: 17, row: 21, text: 18 }
+const PADDING_X = 20
+
+export function contentWidth(density: Density): number {
+  return CARD_WIDTH[density] - PADDING_X
+}
+
+/** A client without parts is drawn as a figure with a caption instead of a card. */
+export function isPlainClient({ glyph, parts = [] }: NodePicture): boolean {
+  return glyph === 'client' && parts.length === 0
+}
+
+export function cardSize(node: NodePicture, density: Density): Size {
+  if (isPlainClient(node)) return CLIENT[density]
+  const width = CARD_WIDTH[density]
+  if (density !== 'full') return { width, height: CARD_HEIGHT[density] }
+  const height = groupParts(node.parts ?? []).reduce((sum, [part]) => sum + partHeight(part!), FRAME_HEIGHT)
+  return { width, height }
+}
+
+/** Each group is drawn on its own lines: one part, or two counters side by side. */
+export function groupParts(parts: readonly NodePart[]): NodePart[][] {
+  const groups: NodePart[][] = []
+  for (const part of parts) {
+    const last = groups.at(-1)
+    if (part.kind === 'counter' && last?.length === 1 && last[0]!.kind === 'counter') last.push(part)
+    else groups.push([part])
+  }
+  return groups
+}
+
+function partHeight(part: NodePart): number {
+  switch (part.kind) {
+    case 'log':
+      return LINE_HEIGHT.log
+    case 'table':
+      return LINE_HEIGHT.title + part.lines * LINE_HEIGHT.row
+    case 'queue':
+      return part.lines * LINE_HEIGHT.row
+    default:
+      return LINE_HEIGHT.text
+  }
+}

@@ -1,0 +1,47 @@
+// Chooses the most detailed cards that fit the stage, and how far to zoom.
+
+import type { Box, Size } from '../shared/geometry.ts'
+import { DENSITIES, type Density } from './cardSize.ts'
+import { type Arrangement, COMFORTABLE_GAP, measure } from './grid.ts'
+
+export interface Room {
+  /** In CSS pixels. */
+  readonly size: Size
+  readonly sizes: Readonly<Record<Density, readonly Size[]>>
+  readonly hasRegions: boolean
+  /** Large text, or presenting. */
+  readonly isLarge: boolean
+}
+
+export interface Fit {
+  readonly density: Density
+  readonly zoom: number
+  /** The zoom at which every arrow would have room for its label. */
+  readonly comfortableZoom: number
+  /** Where cards may be, before zooming. */
+  readonly area: Box
+}
+
+const ZOOM = { min: 0.88, preferred: 0.96, max: 1.35 }
+const LARGE_ZOOM = { min: 1, preferred: 1.2, max: 2 }
+/** Room for a wall, and for the fault tags on the top edge of a card. */
+const MIN_GAP: Size = { width: 18, height: 20 }
+const MIN_TINY_GAP: Size = { width: 6, height: 6 }
+const MIN_REGION_GAP: Size = { width: 34, height: 40 }
+const MARGIN = { plain: 12, regions: 24 }
+
+export function fit(arrangement: Arrangement, room: Room): Fit {
+  const limits = room.isLarge ? LARGE_ZOOM : ZOOM
+  const margin = room.hasRegions ? MARGIN.regions : MARGIN.plain
+  const zoomFor = (density: Density, gap: Size) => {
+    const { width, height } = measure(arrangement, room.sizes[density], gap)
+    return Math.min(room.size.width / (width + 2 * margin), room.size.height / (height + 2 * margin))
+  }
+  const tightZoom = (density: Density) =>
+    zoomFor(density, density === 'tiny' ? MIN_TINY_GAP : room.hasRegions ? MIN_REGION_GAP : MIN_GAP)
+  const density = DENSITIES.find((each) => tightZoom(each) >= limits.min) ?? 'tiny'
+  const comfortableZoom = zoomFor(density, COMFORTABLE_GAP)
+  const zoom = Math.min(limits.max, tightZoom(density), Math.max(comfortableZoom, limits.preferred))
+  const [w, h] = [room.size.width / zoom - 2 * margin, room.size.height / zoom - 2 * margin]
+  return { density, zoom, comfortableZoom, area: { x: margin, y: margin, w, h } }
+}

@@ -1,0 +1,103 @@
+// Lines between groups of cards and around them: the walls of partitions, and the outlines of regions.
+
+import { polygonHull } from 'd3-polygon'
+import {
+  along,
+  type Box,
+  grown,
+  meetsBox,
+  moved,
+  normal,
+  type Point,
+  type Segment,
+} from '../shared/geometry.ts'
+
+/** Directions across a wall, the plainest first: a vertical wall, a horizontal one, then slanted ones. */
+const DIRECTIONS: readonly Point[] = [0, 90, 15, -15, 75, 105, 30, -30, 60, 120, 45, -45].map((degrees) => ({
+  x: Math.cos((degrees * Math.PI) / 180),
+  y: Math.sin((degrees * Math.PI) / 180),
+}))
+const MIN_DIVIDER_GAP_PX = 14
+/** A wider enclosure leaves room for the messages that it stops. */
+const ENCLOSURE_PADDINGS_PX = [48, 36, 26, 17]
+const MIN_PADDING_PX = 9
+const FAR_PX = 10_000
+
+/** A straight line with one group on each side; null if there is none. It extends far beyond the stage. */
+export function findDivider(a: readonly Box[], b: readonly Box[]): Segment | null {
+  for (const direction of DIRECTIONS) {
+    const [one, other] = [project(a, direction), project(b, direction)]
+    const [low, high] = [Math.min(one.max, other.max), Math.max(one.min, other.min)]
+    if (high - low < MIN_DIVIDER_GAP_PX) continue
+    const middle = moved({ x: 0, y: 0 }, direction, (low + high) / 2)
+    return { from: moved(middle, normal(direction), -FAR_PX), to: moved(middle, normal(direction), FAR_PX) }
+  }
+  return null
+}
+
+function project(boxes: readonly Box[], { x: dx, y: dy }: Point) {
+  let [min, max] = [Infinity, -Infinity]
+  for (const { x, y, w, h } of boxes) {
+    const middle = (x + w / 2) * dx + (y + h / 2) * dy
+    const reach = (w * Math.abs(dx) + h * Math.abs(dy)) / 2
+    min = Math.min(min, middle - reach)
+    max = Math.max(max, middle + reach)
+  }
+  return { min, max }
+}
+
+/** The part of a line inside a box. */
+export function clip({ from, to }: Segment, box: Box): Segment {
+  const range = (axis: 'x' | 'y', length: number) => {
+    const delta = to[axis] - from[axis]
+    const ends = [(box[axis] - from[axis]) / delta, (box[axis] + length - from[axis]) / delta]
+    return Math.abs(delta) < 1 ? [0, 1] : ends.sort((a, b) => a - b)
+  }
+  const [x, y] = [range('x', box.w), range('y', box.h)]
+  return { from: along(from, to, Math.max(x[0]!, y[0]!)), to: along(from, to, Math.min(x[1]!, y[1]!)) }
+}
+
+/** The convex outline of some cards, closed: its last point repeats the first. */
+export function enclose(boxes: readonly Box[], paddingPx: number): Point[] {
+  const corners = boxes.flatMap((box): [number, number][] => {
+    const { x, y, w, h } = grown(box, paddingPx)
+    return [
+      [x, y],
+      [x + w, y],
+      [x + w, y + h],
+      [x, y + h],
+    ]
+  })
+  const hull = (polygonHull(corners) ?? []).map(([x, y]) => ({ x, y }))
+  return [...hull, ...hull.slice(0, 1)]
+}
+
+/** Whether the outline of `inside` leaves all the other cards outside. */
+export function canEnclose(inside: readonly Box[], others: readonly Box[], paddingPx = 2): boolean {
+  const edges = segmentsOf(enclose(inside, paddingPx))
+  const isWithin = (box: Box) =>
+    edges.every(({ from, to }) => (to.x - from.x) * (box.y - from.y) - (to.y - from.y) * (box.x - from.x) < 0)
+  return others.every((box) => !isWithin(box) && edges.every((edge) => !meetsBox(edge, box)))
+}
+
+export function segmentsOf(points: readonly Point[]): Segment[] {
+  return points.slice(1).map((to, i) => ({ from: points[i]!, to }))
+}
+
+/** One straight wall across the stage if possible, else a wall around one side, else around each of its cards. */
+export function traceWall(a: readonly Box[], b: readonly Box[], stage: Box): Point[][] {
+  const divider = findDivider(a, b)
+  if (divider !== null) {
+    const { from, to } = clip(divider, stage)
+    return [[from, to]]
+  }
+  const [small, large] = a.length <= b.length ? [a, b] : [b, a]
+  if (canEnclose(small, large)) return [surround(small, large)]
+  return canEnclose(large, small) ? [surround(large, small)] : small.map((box) => surround([box], large))
+}
+
+/** At most halfway to the nearest other card. */
+function surround(inside: readonly Box[], others: readonly Box[]): Point[] {
+  const paddingPx = ENCLOSURE_PADDINGS_PX.find((px) => canEnclose(inside, others, 2 * px))
+  return enclose(inside, paddingPx ?? MIN_PADDING_PX)
+}

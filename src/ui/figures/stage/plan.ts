@@ -1,0 +1,162 @@
+// What stays fixed while a run plays: the size and position of each card, the walls, and the route of each link.
+
+import { group } from 'd3-array'
+import type { ClusterPicture, NodePicture, WallPicture } from '../../../kit/pictures/picture.ts'
+import { type Box, grown, type Point, type Size } from '../shared/geometry.ts'
+import { arrangeNodes, boxesOf, hasRoomForWall, type LayoutProblem, rearrangeNodes } from './arrange.ts'
+import { cardSize, DENSITIES, type Density } from './cardSize.ts'
+import { fit, type Room } from './fit.ts'
+import type { Arrangement } from './grid.ts'
+import { enclose, traceWall } from './outlines.ts'
+import { findBend, type Route, traceRoute } from './routes.ts'
+
+export interface WallView {
+  readonly picture: WallPicture
+  readonly lines: readonly (readonly Point[])[]
+}
+
+/** All positions are before zooming. */
+export interface StagePlan {
+  readonly density: Density
+  readonly zoom: number
+  readonly stage: Box
+  readonly boxes: ReadonlyMap<string, Box>
+  readonly walls: readonly WallView[]
+  readonly regions: readonly { readonly name: string; readonly outline: readonly Point[] }[]
+  route(from: string, to: string, asidePx?: number): Route
+  isStraight(from: string, to: string): boolean
+}
+
+export interface PlanOptions {
+  readonly isLarge: boolean
+  /** A still never changes size, so its nodes are arranged for the size that it has. */
+  readonly isStill: boolean
+}
+
+/** Nodes are arranged for the first of these that is narrow enough, so they keep their order when a panel opens. */
+const TYPICAL_SIZES: readonly (Size & { readonly minWidth: number })[] = [
+  { minWidth: 820, width: 1000, height: 480 },
+  { minWidth: 520, width: 700, height: 480 },
+  { minWidth: 0, width: 366, height: 420 },
+]
+const REGION_PADDING_PX = 13
+const MAX_CACHED = 24
+
+// Both are keyed by content, because every frame arrives from the worker as a new object.
+const plans = new Map<string, StagePlan>()
+const arrangements = new Map<string, Arrangement>()
+
+function cached<T>(cache: Map<string, T>, content: unknown, create: () => T): T {
+  const key = JSON.stringify(content)
+  const value = cache.get(key) ?? create()
+  if (cache.size > MAX_CACHED) cache.clear()
+  cache.set(key, value)
+  return value
+}
+
+export function planStage(cluster: ClusterPicture, size: Size, options: PlanOptions): StagePlan {
+  const { nodes, hints, map } = cluster
+  const walls = cluster.walls.filter((wall) => isPartition(wall, nodes))
+  const cards = nodes.map((node) => [node.id, cardSize(node, 'full').height])
+  return cached(plans, [cards, hints, map, walls, size, options], () =>
+    createPlan(cluster, walls, size, options),
+  )
+}
+
+/** A wall would misplace a cut that leaves out a server or works in one direction. Those are drawn on their links. */
+function isPartition(
+  { sides, isOneWay }: Pick<WallPicture, 'sides' | 'isOneWay'>,
+  nodes: readonly NodePicture[],
+): boolean {
+  const named = new Set(sides.flat())
+  const isOnASide = ({ id, glyph }: NodePicture) => glyph === 'client' || named.has(id)
+  const isDrawn = (id: string) => nodes.some((node) => node.id === id)
+  return !isOneWay && sides.every((side) => side.some(isDrawn)) && nodes.every(isOnASide)
+}
+
+function createPlan(
+  cluster: ClusterPicture,
+  walls: readonly WallPicture[],
+  size: Size,
+  options: PlanOptions,
+): StagePlan {
+  const { nodes } = cluster
+  const regions = listRegions(cluster)
+  const sizes = Object.fromEntries(DENSITIES.map((each) => [each, nodes.map((node) => cardSize(node, each))]))
+  const room = { size, sizes, hasRegions: regions.length > 0, isLarge: options.isLarge } as unknown as Room
+  const { width, height } = options.isStill
+    ? size
+    : TYPICAL_SIZES.find(({ minWidth }) => size.width >= minWidth)!
+  const arrangement = chooseArrangement(cluster, walls, { ...room, size: { width, height }, isLarge: false })
+  const { density, zoom } = fit(arrangement, room)
+  const cards = boxesOf(arrangement, room)
+  const boxes = new Map(nodes.map(({ id }, i) => [id, cards[i]!]))
+  const boxesFor = (ids: readonly string[]) => ids.flatMap((id) => boxes.get(id) ?? [])
+  const stage = { x: 0, y: 0, w: size.width / zoom, h: size.height / zoom }
+  return {
+    density,
+    zoom,
+    stage,
+    boxes,
+    walls: walls.map((picture) => ({
+      picture,
+      lines: traceWall(boxesFor(picture.sides[0]), boxesFor(picture.sides[1]), grown(stage, -6)),
+    })),
+    regions: regions.map(([name, ids]) => ({
+      name,
+      outline: enclose(boxesFor(ids), density === 'tiny' ? 2 : REGION_PADDING_PX),
+    })),
+    ...createRouter(boxes, stage),
+  }
+}
+
+function listRegions({ map }: ClusterPicture): (readonly [string, string[]])[] {
+  const placed = (map?.nodes ?? []).filter(({ region }) => region !== null)
+  return [...group(placed, ({ region }) => region!)].map(([name, nodes]) => [name, nodes.map(({ id }) => id)])
+}
+
+/** Nodes move for a partition only if no wall could otherwise stand between its sides. */
+function chooseArrangement(cluster: ClusterPicture, walls: readonly WallPicture[], room: Room): Arrangement {
+  const { nodes, hints, links, map } = cluster
+  const indices = (ids: readonly string[]) =>
+    ids.map((id) => nodes.findIndex((node) => node.id === id)).filter((i) => i >= 0)
+  const toGroups = ([a, b]: WallPicture['sides']) => [indices(a), indices(b)] as const
+  const problem: LayoutProblem = {
+    room,
+    kinds: nodes.map(({ glyph }) => (glyph === 'client' || glyph === 'coordinator' ? glyph : 'server')),
+    pairs: (hints?.pairs ?? links.map(({ a, b }) => [a, b]))
+      .map(indices)
+      .flatMap(([a, b]) => (a === undefined || b === undefined ? [] : [[a, b] as const])),
+    partitions: (hints?.partitions ?? [])
+      .filter((sides) => isPartition({ sides, isOneWay: false }, nodes))
+      .map(toGroups),
+    regions: listRegions(cluster).map(([, ids]) => indices(ids)),
+    places: nodes.map(({ id }) => map?.nodes.find((node) => node.id === id)?.place ?? null),
+  }
+  const usual = cached(arrangements, problem, () => arrangeNodes(problem))
+  const partitions = walls.map(({ sides }) => toGroups(sides))
+  const boxes = boxesOf(usual, room)
+  if (partitions.every((sides) => hasRoomForWall(sides, boxes))) return usual
+  return cached(arrangements, [problem, partitions], () => rearrangeNodes(usual, { ...problem, partitions }))
+}
+
+function createRouter(boxes: ReadonlyMap<string, Box>, stage: Box): Pick<StagePlan, 'route' | 'isStraight'> {
+  const bends = new Map<string, number>()
+  const routes = new Map<string, Route>()
+  const bendOf = (from: string, to: string): number => {
+    if (from > to) return -bendOf(to, from)
+    const key = `${from} ${to}`
+    if (!bends.has(key))
+      bends.set(key, findBend(boxes.get(from)!, boxes.get(to)!, [...boxes.values()], stage))
+    return bends.get(key)!
+  }
+  return {
+    isStraight: (from, to) => bendOf(from, to) === 0,
+    route(from, to, asidePx = 0) {
+      const key = `${from} ${to} ${asidePx}`
+      if (!routes.has(key))
+        routes.set(key, traceRoute(boxes.get(from)!, boxes.get(to)!, bendOf(from, to), asidePx))
+      return routes.get(key)!
+    },
+  }
+}

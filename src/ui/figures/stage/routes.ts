@@ -1,0 +1,73 @@
+// The path of a link between two cards: straight if that is free, otherwise curved around the cards in between.
+
+import { least } from 'd3-array'
+import { along, type Box, centre, direction, grown, moved, normal, type Point } from '../shared/geometry.ts'
+import { segmentsOf } from './outlines.ts'
+
+/** Points from the edge of one card to the edge of the other. */
+export type Route = readonly Point[]
+
+const BENDS_PX = [0, 45, -45, 90, -90, 140, -140, 200, -200, 270, -270]
+const SAMPLES = 24
+const CARD_CLEARANCE_PX = 5
+
+function contains({ x, y, w, h }: Box, point: Point): boolean {
+  return point.x > x && point.x < x + w && point.y > y && point.y < y + h
+}
+
+export function findBend(from: Box, to: Box, cards: readonly Box[], stage: Box): number {
+  const obstacles = cards.filter((box) => box !== from && box !== to).map((box) => grown(box, 12))
+  const isBlocked = (point: Point) => !contains(stage, point) || obstacles.some((box) => contains(box, point))
+  const blocked = (bendPx: number) => traceRoute(from, to, bendPx, 0).filter(isBlocked).length
+  return blocked(0) === 0 ? 0 : least(BENDS_PX, (bendPx) => blocked(bendPx) + Math.abs(bendPx) / 300)!
+}
+
+/** `asidePx` shifts the route to the right of its direction, so that a request and its reply do not overlap. */
+export function traceRoute(from: Box, to: Box, bendPx: number, asidePx: number): Route {
+  const right = normal(direction(centre(from), centre(to)))
+  const [start, end] = [moved(centre(from), right, asidePx), moved(centre(to), right, asidePx)]
+  const [first, second] = [
+    moved(along(start, end, 0.2), right, bendPx),
+    moved(along(start, end, 0.8), right, bendPx),
+  ]
+  const at = (t: number) => {
+    const middle = along(first, second, t)
+    return along(along(along(start, first, t), middle, t), along(middle, along(second, end, t), t), t)
+  }
+  const exit = (box: Box, inside: number, outside: number) => {
+    const padded = grown(box, CARD_CLEARANCE_PX)
+    for (let i = 0; i < 12; i++) {
+      const middle = (inside + outside) / 2
+      if (contains(padded, at(middle))) inside = middle
+      else outside = middle
+    }
+    return outside
+  }
+  const [t0, t1] = [exit(from, 0, 1), exit(to, 1, 0)]
+  return Array.from({ length: SAMPLES + 1 }, (_, i) => at(t0 + ((t1 - t0) * i) / SAMPLES))
+}
+
+export function pointAt(route: Route, share: number): Point {
+  const position = Math.max(0, Math.min(1, share)) * (route.length - 1)
+  const i = Math.min(Math.floor(position), route.length - 2)
+  return along(route[i]!, route[i + 1]!, position - i)
+}
+
+export function cutShort(route: Route, share: number): Route {
+  return share >= 1
+    ? route
+    : [...route.slice(0, Math.floor(share * (route.length - 1)) + 1), pointAt(route, share)]
+}
+
+/** How far along the route it first meets one of the lines; null if it never does. */
+export function findCrossing(route: Route, lines: readonly (readonly Point[])[]): number | null {
+  const edges = lines.flatMap(segmentsOf)
+  const side = (a: Point, b: Point, p: Point) => (b.x - a.x) * (p.y - a.y) - (b.y - a.y) * (p.x - a.x)
+  for (const [i, { from, to }] of segmentsOf(route).entries())
+    for (const edge of edges) {
+      const [before, after] = [side(edge.from, edge.to, from), side(edge.from, edge.to, to)]
+      if (before * after < 0 && side(from, to, edge.from) * side(from, to, edge.to) <= 0)
+        return (i + before / (before - after)) / (route.length - 1)
+    }
+  return null
+}

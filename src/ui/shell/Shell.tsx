@@ -1,0 +1,101 @@
+// The one workspace: a header, the scene with the Inspect drawer below it, a side panel and the transport. Each mode
+// fills these places, and none has a layout of its own.
+
+import { type ReactNode, useEffect, useLayoutEffect } from 'react'
+import { useIsWriting } from '../actions/authoring.ts'
+import { Boundary } from '../base/Boundary.tsx'
+import { lazyView } from '../base/lazy.ts'
+import { usePlaying } from '../state/player.ts'
+import { findOpenTab, needsFullFrames } from '../state/tabs.ts'
+import { useLabPart, useViewPart, useWorkspace } from '../state/workspace.ts'
+import { BusyBar } from './Loading.tsx'
+import { Trouble } from './Trouble.tsx'
+
+const Drawer = lazyView(
+  async () => (await import('../features/inspect/Drawer.tsx')).Drawer,
+  () => <div className="drawer" aria-busy />,
+)
+const StoryEditor = lazyView(async () => (await import('../features/author/StoryEditor.tsx')).StoryEditor)
+const Compared = lazyView(async () => (await import('../features/panels/Compared.tsx')).Compared)
+const Knows = lazyView(async () => (await import('../features/panels/Knows.tsx')).Knows)
+
+interface Props {
+  readonly mode: 'lesson' | 'sandbox' | 'design' | 'speaker' | 'audience'
+  readonly header: ReactNode
+  /** The scene. */
+  readonly children: ReactNode
+  readonly side?: ReactNode
+  readonly transport: ReactNode
+  /** Replaces the Inspect drawer. */
+  readonly drawer?: ReactNode
+  /** The scene or the side panel draws parts of the frame that playback would otherwise leave out. */
+  readonly needsDetails?: boolean
+}
+
+export function Shell({ mode, header, children, side, transport, drawer, needsDetails = false }: Props) {
+  const isInspecting = useViewPart((view) => view.isInspecting)
+  const tool = useSideTool()
+  const panel = mode === 'audience' ? side : (tool ?? side)
+  usePresentingAttribute()
+  return (
+    <div className={`lab ${mode}`} data-inspecting={isInspecting || undefined}>
+      {header}
+      <BusyBar />
+      <Trouble />
+      <main className="lab-main" data-has-side={Boolean(panel) || undefined}>
+        <div className="lab-scene">{children}</div>
+        {drawer ??
+          (isInspecting && (
+            <Boundary what="Inspect">
+              <Drawer hasPlayButton={mode !== 'sandbox' && mode !== 'design'} />
+            </Boundary>
+          ))}
+        {panel && (
+          // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrolling region must be reachable by keyboard
+          <section className="lab-side" aria-label="Side panel" tabIndex={0}>
+            <Boundary what="this panel">{panel}</Boundary>
+          </section>
+        )}
+      </main>
+      {transport}
+      <BriefFrames needsDetails={needsDetails} />
+    </div>
+  )
+}
+
+/** These take over the side panel in any mode. */
+function useSideTool(): ReactNode {
+  const isWriting = useIsWriting()
+  const isSeen = useLabPart(({ seen }) => seen !== null)
+  const isCompared = useLabPart(({ compare }) => compare !== null)
+  if (isSeen) return <Knows />
+  if (isCompared) return <Compared />
+  return isWriting ? <StoryEditor /> : null
+}
+
+/** The stylesheet enlarges all text by this attribute. */
+function usePresentingAttribute(): void {
+  const isPresenting = useViewPart((view) => view.isPresenting)
+  useLayoutEffect(() => {
+    const root = document.documentElement
+    root.toggleAttribute('data-presenting', isPresenting)
+    return () => root.removeAttribute('data-presenting')
+  }, [isPresenting])
+}
+
+/** A component of its own, so that starting and stopping playback does not render the workspace. */
+function BriefFrames({ needsDetails }: { readonly needsDetails: boolean }) {
+  const { lab, player } = useWorkspace()
+  const { isPlaying } = usePlaying(player)
+  const isInspecting = useViewPart((view) => view.isInspecting)
+  const inspectTab = useViewPart((view) => view.inspectTab)
+  const isInspected = useLabPart((state) => needsFullFrames(findOpenTab({ isInspecting, inspectTab }, state)))
+  const isSpecial = useLabPart(({ compare, seen }) => compare !== null || seen !== null)
+  const isBrief = isPlaying && !needsDetails && !isInspected && !isSpecial
+  useEffect(() => {
+    if (!isBrief) return
+    lab.setBrief(true)
+    return () => lab.setBrief(false)
+  }, [lab, isBrief])
+  return null
+}

@@ -1,0 +1,39 @@
+// The sandbox's side panel: what the system guarantees, what clients see, the settings, and what each action caused.
+
+import type { Account } from '../../../lab/account/picture.ts'
+import type { DrillResult } from '../../../lab/grade/drillAccount.ts'
+import type { SandboxPicture } from '../../../lab/sandbox/picture.ts'
+import { findDoer } from '../../../lab/words/doer.ts'
+import { DrillOutcome } from '../../features/challenge/DrillOutcome.tsx'
+import { FindFailure } from '../../features/find/FindFailure.tsx'
+import { ClientStatus } from '../../features/sandbox/ClientStatus.tsx'
+import { Settings } from '../../features/sandbox/Settings.tsx'
+import { WhatHappened } from '../../features/sandbox/WhatHappened.tsx'
+
+interface Props {
+  readonly sandbox: SandboxPicture
+  readonly account: Account
+  readonly drill: DrillResult | null
+  readonly onCompare: () => void
+}
+
+export function SandboxPanel({ sandbox, account, drill, onCompare }: Props) {
+  const canCompare = sandbox.alternatives.length > 0 && account.actions.length > 0
+  const isMine = account.actions.every(({ id }) => findDoer(id) === 'you')
+  const actions = account.actions.every(({ kind }) => kind === 'tell') ? 'requests' : 'faults'
+  return (
+    <>
+      {drill ? <DrillOutcome requirement={drill.requirement} /> : <ClientStatus figures={sandbox.figures} />}
+      <Settings controls={sandbox.controls} guarantee={sandbox.guarantee} />
+      <WhatHappened account={account} triggers={sandbox.triggers} isDrill={drill !== null} />
+      <div className="sandbox-next">
+        {canCompare && (
+          <button type="button" className="primary" onClick={onCompare}>
+            {`Replay ${drill ? 'the drill' : `${isMine ? 'my' : 'these'} ${actions}`} with ${sandbox.alternatives[0]}`}
+          </button>
+        )}
+        <FindFailure className={canCompare ? 'btn' : 'primary'} />
+      </div>
+    </>
+  )
+}
