@@ -21,6 +21,10 @@ export function measure(): Promise<readonly Figure[]> {
     await play(page)
     const early = await play(page)
     const actions = await timeActions(page)
+    await page.getByRole('switch', { name: 'Inspect' }).click()
+    await play(page)
+    const inspected = await play(page)
+    await page.getByRole('switch', { name: 'Inspect' }).click()
     await page.evaluate(async (us) => void (await window.netsplit.lab.seek({ us })), LATE_US)
     await play(page)
     const late = await play(page)
@@ -35,6 +39,7 @@ export function measure(): Promise<readonly Figure[]> {
       told('… p95', `${quantile(actions, 0.95).toFixed(0)} ms`),
       told('… median after 590 s', `${median(lateActions).toFixed(0)} ms`),
       below('A frame of a nine-node sandbox, p95', quantile(early.frames, 0.95), MAX_FRAME_MS, 'ms'),
+      below('… with Inspect open', quantile(inspected.frames, 0.95), MAX_FRAME_MS, 'ms'),
       told('… after 590 s', `${quantile(late.frames, 0.95).toFixed(1)} ms`),
       below('CPU per frame after 590 s, relative to the start', late.cpuMs / early.cpuMs, MAX_GROWTH, '×'),
       told('… at the start', `${early.cpuMs.toFixed(1)} ms`),

@@ -1,12 +1,15 @@
 // A step in the page, from the key to the painted frame: the worker's answer, what the page makes of it, and what the
 // browser does to show it. The lab is the real one, with eight nodes on the stage.
+// With BASELINE set to another checkout, a story step with Inspect open is also measured there, in alternating rounds.
 
 import type { Page } from '@playwright/test'
 import { onBuiltPage, workedMs } from './builtPage.ts'
 import { below, type Figure, median, quantile, told } from './measure.ts'
 
 const SCENARIO = 'raft/two-leaders'
+const VIEWPORT = { width: 1440, height: 900 }
 const STEPS = 60
+const ROUNDS = 3
 const MAX_MS = 8
 const MAX_FRAME_MS = 16
 const PLAYBACK_MS = 4000
@@ -19,25 +22,63 @@ interface Step {
   readonly paintedMs: number
 }
 
-export function measure(): Promise<readonly Figure[]> {
-  return onBuiltPage({ viewport: { width: 1440, height: 900 } }, async (page, address) => {
-    await page.goto(`${address}#/${SCENARIO}`)
-    await page.waitForFunction(() => window.netsplit?.lab.getState().status === 'ready')
-    // What the page fetches at rest is no part of a step.
-    await page.evaluate(() => navigator.serviceWorker.ready.then(() => {}))
+export async function measure(): Promise<readonly Figure[]> {
+  const baseline = process.env.BASELINE
+  return [...(await measureAlone()), ...(baseline === undefined ? [] : await compareWith(baseline))]
+}
+
+async function open(page: Page, address: string): Promise<void> {
+  await page.goto(`${address}#/${SCENARIO}`)
+  await page.waitForFunction(() => window.netsplit?.lab.getState().status === 'ready')
+  // What the page fetches at rest is no part of a step.
+  await page.evaluate(() => navigator.serviceWorker.ready.then(() => {}))
+}
+
+async function openInspected(page: Page, address: string): Promise<void> {
+  await open(page, address)
+  await page.emulateMedia({ reducedMotion: 'reduce' })
+  await page.evaluate(async () => void (await window.netsplit.lab.predict('skip')))
+  await page.getByRole('switch', { name: 'Inspect' }).click()
+}
+
+function compareWith(root: string): Promise<readonly Figure[]> {
+  return onBuiltPage({ viewport: VIEWPORT }, (page, address) =>
+    onBuiltPage({ root, viewport: VIEWPORT }, async (basePage, baseAddress) => {
+      await openInspected(page, address)
+      await openInspected(basePage, baseAddress)
+      const rounds: (readonly [number, number])[] = []
+      for (let i = 0; i < ROUNDS; i++)
+        rounds.push([
+          (await measureSteps(page, 'PageDown')).worked,
+          (await measureSteps(basePage, 'PageDown')).worked,
+        ])
+      return [
+        told(
+          'A story step with Inspect open, processor time',
+          `${median(rounds.map(([here]) => here)).toFixed(1)} ms`,
+        ),
+        told('… in the baseline', `${median(rounds.map(([, base]) => base)).toFixed(1)} ms`),
+        below('… relative to the baseline', 100 * median(rounds.map(([here, base]) => here / base)), 50, '%'),
+      ]
+    }),
+  )
+}
+
+function measureAlone(): Promise<readonly Figure[]> {
+  return onBuiltPage({ viewport: VIEWPORT }, async (page, address) => {
+    await open(page, address)
     const frames = await timePlayback(page)
     await page.emulateMedia({ reducedMotion: 'reduce' })
     const lesson = await measureSteps(page, 'PageDown')
     await page.getByRole('switch', { name: 'Inspect' }).click()
     const inspect = await measureSteps(page, 'PageDown')
-    const { steps, worked } = await measureSteps(page, 'ArrowRight')
+    const { steps, worked } = await measureSteps(page, 'n')
     const painted = steps.map(({ paintedMs }) => paintedMs)
     const answered = steps.map(({ answeredMs }) => answeredMs)
     return [
-      told('A story step in the lesson view, processor time', `${lesson.worked.toFixed(1)} ms`),
-      told('… in Inspect', `${inspect.worked.toFixed(1)} ms`),
-      below('… lesson view relative to Inspect', (100 * lesson.worked) / inspect.worked, 50, '%'),
-      below('A frame of playback in the lesson view, p95', quantile(frames, 0.95), MAX_FRAME_MS, 'ms'),
+      told('A story step, processor time', `${lesson.worked.toFixed(1)} ms`),
+      told('… with Inspect open', `${inspect.worked.toFixed(1)} ms`),
+      below('A frame of playback in a lesson, p95', quantile(frames, 0.95), MAX_FRAME_MS, 'ms'),
       told('… median', `${median(frames).toFixed(1)} ms`),
       below('An event in Inspect, from the key to the painted frame, median', median(painted), MAX_MS, 'ms'),
       told('… p95', `${quantile(painted, 0.95).toFixed(1)} ms`),

@@ -51,13 +51,16 @@ export function clientStatusOf(
       const answered = own.findLastIndex(isAnswered)
       const unanswered = own.slice(answered + 1)
       const last = own[answered]
+      const outage = findOutage(unanswered, nowUs)
+      const slots = fillSlots(own, nowUs, (each) =>
+        wrong[each.id] ? 'wrong' : isAnswered(each) ? 'ok' : 'failed',
+      )
+      const isInOutage = (slot: number) => (SLOTS - slot) * SLOT_US <= (outage?.durationUs ?? 0)
       const isFresh = last !== undefined && nowUs - last.completedUs! < GAVE_UP_US
       return {
         name: label,
-        slots: fillSlots(own, nowUs, (each) =>
-          wrong[each.id] ? 'wrong' : isAnswered(each) ? 'ok' : 'failed',
-        ),
-        outage: findOutage(unanswered, nowUs),
+        slots: slots.map((state, slot) => (state === 'idle' && isInOutage(slot) ? 'waiting' : state)),
+        outage,
         wrongAnswer: (isFresh && wrong[last.id]?.word) || null,
         failure: unanswered.some(({ outcome }) => outcome !== 'pending') ? 'the last request failed' : null,
       }

@@ -1,6 +1,7 @@
 // Commands that move the playhead, and the sentences that go with them.
 
 import { stockLink } from '../../document/links/stockLink.ts'
+import { speedToFollow } from '../figures/flow/stream.ts'
 import { RATES } from '../state/player.ts'
 import type { Workspace } from '../state/workspace.ts'
 import { type Action, action } from './action.ts'
@@ -58,12 +59,14 @@ export function formatSpeed(rate: number): string {
 }
 
 /** How fast, and whether a broken promise stops it. */
-export function rateActions({ player, prefs }: Workspace): readonly Action[] {
+export function rateActions({ lab, player, prefs }: Workspace): readonly Action[] {
   const { stopsAtViolation } = prefs.get()
+  const { flow } = lab.getState().frame
+  const singleRequestRate = flow && speedToFollow(flow.hopUs, RATES)
   const rates = RATES.map((_, rate) =>
     action({
       id: `rate.${rate}`,
-      title: formatSpeed(rate),
+      title: `${formatSpeed(rate)}${rate === singleRequestRate ? ' (single requests)' : ''}`,
       full: `Speed: ${formatSpeed(rate)}`,
       group: 'Playback',
       isOn: player.getPlaying().rate === rate,

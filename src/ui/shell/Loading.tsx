@@ -44,9 +44,5 @@ export function BusyBar() {
     return () => clearInterval(timer)
   }, [lab, isPlaying])
   if (!isWaiting || isPlaying) return null
-  return (
-    <p className="lab-busy">
-      Simulating… <progress aria-label="Simulating" />
-    </p>
-  )
+  return <progress className="lab-busy" aria-label="Simulating" />
 }

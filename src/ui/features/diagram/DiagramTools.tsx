@@ -85,7 +85,6 @@ export function DiagramTools({ model, handle, set }: Props) {
       )}
       <ShownMenu model={model} set={set} />
       <Reading model={model} />
-      <span className="diagram-gap" />
       <Button className="btn ic" aria-label="Zoom out" onPress={() => handle.current?.zoom(2)}>
         <Minus size={16} aria-hidden />
       </Button>

@@ -20,7 +20,7 @@ import { DiagramTools } from './DiagramTools.tsx'
 import './diagram.css'
 
 /** Room left of the axis for names. */
-const GUTTER: Readonly<Record<Shape, number>> = { wide: 88, narrow: 60, phone: 40 }
+const GUTTER: Readonly<Record<Shape, number>> = { wide: 62, narrow: 62, phone: 44 }
 
 /** Fills the place it is given. */
 export function DiagramView() {
@@ -33,6 +33,8 @@ export function DiagramView() {
   const shape = useShape()
   const model = useModel(settings)
   const [pointed, setPointed] = useState<Pointed | null>(null)
+  const [isFitted, setFitted] = useState(false)
+  const page = usePlayheadPage(settings)
   const handle = useRef<DiagramHandle>(null)
   const set = (change: Partial<DiagramSettings>) =>
     view.set({ diagram: { ...view.get().diagram, ...change } })
@@ -45,8 +47,11 @@ export function DiagramView() {
         <Diagram
           model={model}
           mode={settings.mode}
-          span={settings.span}
-          onSpan={(span) => set({ span })}
+          span={settings.span ?? (isFitted ? null : page)}
+          onSpan={(span) => {
+            setFitted(span === null)
+            set({ span })
+          }}
           playhead={playhead}
           onMoment={player.onMoment}
           isPlaying={isPlaying}
@@ -58,7 +63,6 @@ export function DiagramView() {
           onPick={(target) => player.seek(target)}
           onAsk={(row) => void ask(workspace, { row }, null)}
           gutter={GUTTER[shape]}
-          margin={0}
           handle={handle}
         >
           {(geometry: DiagramGeometry) => (
@@ -74,6 +78,21 @@ export function DiagramView() {
       </div>
     </section>
   )
+}
+
+/** In one-way message latencies: a few round trips, so that single messages can be told apart. */
+const PAGE = { latencies: 36, minUs: 400_000 }
+
+/** Until the user zooms or pans, the diagram shows a page of time around the playhead. Turning pages draws less than scrolling. */
+function usePlayheadPage({ mode }: DiagramSettings): DiagramSettings['span'] {
+  const lengthUs = useLabPart(({ frame }) =>
+    Math.max(PAGE.minUs, PAGE.latencies * Number(frame.settings.latencyMinUs ?? 0)),
+  )
+  const page = useLabPart(({ frame }) => Math.floor(frame.atUs / (lengthUs / 2)))
+  return useMemo(() => {
+    const from = Math.round((page / 2 - 0.3) * lengthUs)
+    return mode === 'time' ? { from, to: from + lengthUs } : null
+  }, [mode, page, lengthUs])
 }
 
 function useModel({ hiddenMarks, hiddenNodes, isCollapsed }: DiagramSettings): Model {

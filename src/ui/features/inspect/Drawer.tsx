@@ -1,7 +1,7 @@
 // The Inspect drawer: details of the run in tabs, with controls for stepping through single events.
 
 import { ChevronLeft, ChevronRight } from 'lucide-react'
-import { type CSSProperties, memo, useRef } from 'react'
+import { type CSSProperties, memo, useEffect, useRef } from 'react'
 import { Tab, TabList, TabPanel, Tabs } from 'react-aria-components'
 import { clock, count } from '../../base/format.ts'
 import { useMoment } from '../../state/player.ts'
@@ -19,6 +19,8 @@ export const Drawer = memo(function Drawer({ hasPlayButton }: { readonly hasPlay
   const inspectTab = useViewPart((state) => state.inspectTab)
   const open = useLabPart((state) => findOpenTab({ isInspecting: true, inspectTab }, state)!)
   const tabs = useLabPart((state) => listTabs(state).join(' ')).split(' ') as InspectTab[]
+  // On a phone it opens below the fold.
+  useEffect(() => void box.current!.scrollIntoView({ block: 'nearest' }), [])
   return (
     <section
       ref={box}

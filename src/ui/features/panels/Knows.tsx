@@ -7,11 +7,13 @@ import './knows.css'
 
 export function Knows() {
   const { seen, frame } = useLab()
+  const { lab } = useWorkspace()
   if (seen === null) return null
   return (
-    <div className="side-panel knows">
+    <div className="knows">
       <section aria-labelledby="knows-title">
-        <h3 id="knows-title">What {seen.node} knows</h3>
+        <h2 id="knows-title">What {seen.node} knows</h2>
+        <p role="status">{seen.says}</p>
         <dl>
           <div>
             <dt>{seen.node}</dt>
@@ -26,6 +28,9 @@ export function Knows() {
         A node cannot see in-flight messages, partitions or crashes, only missing replies. Nor can it tell
         whether a guarantee is broken.
       </p>
+      <button type="button" className="btn framed" onClick={() => void lab.seeAs(null)}>
+        See everything <kbd>Esc</kbd>
+      </button>
     </div>
   )
 }

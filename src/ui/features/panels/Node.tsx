@@ -15,29 +15,24 @@ export function NodePanel() {
   const { frame } = useLab()
   const { selection } = useView()
   const { view } = useWorkspace()
-  const id = selection?.kind === 'node' ? selection.id : null
-  const node = frame.nodes.find((each) => each.id === id)
+  const node =
+    frame.nodes.find(({ id }) => selection?.kind === 'node' && id === selection.id) ?? frame.nodes[0]
   return (
     <>
-      {node === undefined ? (
-        <section>
-          <h3>Select a node</h3>
-          <p className="row-of-buttons">
-            {frame.nodes.map((each) => (
-              <button
-                key={each.id}
-                type="button"
-                className="btn"
-                onClick={() => view.set({ selection: { kind: 'node', id: each.id } })}
-              >
-                {each.id}
-              </button>
-            ))}
-          </p>
-        </section>
-      ) : (
-        <Inside node={node} />
-      )}
+      <fieldset className="node-choice" aria-label="Node">
+        {frame.nodes.map(({ id }) => (
+          <button
+            key={id}
+            type="button"
+            className="btn"
+            aria-pressed={id === node?.id}
+            onClick={() => view.set({ selection: { kind: 'node', id } })}
+          >
+            {id}
+          </button>
+        ))}
+      </fieldset>
+      {node && <Inside node={node} />}
       {frame.charts.map((chart) => (
         <section key={chart.title} aria-label={chart.title}>
           <h3>{chart.title}</h3>
@@ -52,32 +47,38 @@ function Inside({ node }: { node: InspectedNode }) {
   const workspace = useWorkspace()
   const unsynced = node.unsyncedWrites
   return (
-    <section aria-labelledby="node-title">
-      <h3 id="node-title">
-        {node.id} <span className="quiet">{node.status === 'up' ? node.process : node.status}</span>
-      </h3>
-      <p>
-        <button type="button" className="btn see-as" onClick={seeAction(workspace, node.id).run}>
-          <Eye size={15} aria-hidden /> See as {node.id} <kbd>{printed('Shift+v')}</kbd>
-        </button>
-      </p>
-      <h4>
-        On disk
-        {unsynced > 0 && (
-          <span className="unsynced">
-            {unsynced} {unsynced === 1 ? 'write' : 'writes'} not synced, lost on a crash
-          </span>
+    <section className="node-inside" aria-labelledby="node-title">
+      <div>
+        <h3 id="node-title">
+          {node.id} <span className="quiet">{node.status === 'up' ? node.process : node.status}</span>
+        </h3>
+        <p>
+          <button type="button" className="btn see-as" onClick={seeAction(workspace, node.id).run}>
+            <Eye size={15} aria-hidden /> See as {node.id} <kbd>{printed('Shift+v')}</kbd>
+          </button>
+        </p>
+        <h4>Timers</h4>
+        <Timers node={node.id} timers={node.timers} />
+      </div>
+      <div>
+        <h4>
+          On disk
+          {unsynced > 0 && (
+            <span className="unsynced">
+              {unsynced} {unsynced === 1 ? 'write' : 'writes'} not synced, lost on a crash
+            </span>
+          )}
+        </h4>
+        <FieldTree fields={node.disk} place={{ node: node.id, path: ['disk'] }} />
+      </div>
+      <div>
+        <h4>In memory</h4>
+        {node.memory === null ? (
+          <p className="quiet">Lost in the crash.</p>
+        ) : (
+          <FieldTree fields={node.memory} place={{ node: node.id, path: ['memory'] }} />
         )}
-      </h4>
-      <FieldTree fields={node.disk} place={{ node: node.id, path: ['disk'] }} />
-      <h4>In memory</h4>
-      {node.memory === null ? (
-        <p className="quiet">Lost in the crash.</p>
-      ) : (
-        <FieldTree fields={node.memory} place={{ node: node.id, path: ['memory'] }} />
-      )}
-      <h4>Timers</h4>
-      <Timers node={node.id} timers={node.timers} />
+      </div>
     </section>
   )
 }

@@ -4,6 +4,7 @@
 import { ChevronRight, Ellipsis } from 'lucide-react'
 import { Button, Collection, Tree, TreeItem, TreeItemContent } from 'react-aria-components'
 import { agreementText, byDisagreement } from '../../../kit/pictures/agreement.ts'
+import type { NodePicture } from '../../../kit/pictures/picture.ts'
 import type { CellPicture, TablePicture } from '../../../kit/pictures/tablePicture.ts'
 import type { LabState } from '../../../lab/lab.ts'
 import { clock, count } from '../../base/format.ts'
@@ -47,6 +48,11 @@ export function Outline() {
       </Tree>
     </section>
   )
+}
+
+function partBranches({ id, parts = [] }: NodePicture): Branch[] {
+  const texts = parts.map(partWords).filter((text) => text !== '')
+  return texts.map((text, i) => ({ id: `part ${id} ${i}`, text, target: null, children: [] }))
 }
 
 function render(branch: Branch) {
@@ -103,9 +109,9 @@ function outline({ frame }: LabState): readonly Branch[] {
         const status = node.status === 'up' || node.caption.includes(node.status) ? '' : `, ${node.status}`
         return {
           id: thingKey(target),
-          text: `${node.id}: ${[node.caption, ...(node.parts ?? []).map(partWords)].filter((part) => part !== '').join(', ')}${status}`,
+          text: `${node.id}: ${[node.caption, node.detail ?? ''].filter((part) => part !== '').join(', ')}${status}`,
           target,
-          children: details(frame, node.id),
+          children: [...partBranches(node), ...details(frame, node.id)],
         }
       }),
     },

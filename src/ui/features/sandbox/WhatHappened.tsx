@@ -16,6 +16,7 @@ import { usePlaying } from '../../state/player.ts'
 import { useLabPart, useWorkspace, type Workspace } from '../../state/workspace.ts'
 import { LessonWhy } from '../lesson/LessonWhy.tsx'
 import { armTrigger } from './Toolbar.tsx'
+import { PENDING_ACCOUNT } from './useSandbox.ts'
 
 export function listLines({ actions, miss }: Account): AccountLine[] {
   const lines = actions.flatMap((each) => [each, ...each.consequences])
@@ -66,7 +67,9 @@ const Actions = memo(function Actions({ account, triggers, isDrill, ...rows }: P
       </header>
       <ol ref={list} aria-live="polite">
         {account.actions.length === 0 &&
-          (isDrill ? (
+          (account === PENDING_ACCOUNT ? (
+            <li className="soft">Working out what happened…</li>
+          ) : isDrill ? (
             <li className="soft">The drill has injected no fault.</li>
           ) : (
             <Empty trigger={triggers[0]} />

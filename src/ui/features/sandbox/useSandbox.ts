@@ -9,6 +9,8 @@ import { useLabPart, useWorkspace } from '../../state/workspace.ts'
 
 const ACCOUNT_INTERVAL_MS = 250
 const NO_ACCOUNT: Account = { actions: [] }
+/** Until the first answer, which takes a while for a long run. */
+export const PENDING_ACCOUNT: Account = { actions: [] }
 
 export function useSandboxPicture(): SandboxPicture | null {
   const { lab } = useWorkspace()
@@ -21,7 +23,7 @@ export function useSandboxPicture(): SandboxPicture | null {
 
 export function useAccount(): Account {
   const { lab, player } = useWorkspace()
-  const [account, setAccount] = useState(NO_ACCOUNT)
+  const [account, setAccount] = useState(PENDING_ACCOUNT)
   useEffect(() => {
     let shown = ''
     return followAccount(lab, player, (next) => {

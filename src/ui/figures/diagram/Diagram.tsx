@@ -58,8 +58,6 @@ export interface DiagramProps {
   readonly onAsk: (row: number) => void
   /** Room for the names, left of the axis. */
   readonly gutter: number
-  /** Room for what stands at the right of the plot. */
-  readonly margin: number
   readonly handle?: Ref<DiagramHandle>
   /** Stands over the canvas: names, and what is said of the event that is pointed at. */
   readonly children?: (geometry: DiagramGeometry) => ReactNode
@@ -84,13 +82,13 @@ const MAX_CAUSES = 400
 const FARTHEST_EFFECT = 20_000
 
 export function Diagram(props: DiagramProps) {
-  const { model, mode, gutter, margin, pointed, span } = props
+  const { model, mode, gutter, pointed, span } = props
   const box = useRef<HTMLDivElement>(null)
   const base = useRef<HTMLCanvasElement>(null)
   const over = useRef<HTMLCanvasElement>(null)
   const { width, height } = useBox(box)
   const look = useLook()
-  const plotWidth = Math.max(1, width - gutter - margin)
+  const plotWidth = Math.max(1, width - gutter)
   const whole = wholeSpan(model.columns, model.slots, mode)
   const lit = useMemo(() => (pointed === null ? null : litFor(model, pointed)), [model, pointed])
   const geometry = useRef<DiagramGeometry | null>(null)
@@ -178,7 +176,7 @@ export function Diagram(props: DiagramProps) {
         <canvas ref={base} />
         <canvas ref={over} className="diagram-over" {...pointerHandlers} />
       </div>
-      {width > gutter + margin && height > 0 && props.children?.(measure())}
+      {width > gutter && height > 0 && props.children?.(measure())}
     </div>
   )
 }

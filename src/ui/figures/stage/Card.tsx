@@ -93,7 +93,7 @@ function Tiny({ node }: NodeProps) {
   return (
     <>
       <b className="card-name">{node.label ?? node.id}</b>
-      <span className="card-role">{node.status === 'up' ? (node.value ?? node.letter) : node.status}</span>
+      <span className="card-role">{node.status === 'up' ? (node.value ?? node.role) : node.status}</span>
     </>
   )
 }
@@ -120,7 +120,14 @@ function Tags({ node: { status, badges, parts = [] } }: NodeProps) {
       {faults.length > 0 && <span className="card-fault">{faults.join(', ')}</span>}
       {discarded.length > 0 && (
         <span className="card-discarded">
-          discarded <s>{discarded.map(({ text }) => text).join(' ')}</s>
+          discarded{' '}
+          <s>
+            {discarded
+              .slice(0, 2)
+              .map(({ text }) => text)
+              .join(' ')}
+          </s>
+          {discarded.length > 2 && ' …'}
         </span>
       )}
     </span>

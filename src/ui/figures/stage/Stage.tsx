@@ -62,7 +62,7 @@ const Drawing = memo(function Drawing(props: DrawingProps) {
     // biome-ignore lint/a11y/useKeyWithClickEvents: pressing the background clears the selection, as Escape does
     // biome-ignore lint/a11y/useSemanticElements: a drawing cannot be a <fieldset>
     <div
-      className="stage"
+      className="stage card-stage"
       style={{ width, height, transform: `scale(${plan.zoom})` }}
       role="group"
       aria-label={clusterWords(cluster)}

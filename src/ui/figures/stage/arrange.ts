@@ -5,7 +5,7 @@ import { least, sort } from 'd3-array'
 import { type Box, centre, distance, meetsBox, type Point } from '../shared/geometry.ts'
 import { DENSITIES } from './cardSize.ts'
 import { fit, type Room } from './fit.ts'
-import { type Arrangement, COMFORTABLE_GAP, fillRing, listShapes, placeCards } from './grid.ts'
+import { type Arrangement, COMFORTABLE_GAP, fillRing, listShapes, placeCards, type Shape } from './grid.ts'
 import { canEnclose, findDivider } from './outlines.ts'
 
 type Group = readonly number[]
@@ -47,7 +47,9 @@ const DRAWER_SHARE = 0.62
 export function arrangeNodes(problem: LayoutProblem): Arrangement {
   const count = problem.kinds.length
   const nodes = groupedOrder(problem)
-  const starts = listShapes(count).map((shape) => fillRing(shape, nodes))
+  const starts = listShapes(count).flatMap((shape) =>
+    [nodes, ...withClientsAtEnds(nodes, shape, problem)].map((order) => fillRing(shape, order)),
+  )
   if (count > MAX_OPTIMIZED_NODES) return least(starts, (each) => shapeCost(each, problem))!
   const promising = sort(starts, (each) => shapeCost(each, problem)).slice(
     0,
@@ -91,6 +93,17 @@ function groupedOrder({ kinds, partitions, regions }: LayoutProblem): number[] {
     (node) => regions.findIndex((region) => region.includes(node)),
     (node) => (node === firstClient ? -1 : node),
   )
+}
+
+/** A second start, for lines that fit only if they hold both narrow clients. Single swaps would not find it. */
+function withClientsAtEnds(
+  nodes: readonly number[],
+  { counts }: Shape,
+  { kinds, regions }: LayoutProblem,
+): number[][] {
+  const last = nodes.at(-1)!
+  if (nodes.length <= 8 || regions.length > 0 || kinds[last] !== 'client') return []
+  return [[...nodes.slice(0, counts[0]! - 1), last, ...nodes.slice(counts[0]! - 1, -1)]]
 }
 
 function optimize(start: Arrangement, costOf: (arrangement: Arrangement) => number) {

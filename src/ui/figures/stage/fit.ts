@@ -28,7 +28,7 @@ const LARGE_ZOOM = { min: 1, preferred: 1.2, max: 2 }
 const MIN_GAP: Size = { width: 18, height: 20 }
 const MIN_TINY_GAP: Size = { width: 6, height: 6 }
 const MIN_REGION_GAP: Size = { width: 34, height: 40 }
-const MARGIN = { plain: 12, regions: 24 }
+const MARGIN = { plain: 12, regions: 26 }
 
 export function fit(arrangement: Arrangement, room: Room): Fit {
   const limits = room.isLarge ? LARGE_ZOOM : ZOOM

@@ -73,7 +73,11 @@ export function enclose(boxes: readonly Box[], paddingPx: number): Point[] {
 }
 
 /** Whether the outline of `inside` leaves all the other cards outside. */
-export function canEnclose(inside: readonly Box[], others: readonly Box[], paddingPx = 2): boolean {
+export function canEnclose(
+  inside: readonly Box[],
+  others: readonly Box[],
+  paddingPx = MIN_PADDING_PX + 4,
+): boolean {
   const edges = segmentsOf(enclose(inside, paddingPx))
   const isWithin = (box: Box) =>
     edges.every(({ from, to }) => (to.x - from.x) * (box.y - from.y) - (to.y - from.y) * (box.x - from.x) < 0)
@@ -93,7 +97,9 @@ export function traceWall(a: readonly Box[], b: readonly Box[], stage: Box): Poi
   }
   const [small, large] = a.length <= b.length ? [a, b] : [b, a]
   if (canEnclose(small, large)) return [surround(small, large)]
-  return canEnclose(large, small) ? [surround(large, small)] : small.map((box) => surround([box], large))
+  return canEnclose(large, small)
+    ? [surround(large, small)]
+    : small.map((box) => surround([box], [...large, ...small.filter((other) => other !== box)]))
 }
 
 /** At most halfway to the nearest other card. */

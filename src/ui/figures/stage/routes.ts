@@ -66,7 +66,7 @@ export function findCrossing(route: Route, lines: readonly (readonly Point[])[])
   for (const [i, { from, to }] of segmentsOf(route).entries())
     for (const edge of edges) {
       const [before, after] = [side(edge.from, edge.to, from), side(edge.from, edge.to, to)]
-      if (before * after < 0 && side(from, to, edge.from) * side(from, to, edge.to) <= 0)
+      if (before !== after && before * after <= 0 && side(from, to, edge.from) * side(from, to, edge.to) <= 0)
         return (i + before / (before - after)) / (route.length - 1)
     }
   return null

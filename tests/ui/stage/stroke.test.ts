@@ -1,7 +1,7 @@
 // Which nodes a stroke cuts off.
 
 import { expect, test } from 'vitest'
-import { findSide } from '../../src/ui/figures/stage/stroke.ts'
+import { findSide } from '../../../src/ui/figures/stage/stroke.ts'
 
 const at = (x: number, y: number) => ({ x, y })
 const NODES = [

@@ -1,8 +1,8 @@
 // Two runs in one picture: what is the same is drawn once, and what is not says so.
 
 import { expect, test } from 'vitest'
-import { folded } from '../../src/ui/figures/stage/folded.ts'
-import { mockCluster } from './fixtures.ts'
+import { folded } from '../../../src/ui/figures/stage/folded.ts'
+import { mockCluster } from '../fixtures.ts'
 
 test('a run folded with itself is as it was', () => {
   expect(folded(mockCluster, mockCluster, 'main')).toEqual(mockCluster)

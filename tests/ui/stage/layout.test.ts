@@ -1,0 +1,200 @@
+// The stage's layout: nothing overlaps or leaves the stage, walls stand between the sides, and a shorter stage keeps
+// every node in its place.
+
+import assert from 'node:assert/strict'
+import { pairs } from 'd3-array'
+import { polygonContains } from 'd3-polygon'
+import fc from 'fast-check'
+import { describe, expect, test } from 'vitest'
+import { sim as raft } from '../../../sims/raft/sim.ts'
+import { SIMS } from '../../../src/app/registry.ts'
+import { lineLink } from '../../../src/document/links/stockLink.ts'
+import { between } from '../../../src/kit/chaos/partitions.ts'
+import type { ClusterPicture } from '../../../src/kit/pictures/picture.ts'
+import { createLocalLab } from '../../../src/lab/remote/local.ts'
+import { sessionWith } from '../../../src/lab/session/sessionWith.ts'
+import {
+  type Box,
+  centre,
+  meetsBox,
+  outside,
+  overlap,
+  type Size,
+} from '../../../src/ui/figures/shared/geometry.ts'
+import { segmentsOf } from '../../../src/ui/figures/stage/outlines.ts'
+import { planStage, type StagePlan } from '../../../src/ui/figures/stage/plan.ts'
+import { findCrossing } from '../../../src/ui/figures/stage/routes.ts'
+import { buildScene } from '../../../src/ui/figures/stage/scene.ts'
+import { someStories, tries } from '../../effort.ts'
+import { isStory } from '../../isStory.ts'
+
+const DESKTOP = { width: 1012, height: 670 }
+const LAPTOP = { width: 960, height: 450 }
+const UNDER_DRAWER = { width: 960, height: 250 }
+const PHONE = { width: 382, height: 390 }
+const SIZES = [DESKTOP, LAPTOP, UNDER_DRAWER, PHONE]
+
+const planFor = (cluster: ClusterPicture, size: Size) =>
+  planStage(cluster, size, { isLarge: false, isStill: false })
+
+function checkNoOverlap(cluster: ClusterPicture, plan: StagePlan, name: string): void {
+  const { arrows, links, notes } = buildScene(cluster, plan)
+  const labels = [...notes, ...[...arrows, ...links].flatMap(({ label }) => label ?? [])]
+  const boxes = [...plan.boxes.values(), ...labels.map(({ box }) => box)]
+  boxes.forEach((box, i) => {
+    assert(outside(box, plan.stage) < 1, `${name}: box ${i} leaves the stage`)
+    assert(
+      boxes.slice(0, i).every((other) => overlap(box, other) === 0),
+      `${name}: box ${i} overlaps another`,
+    )
+  })
+}
+
+async function openRaft(line: string) {
+  const lab = createLocalLab([raft])
+  await lab.open(lineLink('raft/sandbox-2', line))
+  return lab
+}
+
+describe.each([1, 2, 3, 4, 5, 6, 7, 8, 9])('%i servers and two clients', (servers) => {
+  const line = `n*${servers} + Alice:client + Bob:client`
+
+  test('have full cards on a laptop, and keep their order under the drawer', async () => {
+    const { cluster } = (await openRaft(line)).getState().frame
+    const [tall, short] = [planFor(cluster, LAPTOP), planFor(cluster, UNDER_DRAWER)]
+    expect([tall.density, planFor(cluster, DESKTOP).density]).toEqual(['full', 'full'])
+    expect(short.density).not.toBe('tiny')
+    for (const axis of ['x', 'y'] as const) {
+      const at = (plan: StagePlan, id: string) => centre(plan.boxes.get(id)!)[axis]
+      const ids = [...tall.boxes.keys()].sort((a, b) => at(tall, a) - at(tall, b))
+      for (const [a, b] of pairs(ids))
+        if (at(tall, b) - at(tall, a) > 100) expect(at(short, b)).toBeGreaterThan(at(short, a))
+    }
+  })
+
+  test('are divided by a wall for any partition, without any overlap', async () => {
+    const lab = await openRaft(line)
+    const ids = lab.getState().frame.cluster.nodes.map(({ id }) => id)
+    const sides = fc
+      .subarray(ids.slice(1))
+      .map((side) => [ids[0]!, ...side])
+      .filter(
+        (side) =>
+          ids.slice(0, servers).some((id) => !side.includes(id)) || (servers === 1 && side.length === 1),
+      )
+    const property = fc.asyncProperty(sides, async (side) => {
+      const { frame } = await lab.inject({
+        kind: 'cut',
+        name: 'test',
+        links: between(
+          side,
+          ids.filter((id) => !side.includes(id)),
+        ),
+      })
+      const { cluster } = (await lab.seek({ us: frame.atUs + 900_000 })).frame
+      for (const size of SIZES) {
+        const plan = planFor(cluster, size)
+        checkNoOverlap(cluster, plan, `${side} at ${size.width}×${size.height}`)
+        checkWall(plan, side)
+      }
+      await lab.undo()
+    })
+    await fc.assert(property, { numRuns: tries(12), endOnFailure: true })
+  })
+})
+
+function checkWall({ walls, boxes, density }: StagePlan, side: readonly string[]): void {
+  assert.equal(walls.length, 1)
+  const { lines } = walls[0]!
+  const sideOf = (box: Box) => {
+    const { x, y } = centre(box)
+    if (lines[0]!.length > 2)
+      return lines.some((line) =>
+        polygonContains(
+          line.map((p) => [p.x, p.y]),
+          [x, y],
+        ),
+      )
+    const [a, b] = [lines[0]![0]!, lines[0]![1]!]
+    return (b.x - a.x) * (y - a.y) > (b.y - a.y) * (x - a.x)
+  }
+  const near = sideOf(boxes.get(side[0]!)!)
+  for (const [id, box] of boxes) {
+    assert.equal(
+      sideOf(box) === near,
+      side.includes(id),
+      `${id} is on the wrong side of the wall around ${side}`,
+    )
+    if (density !== 'tiny')
+      assert(
+        !lines.flatMap(segmentsOf).some((edge) => meetsBox(edge, box)),
+        `the wall around ${side} crosses ${id}`,
+      )
+  }
+}
+
+test('30 nodes fit at a readable size', async () => {
+  const { cluster } = (await openRaft('n*29 + c1')).getState().frame
+  for (const size of [DESKTOP, LAPTOP, { ...PHONE, height: 460 }]) {
+    const plan = planFor(cluster, size)
+    checkNoOverlap(cluster, plan, `${size.width}`)
+    expect(plan.zoom).toBeGreaterThan(0.85)
+  }
+})
+
+test('the outline of a region holds its nodes and no others', async () => {
+  const { cluster } = (
+    await openRaft('eu[n1 + n4 + c1] -40ms- us[n2 + n5 + c2] -80ms- asia[n3] -90ms- eu')
+  ).getState().frame
+  for (const size of SIZES) {
+    const { regions, boxes } = planFor(cluster, size)
+    const inside = regions.map(({ outline }) =>
+      [...boxes]
+        .filter(([, box]) =>
+          polygonContains(
+            outline.map(({ x, y }) => [x, y]),
+            [centre(box).x, centre(box).y],
+          ),
+        )
+        .map(([id]) => id)
+        .sort(),
+    )
+    expect(inside).toEqual([['c1', 'n1', 'n4'], ['c2', 'n2', 'n5'], ['n3']])
+  }
+})
+
+test('a message that a partition drops ends at the wall', async () => {
+  const lab = await openRaft('n*3 + c1')
+  await lab.inject({ kind: 'cut', name: 'test', links: between(['n1', 'c1'], ['n2', 'n3']) })
+  const { cluster } = (await lab.seek({ us: 4_000_000 })).frame
+  const plan = planFor(cluster, DESKTOP)
+  const dropped = buildScene(cluster, plan).dots.filter(({ flight }) => flight.lost !== null)
+  expect(dropped.length).toBeGreaterThan(0)
+  for (const { flight, route } of dropped) {
+    const whole = plan.route(flight.from, flight.to)
+    expect(route.length / whole.length).toBeCloseTo(findCrossing(whole, plan.walls[0]!.lines)!, 0.7)
+  }
+})
+
+const stories = SIMS.filter(({ id }) => id !== 'load' && id !== 'isolation' && id !== 'hashing').flatMap(
+  (sim) =>
+    someStories(sim.scenarios.filter(isStory), 1).map(
+      (scenario) => [scenario.id, { sim, scenario }] as const,
+    ),
+)
+
+test.each(stories)('every step of %s keeps its cards in place, and labels its messages', (id, place) => {
+  const session = sessionWith(SIMS, place)
+  const positions = new Set<string>()
+  for (const { row } of session.state.run.beats) {
+    session.seek({ row })
+    const { cluster } = session.state.frame
+    for (const size of SIZES) checkNoOverlap(cluster, planFor(cluster, size), `${id}, row ${row}`)
+    const plan = planFor(cluster, { width: 1400, height: 600 })
+    const { arrows } = buildScene(cluster, plan)
+    const labelled = new Set(arrows.filter(({ label }) => label !== null).map(({ arrow }) => arrow.caption))
+    expect(arrows.filter(({ arrow }) => !labelled.has(arrow.caption))).toEqual([])
+    if (plan.walls.length === 0) positions.add(JSON.stringify([...plan.boxes]))
+  }
+  expect(positions.size).toBeLessThanOrEqual(1)
+})

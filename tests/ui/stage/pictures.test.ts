@@ -1,0 +1,89 @@
+// Runs whose pictures must show a particular mechanism, and what the side panel says of their clients.
+
+import { expect, test } from 'vitest'
+import { SIMS } from '../../../src/app/registry.ts'
+import { isolate } from '../../../src/kit/chaos/partitions.ts'
+import type { Frame } from '../../../src/lab/frame.ts'
+import { createLocalLab } from '../../../src/lab/remote/local.ts'
+import { describeClients } from '../../../src/ui/features/sandbox/describeClients.ts'
+import { planStage } from '../../../src/ui/figures/stage/plan.ts'
+import { buildScene } from '../../../src/ui/figures/stage/scene.ts'
+import LINKS from './testdata/links.json' with { type: 'json' }
+
+async function open(link: string) {
+  const lab = createLocalLab(SIMS)
+  return { lab, frame: (await lab.open(link)).frame }
+}
+
+function draw({ cluster }: Frame) {
+  const plan = planStage(cluster, { width: 1000, height: 660 }, { isLarge: false, isStill: false })
+  return { plan, ...buildScene(cluster, plan) }
+}
+
+const logOf = ({ cluster }: Frame, id: string) =>
+  cluster.nodes.find((node) => node.id === id)!.parts!.find((part) => part.kind === 'log')!
+
+test('entries that a new leader overwrites are drawn as pending, and then as discarded', async () => {
+  const { lab } = await open(LINKS.logRepair)
+  const lines = (await lab.account()).actions.flatMap(({ consequences }) => consequences)
+  const { row } = lines.find(({ text }) => text.startsWith('n1 discarded'))!
+  const before = logOf((await lab.seek({ row: row - 1 })).frame, 'n1')
+  expect(before.entries.map(({ text, tag, state }) => `${text} ${tag} ${state}`)).toEqual(
+    Array(4).fill('x=4 t1 pending'),
+  )
+  const after = logOf((await lab.seek({ row })).frame, 'n1')
+  expect(after.discarded?.[0]).toMatchObject({ index: 5, text: 'x=4' })
+  expect(after.entries.map(({ index, text, isChanged }) => [index, text, isChanged])).toEqual([
+    [4, 'x=3', undefined],
+    [5, 'no-op', true],
+  ])
+  const later = logOf((await lab.seek({ us: 7_000_000 })).frame, 'n1')
+  expect(later.discarded).toBeUndefined()
+})
+
+test('a message says what it carries, also after it has arrived and whichever way the playhead came', async () => {
+  const { lab } = await open('raft/leader-dies')
+  const { row } = lab.getState().run.beats.find(({ say }) => say.includes('still arrives'))!
+  const delivered = ({ cluster }: Frame) =>
+    cluster.arrows!.filter(({ fate }) => fate === 'delivered').map(({ caption }) => caption)
+  const forward = (await lab.seek({ row })).frame
+  expect(delivered(forward)).toEqual(['append x=7'])
+  await lab.seek({ to: 'end' })
+  expect((await lab.seek({ row })).frame.cluster).toEqual(forward.cluster)
+})
+
+test.each([
+  ['oneWayCut', 'n1 m', 'n1→m cut'],
+  ['slowLink', 'n1 n3', 'n1–n3 latency 330 ms'],
+] as const)('the fault of %s is drawn on its own link', async (name, ends, text) => {
+  const { plan, links } = draw((await open(LINKS[name])).frame)
+  const marked = links.filter(({ label }) => label !== null)
+  expect(marked.map(({ link, label }) => [`${link.a} ${link.b}`, label!.text])).toEqual([[ends, text]])
+  expect(plan.walls).toEqual([])
+})
+
+test('a long outage is reported by its length, although availability is still high', async () => {
+  const { frame } = await open(LINKS.longOutage)
+  expect(frame.clients!.outcome.availability).toBeGreaterThan(0.95)
+  expect(describeClients(frame)).toEqual({
+    text: 'c1 has had no successful reply for 29.6 s',
+    isHarmed: true,
+  })
+  expect(new Set(frame.clientStatus[0]!.slots)).toEqual(new Set(['waiting', 'failed']))
+})
+
+test('only the client that is cut off is reported, and only until it is answered again', async () => {
+  const { lab, frame } = await open('raft/sandbox-2')
+  const textAt = async (us: number) => describeClients((await lab.seek({ us })).frame).text
+  expect(describeClients(frame)).toEqual({ text: 'Requests are succeeding', isHarmed: false })
+  await lab.inject({
+    kind: 'cut',
+    ...isolate(
+      'Alice',
+      frame.cluster.nodes.map(({ id }) => id),
+    ),
+  })
+  expect(await textAt(5_000_000)).toMatch(/^Alice has had no reply for 2\.\d s$/)
+  await lab.inject({ kind: 'heal' })
+  expect(await textAt(8_000_000)).toBe('Requests are succeeding')
+})
