@@ -5,15 +5,15 @@ import { type Actor, assign, createActor, setup } from 'xstate'
 import type { Lab, LabState, Target } from './lab.ts'
 
 /** Simulated µs shown in one second. */
-export const RATES: readonly { readonly usPerSecond: number; readonly says: string }[] = [
-  { usPerSecond: 1_000, says: '1 s shows 1 ms' },
-  { usPerSecond: 5_000, says: '1 s shows 5 ms' },
-  { usPerSecond: 20_000, says: '1 s shows 20 ms' },
-  { usPerSecond: 100_000, says: '1 s shows 100 ms' },
-  { usPerSecond: 250_000, says: '1 s shows 250 ms' },
-  { usPerSecond: 500_000, says: '1 s shows 500 ms' },
-  { usPerSecond: 1_000_000, says: '1 s shows 1 s' },
-  { usPerSecond: 10_000_000, says: '1 s shows 10 s' },
+export const RATES: readonly { readonly usPerSecond: number }[] = [
+  { usPerSecond: 1_000 },
+  { usPerSecond: 5_000 },
+  { usPerSecond: 20_000 },
+  { usPerSecond: 100_000 },
+  { usPerSecond: 250_000 },
+  { usPerSecond: 500_000 },
+  { usPerSecond: 1_000_000 },
+  { usPerSecond: 10_000_000 },
 ]
 const DEFAULT_RATE = 3
 

@@ -76,19 +76,6 @@ test('odd frame times add up to the same moment', () => {
   expect(told([PLAY, ...frames, { type: 'TICK', elapsedMs: 0.001 }])).toBe('forward@100000')
 })
 
-test('every rate can be said', () => {
-  expect(RATES.map(({ says }) => says)).toEqual([
-    '1 s shows 1 ms',
-    '1 s shows 5 ms',
-    '1 s shows 20 ms',
-    '1 s shows 100 ms',
-    '1 s shows 250 ms',
-    '1 s shows 500 ms',
-    '1 s shows 1 s',
-    '1 s shows 10 s',
-  ])
-})
-
 describe('driving a lab', () => {
   test('ticks move the lab, steps land on events, the lab corrects the cursor', async () => {
     const lab = createLocalLab([pingSim])

@@ -85,7 +85,7 @@ export type NodePart = LogPart | TablePart | QueuePart | TimerPart | CounterPart
 /** What the marks on a system's cards mean. A mark without an entry is left out of the legend. */
 export type Legend = Readonly<Partial<Record<ValueState | 'hue' | 'volatile', string>>>
 
-export const LOG_WINDOW = 4
+const LOG_WINDOW = 4
 const MAX_ITEMS_PER_LINE = 8
 
 type Marks = Omit<PartValue, 'text' | 'isChanged'>

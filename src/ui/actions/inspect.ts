@@ -18,7 +18,7 @@ export function setInspecting({ view, prefs }: Workspace, isInspecting: boolean)
 }
 
 /** Only the switch changes the stored preference. */
-export function openTab({ view }: Workspace, inspectTab: InspectTab): void {
+function openTab({ view }: Workspace, inspectTab: InspectTab): void {
   view.set({ isInspecting: true, inspectTab })
 }
 

@@ -24,10 +24,6 @@ export function findPredictionResult({ prediction, run }: LabState): PredictionR
   }
 }
 
-export function isAnswerShown({ prediction, frame }: LabState): boolean {
-  return prediction?.answerRow !== undefined && frame.row >= prediction.answerRow
-}
-
 /**
  * The options with their stored indices, rotated by a hash of the story's id: most stories list the right answer second.
  * A custom story (null) keeps its author's order.

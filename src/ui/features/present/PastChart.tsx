@@ -19,7 +19,7 @@ export function PastChart() {
     <div className="audience-chart" inert>
       <span className="quiet">{here.charts[0]?.title}</span>
       <Charts
-        part="first"
+        isBar
         here={here}
         there={null}
         lastsUs={picture.lastsUs}

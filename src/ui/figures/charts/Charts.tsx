@@ -31,8 +31,8 @@ export interface ChartsProps extends ChartsInput {
   readonly onSeek: (us: number) => void
   /** While a prediction is open, what lies ahead of the needle is a blank that says why. */
   readonly isFutureHidden: boolean
-  /** Only the first chart, to find a moment by, or the others; all when left out. */
-  readonly part?: 'first' | 'rest'
+  /** Only the first chart, as a low bar. */
+  readonly isBar?: boolean
   /** Rows of charts are as high as those of the page, but no higher than this. */
   readonly rowMost?: number
 }
@@ -45,12 +45,11 @@ export function Charts(props: ChartsProps) {
   const box = useRef<HTMLDivElement>(null)
   const { width } = useBox(box)
   const sizes = useSizes()
-  const { part, rowMost = Number.POSITIVE_INFINITY } = props
-  const isBar = part === 'first'
+  const { isBar = false, rowMost = Number.POSITIVE_INFINITY } = props
   const titles = isBar ? 'none' : width < MIN_WIDE ? 'above' : 'beside'
   const left = titles === 'beside' ? GUTTER : 0
   const ground = useMemo(() => {
-    const charts = part === undefined ? here.charts : isBar ? here.charts.slice(0, 1) : here.charts.slice(1)
+    const charts = isBar ? here.charts.slice(0, 1) : here.charts
     const rowH = Math.min(sizes.row, rowMost)
     return chartsGround(
       { here: { ...here, charts }, there, lastsUs },
@@ -59,7 +58,7 @@ export function Charts(props: ChartsProps) {
       sizes,
       rowH,
     )
-  }, [here, there, lastsUs, width, left, titles, sizes, part, isBar, rowMost])
+  }, [here, there, lastsUs, width, left, titles, sizes, isBar, rowMost])
   const moment = chartsMoment(props, ground, sizes)
   const { fromUs } = moment.window
   const track = useRef<HTMLDivElement>(null)

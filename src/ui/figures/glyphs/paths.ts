@@ -53,11 +53,6 @@ export function arc(r: number, share: number): string {
   return `M0 ${px(-r)}A${px(r)} ${px(r)} 0 ${share > 0.5 ? 1 : 0} 1 ${end}`
 }
 
-/** The left half of a disc: a vote on its way. */
-export function halfDisc(r: number): string {
-  return `M0 ${px(-r)}A${px(r)} ${px(r)} 0 0 0 0 ${px(r)}Z`
-}
-
 /** A plate with one corner torn off, `w` by `h`. */
 export function tornPlate(w: number, h: number): string {
   const tear = Math.min(10, h / 2.4)

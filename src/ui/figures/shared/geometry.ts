@@ -80,13 +80,6 @@ export function clampInto({ x, y, w, h }: Box, frame: Box): Box {
   }
 }
 
-export function distanceToSegment(p: Point, { from, to }: Segment): number {
-  const dx = to.x - from.x
-  const dy = to.y - from.y
-  const share = ((p.x - from.x) * dx + (p.y - from.y) * dy) / (dx * dx + dy * dy || 1)
-  return distance(p, along(from, to, Math.max(0, Math.min(1, share))))
-}
-
 export function grown(box: Box, by: number): Box {
   return { x: box.x - by, y: box.y - by, w: box.w + by * 2, h: box.h + by * 2 }
 }

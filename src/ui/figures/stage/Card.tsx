@@ -93,7 +93,9 @@ function Tiny({ node }: NodeProps) {
   return (
     <>
       <b className="card-name">{node.label ?? node.id}</b>
-      <span className="card-role">{node.status === 'up' ? (node.value ?? node.role) : node.status}</span>
+      <span className="card-role">
+        {node.status === 'up' ? `${node.letter} ${node.value ?? ''}` : node.status}
+      </span>
     </>
   )
 }

@@ -47,7 +47,7 @@ function project(boxes: readonly Box[], { x: dx, y: dy }: Point) {
 }
 
 /** The part of a line inside a box. */
-export function clip({ from, to }: Segment, box: Box): Segment {
+function clip({ from, to }: Segment, box: Box): Segment {
   const range = (axis: 'x' | 'y', length: number) => {
     const delta = to[axis] - from[axis]
     const ends = [(box[axis] - from[axis]) / delta, (box[axis] + length - from[axis]) / delta]
