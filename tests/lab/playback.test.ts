@@ -1,6 +1,6 @@
 // The playback machine as a table: events in, state and cursor out. No clock, no lab.
 import { describe, expect, test } from 'vitest'
-import { createPlayback, drive, type PlaybackEvent, RATES } from '../../src/lab/playback.ts'
+import { createPlayback, drive, type PlaybackEvent } from '../../src/lab/playback.ts'
 import { createLocalLab } from '../../src/lab/remote/local.ts'
 import { pingSim } from './pingSim.ts'
 

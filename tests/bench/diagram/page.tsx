@@ -97,7 +97,6 @@ function show(mode: Mode, span: { from: number; to: number } | null): Promise<vo
       onPick={() => {}}
       onAsk={() => {}}
       gutter={GUTTER}
-      margin={0}
     />,
   )
   return new Promise((shown) => setTimeout(shown, 300))

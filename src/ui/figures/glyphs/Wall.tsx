@@ -1,6 +1,5 @@
 // A wall: two faces, hatched between, as on a plan. Lies along the x axis from 0 to `length`, centred on it.
 
-import { px } from '../shared/geometry.ts'
 import { useHatch } from './Hatch.tsx'
 
 export function Wall({
