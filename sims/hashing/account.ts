@@ -19,6 +19,7 @@ import {
   stuck,
 } from '../../src/kit/index.ts'
 import { copiesIn, isMember, keysOf, type Layout, needed, ownersOf } from './layout.ts'
+import { countReached, listEntryNodes } from './reach.ts'
 import type { HashingSystem } from './system.ts'
 
 type View = AccountView<HashingSystem>
@@ -155,11 +156,15 @@ function checkKeys(view: View, layout: Layout): readonly Condition[] {
   const clients = nodesRunning(view.nodes, 'client').filter(({ id }) => haltedAs(view, id) === null)
   if (clients.length === 0) return []
   const members = layout.members.map(({ id }) => id)
-  const entries = members.filter((id) => clients.some((client) => canTalk(view, client.id, id)))
+  const entries = listEntryNodes(
+    view,
+    clients.map(({ id }) => id),
+    members,
+  )
   const reached = keysOf(layout).map((key) => {
     const owners = ownersOf(layout, key)
     const coordinators = owners.filter((id) => entries.includes(id))
-    return Math.max(0, ...coordinators.map((from) => owners.filter((id) => canTalk(view, from, id)).length))
+    return Math.max(0, ...coordinators.map((from) => countReached(view, from, owners)))
   })
   const copies = copiesIn(layout)
   const [unreadable, unwritable] = [layout.reads, layout.writes].map(

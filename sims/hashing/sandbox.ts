@@ -1,7 +1,10 @@
 // The sharding sandbox: the placement scheme, virtual nodes and replicas.
 
-import { countControl, type Sandbox, type SettingControl } from '../../src/kit/index.ts'
+import { countControl, type Sandbox, type SettingControl, type Settings } from '../../src/kit/index.ts'
+import { needed } from './layout.ts'
+import { whyNotLeast } from './promiseLimits.ts'
 import { MOD_N, RING } from './scenarios/tradeoffs.ts'
+import { settingsOf } from './state.ts'
 import type { HashingSystem } from './system.ts'
 
 const PLACEMENT: SettingControl = {
@@ -21,7 +24,17 @@ const VIRTUAL_NODES: SettingControl = {
   })),
 }
 
+function describeGuarantee(settings: Settings): string {
+  const { copies, reads, writes } = settingsOf({ settings })
+  const moves =
+    whyNotLeast(settings) === null ? 'A join moves only the new node’s keys.' : 'A join can move keys between old nodes.'
+  if (copies === 1) return `${moves} A key is unavailable while its node is down.`
+  const quorum = Math.max(needed(reads, copies), needed(writes, copies))
+  return `${moves} A key is available while ${quorum} of its ${copies} replicas are.`
+}
+
 export const sandbox: Sandbox<HashingSystem> = {
+  guarantee: describeGuarantee,
   controls: ({ scheme }, nodes) => [
     PLACEMENT,
     ...(scheme === 'ring' ? [VIRTUAL_NODES] : []),

@@ -19,9 +19,10 @@ import { settings, swarm, traffic } from './settings.ts'
 import { FIRST } from './state.ts'
 import { store } from './store.ts'
 import type { HashingSystem } from './system.ts'
+import { latestMap } from './view/copies.ts'
 import { arrival, describe, look } from './view/describe.ts'
 import { metrics } from './view/metrics.ts'
-import { answer, label, picture, viewIn } from './view/picture.ts'
+import { answer, label, picture } from './view/picture.ts'
 import { ringOf } from './view/ringPicture.ts'
 import { lane, words } from './view/words.ts'
 
@@ -76,8 +77,16 @@ export const sim = defineSim<HashingSystem>({
     symbols: {
       says: 'Each node stores one shard of the keys. Clients such as c1 read and write.',
       letters: { S: 'storage node', C: 'cache', D: 'directory', B: 'database', c: 'client' },
+      legend: {
+        committed: 'primary copy',
+        plain: 'replica',
+        pending: 'not on this disk',
+        stale: 'stale',
+        lost: 'lost',
+      },
     },
-    picture: (view) => ({ ...picture(view), ring: ringOf(view, viewIn(view)) }),
+    picture: (view) => ({ ...picture(view), ring: ringOf(view, latestMap(view.nodes)) }),
+    knowing: () => import('./view/knowing.ts').then(({ knowing }) => knowing),
     placing: () => import('./placing.ts').then(({ placing }) => placing),
     lane,
     operation: (operation) => ({ label: label(operation), answer: answer(operation) }),

@@ -1,7 +1,7 @@
 // How each message is drawn and described.
 
 import { counted, describeMessages, type NodeId } from '../../../src/kit/index.ts'
-import type { StoreMessage } from '../messages.ts'
+import type { Store, StoreMessage } from '../messages.ts'
 
 type Batch = Extract<StoreMessage, { type: 'Digest' | 'Want' | 'Data' }>
 
@@ -9,9 +9,19 @@ const batchDetails = (m: Batch) => `keys=${m.count} view=${m.epoch}`
 const staleBatch = (m: Batch, from: NodeId, to: NodeId) =>
   `${from} sends ${to} keys of cluster map ${m.epoch}, which is outdated`
 const readCaption = ({ key }: { key: string }) => `read ${key}`
-const writeCaption = ({ key }: { key: string }) => `write ${key}`
-const valueCaption = ({ value }: { value: number | null }) =>
-  value === null ? 'not found' : `value ${value}`
+const writeCaption = ({ key, value }: { key: string; value: number }) => `write ${key}=${value}`
+const valueCaption = ({ key, value }: { key: string; value: number | null }) =>
+  value === null ? `${key} not found` : `${key}=${value}`
+
+/** "mango", "mango +2" */
+function nameKeys(keys: readonly string[]): string {
+  return keys.length > 1 ? `${keys[0]} +${keys.length - 1}` : (keys[0] ?? 'no keys')
+}
+
+/** The sign of `op` tells replication from read repair and hinted handoff. */
+function storeCaption({ op, key, value }: Store): string {
+  return `${op > 0 ? 'replicate' : op === 0 ? 'repair' : 'hint'} ${key}=${value}`
+}
 
 /** "post:033=7 version=2 view=1", with the parts that the message has. */
 function details(m: StoreMessage): string {
@@ -56,23 +66,34 @@ export const { describe, look, arrival } = describeMessages<StoreMessage>(
     Put: { mark: 'request', caption: writeCaption },
     Got: { mark: (m) => (m.value === null ? 'refusal' : 'reply'), caption: valueCaption },
     Done: { mark: 'reply', caption: 'OK' },
-    Scan: { mark: 'request', details: (m) => `#${m.n} ${m.of}`, caption: 'query' },
+    Scan: { mark: 'request', details: (m) => `#${m.n} ${m.of}`, caption: (m) => `query ${m.of}` },
     Scanned: {
       mark: 'reply',
       details: (m) => `#${m.n} count=${m.count}`,
       caption: (m) => counted(m.count, 'post'),
     },
     Read: { mark: 'request', caption: readCaption },
-    ReadReply: { mark: 'reply', caption: valueCaption },
-    Store: { mark: 'request', caption: 'replicate' },
+    ReadReply: { mark: 'reply', caption: (m) => (m.value === null ? 'not found' : `value ${m.value}`) },
+    Store: { mark: 'request', caption: storeCaption },
     Stored: { mark: 'reply', caption: 'ack' },
-    Ask: { mark: 'vote' },
-    Digest: { mark: 'granted', details: batchDetails, arrival: staleBatch },
-    Want: { mark: 'vote', details: batchDetails },
+    Ask: { mark: 'vote', caption: 'list my keys' },
+    Digest: {
+      mark: 'granted',
+      details: batchDetails,
+      caption: (m) => `list: ${counted(m.count, 'key')}`,
+      arrival: staleBatch,
+    },
+    Want: {
+      mark: 'vote',
+      details: batchDetails,
+      caption: (m) => `fetch ${counted(m.count, 'key')}`,
+      fullCaption: (m) => `fetch ${nameKeys(m.keys)}`,
+    },
     Data: {
       mark: 'granted',
       details: batchDetails,
-      caption: (m) => counted(m.count, 'key'),
+      caption: (m) => `move ${counted(m.count, 'key')}`,
+      fullCaption: (m) => `move ${nameKeys(m.records.map(({ key }) => key))}`,
       arrival: staleBatch,
     },
     Ready: { mark: 'granted', caption: 'ready' },

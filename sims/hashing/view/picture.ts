@@ -1,139 +1,140 @@
-// What is shown: nodes with what they keep and how much of it there is, clients with the view they go by, and who keeps
-// which sixteenth of the circle. A node that is down has no memory; what is on its disk is still there.
+// The cards of a sharded store or cache tier, and the table of how many keys each node has in each part of the ring.
 
 import {
   CLIENT,
   counted,
+  counterPart,
   type DrawnNode,
+  type Hue,
   hueOf,
   type NodeId,
   nodesRunning,
   type Operation,
   PLAIN,
+  type Settings,
   type TablePicture,
   type TableRowPicture,
   told,
   waiting,
 } from '../../../src/kit/index.ts'
-import { hashOf, isMember, type Layout, ownersOf, placedText, type View } from '../layout.ts'
+import { namedKeys } from '../keys.ts'
+import { copiesIn, hashOf, type Layout, ownersOf, placedText, type View } from '../layout.ts'
 import { partOf } from '../placement/bounded.ts'
-import type { Disk, Memory } from '../state.ts'
-import type { PictureView } from '../system.ts'
+import { settingsOf } from '../state.ts'
+import type { NodeView, PictureView } from '../system.ts'
+import { latestMap, verdictsOf } from './copies.ts'
+import { describeClientStatus, describeDirectoryStatus, describeQueue } from './status.ts'
+import { drawStore, shortKeyCount } from './storeCard.ts'
 
 type Node<P = string> = PictureView['nodes'][number] & { readonly process: P }
 
-/** Columns of the table: the circle in so many equal parts. */
+/** The table divides the ring into this many equal columns. */
 const SLICES = 5
 
 export function picture(view: PictureView) {
-  return {
-    nodes: view.nodes.map((node) => drawn(node, view)),
-    table: tableOf(view),
-    charts: [],
-  }
+  return { nodes: drawNodes(view), table: view.isBrief ? null : tableOf(view), charts: [] }
 }
 
-/** The view that the directory has announced last. */
+/** The cluster map on the directory's disk. */
 export function viewIn({ nodes }: PictureView): View | null {
   const directory = nodes.find((node) => node.process === 'directory')
   return directory?.disk?.view ?? null
 }
 
-/** A node has the same hue wherever it is named: that of its number. */
-export function hueOfNode(view: PictureView, id: NodeId): DrawnNode['hue'] {
+/** A node has the same hue on its card and on the ring. */
+export function hueOfNode(view: PictureView, id: NodeId): Hue {
   const nodes = view.nodes.filter(isKeeper)
   return hueOf(nodes.findIndex((node) => node.id === id) + 1)
 }
 
-export function isKeeper(node: Node): node is Node<'store' | 'cache'> {
+export function isKeeper<N extends { readonly process: string }>(
+  node: N,
+): node is N & { readonly process: 'store' | 'cache' } {
   return node.process === 'store' || node.process === 'cache'
 }
 
-const BARE: DrawnNode = { ...PLAIN, glyph: 'participant', letter: 'S' }
-
-function drawn(node: Node, view: PictureView): DrawnNode {
-  if (node.process === 'store') return storePicture(node, view)
-  if (node.process === 'cache') return cachePicture(node, view)
-  if (node.process === 'directory') return directoryPicture(node)
-  return node.process === 'database' ? databasePicture(node, view) : clientPicture(node, view)
+/** Only named keys are few and short enough to list. With replicas, one node may hold all of them. */
+export function countKeyLines(names: readonly string[] | undefined, settings: Settings): number {
+  if (names === undefined) return 0
+  return settingsOf({ settings }).copies > 1 ? 4 : 3
 }
 
-/** At most seven characters fit inside a node. */
-const keyCount = (keys: number) => (keys < 100 ? counted(keys, 'key') : String(keys))
-
-function storePicture(node: Node<'store'>, view: PictureView): DrawnNode {
-  const { disk } = node
-  const { memory } = node
-  const keys = Object.keys(disk.data).length
-  const own = { ...BARE, role: 'shard', value: keyCount(keys), hue: hueOfNode(view, node.id) }
-  if (memory === null) return { ...own, caption: 'crashed', detail: `${keys} keys on disk` }
-  const isIn = disk.view !== null && isMember(disk.view.now, node.id)
-  const caption = isIn || keys > 0 ? `${keys} keys` : 'not a member'
-  return { ...own, caption, detail: storeDetail(node, disk, memory, view) }
+function drawNodes(view: PictureView): DrawnNode[] {
+  const verdicts = verdictsOf(view)
+  const latestEpoch = latestMap(view.nodes)?.epoch ?? 0
+  const keyLines = countKeyLines(namedKeys(nodesRunning(view.nodes, 'directory')[0]?.plan), view.settings)
+  return view.nodes.map((node) => {
+    if (node.process === 'client') return drawClient(node, view, latestEpoch)
+    if (node.process === 'directory') return drawDirectory(node)
+    const queued = countQueued(view, node.id)
+    if (node.process === 'database') return drawDatabase(node, queued)
+    const hue = hueOfNode(view, node.id)
+    if (node.process === 'cache') return drawCache(node, hue)
+    return drawStore(node, { hue, keyLines, verdicts, latestEpoch, queued })
+  })
 }
 
-function storeDetail({ id }: Node, { view, hints }: Disk, memory: Memory, all: PictureView): string | null {
-  const waiting = queueAt(all, id)
-  if (waiting > 1) return `${waiting} in its queue`
-  if (memory.pull !== null && !memory.pull.isReady) return `receiving keys: ${memory.takenKeys} so far`
-  if (hints.length > 0) return `${hints.length} hints for others`
-  const latest = viewIn(all)?.epoch ?? 0
-  return view !== null && view.epoch < latest ? `old map ${view.epoch} of ${latest}` : null
-}
-
-/** Messages that have come and wait to be handled. */
-function queueAt({ inFlight, nowUs }: PictureView, id: NodeId): number {
+/** Messages that have arrived and wait to be handled. */
+function countQueued({ inFlight, nowUs }: PictureView, id: NodeId): number {
   return inFlight.filter(({ to, arrivesUs }) => to === id && arrivesUs < nowUs).length
 }
 
-function cachePicture(node: Node<'cache'>, view: PictureView): DrawnNode {
-  const { memory } = node
-  const own = { ...BARE, letter: 'C', role: 'cache', hue: hueOfNode(view, node.id) }
-  if (memory === null) return { ...own, caption: 'crashed' }
-  const waiting = memory.misses.length
+export function drawCache({ memory }: NodeView<'cache'>, hue: Hue): DrawnNode {
+  const keys = Object.keys(memory?.entries ?? {}).length
+  const pending = memory?.misses.length ?? 0
+  const status = pending > 0 ? `waits for the database: ${counted(pending, 'key')}` : null
   return {
-    ...own,
-    value: keyCount(Object.keys(memory.entries).length),
-    caption: `${Object.keys(memory.entries).length} keys`,
-    detail: waiting > 0 ? `${waiting} waiting on database` : null,
+    ...PLAIN,
+    glyph: 'participant',
+    letter: 'C',
+    role: 'cache',
+    hue,
+    value: shortKeyCount(keys),
+    caption: memory === null ? 'crashed' : counted(keys, 'key'),
+    detail: memory === null ? 'its cached values are gone' : status,
+    headline: counterPart('misses', memory && memory.reads - memory.hits),
+    parts: [counterPart('in memory', memory && keys), counterPart('hits', memory?.hits)],
   }
 }
 
-function directoryPicture({ disk, memory }: Node<'directory'>): DrawnNode {
-  const { view } = disk
+export function drawDirectory(node: NodeView<'directory'>): DrawnNode {
+  const { view } = node.disk
   const caption = view === null ? 'no map' : `map ${view.epoch}, ${view.now.members.length} members`
   return {
-    ...BARE,
+    ...PLAIN,
     glyph: 'coordinator',
     letter: 'D',
     role: 'directory',
-    caption: memory === null ? 'crashed' : caption,
-    detail: view?.was == null ? null : 'keys are moving',
+    value: view === null ? 'no map' : `map ${view.epoch}`,
+    caption: node.memory === null ? 'crashed' : caption,
+    detail: describeDirectoryStatus(node),
+    headline: counterPart('map', view?.epoch),
+    parts: [
+      counterPart('members', view?.now.members.length),
+      counterPart('copies per key', view && copiesIn(view.now)),
+    ],
   }
 }
 
-function databasePicture({ id, memory }: Node<'database'>, view: PictureView): DrawnNode {
-  const served = memory?.served ?? 0
-  const waiting = queueAt(view, id)
+export function drawDatabase({ memory }: NodeView<'database'>, queued: number): DrawnNode {
   return {
-    ...BARE,
+    ...PLAIN,
     glyph: 'coordinator',
     letter: 'B',
     role: 'database',
-    caption: memory === null ? 'crashed' : `database, ${served} requests`,
-    detail: waiting > 1 ? `${waiting} in its queue` : null,
+    value: `${memory?.served ?? 0} req`,
+    caption: memory === null ? 'crashed' : `database, ${memory.served} requests`,
+    detail: memory === null ? 'misses and writes must wait' : describeQueue(queued),
+    parts: [counterPart('requests', memory?.served)],
   }
 }
 
-// Clients.
-
-function clientPicture({ memory }: Node<'client'>, view: PictureView): DrawnNode {
+function drawClient({ memory }: NodeView<'client'>, view: PictureView, latestEpoch: number): DrawnNode {
   if (memory === null) return CLIENT
-  const { view: map, task, finished } = memory
-  const detail = map === null ? 'no cluster map' : `cluster map ${map.epoch}`
+  const { task, finished } = memory
+  const detail = describeClientStatus(memory, latestEpoch)
   if (task !== null) return { ...CLIENT, caption: waiting(label(task), task.operation, 0, view), detail }
-  const last = told(finished?.operation, view, label, answer)
-  return { ...CLIENT, ...last, detail: last.isBroken ? null : detail }
+  return { ...CLIENT, ...told(finished?.operation, view, label, answer), detail }
 }
 
 /** "post:033=7", "read post:033", "count recent" */
@@ -150,8 +151,6 @@ export function answer({ f, outcome, result }: Pick<Operation, 'f' | 'outcome' |
   if (f === 'write' || f === 'both') return 'OK'
   return result === null ? 'nothing' : String(result)
 }
-
-// Who keeps what.
 
 function tableOf(view: PictureView): TablePicture | null {
   const { now, was } = viewIn(view) ?? { now: null, was: null }

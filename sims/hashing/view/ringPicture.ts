@@ -1,5 +1,5 @@
-// Who keeps what, for a view to draw: the layout before and after the latest change, and what of it is so by now: which
-// disks have which keys, which keys are on their way, and what each node has served.
+// The ring: who should hold each key before and after the latest change, who really holds it, and which keys are in
+// transit, unavailable or lost.
 
 import type {
   RingBehindPicture,
@@ -12,13 +12,15 @@ import type { StoreMessage } from '../messages.ts'
 import { servedLately } from '../pace.ts'
 import type { StoreSettings } from '../settings.ts'
 import type { NodeView, PictureView } from '../system.ts'
+import { findOutage, type Outage } from './availability.ts'
+import { verdictsOf } from './copies.ts'
 import { describeLookup, describeRule } from './lookup.ts'
 import { hueOfNode, isKeeper } from './picture.ts'
 import { type Laid, laidOut, lidOf } from './ringLayouts.ts'
 
 type Keeper = NodeView<'store' | 'cache'>
 
-/** `view` is the latest that the directory has announced. */
+/** `view` is the latest cluster map. */
 export function ringOf(all: PictureView, view: View | null): RingPicture | null {
   if (view === null) return null
   const keepers = all.nodes.filter(isKeeper)
@@ -27,18 +29,15 @@ export function ringOf(all: PictureView, view: View | null): RingPicture | null 
     view.now,
     keepers.map(({ id }) => id),
   )
+  const outage = findOutage(all, view)
   return {
     ...laid,
     ...describeLookup(all, view.now),
     rule: describeRule(view.now),
     isMoving: view.was !== null,
     nodes: keepers.map((node, i) => nodePicture(all, node, i, view.now, laid)),
-    keys: laid.keys.map((key) => ({
-      ...key,
-      held: keepers.flatMap(({ process, disk }, i) =>
-        process === 'store' && key.key in disk.data ? [i] : [],
-      ),
-    })),
+    keys: locateKeys(all, keepers, outage, laid),
+    ...(outage !== null && { outageReason: outage.reason }),
     flights: flightsOf(all, keepers, laid),
     behind: behindOf(all, keepers, view, laid),
     keyBytes: keepers.every(({ process }) => process === 'cache')
@@ -47,7 +46,24 @@ export function ringOf(all: PictureView, view: View | null): RingPicture | null 
   }
 }
 
-/** Of caches nobody says what was before: what the observer has seen last was, until it sees the view itself. */
+function locateKeys(
+  all: PictureView,
+  keepers: readonly Keeper[],
+  outage: Outage | null,
+  { keys }: Laid,
+): RingPicture['keys'] {
+  const { isLost } = verdictsOf(all)
+  const contents = keepers.map((node) =>
+    node.process === 'store' ? node.disk.data : (node.memory?.entries ?? {}),
+  )
+  return keys.map((key) => {
+    const held = contents.flatMap((records, i) => (key.key in records ? [i] : []))
+    const fault = isLost(key.key) ? 'lost' : outage?.keys.has(key.key) ? 'unavailable' : null
+    return { ...key, held, ...(fault !== null && { fault }) }
+  })
+}
+
+/** A cache tier's map names no earlier layout, so the observer's latest one stands in until it has seen this map. */
 export function beforeOf({ nodes, truth }: PictureView, view: View): Layout | null {
   if (view.was !== null) return view.was
   const { epoch, layout, before } = truth

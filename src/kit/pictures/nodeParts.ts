@@ -83,7 +83,7 @@ export interface CounterPart extends PartValue {
 export type NodePart = LogPart | TablePart | QueuePart | TimerPart | CounterPart
 
 /** What the marks on a system's cards mean. A mark without an entry is left out of the legend. */
-export type Legend = Readonly<Partial<Record<ValueState | 'hue' | 'volatile', string>>>
+export type Legend = Readonly<Partial<Record<ValueState | 'plain' | 'hue' | 'volatile', string>>>
 
 export const LOG_WINDOW = 4
 const MAX_ITEMS_PER_LINE = 8

@@ -325,8 +325,10 @@ export interface RingKeyPicture {
   /** Who is to keep it, the owner first, and who was before the latest change: indices into the nodes. */
   readonly owners: readonly number[]
   readonly ownersBefore: readonly number[]
-  /** Whose disks have it. */
+  /** Whose disks have it, or whose memory in a cache tier. */
   readonly held: readonly number[]
+  /** `lost`: no disk has it. `unavailable`: no client can reach a quorum of its replicas. */
+  readonly fault?: 'lost' | 'unavailable'
 }
 
 /** A key on its way from one node's disk to another's. */
@@ -366,6 +368,8 @@ export interface RingPicture {
   readonly scheme: string
   /** How keys are placed: a heading and its details. */
   readonly rule?: readonly [string, string]
+  /** Why some keys are unavailable: "without C". */
+  readonly outageReason?: string
   /** The key that a client is looking up, as an index into `keys`, and the calculation in two short lines. */
   readonly lookup?: { readonly key: number; readonly steps: readonly [string, string] }
   /** The scheme before the latest change; null if nothing has changed yet. */

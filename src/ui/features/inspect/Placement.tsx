@@ -1,7 +1,6 @@
-// Who keeps what, over the lab's state: as a ring, unrolled as a ruler, as bars and as a table. Two runs that are
-// compared stand beside each other.
+// The Placement tab: which node owns which keys, as a ring, a ruler, bars or a table. Compared runs stand side by side.
 
-import { useMemo, useState } from 'react'
+import { type CSSProperties, useMemo, useState } from 'react'
 import type { RingPicture } from '../../../kit/pictures/picture.ts'
 import { type Shape, useShape } from '../../base/useShape.ts'
 import { Loads } from '../../figures/ring/Loads.tsx'
@@ -29,14 +28,15 @@ export function Placement() {
   if (here === null) return null
   const name = nameOpenRun(state)
   const isTable = stage === 'table'
-  const hasNumbers = !isTable && stage !== 'schemes' && !(stage === 'ring' && shape === 'wide')
+  const hasNumbers = !isTable && stage !== 'schemes'
   return (
-    <div className="placement" data-shape={shape}>
+    <div className="placement" data-shape={shape} style={{ '--nodes': here.picture.nodes.length } as CSSProperties}>
       <header className="placement-tools">
         <ViewSwitch current={stage} />
         {stage === 'ring' && <BarsSwitch />}
-        {hasNumbers && <PlacementNumbers model={here} isInMiddle={false} />}
       </header>
+      <div className="placement-view">
+        {hasNumbers && <PlacementNumbers model={here} isInMiddle={false} />}
       {stage === 'schemes' && isCurtained(state) ? (
         <p className="soft">Answer the question first: trying the schemes would give it away.</p>
       ) : stage === 'schemes' ? (
@@ -61,11 +61,11 @@ export function Placement() {
           </section>
         </div>
       )}
+</div>
     </div>
   )
 }
 
-/** A frame is a new object at every event; what follows from it is worked out once for each. */
 function useModel(ring: RingPicture): RingModel
 function useModel(ring: RingPicture | null): RingModel | null
 function useModel(ring: RingPicture | null): RingModel | null {
@@ -93,7 +93,7 @@ function Figure({ stage, model, shape, isAlone }: FigureProps) {
   )
 }
 
-/** A placement that is no run's: it can be looked at, and nothing is done to its nodes. */
+/** A hypothetical placement, whose nodes have no menu. */
 function Beside({ ring }: { ring: RingPicture }) {
   const model = useModel(ring)
   const [node, setNode] = useState<string | null>(null)
@@ -127,7 +127,7 @@ function roomIn(free: number, letterPx: number): 'least' | 'less' | undefined {
 function ViewSwitch({ current }: { readonly current: PlacementView }) {
   const { view } = useWorkspace()
   return (
-    <fieldset className="choices stage-switch" aria-label="View of the placement">
+    <fieldset className="choices" aria-label="View of the placement">
       {PLACEMENT_VIEWS.map(([id, title]) => (
         <button
           key={id}
@@ -143,13 +143,13 @@ function ViewSwitch({ current }: { readonly current: PlacementView }) {
   )
 }
 
-/** Where nothing is copied, copies are no measure. */
+/** A cache tier has no copies to count. */
 function BarsSwitch() {
   const { view } = useWorkspace()
   const { bars } = useView()
   const { ring } = useLab().frame
   return (
-    <fieldset className="choices stage-switch" aria-label="Bars in the middle">
+    <fieldset className="choices" aria-label="Bars in the middle">
       {BARS.filter(([id]) => id !== 'held' || ring?.keyBytes !== null).map(([id, title]) => (
         <button
           key={id}
@@ -175,7 +175,7 @@ function usePlacementProps(model: RingModel): PlacementProps {
     onSelect: (id) => {
       const selection = id === null ? null : ({ kind: 'node', id } as const)
       view.set({ selection })
-      // On a phone what can be done stands in a sheet.
+      // On a phone, a node's actions open in a sheet.
       if (isPhone && selection !== null) view.set({ dialog: { kind: 'sheet', target: selection } })
     },
     onMenu: (id, { x, y }) => {

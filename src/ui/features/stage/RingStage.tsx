@@ -1,18 +1,92 @@
-// The stage of a sharded store: the ring of its keys.
+// The stage of a sharded store: the ring, which explains placement, and the cards, which show what each node does.
 
-import { useMemo } from 'react'
-import { ringModel } from '../../figures/ring/model.ts'
+import { type CSSProperties, useMemo, useRef, useState } from 'react'
+import { describeHeadline } from '../../figures/ring/holdings.ts'
+import { type RingModel, ringModel } from '../../figures/ring/model.ts'
 import { QuietRing } from '../../figures/ring/QuietRing.tsx'
+import { hasNamedKeys } from '../../figures/ring/quietGeometry.ts'
+import { chooseRingLayout, withoutIdleSpares } from '../../figures/ring/stageLayout.ts'
+import { SIZES, useSizes } from '../../figures/shared/sizes.ts'
+import { useBox } from '../../figures/shared/useBox.ts'
+import { AddNodeButton } from './AddNodeButton.tsx'
+import { ClusterStage } from './ClusterStage.tsx'
 import type { FigureProps } from './figureProps.ts'
-import { RingControls } from './RingControls.tsx'
+import './ringStage.css'
 
-export function RingStage({ frame, handlers }: FigureProps) {
-  const ring = frame.ring!
+const PANES = ['Ring', 'Nodes'] as const
+type Pane = (typeof PANES)[number]
+
+export function RingStage(props: FigureProps) {
+  const ring = props.frame.ring!
   const model = useMemo(() => ringModel(ring), [ring])
-  const onPress = handlers?.onHeal && ((id: string) => handlers.onSelect?.({ kind: 'node', id }))
+  const frame = useMemo(
+    () => ({ ...props.frame, cluster: withoutIdleSpares(props.frame.cluster, ring) }),
+    [props.frame, ring],
+  )
+  if (props.handlers !== null) return <RingAndCards {...props} frame={frame} model={model} />
+  // A still has room for one figure, and named keys without a ring show only on the cards.
+  if (ring.arcs === null && hasNamedKeys(ring)) return <ClusterStage {...props} frame={frame} />
+  return <QuietRing model={model} />
+}
+
+function RingAndCards({ model, ...props }: FigureProps & { readonly model: RingModel }) {
+  const { frame, handlers } = props
+  const box = useRef<HTMLDivElement>(null)
+  const size = useBox(box)
+  const isLarge = useSizes().small > SIZES.small
+  const isSandbox = handlers?.onHeal !== undefined
+  const [pane, setPane] = useState<Pane>(isSandbox ? 'Nodes' : 'Ring')
+  const layout = chooseRingLayout(model.picture, frame.cluster, size, { prefersCards: isSandbox, isLarge })
+  const isShown = (each: Pane) => size.width > 0 && (layout.kind !== 'single' || pane === each)
+  const onSelect = handlers?.onSelect
+  const spare = isSandbox ? findSpare(model) : undefined
+  const { title, note } = describeHeadline(model)
   return (
-    <QuietRing model={model} cluster={frame.cluster} isCompact={handlers === null} onPress={onPress}>
-      {onPress && <RingControls ring={ring} cluster={frame.cluster} onPress={onPress} />}
-    </QuietRing>
+    <div
+      ref={box}
+      className="ring-stage"
+      data-counted={!hasNamedKeys(model.picture) || undefined}
+      data-arrangement={layout.kind}
+      style={{ '--ring': 'ringPx' in layout ? `${layout.ringPx}px` : undefined } as CSSProperties}
+    >
+      <header>
+        <p className="ring-stage-title">{title}</p>
+        {layout.kind === 'single' && <PaneSwitch current={pane} onChange={setPane} />}
+        {spare !== undefined && <AddNodeButton spare={spare} />}
+        <p className="ring-stage-note">{note}</p>
+      </header>
+      {isShown('Ring') && (
+        <QuietRing model={model} onPress={onSelect && ((id) => onSelect({ kind: 'node', id }))} />
+      )}
+      {isShown('Nodes') && <ClusterStage {...props} />}
+    </div>
+  )
+}
+
+function findSpare({ picture }: RingModel): string | undefined {
+  return picture.nodes.find(({ isMember, isUp }) => !isMember && isUp)?.id
+}
+
+function PaneSwitch({
+  current,
+  onChange,
+}: {
+  readonly current: Pane
+  readonly onChange: (pane: Pane) => void
+}) {
+  return (
+    <fieldset className="choices" aria-label="Figure">
+      {PANES.map((pane) => (
+        <button
+          key={pane}
+          type="button"
+          aria-pressed={pane === current}
+          data-selected={pane === current || undefined}
+          onClick={() => onChange(pane)}
+        >
+          {pane}
+        </button>
+      ))}
+    </fieldset>
   )
 }

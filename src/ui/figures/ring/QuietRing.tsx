@@ -1,43 +1,41 @@
-// The ring as lessons and the sandbox show it: colored nodes, their arcs and keys, and the lookup in progress.
+// The ring as the stage shows it: colored nodes, their arcs, the copies of each key, and the lookup in progress.
 
-import { type ReactNode, useRef } from 'react'
+import { useRef } from 'react'
 import type { ArcsPicture } from '../../../kit/pictures/picture.ts'
 import { useBox } from '../shared/useBox.ts'
 import { arcAt, CIRCLE, eachArc } from './arcs.ts'
-import { colorOf, KeyOwners, type KeyOwnersProps, pressable } from './KeyOwners.tsx'
+import { listKeyNotes } from './holdings.ts'
+import type { RingModel } from './model.ts'
+import { NodeBars } from './NodeBars.tsx'
+import { colorOf } from './nodeColor.ts'
 import {
   arcPath,
+  hasNamedKeys,
   isRebalance,
-  MAX_NAMED_KEYS,
   pointAt,
   type QuietGeometry,
   quietGeometry,
 } from './quietGeometry.ts'
+import { KeySample, RingKeys } from './RingKeys.tsx'
 import './quietRing.css'
 
-interface QuietRingProps extends KeyOwnersProps {
-  readonly isCompact: boolean
-  /** Shown in the middle of the ring, in place of the placement rule. */
-  readonly children?: ReactNode
+interface QuietRingProps {
+  readonly model: RingModel
+  /** A shortcut for the pointer. The keyboard reaches each node through its card. */
+  readonly onPress?: ((node: string) => void) | undefined
 }
 
-export function QuietRing({ isCompact, children, ...props }: QuietRingProps) {
-  const { model } = props
-  const { arcs, lookup, rule } = model.picture
+export function QuietRing(props: QuietRingProps) {
+  const { picture } = props.model
+  const { arcs, lookup, rule } = picture
   const [step, result] = lookup?.steps ?? rule ?? []
-  const explanation =
-    children ||
-    (!isCompact && (
-      <p className="quiet-ring-rule">
-        <span>{step}</span> <span>{result}</span>
-      </p>
-    ))
+  const explanation = (
+    <p className="quiet-ring-rule">
+      <span>{step}</span> <span>{result}</span>
+    </p>
+  )
   return (
-    <figure
-      className="quiet-ring"
-      data-compact={isCompact || undefined}
-      data-named={props.model.totals.keys <= MAX_NAMED_KEYS || undefined}
-    >
+    <figure className="quiet-ring" data-named={hasNamedKeys(picture) || undefined}>
       <div className="quiet-ring-parts">
         {arcs === null ? (
           explanation
@@ -47,20 +45,27 @@ export function QuietRing({ isCompact, children, ...props }: QuietRingProps) {
             {explanation}
           </div>
         )}
-        <KeyOwners {...props} />
+        {!hasNamedKeys(picture) && <NodeBars picture={picture} />}
+        <ul className="quiet-ring-notes" aria-label="Keys">
+          {listKeyNotes(picture).map(({ mark, text }) => (
+            <li key={text} data-note={mark}>
+              {arcs !== null && <KeySample mark={mark} />} {text}
+            </li>
+          ))}
+        </ul>
       </div>
     </figure>
   )
 }
 
-interface CircleProps extends KeyOwnersProps {
+interface CircleProps extends QuietRingProps {
   readonly arcs: ArcsPicture
 }
 
 type LayerProps = CircleProps & QuietGeometry
 
 function Circle(props: CircleProps) {
-  const { model, arcs, onPress } = props
+  const { model, arcs } = props
   const box = useRef<HTMLDivElement>(null)
   const { width, height } = useBox(box)
   const layer = { ...props, ...quietGeometry(model.picture, arcs, { width, height }) }
@@ -69,12 +74,12 @@ function Circle(props: CircleProps) {
       {width > 0 && (
         <svg
           viewBox={`${-width / 2} ${-height / 2} ${width} ${height}`}
-          role={onPress ? 'group' : 'img'}
+          role="img"
           aria-label={`Hash ring with ${arcs.until.length} positions and ${model.totals.keys} keys`}
         >
           <Arcs {...layer} />
           <Lookup {...layer} />
-          <Keys {...layer} />
+          <RingKeys picture={model.picture} {...layer} />
           <Nodes {...layer} />
         </svg>
       )}
@@ -127,51 +132,21 @@ function Lookup({ model: { picture }, arcs, radius, badgeRadius }: LayerProps) {
   )
 }
 
-function Keys({ model: { picture }, radius, labelPx }: LayerProps) {
-  const isFew = picture.keys.length <= MAX_NAMED_KEYS
-  return picture.keys.map(({ key, at, owners }, i) => {
-    const dot = pointAt(isFew ? radius : radius * 1.03 + 4, at)
-    const label = pointAt(radius + labelPx * 1.4, at)
-    const isLookedUp = i === picture.lookup?.key
-    return (
-      <g
-        key={key}
-        className="quiet-ring-key"
-        data-lit={isLookedUp || undefined}
-        {...colorOf(picture, owners[0]!)}
-      >
-        <circle cx={dot.x} cy={dot.y} r={(2 + radius / (isFew ? 40 : 160)) * (isLookedUp ? 1.4 : 1)} />
-        {labelPx > 0 && (
-          <text
-            {...label}
-            fontSize={labelPx}
-            textAnchor={Math.abs(label.x) < radius / 6 ? 'middle' : label.x < 0 ? 'end' : 'start'}
-          >
-            {key}
-          </text>
-        )}
-      </g>
-    )
-  })
-}
-
-function Nodes({ model: { picture }, radius, badges, badgeRadius, onPress, cluster }: LayerProps) {
-  const cutOff = cluster.walls.flatMap(({ sides: [a, b] }) => (a.length <= b.length ? a : b))
+function Nodes({ model: { picture }, radius, badges, badgeRadius, onPress }: LayerProps) {
   return badges.map(({ node, at, center }) => {
     const { id } = picture.nodes[node]!
     const position = pointAt(radius, at)
     return (
+      // biome-ignore lint/a11y/noStaticElementInteractions: the node's card is the accessible control
       <g
         key={`${id} ${at}`}
         className="quiet-ring-node"
+        data-pressable={onPress && true}
         {...colorOf(picture, node)}
-        {...pressable(id, onPress)}
+        onClick={() => onPress?.(id)}
       >
         <path d={`M${position.x} ${position.y}L${center.x} ${center.y}`} />
-        {cutOff.includes(id) && (
-          <circle cx={center.x} cy={center.y} r={badgeRadius + 7} className="quiet-ring-wall" />
-        )}
-        <circle cx={center.x} cy={center.y} r={badgeRadius} className="hit" />
+        <circle cx={center.x} cy={center.y} r={badgeRadius} />
         <text {...center} fontSize={Math.max(12, badgeRadius * Math.min(0.9, 1.6 / id.length))}>
           {id}
         </text>

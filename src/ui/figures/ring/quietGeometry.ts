@@ -1,4 +1,4 @@
-// Layout of the lesson ring: its radius, its arcs as SVG paths, and where each node is drawn.
+// Layout of the ring on the stage: its radius, its arcs as SVG paths, and where each node is drawn.
 
 import type { ArcsPicture, RingPicture } from '../../../kit/pictures/picture.ts'
 import type { Point, Size } from '../shared/geometry.ts'
@@ -7,9 +7,9 @@ import { CIRCLE } from './arcs.ts'
 import { angleOf, apart, onCircle } from './polar.ts'
 
 /** More keys than this are drawn as dots and counted, not named. */
-export const MAX_NAMED_KEYS = 16
+const MAX_NAMED_KEYS = 16
 const MAX_BADGES = 24
-const MIN_LABELED_PX = 210
+const MIN_LABELED_PX = 180
 
 export interface Badge {
   readonly node: number
@@ -22,8 +22,14 @@ export interface QuietGeometry {
   readonly radius: number
   /** 0 if keys are not labeled. */
   readonly labelPx: number
+  /** A key's first dot is at the distance `first` from the center, and each further copy one `step` on. */
+  readonly dots: { readonly radius: number; readonly first: number; readonly step: number }
   readonly badgeRadius: number
   readonly badges: readonly Badge[]
+}
+
+export function hasNamedKeys({ keys }: RingPicture): boolean {
+  return keys.length <= MAX_NAMED_KEYS
 }
 
 /** Coordinates are relative to the center of the ring. */
@@ -44,28 +50,50 @@ export function isRebalance({ ideal, scheme, schemeBefore }: RingPicture): boole
 }
 
 export function quietGeometry(
-  { keys }: RingPicture,
+  picture: RingPicture,
   arcs: ArcsPicture,
   { width, height }: Size,
 ): QuietGeometry {
+  const { keys } = picture
   const side = Math.min(width, height)
-  const labelPx = keys.length > MAX_NAMED_KEYS || side < MIN_LABELED_PX ? 0 : side < 440 ? 12 : 15
+  const isNamed = hasNamedKeys(picture)
+  const labelPx = !isNamed || side < MIN_LABELED_PX ? 0 : side < 440 ? 12 : 15
   const nodeRadius = Math.max(12, Math.min(30, side / 19))
-  const labelWidth = Math.max(...keys.map(({ key }) => dataWidth(key, labelPx))) + labelPx * 1.4
-  const margins = { x: Math.max(nodeRadius, labelWidth), y: Math.max(nodeRadius, labelPx * 2.6) }
+  const dotRadius = Math.round(isNamed ? 6 + side / 70 : 3 + side / 190) / 2
+  const stepPx = 2 * dotRadius + 1
+  const copies = keys[0]?.owners.length ?? 1
+  // Named keys stack their copies inward, clear of the names. Others stack outward, with room for one copy in transit.
+  const outside = Math.max(nodeRadius, isNamed ? 0 : 6 + (copies + 1) * stepPx)
+  const labelWidth = labelPx && Math.max(...keys.map(({ key }) => dataWidth(key, labelPx))) + labelPx * 1.4
+  const margins = { x: Math.max(outside, labelWidth), y: Math.max(outside, labelPx * 2.2) }
   const radius = Math.round(Math.max(30, Math.min(width / 2 - margins.x, height / 2 - margins.y) - 2))
+  const dots = {
+    radius: dotRadius,
+    first: isNamed ? radius : radius + 5 + dotRadius,
+    step: isNamed ? -stepPx : stepPx,
+  }
+  const clearancePx = Math.max(nodeRadius * 0.7, isNamed ? (copies - 0.4) * stepPx : 0)
+  return { radius, labelPx, dots, ...placeBadges(arcs, radius, nodeRadius, clearancePx) }
+}
+
+/** Virtual nodes are drawn `clearancePx` inside the ring, where they hide no keys. */
+function placeBadges(
+  arcs: ArcsPicture,
+  radius: number,
+  nodeRadius: number,
+  clearancePx: number,
+): Pick<QuietGeometry, 'badgeRadius' | 'badges'> {
   const tokens = Array.from(arcs.until, (at, i) => ({ at, node: arcs.owner[i]! }))
   const owners = [...new Set(tokens.map(({ node }) => node))].sort((a, b) => a - b)
   if (tokens.length === owners.length)
-    return { radius, labelPx, badgeRadius: nodeRadius, badges: spread(tokens, radius, nodeRadius) }
-  // Virtual nodes are drawn inside the ring, where they hide no keys.
+    return { badgeRadius: nodeRadius, badges: spread(tokens, radius, nodeRadius) }
   const smallRadius = Math.max(8, nodeRadius / 2)
-  const inside = (badgeRadius: number) => radius - badgeRadius - nodeRadius * 0.7
+  const inside = (badgeRadius: number) => radius - badgeRadius - clearancePx
   const allFit =
     tokens.length <= MAX_BADGES && tokens.length * (smallRadius + 1) < Math.PI * inside(smallRadius)
   const badgeRadius = allFit ? smallRadius : Math.max(11, nodeRadius * 0.8)
   const shown = allFit ? tokens : onePerNode(tokens, owners)
-  return { radius, labelPx, badgeRadius, badges: spread(shown, inside(badgeRadius), badgeRadius) }
+  return { badgeRadius, badges: spread(shown, inside(badgeRadius), badgeRadius) }
 }
 
 type Token = Omit<Badge, 'center'>

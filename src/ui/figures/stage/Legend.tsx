@@ -6,6 +6,7 @@ import { marksOf } from './Parts.tsx'
 
 const SAMPLES: readonly (readonly [keyof LegendTexts, Omit<PartValue, 'text'>])[] = [
   ['committed', { state: 'committed' }],
+  ['plain', {}],
   ['pending', { state: 'pending' }],
   ['stale', { state: 'stale' }],
   ['lost', { state: 'lost' }],

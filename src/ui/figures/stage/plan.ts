@@ -36,7 +36,7 @@ export interface PlanOptions {
 /** Nodes are arranged for the first of these that is narrow enough, so they keep their order when a panel opens. */
 const TYPICAL_SIZES: readonly (Size & { readonly minWidth: number })[] = [
   { minWidth: 820, width: 1000, height: 480 },
-  { minWidth: 520, width: 700, height: 480 },
+  { minWidth: 520, width: 640, height: 480 },
   { minWidth: 0, width: 366, height: 420 },
 ]
 const REGION_PADDING_PX = 13

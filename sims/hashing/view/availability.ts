@@ -1,0 +1,40 @@
+// Which keys no request can read or write under the faults in effect.
+
+import { counted, listNodes, type NodeId, nodesRunning } from '../../../src/kit/index.ts'
+import { allOwners, copiesIn, keysOf, type Layout, needed, ownersOf, type View } from '../layout.ts'
+import { countReached, listEntryNodes } from '../reach.ts'
+import type { PictureView } from '../system.ts'
+
+export interface Outage {
+  readonly keys: ReadonlySet<string>
+  /** Follows "unavailable": "without C (needs 2 of 2 replicas)". */
+  readonly reason: string
+}
+
+/** During rebalancing, a request needs a quorum of both the old and the new owners. */
+export function findOutage(view: PictureView, map: View): Outage | null {
+  if (view.faults.length === 0) return null
+  const ids = (process: 'client' | 'store' | 'cache'): NodeId[] =>
+    nodesRunning(view.nodes, process).map(({ id }) => id)
+  const servers = [...ids('store'), ...ids('cache')]
+  const entries = listEntryNodes(view, ids('client'), servers)
+  const layouts = map.was === null ? [map.now] : [map.now, map.was]
+  const canServe = (node: NodeId, key: string) =>
+    entries.includes(node) &&
+    layouts.every((layout) => countReached(view, node, ownersOf(layout, key)) >= quorumOf(layout))
+  const keys = keysOf(map.now).filter((key) => !allOwners(map, key).some((node) => canServe(node, key)))
+  if (keys.length === 0) return null
+  const owners = new Set(keys.flatMap((key) => allOwners(map, key)))
+  const absent = servers.filter((id) => owners.has(id) && !entries.includes(id))
+  const cause = absent.length > 0 ? `without ${listNodes(absent)}` : 'across the cut'
+  return { keys: new Set(keys), reason: `${cause}${describeQuorum(map)}` }
+}
+
+function quorumOf(layout: Layout): number {
+  return Math.max(needed(layout.reads, copiesIn(layout)), needed(layout.writes, copiesIn(layout)))
+}
+
+function describeQuorum({ now, was }: View): string {
+  if (was !== null) return ' (a moving key needs its old and new owners)'
+  return copiesIn(now) === 1 ? '' : ` (each needs ${quorumOf(now)} of ${counted(copiesIn(now), 'replica')})`
+}

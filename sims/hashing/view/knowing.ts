@@ -1,0 +1,41 @@
+// "See as one node": a node's own card, from its own state and without the observer's verdicts.
+
+import { hueOf, type KnownNode, PLAIN } from '../../../src/kit/index.ts'
+import type { Knowing, OwnPast } from '../system.ts'
+import { NO_VERDICTS } from './copies.ts'
+import { countKeyLines, drawCache, drawDatabase, drawDirectory, isKeeper, label } from './picture.ts'
+import { describeClientStatus } from './status.ts'
+import { drawStore } from './storeCard.ts'
+
+export const knowing: Knowing = { self }
+
+function self({ self: node, nodes, settings }: OwnPast): KnownNode {
+  const hue = hueOf(nodes.filter(isKeeper).findIndex(({ id }) => id === node.id) + 1)
+  switch (node.process) {
+    case 'store': {
+      const keyLines = countKeyLines(node.disk.view?.now.keys, settings)
+      return drawStore(node, { hue, keyLines, verdicts: NO_VERDICTS, latestEpoch: 0, queued: 0 })
+    }
+    case 'cache':
+      return drawCache(node, hue)
+    case 'directory':
+      return drawDirectory(node)
+    case 'database':
+      return drawDatabase(node, 0)
+    case 'client': {
+      const { memory } = node
+      const caption = memory?.task
+        ? label(memory.task)
+        : memory?.view
+          ? `has map ${memory.view.epoch}`
+          : 'client'
+      return {
+        ...PLAIN,
+        glyph: 'client',
+        letter: 'c',
+        caption,
+        detail: memory && describeClientStatus(memory, 0),
+      }
+    }
+  }
+}

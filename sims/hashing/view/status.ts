@@ -1,0 +1,125 @@
+// The last line of each card: what the node is waiting for, or what is wrong with its data.
+
+import { counted, listNodes, type NodeId } from '../../../src/kit/index.ts'
+import type { ClientMemory } from '../clientState.ts'
+import { allOwners, isMember, type View } from '../layout.ts'
+import { targetOf } from '../routing.ts'
+import { type Disk, isNewer, type Memory } from '../state.ts'
+import type { NodeView } from '../system.ts'
+import type { Copy, CopyState } from './copies.ts'
+
+export interface Surroundings {
+  /** The version of the newest cluster map. */
+  readonly latestEpoch: number
+  /** Messages that have arrived and wait to be handled. */
+  readonly queued: number
+}
+
+export function describeStoreStatus(
+  { id, disk, memory }: NodeView<'store'>,
+  copies: readonly Copy[],
+  { latestEpoch, queued }: Surroundings,
+): string | null {
+  if (memory === null) return describeCrashed(disk, copies)
+  if (disk.view === null) return 'waits for a cluster map'
+  return (
+    describeTransfer(disk, memory) ??
+    describeAbsentKeys(copies) ??
+    describeQueue(queued) ??
+    describeWish(id, disk.view, disk.hasLeft) ??
+    describeOldMap(disk.view, latestEpoch) ??
+    describeHints(disk) ??
+    describeQuorum(disk.view, memory) ??
+    describeHeldKeys(copies)
+  )
+}
+
+function count(copies: readonly Copy[], state: CopyState): number {
+  return copies.filter((copy) => copy.state === state).length
+}
+
+function describeCrashed({ view, data }: Disk, copies: readonly Copy[]): string | null {
+  const [held, lost] = [Object.keys(data).length, count(copies, 'lost')]
+  if (view === null && copies.length > 0)
+    return lost > 0 ? `disk wiped, ${counted(lost, 'key')} lost` : 'disk wiped'
+  return held > 0 ? `${counted(held, 'key')} on disk, unreachable` : null
+}
+
+function describeTransfer({ data }: Disk, { pull }: Memory): string | null {
+  if (pull === null || pull.isReady) return null
+  const sources = Object.entries(pull.sources)
+  const senders = sources.flatMap(([id, { items }]) =>
+    items?.some((item) => isNewer(item, data[item.key] ?? null)) ? [id] : [],
+  )
+  if (senders.length > 0) return `waits for keys from ${listFew(senders)}`
+  return `waits for ${listFew(sources.flatMap(([id, { items }]) => (items === null ? [id] : [])))} to list keys`
+}
+
+function describeAbsentKeys(copies: readonly Copy[]): string | null {
+  const [lost, missing] = [count(copies, 'lost'), count(copies, 'missing') + count(copies, 'incoming')]
+  if (lost > 0) return `${counted(lost, 'key')} lost: no copy is left`
+  return missing > 0 ? `${counted(missing, 'key')} missing from its disk` : null
+}
+
+export function describeQueue(queued: number): string | null {
+  return queued > 1 ? `${queued} requests in its queue` : null
+}
+
+function describeWish(id: NodeId, { now }: View, hasLeft: boolean): string | null {
+  if (hasLeft !== isMember(now, id)) return null
+  return `asks the directory to ${hasLeft ? 'leave' : 'join'}`
+}
+
+function describeOldMap({ epoch }: View, latestEpoch: number): string | null {
+  return epoch < latestEpoch ? `old map ${epoch} (latest: ${latestEpoch})` : null
+}
+
+function describeHints({ hints }: Disk): string | null {
+  if (hints.length === 0) return null
+  return `holds ${counted(hints.length, 'hint')} for ${listFew([...new Set(hints.map(({ to }) => to))])}`
+}
+
+function describeQuorum(view: View, { ops }: Memory): string | null {
+  const op = ops.find(({ isAnswered }) => !isAnswered)
+  if (op === undefined) return null
+  const { key } = op.request
+  return `${key} waits for ${listFew(allOwners(view, key).filter((id) => !Object.hasOwn(op.heard, id)))}`
+}
+
+function describeHeldKeys(copies: readonly Copy[]): string | null {
+  const [stale, leaving] = [count(copies, 'stale'), copies.filter(({ to }) => to !== undefined).length]
+  if (leaving > 0) return `keeps ${counted(leaving, 'key')} until the move ends`
+  return stale > 0 ? `lacks the latest write of ${counted(stale, 'key')}` : null
+}
+
+export function describeDirectoryStatus({ disk: { view }, memory }: NodeView<'directory'>): string | null {
+  if (memory === null) return view?.was ? 'rebalancing cannot finish' : 'no node can join or leave'
+  if (view === null) return 'asks the nodes for the map'
+  const members = view.now.members.map(({ id }) => id)
+  if (view.was !== null)
+    return `rebalancing: waits for ${listFew(members.filter((id) => memory.ready[id] !== view.epoch))}`
+  const late = members.filter((id) => (memory.seen[id] ?? 0) < view.epoch)
+  return late.length > 0 ? `map not confirmed by ${listFew(late)}` : null
+}
+
+export function describeClientStatus(memory: ClientMemory, latestEpoch: number): string | null {
+  if (memory.view === null) return 'no cluster map'
+  const { epoch } = memory.view
+  return (
+    [describeTarget(memory), epoch < latestEpoch && `old map ${epoch}`].filter(Boolean).join(', ') || null
+  )
+}
+
+function describeTarget(memory: ClientMemory): string | null {
+  const { task } = memory
+  if (task === null) return null
+  const isOpen = (name: string) => task.heard[name] === undefined
+  if (task.step === 'scan') return task.nodes && `needs ${listFew(task.nodes.filter(isOpen))}`
+  const key = task.names.find(isOpen)
+  return key === undefined ? null : `asked ${targetOf(memory, key, task) ?? 'the directory'}`
+}
+
+/** Longer lists would not fit on the line. */
+function listFew(ids: readonly NodeId[]): string {
+  return ids.length > 2 ? `${ids.length} nodes` : listNodes(ids)
+}

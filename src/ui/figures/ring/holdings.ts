@@ -1,0 +1,83 @@
+// Where keys really are, as opposed to where the cluster map puts them: the dots of each key, and the totals in words.
+
+import type { RingKeyPicture, RingPicture } from '../../../kit/pictures/picture.ts'
+import { counted } from '../../../kit/system/words.ts'
+import type { RingModel } from './model.ts'
+import { isRebalance } from './quietGeometry.ts'
+
+export interface KeyDot {
+  readonly node: number
+  /** False for a node that should hold the key but does not. */
+  readonly isHeld: boolean
+}
+
+/** One dot per copy, from the ring outward: owners that hold the key, other holders, then owners that lack it. */
+export function listDots({ owners, held }: RingKeyPicture): KeyDot[] {
+  const holders = new Set([...owners.filter((node) => held.includes(node)), ...held])
+  return [...new Set([...holders, ...owners])].map((node) => ({ node, isHeld: holders.has(node) }))
+}
+
+export interface KeyNote {
+  readonly mark: 'copy' | 'down' | 'absent' | 'unavailable' | 'lost'
+  readonly text: string
+}
+
+/** The legend of the ring, with counts. A mark that no key has is left out. */
+export function listKeyNotes(picture: RingPicture): KeyNote[] {
+  const { keys, nodes, keyBytes, outageReason } = picture
+  const absent = keys.filter(
+    ({ fault, owners, held }) => fault !== 'lost' && owners.some((i) => !held.includes(i)),
+  )
+  const moving = keyBytes === null ? [] : absent.filter((key) => listTargets(picture, key).length > 0)
+  const note = (mark: KeyNote['mark'], count: number, text: string): KeyNote[] =>
+    count === 0 ? [] : [{ mark, text: `${counted(count, 'key')} ${text}` }]
+  const countFaults = (fault: RingKeyPicture['fault']) => keys.filter((key) => key.fault === fault).length
+  const hasDownCopy = keys.some(({ held }) => held.some((node) => !nodes[node]!.isUp))
+  return [
+    ...note('lost', countFaults('lost'), 'lost'),
+    ...note('unavailable', countFaults('unavailable'), `unavailable ${outageReason}`),
+    ...note('absent', moving.length, `in transit${describeRoute(picture, moving)}`),
+    ...note('absent', absent.length - moving.length, keyBytes === null ? 'not cached' : 'missing a copy'),
+    ...(hasDownCopy ? [{ mark: 'down', text: 'copy on a crashed node' } as const] : []),
+    { mark: 'copy', text: 'one dot per copy, colored by its node' },
+  ]
+}
+
+/** New owners that are still to receive the key. */
+function listTargets({ isMoving }: RingPicture, { owners, ownersBefore, held }: RingKeyPicture): number[] {
+  return isMoving ? owners.filter((node) => !ownersBefore.includes(node) && !held.includes(node)) : []
+}
+
+/** " from B to D", naming each end only if all keys share it. */
+function describeRoute(picture: RingPicture, moving: readonly RingKeyPicture[]): string {
+  const name = (word: string, ends: readonly number[]) =>
+    new Set(ends).size === 1 ? ` ${word} ${picture.nodes[ends[0]!]!.id}` : ''
+  return (
+    name(
+      'from',
+      moving.flatMap(({ held }) => held),
+    ) +
+    name(
+      'to',
+      moving.flatMap((key) => listTargets(picture, key)),
+    )
+  )
+}
+
+export function describeHeadline({ picture, totals }: RingModel): {
+  readonly title: string
+  readonly note: string
+} {
+  const { keys, moved } = totals
+  if (isRebalance(picture))
+    return {
+      title: `${moved} of ${keys} keys ${picture.isMoving ? 'are moving' : 'moved'}`,
+      note: `${picture.change}. The other ${keys - moved} keep their owner.`,
+    }
+  const members = picture.nodes.filter(({ isMember }) => isMember).length
+  const remaining = keys - picture.keys.filter(({ fault }) => fault === 'lost').length
+  return {
+    title: `${remaining < keys ? `${remaining} of ` : ''}${keys} keys on ${counted(members, 'node')}`,
+    note: '',
+  }
+}

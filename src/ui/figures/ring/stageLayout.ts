@@ -1,0 +1,67 @@
+// How the ring and the cards share the stage, and which nodes get a card.
+
+import type { ClusterPicture, RingPicture } from '../../../kit/pictures/picture.ts'
+import type { Size } from '../shared/geometry.ts'
+import { planStage } from '../stage/plan.ts'
+import { hasNamedKeys, isRebalance } from './quietGeometry.ts'
+
+/** `single` shows either the ring or the cards, with a switch. */
+export type RingLayout =
+  | { readonly kind: 'beside' | 'above'; readonly ringPx: number }
+  | { readonly kind: 'single' }
+
+export interface LayoutNeeds {
+  /** In the sandbox, the tools work on the cards, so the ring gives way to them. */
+  readonly prefersCards: boolean
+  readonly isLarge: boolean
+}
+
+const MIN_BESIDE_WIDTH_PX = 720
+const MIN_ABOVE_HEIGHT_PX = 480
+const RING_WIDTH = { minPx: 300, share: 0.38, perHeight: 1.1 }
+/** Without a circle or bars, the ring's place holds only the placement rule. */
+const RULE_HEIGHT_PX = 84
+
+export function chooseRingLayout(
+  ring: RingPicture,
+  cluster: ClusterPicture,
+  size: Size,
+  needs: LayoutNeeds,
+): RingLayout {
+  const { width, height } = size
+  const isNamed = hasNamedKeys(ring)
+  if (width < MIN_BESIDE_WIDTH_PX) {
+    if (isNamed && ring.arcs === null) return { kind: 'above', ringPx: RULE_HEIGHT_PX }
+    return height < MIN_ABOVE_HEIGHT_PX
+      ? { kind: 'single' }
+      : { kind: 'above', ringPx: Math.round(height * 0.42) }
+  }
+  // Bars stand beside a low ring, which then needs more width.
+  const usefulPx = height * RING_WIDTH.perHeight * (isNamed ? 1 : 2)
+  const widePx = Math.round(Math.max(RING_WIDTH.minPx, Math.min(width * RING_WIDTH.share, usefulPx)))
+  if (!isNamed) return { kind: 'beside', ringPx: widePx }
+  // Only full cards list their keys. Walls are left out, so that a partition does not change the layout.
+  const keepsFullCards = (ringPx: number) =>
+    planStage(
+      { ...cluster, walls: [] },
+      { width: width - ringPx, height },
+      { isLarge: needs.isLarge, isStill: false },
+    ).density === 'full'
+  const ringPx = [widePx, RING_WIDTH.minPx].find(keepsFullCards)
+  if (ringPx === undefined && needs.prefersCards && keepsFullCards(0)) return { kind: 'single' }
+  return { kind: 'beside', ringPx: ringPx ?? widePx }
+}
+
+/** A spare keeps its card while it has a fault, and after it gave up its keys in the latest change. */
+export function withoutIdleSpares(cluster: ClusterPicture, ring: RingPicture): ClusterPicture {
+  const involved = ring.nodes.filter(
+    ({ isMember, keysBefore }) => isMember || (isRebalance(ring) && keysBefore),
+  )
+  const nodes = cluster.nodes.filter(
+    ({ id, isOutside, status, badges }) =>
+      !isOutside || status !== 'up' || badges.length > 0 || involved.some((node) => node.id === id),
+  )
+  const { map } = cluster
+  const isShown = ({ id }: { readonly id: string }) => nodes.some((node) => node.id === id)
+  return { ...cluster, nodes, ...(map && { map: { ...map, nodes: map.nodes.filter(isShown) } }) }
+}
