@@ -27,7 +27,9 @@ const VIRTUAL_NODES: SettingControl = {
 function describeGuarantee(settings: Settings): string {
   const { copies, reads, writes } = settingsOf({ settings })
   const moves =
-    whyNotLeast(settings) === null ? 'A join moves only the new node’s keys.' : 'A join can move keys between old nodes.'
+    whyNotLeast(settings) === null
+      ? 'A join moves only the new node’s keys.'
+      : 'A join can move keys between old nodes.'
   if (copies === 1) return `${moves} A key is unavailable while its node is down.`
   const quorum = Math.max(needed(reads, copies), needed(writes, copies))
   return `${moves} A key is available while ${quorum} of its ${copies} replicas are.`

@@ -12,7 +12,6 @@ export type CopyState = (typeof COPY_STATES)[number]
 export interface Copy {
   readonly key: string
   readonly state: CopyState
-  readonly isOnDisk: boolean
   /** During rebalancing: the node that the key comes from, or goes to. */
   readonly from?: NodeId
   readonly to?: NodeId
@@ -68,15 +67,15 @@ function describeHeld(id: NodeId, key: string, rec: Rec, { now, was }: View, { a
   const role = rank === 0 ? 'primary' : rank > 0 ? 'replica' : 'leftover'
   const to = isLeaving ? ownersOnlyIn(now, was, key)[0] : undefined
   const state = isNewer(acked[key]?.rec ?? null, rec) ? 'stale' : role
-  return { key, state, isOnDisk: true, ...(to !== undefined && { to }) }
+  return { key, state, ...(to !== undefined && { to }) }
 }
 
 function describeAbsent(id: NodeId, key: string, { was }: View, verdicts: Verdicts): Copy {
-  if (verdicts.isLost(key)) return { key, state: 'lost', isOnDisk: false }
-  if (was === null || ownersOf(was, key).includes(id)) return { key, state: 'missing', isOnDisk: false }
+  if (verdicts.isLost(key)) return { key, state: 'lost' }
+  if (was === null || ownersOf(was, key).includes(id)) return { key, state: 'missing' }
   // Any of several former owners may send the key.
   const [from, ...others] = ownersOf(was, key)
-  return { key, state: 'incoming', isOnDisk: false, ...(others.length === 0 && { from: from! }) }
+  return { key, state: 'incoming', ...(others.length === 0 && { from: from! }) }
 }
 
 function ownersOnlyIn(layout: Layout, other: Layout, key: string): NodeId[] {

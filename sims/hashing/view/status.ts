@@ -6,21 +6,24 @@ import { allOwners, isMember, type View } from '../layout.ts'
 import { targetOf } from '../routing.ts'
 import { type Disk, isNewer, type Memory } from '../state.ts'
 import type { NodeView } from '../system.ts'
-import type { Copy, CopyState } from './copies.ts'
+import type { Copy, CopyState, Verdicts } from './copies.ts'
+
+const MAX_LIST_LENGTH = 10
 
 export interface Surroundings {
   /** The version of the newest cluster map. */
   readonly latestEpoch: number
   /** Messages that have arrived and wait to be handled. */
   readonly queued: number
+  readonly verdicts: Verdicts
 }
 
 export function describeStoreStatus(
   { id, disk, memory }: NodeView<'store'>,
   copies: readonly Copy[],
-  { latestEpoch, queued }: Surroundings,
+  { latestEpoch, queued, verdicts }: Surroundings,
 ): string | null {
-  if (memory === null) return describeCrashed(disk, copies)
+  if (memory === null) return describeCrashed(disk, copies, verdicts)
   if (disk.view === null) return 'waits for a cluster map'
   return (
     describeTransfer(disk, memory) ??
@@ -38,11 +41,12 @@ function count(copies: readonly Copy[], state: CopyState): number {
   return copies.filter((copy) => copy.state === state).length
 }
 
-function describeCrashed({ view, data }: Disk, copies: readonly Copy[]): string | null {
-  const [held, lost] = [Object.keys(data).length, count(copies, 'lost')]
-  if (view === null && copies.length > 0)
+function describeCrashed({ view, data }: Disk, copies: readonly Copy[], verdicts: Verdicts): string | null {
+  const [held, lost, incoming] = [Object.keys(data).length, count(copies, 'lost'), count(copies, 'incoming')]
+  if (view === null && verdicts.mapForWiped !== null)
     return lost > 0 ? `disk wiped, ${counted(lost, 'key')} lost` : 'disk wiped'
-  return held > 0 ? `${counted(held, 'key')} on disk, unreachable` : null
+  if (held > 0) return `${counted(held, 'key')} on disk, unreachable`
+  return incoming > 0 ? `down before ${counted(incoming, 'key')} arrived` : null
 }
 
 function describeTransfer({ data }: Disk, { pull }: Memory): string | null {
@@ -119,7 +123,8 @@ function describeTarget(memory: ClientMemory): string | null {
   return key === undefined ? null : `asked ${targetOf(memory, key, task) ?? 'the directory'}`
 }
 
-/** Longer lists would not fit on the line. */
+/** A list that would not fit on the line is counted instead. */
 function listFew(ids: readonly NodeId[]): string {
-  return ids.length > 2 ? `${ids.length} nodes` : listNodes(ids)
+  if (ids.length <= 2) return listNodes(ids)
+  return ids.join(', ').length <= MAX_LIST_LENGTH ? ids.join(', ') : `${ids.length} nodes`
 }

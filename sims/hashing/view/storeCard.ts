@@ -14,14 +14,13 @@ import {
 import { isMember, type Layout, placementOf } from '../layout.ts'
 import { isRing, ringShares } from '../placement/ring.ts'
 import type { NodeView } from '../system.ts'
-import { COPY_STATES, type Copy, type CopyState, listCopies, type Verdicts } from './copies.ts'
+import { COPY_STATES, type Copy, type CopyState, listCopies } from './copies.ts'
 import { describeStoreStatus, type Surroundings } from './status.ts'
 
 export interface StoreContext extends Surroundings {
   readonly hue: Hue
   /** Lines for the names of keys; 0 where keys are only counted. */
   readonly keyLines: number
-  readonly verdicts: Verdicts
 }
 
 const MARKS: Readonly<Record<CopyState, Pick<PartValue, 'state'>>> = {
@@ -100,5 +99,5 @@ function describeMember(layout: Layout, id: NodeId): string {
   // A zone is drawn as a region around its cards.
   if (domain.startsWith('host ')) return domain
   const placement = placementOf(layout)
-  return isRing(placement) ? `${percent(ringShares(placement)[index]!)}% of ring` : 'shard'
+  return isRing(placement) ? `${percent(ringShares(placement)[index]!) || '<1'}% of ring` : 'shard'
 }

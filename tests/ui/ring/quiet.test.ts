@@ -1,4 +1,4 @@
-// The lesson ring shows every node, inside its box and clear of the others, on any screen.
+// The ring on the stage shows every node, inside its box and clear of the others, on any screen.
 
 import { expect, test } from 'vitest'
 import { ownerAt } from '../../../src/ui/figures/ring/arcs.ts'

@@ -30,9 +30,8 @@ describe('geometry', () => {
     expect(radii.rim).toBeLessThanOrEqual(Math.min(centre.x, centre.y))
     const inwards = [radii.rim - radii.rimWidth / 2, radii.outer, radii.inner, radii.keys]
     if (radii.bars !== null) inwards.push(radii.bars.to, radii.bars.from)
-    inwards.push(radii.free)
     for (const [i, radius] of inwards.slice(1).entries()) expect(radius).toBeLessThan(inwards[i]!)
-    expect(radii.free).toBeGreaterThan(30)
+    expect(inwards.at(-1)).toBeGreaterThan(30)
   })
 
   test('few arcs are drawn one by one, many by the pixel', () => {

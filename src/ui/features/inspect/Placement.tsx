@@ -7,13 +7,12 @@ import { Loads } from '../../figures/ring/Loads.tsx'
 import { type RingModel, ringModel } from '../../figures/ring/model.ts'
 import { type PlacementProps, Ring } from '../../figures/ring/Ring.tsx'
 import { Ruler } from '../../figures/ring/Ruler.tsx'
-import { useLook } from '../../figures/shared/canvasTheme.ts'
 import { isCurtained } from '../../state/player.ts'
 import { nameOpenRun } from '../../state/runName.ts'
 import { BARS, listPlacementViews, PLACEMENT_VIEWS } from '../../state/tabs.ts'
 import type { Measure, PlacementView } from '../../state/view.ts'
 import { useLab, useView, useWorkspace } from '../../state/workspace.ts'
-import { PlacementNumbers } from '../panels/PlacementNumbers.tsx'
+import { numbersOf, PlacementNumbers } from '../panels/PlacementNumbers.tsx'
 import { PlacementTable } from '../panels/PlacementTable.tsx'
 import { Schemes } from '../panels/Schemes.tsx'
 import './placement.css'
@@ -30,38 +29,42 @@ export function Placement() {
   const isTable = stage === 'table'
   const hasNumbers = !isTable && stage !== 'schemes'
   return (
-    <div className="placement" data-shape={shape} style={{ '--nodes': here.picture.nodes.length } as CSSProperties}>
+    <div
+      className="placement"
+      data-shape={shape}
+      style={{ '--nodes': here.picture.nodes.length } as CSSProperties}
+    >
       <header className="placement-tools">
         <ViewSwitch current={stage} />
         {stage === 'ring' && <BarsSwitch />}
       </header>
       <div className="placement-view">
-        {hasNumbers && <PlacementNumbers model={here} isInMiddle={false} />}
-      {stage === 'schemes' && isCurtained(state) ? (
-        <p className="soft">Answer the question first: trying the schemes would give it away.</p>
-      ) : stage === 'schemes' ? (
-        <Schemes ring={here.picture} draw={(ring) => <Beside ring={ring} />} />
-      ) : isTable ? (
-        <PlacementTable here={here} there={there} names={[name, compare?.name ?? '']} />
-      ) : there === null || shape === 'phone' ? (
-        <Figure stage={stage} model={here} shape={shape} isAlone />
-      ) : (
-        <div className="two-stages">
-          <section aria-label={`Here: ${name}`}>
-            <h2>
-              {name} <span className="soft parted">{here.picture.scheme}</span>
-            </h2>
-            <Figure stage={stage} model={here} shape={shape} isAlone={false} />
-          </section>
-          <section aria-label={`Beside it: ${compare?.name}`}>
-            <h2>
-              {compare?.name} <span className="soft parted">{there.picture.scheme}</span>
-            </h2>
-            <Figure stage={stage} model={there} shape={shape} isAlone={false} />
-          </section>
-        </div>
-      )}
-</div>
+        {hasNumbers && <PlacementNumbers model={here} />}
+        {stage === 'schemes' && isCurtained(state) ? (
+          <p className="soft">Answer the question first: trying the schemes would give it away.</p>
+        ) : stage === 'schemes' ? (
+          <Schemes ring={here.picture} draw={(ring) => <Beside ring={ring} />} />
+        ) : isTable ? (
+          <PlacementTable here={here} there={there} names={[name, compare?.name ?? '']} />
+        ) : there === null || shape === 'phone' ? (
+          <Figure stage={stage} model={here} shape={shape} isAlone />
+        ) : (
+          <div className="two-stages">
+            <section aria-label={`Here: ${name}`}>
+              <h2>
+                {name} <span className="soft parted">{here.picture.scheme}</span>
+              </h2>
+              <Figure stage={stage} model={here} shape={shape} isAlone={false} />
+            </section>
+            <section aria-label={`Beside it: ${compare?.name}`}>
+              <h2>
+                {compare?.name} <span className="soft parted">{there.picture.scheme}</span>
+              </h2>
+              <Figure stage={stage} model={there} shape={shape} isAlone={false} />
+            </section>
+          </div>
+        )}
+      </div>
     </div>
   )
 }
@@ -87,7 +90,7 @@ function Figure({ stage, model, shape, isAlone }: FigureProps) {
   const isRoomy = isAlone && shape === 'wide'
   return (
     <div className="ring-and-loads">
-      <RingWithNumbers {...props} measure={bars} />
+      <RingWithNumber {...props} measure={bars} />
       {isRoomy && <Loads {...props} isSaid={false} />}
     </div>
   )
@@ -98,30 +101,18 @@ function Beside({ ring }: { ring: RingPicture }) {
   const model = useModel(ring)
   const [node, setNode] = useState<string | null>(null)
   const props = usePlacementProps(model)
-  return <RingWithNumbers {...props} measure="keys" selected={node} onSelect={setNode} onMenu={() => {}} />
+  return <RingWithNumber {...props} measure="keys" selected={node} onSelect={setNode} onMenu={() => {}} />
 }
 
-function RingWithNumbers({ measure, ...props }: PlacementProps & { readonly measure: Measure }) {
-  const letterPx = useLook().sizes.small
+function RingWithNumber({ measure, ...props }: PlacementProps & { readonly measure: Measure }) {
+  const [, value] = numbersOf(props.model)[0]!
   return (
     <Ring {...props} measure={measure}>
-      {({ radii }) => (
-        <div
-          className="ring-middle"
-          style={{ width: radii.free * 2 }}
-          data-room={roomIn(radii.free, letterPx)}
-        >
-          <PlacementNumbers model={props.model} isInMiddle />
-        </div>
-      )}
+      <p className="ring-middle" aria-hidden="true">
+        {value}
+      </p>
     </Ring>
   )
-}
-
-/** How many numbers the middle has room for, by the size of letters: all, three, or one. */
-function roomIn(free: number, letterPx: number): 'least' | 'less' | undefined {
-  const heights = free / letterPx
-  return heights < 5.2 ? 'least' : heights < 7.3 ? 'less' : undefined
 }
 
 function ViewSwitch({ current }: { readonly current: PlacementView }) {

@@ -3,10 +3,10 @@
 import { maxOverMean, type RingModel } from '../../figures/ring/model.ts'
 import { counted, partText, percent, times } from '../../figures/ring/numbers.ts'
 
-export function PlacementNumbers({ model, isInMiddle }: { model: RingModel; isInMiddle: boolean }) {
+export function PlacementNumbers({ model }: { readonly model: RingModel }) {
   const rows = numbersOf(model)
   return (
-    <dl className={isInMiddle ? 'placement-numbers in-middle' : 'placement-numbers'}>
+    <dl className="placement-numbers">
       {rows.map(([title, value]) => (
         <div key={title}>
           <dt>{title}</dt>

@@ -19,18 +19,16 @@ type Pane = (typeof PANES)[number]
 export function RingStage(props: FigureProps) {
   const ring = props.frame.ring!
   const model = useMemo(() => ringModel(ring), [ring])
-  const frame = useMemo(
-    () => ({ ...props.frame, cluster: withoutIdleSpares(props.frame.cluster, ring) }),
-    [props.frame, ring],
-  )
-  if (props.handlers !== null) return <RingAndCards {...props} frame={frame} model={model} />
-  // A still has room for one figure, and named keys without a ring show only on the cards.
-  if (ring.arcs === null && hasNamedKeys(ring)) return <ClusterStage {...props} frame={frame} />
-  return <QuietRing model={model} />
+  // A still has room for one figure only.
+  return props.handlers === null ? <QuietRing model={model} /> : <RingAndCards {...props} model={model} />
 }
 
 function RingAndCards({ model, ...props }: FigureProps & { readonly model: RingModel }) {
-  const { frame, handlers } = props
+  const { handlers } = props
+  const frame = useMemo(
+    () => ({ ...props.frame, cluster: withoutIdleSpares(props.frame.cluster, model.picture) }),
+    [props.frame, model],
+  )
   const box = useRef<HTMLDivElement>(null)
   const size = useBox(box)
   const isLarge = useSizes().small > SIZES.small
@@ -58,7 +56,7 @@ function RingAndCards({ model, ...props }: FigureProps & { readonly model: RingM
       {isShown('Ring') && (
         <QuietRing model={model} onPress={onSelect && ((id) => onSelect({ kind: 'node', id }))} />
       )}
-      {isShown('Nodes') && <ClusterStage {...props} />}
+      {isShown('Nodes') && <ClusterStage {...props} frame={frame} />}
     </div>
   )
 }

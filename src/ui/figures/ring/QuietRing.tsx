@@ -5,6 +5,7 @@ import type { ArcsPicture } from '../../../kit/pictures/picture.ts'
 import { useBox } from '../shared/useBox.ts'
 import { arcAt, CIRCLE, eachArc } from './arcs.ts'
 import { listKeyNotes } from './holdings.ts'
+import { KeyList } from './KeyList.tsx'
 import type { RingModel } from './model.ts'
 import { NodeBars } from './NodeBars.tsx'
 import { colorOf } from './nodeColor.ts'
@@ -45,7 +46,11 @@ export function QuietRing(props: QuietRingProps) {
             {explanation}
           </div>
         )}
-        {!hasNamedKeys(picture) && <NodeBars picture={picture} />}
+        {hasNamedKeys(picture) ? (
+          arcs === null && <KeyList picture={picture} />
+        ) : (
+          <NodeBars picture={picture} />
+        )}
         <ul className="quiet-ring-notes" aria-label="Keys">
           {listKeyNotes(picture).map(({ mark, text }) => (
             <li key={text} data-note={mark}>

@@ -10,7 +10,7 @@ import { drawRing } from './drawRing.ts'
 import { hitAt } from './hit.ts'
 import type { RingModel } from './model.ts'
 import { rimLabels } from './rimLabels.ts'
-import { type RingGeometry, ringGeometry } from './ringGeometry.ts'
+import { ringGeometry } from './ringGeometry.ts'
 import { countOf, sentenceOf } from './things.ts'
 import { useLayers } from './useLayers.ts'
 import { type Pointing, usePointing } from './usePointing.ts'
@@ -34,7 +34,7 @@ export interface PlacementProps {
 export interface RingProps extends PlacementProps {
   readonly measure: Measure
   /** What is printed in the middle. */
-  readonly children?: (geometry: RingGeometry) => ReactNode
+  readonly children?: ReactNode
 }
 
 const HINT = 'Point at a key to see its owner, or walk along the ring with the arrow keys.'
@@ -64,7 +64,6 @@ export function Ring(props: RingProps) {
     onMoment: props.onMoment,
     isMoving: model.picture.flights.length > 0,
   })
-  const isReady = width > 0 && height > 0
   return (
     <figure className="ring">
       <div ref={box} className="ring-box">
@@ -72,7 +71,7 @@ export function Ring(props: RingProps) {
           <canvas ref={layers.base} />
           <canvas ref={layers.over} />
         </div>
-        {isReady && children?.(geometry)}
+        {children}
         <Walk
           model={model}
           pointing={pointing}

@@ -21,8 +21,6 @@ export interface Radii {
   readonly keys: number
   /** Bars grow from the first to the second; null where there is no room for them. */
   readonly bars: { readonly from: number; readonly to: number } | null
-  /** What is free in the middle. */
-  readonly free: number
 }
 
 export interface ArcMark {
@@ -137,7 +135,6 @@ export function radiiIn({ width, height }: Size, labelPx = 12): Radii {
     inner,
     keys,
     bars,
-    free: bars === null ? rim * 0.68 : inBars,
   }
 }
 

@@ -18,9 +18,8 @@ export interface LayoutNeeds {
 
 const MIN_BESIDE_WIDTH_PX = 720
 const MIN_ABOVE_HEIGHT_PX = 480
+const ABOVE_SHARE = 0.42
 const RING_WIDTH = { minPx: 300, share: 0.38, perHeight: 1.1 }
-/** Without a circle or bars, the ring's place holds only the placement rule. */
-const RULE_HEIGHT_PX = 84
 
 export function chooseRingLayout(
   ring: RingPicture,
@@ -31,10 +30,9 @@ export function chooseRingLayout(
   const { width, height } = size
   const isNamed = hasNamedKeys(ring)
   if (width < MIN_BESIDE_WIDTH_PX) {
-    if (isNamed && ring.arcs === null) return { kind: 'above', ringPx: RULE_HEIGHT_PX }
     return height < MIN_ABOVE_HEIGHT_PX
       ? { kind: 'single' }
-      : { kind: 'above', ringPx: Math.round(height * 0.42) }
+      : { kind: 'above', ringPx: Math.round(height * ABOVE_SHARE) }
   }
   // Bars stand beside a low ring, which then needs more width.
   const usefulPx = height * RING_WIDTH.perHeight * (isNamed ? 1 : 2)
