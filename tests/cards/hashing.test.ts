@@ -45,7 +45,7 @@ function storeCard(id: string, disk: Disk, view: PictureView): ReturnType<Oracle
   if (view.nodes.some(({ plan }) => plan.keys))
     return { 'on disk': onDisk, keys: { items: [...held, ...absent] } }
   const replicas = held.filter((item) => typeof item === 'object' && item.state === undefined).length
-  return { 'on disk': onDisk, map: disk.view?.epoch ?? null, replicas }
+  return { 'on disk': onDisk, map: disk.view?.epoch ?? null, 'as replica': replicas }
 }
 
 const oracle: Oracle = ({ id, process, disk, memory }, view) => {

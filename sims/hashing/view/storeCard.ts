@@ -69,7 +69,7 @@ function drawKeys(
     const replicas = copies.filter(({ state }) => state === 'replica').length
     return {
       headline: counterPart('map', disk.view?.epoch),
-      parts: [onDisk, counterPart('replicas', replicas)],
+      parts: [onDisk, counterPart('as replica', replicas)],
     }
   }
   const items = COPY_STATES.flatMap((state) => copies.filter((copy) => copy.state === state)).map(
@@ -96,8 +96,8 @@ function describeMember(layout: Layout, id: NodeId): string {
   const { weight, domain, shard } = layout.members[index]!
   if (shard !== undefined) return `shard ${shard}`
   if (weight !== 1) return `weight ${weight}`
-  // A zone is drawn as a region around its cards.
-  if (domain.startsWith('host ')) return domain
+  const widest = domain.split('/')[0]!
+  if (widest !== id && layout.copies > 1) return widest
   const placement = placementOf(layout)
   return isRing(placement) ? `${percent(ringShares(placement)[index]!) || '<1'}% of ring` : 'shard'
 }

@@ -9,27 +9,23 @@ export function NodeBars({ picture }: { readonly picture: RingPicture }) {
   const countHeld = (node: number) =>
     keys.filter(({ owners, held }) => owners[0] === node && held.includes(node)).length
   return (
-    <table className="node-bars">
-      <thead>
-        <tr>
-          <td />
-          <th scope="col">{keyBytes === null ? 'Keys owned' : 'Primary keys'}</th>
-          <th scope="col">Recent requests</th>
-        </tr>
-      </thead>
-      <tbody>
-        {nodes.map(
-          ({ id, isMember, keys: owned, load }, i) =>
-            isMember && (
-              <tr key={id} {...colorOf(picture, i)}>
-                <th scope="row">{id}</th>
-                <Bar value={owned} filled={countHeld(i)} max={maxOf('keys')} />
-                <Bar value={load} filled={load} max={maxOf('load')} />
-              </tr>
-            ),
-        )}
-      </tbody>
-    </table>
+    <ul className="node-bars">
+      <li className="node-bars-head">
+        <span />
+        <span>{keyBytes === null ? 'Keys cached' : 'Primary keys'}</span>
+        <span>Recent requests</span>
+      </li>
+      {nodes.map(
+        ({ id, isMember, keys: owned, load }, i) =>
+          isMember && (
+            <li key={id} {...colorOf(picture, i)}>
+              <b>{id}</b>
+              <Bar value={owned} filled={countHeld(i)} max={maxOf('keys')} />
+              <Bar value={load} filled={load} max={maxOf('load')} />
+            </li>
+          ),
+      )}
+    </ul>
   )
 }
 
@@ -42,14 +38,14 @@ interface BarProps {
 
 function Bar({ value, filled, max }: BarProps) {
   return (
-    <td>
-      <span
+    <span className="node-bar">
+      <i
         style={{
           width: `calc((100% - 6ch) * ${value / max})`,
           backgroundSize: `${(100 * filled) / (value || 1)}%`,
         }}
       />
       {filled < value ? `${filled}/${value}` : value}
-    </td>
+    </span>
   )
 }

@@ -22,6 +22,8 @@ import './quietRing.css'
 
 interface QuietRingProps {
   readonly model: RingModel
+  /** A small ring has no room for the names of its keys, so they are listed beside it. */
+  readonly isSmall?: boolean
   /** A shortcut for the pointer. The keyboard reaches each node through its card. */
   readonly onPress?: ((node: string) => void) | undefined
 }
@@ -36,7 +38,7 @@ export function QuietRing(props: QuietRingProps) {
     </p>
   )
   return (
-    <figure className="quiet-ring" data-named={hasNamedKeys(picture) || undefined}>
+    <figure className="quiet-ring">
       <div className="quiet-ring-parts">
         {arcs === null ? (
           explanation
@@ -47,7 +49,7 @@ export function QuietRing(props: QuietRingProps) {
           </div>
         )}
         {hasNamedKeys(picture) ? (
-          arcs === null && <KeyList picture={picture} />
+          (arcs === null || props.isSmall) && <KeyList picture={picture} />
         ) : (
           <NodeBars picture={picture} />
         )}
