@@ -114,13 +114,18 @@ export function describeClientStatus(memory: ClientMemory, latestEpoch: number):
   )
 }
 
+/** Only for a request that is held up. Otherwise the arrows say whom the client asks. */
 function describeTarget(memory: ClientMemory): string | null {
   const { task } = memory
   if (task === null) return null
   const isOpen = (name: string) => task.heard[name] === undefined
-  if (task.step === 'scan') return task.nodes && `needs ${listFew(task.nodes.filter(isOpen))}`
+  if (task.step === 'scan') {
+    const open = task.nodes?.filter(isOpen) ?? []
+    return open.length === 1 || task.attempts > 0 ? `needs ${listFew(open)}` : null
+  }
   const key = task.names.find(isOpen)
-  return key === undefined ? null : `asked ${targetOf(memory, key, task) ?? 'the directory'}`
+  if (key === undefined || task.attempts === 0) return null
+  return `retry at ${targetOf(memory, key, task) ?? 'the directory'}`
 }
 
 /** A list that would not fit on the line is counted instead. */

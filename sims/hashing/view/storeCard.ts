@@ -96,8 +96,9 @@ function describeMember(layout: Layout, id: NodeId): string {
   const { weight, domain, shard } = layout.members[index]!
   if (shard !== undefined) return `shard ${shard}`
   if (weight !== 1) return `weight ${weight}`
-  const widest = domain.split('/')[0]!
-  if (widest !== id && layout.copies > 1) return widest
+  const [widest, , host] = domain.split('/')
+  // Failure domains matter only to replicas. A full path is "zone/rack/host", with a bare name for the zone.
+  if (widest !== id && layout.copies > 1) return host === undefined ? widest! : `zone ${widest}`
   const placement = placementOf(layout)
   return isRing(placement) ? `${percent(ringShares(placement)[index]!) || '<1'}% of ring` : 'shard'
 }

@@ -20,7 +20,11 @@ export function RingStage(props: FigureProps) {
   const ring = props.frame.ring!
   const model = useMemo(() => ringModel(ring), [ring])
   // A still has room for one figure only.
-  return props.handlers === null ? <QuietRing model={model} isSmall /> : <RingAndCards {...props} model={model} />
+  return props.handlers === null ? (
+    <QuietRing model={model} isSmall />
+  ) : (
+    <RingAndCards {...props} model={model} />
+  )
 }
 
 function RingAndCards({ model, ...props }: FigureProps & { readonly model: RingModel }) {

@@ -1,7 +1,7 @@
 // The ring as the stage shows it: colored nodes, their arcs, the copies of each key, and the lookup in progress.
 
 import { useRef } from 'react'
-import type { ArcsPicture } from '../../../kit/pictures/picture.ts'
+import type { ArcsPicture, RingPicture } from '../../../kit/pictures/picture.ts'
 import { useBox } from '../shared/useBox.ts'
 import { arcAt, CIRCLE, eachArc } from './arcs.ts'
 import { listKeyNotes } from './holdings.ts'
@@ -43,7 +43,7 @@ export function QuietRing(props: QuietRingProps) {
         {arcs === null ? (
           explanation
         ) : (
-          <div className="quiet-ring-circle">
+          <div className="quiet-ring-circle" data-crowded={isCrowded(picture, arcs) || undefined}>
             <Circle arcs={arcs} {...props} />
             {explanation}
           </div>
@@ -63,6 +63,12 @@ export function QuietRing(props: QuietRingProps) {
       </div>
     </figure>
   )
+}
+
+/** Replicas and virtual nodes both stand inside the ring, and leave little room for text. */
+function isCrowded(picture: RingPicture, arcs: ArcsPicture): boolean {
+  const { keys, nodes } = picture
+  return hasNamedKeys(picture) && keys[0]!.owners.length > 1 && arcs.until.length > nodes.length
 }
 
 interface CircleProps extends QuietRingProps {
