@@ -1,0 +1,51 @@
+// With too many keys to name, bars compare the nodes: how many keys each owns, and how many requests it served lately.
+
+import type { RingPicture } from '../../../kit/pictures/picture.ts'
+import { colorOf } from './nodeColor.ts'
+
+export function NodeBars({ picture }: { readonly picture: RingPicture }) {
+  const { nodes, keys, keyBytes } = picture
+  const maxOf = (measure: 'keys' | 'load') => Math.max(1, ...nodes.map((node) => node[measure]))
+  const countHeld = (node: number) =>
+    keys.filter(({ owners, held }) => owners[0] === node && held.includes(node)).length
+  return (
+    <ul className="node-bars">
+      <li className="node-bars-head">
+        <span />
+        <span>{keyBytes === null ? 'Keys cached' : 'Primary keys'}</span>
+        <span>Recent requests</span>
+      </li>
+      {nodes.map(
+        ({ id, isMember, keys: owned, load }, i) =>
+          isMember && (
+            <li key={id} {...colorOf(picture, i)}>
+              <b>{id}</b>
+              <Bar value={owned} filled={countHeld(i)} max={maxOf('keys')} />
+              <Bar value={load} filled={load} max={maxOf('load')} />
+            </li>
+          ),
+      )}
+    </ul>
+  )
+}
+
+interface BarProps {
+  readonly value: number
+  /** The rest of the bar is hollow: keys that the node owns but does not hold. */
+  readonly filled: number
+  readonly max: number
+}
+
+function Bar({ value, filled, max }: BarProps) {
+  return (
+    <span className="node-bar">
+      <i
+        style={{
+          width: `calc((100% - 6ch) * ${value / max})`,
+          backgroundSize: `${(100 * filled) / (value || 1)}%`,
+        }}
+      />
+      {filled < value ? `${filled}/${value}` : value}
+    </span>
+  )
+}
