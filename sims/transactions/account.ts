@@ -19,6 +19,7 @@ import {
 } from '../../src/kit/index.ts'
 import { isSagaIn, isSite, settingsOf } from './state.ts'
 import type { TransactionsSystem } from './system.ts'
+import { rowName } from './view/names.ts'
 
 type View = AccountView<TransactionsSystem>
 
@@ -27,11 +28,13 @@ const NORMAL_DOUBT_US = 200_000
 /** Unfinished sagas are looked for among this many records at the end of a log. */
 const RECENT_RECORDS = 50
 
+const owner = (account: unknown) => rowName(String(account))
+
 const ORDERS: Readonly<Record<string, (order: Order) => string>> = {
   order: () => 'placed an order',
   audit: () => 'audited all accounts',
-  transfer: ({ from, to, amount }) => `asked to move ${amount} from ${from} to ${to}`,
-  deposit: ({ from, to, amount }) => `asked to deposit ${amount} from ${from} in ${to}`,
+  transfer: ({ from, to, amount }) => `asked to move $${amount} from ${owner(from)} to ${owner(to)}`,
+  deposit: ({ from, to, amount }) => `asked to deposit $${amount} from ${owner(from)} to ${owner(to)}`,
 }
 
 const ABORT_REASONS: Readonly<Record<string, string>> = {

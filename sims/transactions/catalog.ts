@@ -8,6 +8,7 @@ export const catalog: Catalog = {
   topic: {
     title: '2PC vs sagas',
     sandbox: '2PC and sagas',
+    sandboxId: 'transactions/sandbox-2',
     question: 'Block, or compensate?',
     order: 50,
     isFeatured: true,

@@ -54,6 +54,18 @@ export const own: OwnCluster = {
       clientRetries: 1,
     },
   },
+  revisedSandbox: {
+    line: 'k1 + BankA + BankB + c*2',
+    settings: {
+      workload: 'transfers',
+      workloadKeys: 2,
+      workloadReads: 0.3,
+      workloadEveryUs: 1_500_000,
+      clientRetries: 1,
+      // A saga gives up on a crashed service, and compensates, before the user loses patience.
+      stepRetries: 2,
+    },
+  },
 }
 
 function objection(nodes: readonly ClusterNode[]): Objection | null {

@@ -1,6 +1,12 @@
-// The transactions sandbox: 2PC or a saga, and crashes in the middle of either.
+// The transactions sandbox: 2PC, 3PC or a saga, and crashes in the middle of each.
 
-import { crashIf, type Sandbox, type SettingControl } from '../../src/kit/index.ts'
+import {
+  crashIf,
+  type RequestTool,
+  type Sandbox,
+  type SettingControl,
+  type Settings,
+} from '../../src/kit/index.ts'
 import type { TransactionsSystem } from './system.ts'
 
 const PROTOCOL: SettingControl = {
@@ -13,6 +19,11 @@ const PROTOCOL: SettingControl = {
       systems: 'MySQL XA, PostgreSQL prepared transactions',
     },
     {
+      name: '3PC',
+      settings: { protocol: 'threePhase' },
+      chooseWhen: 'Nodes can crash, but the network never partitions and its delays are bounded.',
+    },
+    {
       name: 'Saga',
       settings: { protocol: 'orchestrated' },
       chooseWhen: 'Services must stay available, and each step has a compensating action.',
@@ -21,15 +32,29 @@ const PROTOCOL: SettingControl = {
   ],
 }
 
+const TRANSFERS: readonly RequestTool[] = [
+  { action: 'transfer', title: 'Transfer', icon: 'write' },
+  { action: 'overdraw', title: 'Overdraw', icon: 'less' },
+]
+const ORDERS: readonly RequestTool[] = [{ action: 'order', title: 'Order', icon: 'write' }]
+
 const isSaga = ({ protocol }: { readonly protocol?: unknown }): boolean =>
   protocol === 'orchestrated' || protocol === 'choreographed'
 
+function describeGuarantee({ protocol, place }: Settings): string {
+  if (isSaga({ protocol })) return 'Every saga completes or is compensated. Readers can see partial results.'
+  if (protocol === 'threePhase')
+    return 'A coordinator crash blocks no one, but a partition can split a transaction into commit and abort.'
+  return protocol === 'paxosCommit' || place === 'replicated'
+    ? 'All participants commit or all abort. Deciding needs a majority, not one coordinator.'
+    : 'All participants commit or all abort. After voting yes, they block until they learn the decision.'
+}
+
 export const sandbox: Sandbox<TransactionsSystem> = {
+  guarantee: describeGuarantee,
   controls: () => [PROTOCOL],
   requests: ({ workload }) => [
-    workload === 'transfers'
-      ? { action: 'transfer', title: 'Transfer', icon: 'write' }
-      : { action: 'order', title: 'Order', icon: 'write' },
+    ...(workload === 'transfers' ? TRANSFERS : ORDERS),
     { action: 'audit', title: 'Audit', icon: 'read' },
   ],
   figures: [

@@ -33,8 +33,14 @@ const actions = forClients([
   { id: 'order', title: 'Place an order', key: 'W', order: () => ({ name: 'order' }) },
   {
     id: 'transfer',
-    title: 'Move 10 from a1 to a2',
+    title: 'Move $10 from Alice to Bob',
     order: () => ({ name: 'transfer', from: 'a1', to: 'a2', amount: 10 }),
+  },
+  {
+    // Alice is credited first, so a saga has a step to compensate when Bob's bank refuses.
+    id: 'overdraw',
+    title: 'Move $500 from Bob to Alice',
+    order: () => ({ name: 'transfer', from: 'a2', to: 'a1', amount: 500 }),
   },
   {
     id: 'audit',
@@ -79,6 +85,7 @@ export const sim = defineSim<TransactionsSystem>({
     simplified: [
       'Logs are never truncated, so a participant remembers the outcome of every transaction',
       'A transaction reads and writes a row by its name; there are no scans',
+      'Accounts have the keys a1, a2, a3 and so on, and are shown by their owners: Alice, Bob, Carol',
       'A client requests one transaction at a time',
       'Under Paxos Commit a client asks only its first coordinator, even after another one has taken over',
       'In three-phase commit, a participant that was down asks the others; if all were down, the transaction ends when the coordinator is back',
@@ -165,8 +172,16 @@ export const sim = defineSim<TransactionsSystem>({
         C: 'candidate',
         c: 'client',
       },
+      legend: {
+        committed: 'committed',
+        pending: 'in progress',
+        stale: 'aborted or undone',
+        volatile: 'not on disk',
+        hue: 'transaction',
+      },
     },
     picture,
+    knowing: () => import('./view/knowing.ts').then(({ knowing }) => knowing),
     operation: (operation) => ({ label: label(operation), answer: answer(operation) }),
   },
   narration: {

@@ -216,7 +216,7 @@ export const facts: Readonly<Record<string, Facts>> = {
   },
   'transactions/deadlock': {
     'Move the money': always,
-    '{node} transfers 10 from a1 to a2. At the same moment c2 transfers 5 from a2 to a1.': (m) =>
+    '{node} transfers $10 from Alice to Bob. At the same moment c2 transfers $5 from Bob to Alice.': (m) =>
       asks(m) && m.story.history.every(({ invokedUs }) => invokedUs === m.atUs),
     'At {node}, transaction {tx} blocks on a lock that the other transfer holds.': (m) =>
       task(m, m.told.node!, said(m, 0))?.phase === 'waits',
@@ -235,7 +235,7 @@ export const facts: Readonly<Record<string, Facts>> = {
   },
   'transactions/deadlock-found': {
     'Move the money': always,
-    '{node} transfers 10 from a1 to a2. A moment later c2 transfers 5 from a2 to a1.': asks,
+    '{node} transfers $10 from Alice to Bob. A moment later c2 transfers $5 from Bob to Alice.': asks,
     '{tx} is waiting for {blocker}, so {node} sends a probe to that transaction’s coordinator, {coordinator}.':
       (m) => task(m, m.told.node!, said(m, 0))?.phase === 'waits',
     'Now {tx} waits at {node} as well. That is a deadlock, but no participant sees both halves of it.': (m) =>
@@ -257,8 +257,8 @@ export const facts: Readonly<Record<string, Facts>> = {
   },
   'transactions/look-again': {
     'Start four transfers': always,
-    'Four clients transfer 10 from a1 to a2, a few milliseconds apart. {node} is the first.': asks,
-    'With optimistic concurrency control, reads take no locks. All four transfers read a1=100.': (m) =>
+    'Four clients transfer $10 from Alice to Bob, a few milliseconds apart. {node} is the first.': asks,
+    'With optimistic concurrency control, reads take no locks. All four transfers read Alice’s $100.': (m) =>
       value(m, 'stock', 'a1') === 100 && m.story.count('waitsForLock', ({ row }) => row <= m.row) === 0,
     '{node} validates {tx}. Its rows are unchanged, so {node} locks them and votes yes.': (m) =>
       task(m, m.told.node!, said(m, 0))?.phase === 'prepared',
@@ -272,7 +272,7 @@ export const facts: Readonly<Record<string, Facts>> = {
       ['c2', 'c3'].every((client) => latest(m, client)?.outcome === 'ok'),
     'All four have done their work, and the first votes yes. What happens to the other three?': (m) =>
       m.story.count('workedFreely', ({ node, row }) => node === 'stock' && row <= m.row) >= 4,
-    'Each of them read a1=100, which is stale once the first transfer commits.': (m) =>
+    'Each of them read a balance of $100, which is stale once the first transfer commits.': (m) =>
       value(m, 'stock', 'a1') === 100,
     'What they read has changed, or is about to. Their clients have to try again.': always,
   },

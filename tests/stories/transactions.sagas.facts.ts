@@ -169,18 +169,18 @@ export const facts: Readonly<Record<string, Facts>> = {
   },
   'transactions/bank-total': {
     'Move the money': always,
-    '{node} transfers 10 from account a1 to a2. The two accounts are in different databases.': asks,
-    'Step 1: {node} debits $10 from a1. The change is visible immediately.': changed('stock', 'a1', -10),
+    '{node} transfers $10 from Alice to Bob. The two accounts are in different databases.': asks,
+    'Step 1: {node} debits $10 from Alice. The change is visible immediately.': changed('stock', 'a1', -10),
     'The orchestrator crashes before step 2.': (m) =>
       !isUp(m, 'k1') && value(m, 'stock', 'a1') === 90 && value(m, 'card', 'a2') === 100,
     '{node} adds up all accounts and gets {total}. The missing $10 is in neither account.': (m) =>
       latest(m, m.told.node!)?.result === Number(said(m, 1)) &&
       value(m, 'stock', 'a1')! + value(m, 'card', 'a2')! + value(m, 'courier', 'a3')! === 290,
     'The orchestrator restarts.': isBack('k1'),
-    'Step 2 credits the $10 to a2.': (m) => value(m, 'card', 'a2') === 110,
+    'Step 2 credits the $10 to Bob.': (m) => value(m, 'card', 'a2') === 110,
     '{node} audits again and gets {total}. The total is correct only once the saga has finished.': (m) =>
       latest(m, m.told.node!)?.result === 300 && isRunning('orchestrated')(m),
-    'The $10 has left a1 but not reached a2. What total does c2’s audit see?': (m) =>
+    'The $10 has left Alice but not reached Bob. What total does c2’s audit see?': (m) =>
       value(m, 'stock', 'a1') === 90 && value(m, 'card', 'a2') === 100,
     'That would require isolation, which sagas do not provide.': isRunning('orchestrated'),
     'Each step is visible as soon as it is done. In between, the money is in no account.':
@@ -189,18 +189,18 @@ export const facts: Readonly<Record<string, Facts>> = {
   },
   'transactions/two-sagas': {
     'Start both': always,
-    '{node} moves 10 to account a1. The saga reads a1, takes 10 from another account, and writes the new balance.':
+    '{node} moves $10 to Alice. The saga reads her balance, takes $10 from another account, and writes the new balance.':
       (m) => asks(m) && isRunning('orchestrated')(m),
-    'Step 1: {node} reads a1=100 and flags the row as pending. That flag is a semantic lock.': (m) =>
+    'Step 1: {node} reads Alice’s $100 and flags the row as pending. That flag is a semantic lock.': (m) =>
       value(m, m.told.node!, 'a1') === 100 && m.story.follows('noSemanticLock'),
-    'c2’s saga wants to read a1 too. {node} finds the semantic lock, so that saga has to wait.': (m) =>
-      said(m, 1) === 'a1',
-    'The first saga is done: a1 is 110.': (m) => value(m, 'stock', 'a1') === 110,
+    'c2’s saga wants to read her balance too. {node} finds the semantic lock, so that saga has to wait.': (
+      m,
+    ) => said(m, 1) === 'a1',
+    'The first saga is done: Alice has $110.': (m) => value(m, 'stock', 'a1') === 110,
     'The second saga has read 110 and written 115. No update is lost.': (m) =>
       value(m, 'stock', 'a1') === 115,
-    'The first saga has read 100. What would happen without the semantic lock, if the second reads a1 now?': (
-      m,
-    ) => value(m, 'stock', 'a1') === 100,
+    'The first saga has read 100. What would happen without the semantic lock, if the second reads her balance now?':
+      (m) => value(m, 'stock', 'a1') === 100,
     'Each saga writes the balance that it read plus its own amount. It does not know of the other.': always,
     'Both would read 100, and the last one to write would overwrite the other: a lost update.': (m) =>
       value(m, 'stock', 'a1') === 100,

@@ -7,6 +7,7 @@
 import type { NodeId } from '../../../src/kit/index.ts'
 import type { Order, Part, Stepped } from '../messages.ts'
 import { copyOf, copyOfSeen } from '../requests.ts'
+import type { TransactionSettings } from '../settings.ts'
 import { freshName, isRepeated } from '../site/repeats.ts'
 import { log, post, touch, watch } from '../site/siteLog.ts'
 import { resolved } from '../site/step.ts'
@@ -60,22 +61,21 @@ function ask(state: State, saga: Saga, ctx: SiteCtx): void {
   const { tx, step, direction, parts } = saga
   const { site, ops } = parts[step]!
   saga.attempts++
-  saga.dueUs = watch(state, 'sagas', saga.tx, ctx.now() + patienceUs(saga, ctx), ctx)
+  saga.dueUs = watch(state, 'sagas', saga.tx, ctx.now() + retryAfterUs(saga.attempts, settingsOf(ctx)), ctx)
   ctx.note(direction === 'forward' ? 'asksStep' : 'asksUndo', tx, site, step + 1, saga.attempts)
   const type = direction === 'forward' ? 'Step' : 'Undo'
   post(state, site, { type, tx, step, ops: resolved(ops, saga.values) }, ctx)
 }
 
-/** Longer each time, and never less than a lock may take. */
-function patienceUs({ attempts }: Saga, ctx: SiteCtx): number {
-  const { lockTimeoutUs } = settingsOf(ctx)
-  return lockTimeoutUs + backoffUs(attempts, ctx)
+/** The wait for a reply grows with each attempt, and always allows for a lock timeout. */
+export function retryAfterUs(attempts: number, settings: TransactionSettings): number {
+  return settings.lockTimeoutUs + backoffUs(attempts, settings)
 }
 
-function backoffUs(attempts: number, ctx: SiteCtx): number {
+function backoffUs(attempts: number, settings: TransactionSettings): number {
   let times = 1
   for (let i = 1; i < attempts && times < LONGEST_BACKOFF; i++) times *= 2
-  return settingsOf(ctx).backoffUs * times
+  return settings.backoffUs * times
 }
 
 export function onStepped(state: State, from: NodeId, m: Stepped, ctx: SiteCtx): void {
@@ -111,7 +111,7 @@ function tryLater(state: State, saga: Saga, ctx: SiteCtx): void {
 
 /** Tries the same again a little later. */
 function pause(state: State, saga: Saga, ctx: SiteCtx): void {
-  const waitUs = backoffUs(saga.attempts, ctx)
+  const waitUs = backoffUs(saga.attempts, settingsOf(ctx))
   ctx.note('triesLater', saga.tx, saga.step + 1, waitUs)
   saga.dueUs = watch(state, 'sagas', saga.tx, ctx.now() + waitUs, ctx)
 }

@@ -44,11 +44,11 @@ export const bankTotal: Scenario = {
   beats: [
     {
       at: (story) => asked(story, 'transfer'),
-      say: '{node} transfers 10 from account a1 to a2. The two accounts are in different databases.',
+      say: '{node} transfers $10 from Alice to Bob. The two accounts are in different databases.',
     },
     {
       at: (story) => story.first('does', ({ row }) => valueIn(story, 'stock', row, 'a1') === 90),
-      say: 'Step 1: {node} debits $10 from a1. The change is visible immediately.',
+      say: 'Step 1: {node} debits $10 from Alice. The change is visible immediately.',
     },
     {
       at: (story) => (isHalfDone(story) ? story.intervention('crash') : null),
@@ -68,7 +68,7 @@ export const bankTotal: Scenario = {
           'endsSaga',
           ({ node, fields }) => node === 'k1' && fields.tx === 'c1.1' && fields.outcome === 'commit',
         ),
-      say: 'Step 2 credits the $10 to a2.',
+      say: 'Step 2 credits the $10 to Bob.',
     },
     {
       at: (story) => (isHalfDone(story) ? story.last('isTold', ({ fields }) => fields.total === 300) : null),
@@ -77,7 +77,7 @@ export const bankTotal: Scenario = {
   ],
   predict: {
     at: (story) => (isHalfDone(story) ? asked(story, 'audit') : null),
-    question: 'The $10 has left a1 but not reached a2. What total does c2’s audit see?',
+    question: 'The $10 has left Alice but not reached Bob. What total does c2’s audit see?',
     options: [
       { text: '300', feedback: 'That would require isolation, which sagas do not provide.' },
       {

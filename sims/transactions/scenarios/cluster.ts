@@ -52,9 +52,19 @@ export function shop(items: number): Readonly<Record<string, Rows>> {
 /** The shop's databases under other labels, for lessons about transfers. Their ids are part of released runs. */
 export function accountsTopology(noun: 'Bank' | 'DB', clients: number, coordinators: number): ScenarioNode[] {
   const labels: Record<string, string> = { stock: `${noun} A`, card: `${noun} B`, courier: `${noun} C` }
-  return topology(shop(5), clients, coordinators).map((node) =>
-    node.id in labels ? { ...node, label: labels[node.id]! } : node,
-  )
+  return withLabels(topology(shop(5), clients, coordinators), labels)
+}
+
+/** Every node's plan gets all labels, so that a card names other nodes as the stage does. */
+export function withLabels(
+  nodes: readonly ScenarioNode[],
+  labels: Readonly<Record<string, string>>,
+): ScenarioNode[] {
+  return nodes.map((node) => ({
+    ...node,
+    plan: { labels },
+    ...(node.id in labels && { label: labels[node.id]! }),
+  }))
 }
 
 export function order(id: string, atMs: number, client: string): Intervention {

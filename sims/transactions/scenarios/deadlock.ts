@@ -56,7 +56,7 @@ export const deadlock: Scenario = {
   beats: [
     {
       at: (story) => asked(story, 'one'),
-      say: '{node} transfers 10 from a1 to a2. At the same moment c2 transfers 5 from a2 to a1.',
+      say: '{node} transfers $10 from Alice to Bob. At the same moment c2 transfers $5 from Bob to Alice.',
     },
     {
       at: (story) => story.first('waitsForLock'),
@@ -94,7 +94,7 @@ export const deadlock: Scenario = {
     answer: (story) => (story.count('lockTimeout') > 0 ? 1 : null),
   },
   contrast: {
-    say: 'Now every transaction locks a1 before a2',
+    say: 'Now every transaction locks Alice’s account before Bob’s',
     change: { settings: { workOrder: 'inOrder' } },
     claims: [
       promisesHold,

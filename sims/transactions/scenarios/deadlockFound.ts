@@ -41,7 +41,7 @@ export const deadlockFound: Scenario = {
   beats: [
     {
       at: (story) => asked(story, 'one'),
-      say: '{node} transfers 10 from a1 to a2. A moment later c2 transfers 5 from a2 to a1.',
+      say: '{node} transfers $10 from Alice to Bob. A moment later c2 transfers $5 from Bob to Alice.',
     },
     {
       at: (story) => story.first('probes'),

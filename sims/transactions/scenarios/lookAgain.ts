@@ -58,12 +58,12 @@ export const lookAgain: Scenario = {
   beats: [
     {
       at: (story) => asked(story, 'move-c1'),
-      say: 'Four clients transfer 10 from a1 to a2, a few milliseconds apart. {node} is the first.',
+      say: 'Four clients transfer $10 from Alice to Bob, a few milliseconds apart. {node} is the first.',
     },
     {
       at: (story) =>
         story.count('workedFreely', isEarly) === 4 ? story.last('workedFreely', isEarly) : null,
-      say: 'With optimistic concurrency control, reads take no locks. All four transfers read a1=100.',
+      say: 'With optimistic concurrency control, reads take no locks. All four transfers read Alice’s $100.',
     },
     {
       at: (story) => story.first('validates'),
@@ -93,7 +93,7 @@ export const lookAgain: Scenario = {
     options: [
       {
         text: 'They commit one after the other',
-        feedback: 'Each of them read a1=100, which is stale once the first transfer commits.',
+        feedback: 'Each of them read a balance of $100, which is stale once the first transfer commits.',
       },
       {
         text: 'They are aborted',
@@ -107,7 +107,7 @@ export const lookAgain: Scenario = {
     change: { settings: { concurrency: 'locks' } },
     claims: [
       {
-        text: 'The first transfer has locked a1, so the next one queues behind it',
+        text: 'The first transfer has locked Alice’s account, so the next one queues behind it',
         holds: (story) => story.count('waitsForLock') > 0,
       },
       promisesHold,
@@ -152,7 +152,7 @@ export const lookAgain: Scenario = {
       holds: (story) => isOk(story, 'c2', 1) && isOk(story, 'c3', 1),
     },
     {
-      text: 'a1 holds 80: two transfers, and none is lost',
+      text: 'Alice has $80: two transfers, and none is lost',
       holds: (story) => valueAt(story, 'stock', 'a1') === 80 && valueAt(story, 'card', 'a2') === 120,
     },
     {

@@ -2,7 +2,7 @@
 
 import { by, count, crash, isOk, MS, promisesHold, restart, tell } from '../../../src/kit/index.ts'
 import type { Scenario, Story } from '../system.ts'
-import { asked, isOf, lastOf, tellIf, topology, valueAt } from './cluster.ts'
+import { asked, isOf, lastOf, tellIf, topology, valueAt, withLabels } from './cluster.ts'
 import { halfFinished, inconsistentReads, longestLock, SAGA, TWO_PHASE } from './tradeoffs.ts'
 
 const LABELS: Readonly<Record<string, string>> = {
@@ -48,10 +48,7 @@ export const twoPhaseVsSaga: Scenario = {
     'Two-phase commit with locking hides partial results, but participants must hold those locks while the coordinator is down.',
   minutes: 4,
   seed: '1',
-  topology: topology({ p1: { a1: 100 }, p2: { a2: 100 } }, 2, 2).map((node) => ({
-    ...node,
-    label: LABELS[node.id]!,
-  })),
+  topology: withLabels(topology({ p1: { a1: 100 }, p2: { a2: 100 } }, 2, 2), LABELS),
   settings: {
     latencyMinUs: 10 * MS,
     latencyMaxUs: 10 * MS,

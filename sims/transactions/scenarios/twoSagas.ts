@@ -19,7 +19,7 @@ export const twoSagas: Scenario = {
   sim: 'transactions',
   title: 'Lost update: if two sagas change the same account, what protects it?',
   blurb: 'Both read the balance, add an amount to it, and write it back.',
-  question: 'a1 holds 100. Two concurrent sagas add 10 and 5. What is the final balance?',
+  question: 'Alice has $100. Two concurrent sagas add 10 and 5. What is the final balance?',
   learnt:
     'Two sagas that change the same record need a semantic lock. Without it, one can overwrite the other: a lost update.',
   minutes: 4,
@@ -39,20 +39,20 @@ export const twoSagas: Scenario = {
   beats: [
     {
       at: (story) => (story.settings.protocol === 'orchestrated' ? asked(story, 'ten') : null),
-      say: '{node} moves 10 to account a1. The saga reads a1, takes 10 from another account, and writes the new balance.',
+      say: '{node} moves $10 to Alice. The saga reads her balance, takes $10 from another account, and writes the new balance.',
     },
     ...tellIf(goesAsScripted, [
       {
         at: (story) => story.first('does'),
-        say: 'Step 1: {node} reads a1=100 and flags the row as pending. That flag is a semantic lock.',
+        say: 'Step 1: {node} reads Alice’s $100 and flags the row as pending. That flag is a semantic lock.',
       },
       {
         at: (story) => story.first('rowIsHeld'),
-        say: 'c2’s saga wants to read a1 too. {node} finds the semantic lock, so that saga has to wait.',
+        say: 'c2’s saga wants to read her balance too. {node} finds the semantic lock, so that saga has to wait.',
       },
       {
         at: (story) => story.first('endsSaga'),
-        say: 'The first saga is done: a1 is 110.',
+        say: 'The first saga is done: Alice has $110.',
       },
       {
         at: (story) => story.first('endsSaga', isOf('c2.1')),
@@ -63,7 +63,7 @@ export const twoSagas: Scenario = {
   predict: {
     at: (story) => (goesAsScripted(story) ? story.first('does') : null),
     question:
-      'The first saga has read 100. What would happen without the semantic lock, if the second reads a1 now?',
+      'The first saga has read 100. What would happen without the semantic lock, if the second reads her balance now?',
     options: [
       {
         text: 'Both deposits would count',
@@ -93,12 +93,12 @@ export const twoSagas: Scenario = {
     tradeoff: {
       title: 'Without a semantic lock, one saga overwrites the other.',
       sides: [{ name: 'Semantic lock' }, { name: 'No semantic lock' }],
-      rows: [finalValue('Balance of a1 ($)', 'stock', 'a1', 'higher'), latencyOf('c2')],
+      rows: [finalValue('Alice’s balance ($)', 'stock', 'a1', 'higher'), latencyOf('c2')],
     },
   },
   claims: [
     promisesHold,
-    { text: 'a1 is 115', holds: (story) => valueAt(story, 'stock', 'a1') === 115 },
+    { text: 'Alice has $115', holds: (story) => valueAt(story, 'stock', 'a1') === 115 },
     {
       text: 'Both are told that all is done',
       holds: (story) => isOk(story, 'c1', 0) && isOk(story, 'c2', 0) && isQuiet(story),

@@ -1,9 +1,12 @@
 // How each message is described and drawn.
 
 import { describeMessages, type Message, type NodeId } from '../../../src/kit/index.ts'
-import type { TransactionMessage } from '../messages.ts'
+import type { Answer, Op, Order, TransactionMessage } from '../messages.ts'
 import * as raft from '../raft.ts'
+import { isAccount, total } from '../requests.ts'
 import { hueOfName } from './hue.ts'
+import { failureText, opText, rowName } from './names.ts'
+import { eventText } from './serviceCard.ts'
 
 const subjectOf = (m: TransactionMessage) => ('key' in m ? m.key : 'tx' in m ? m.tx : m.request)
 const presumed = (m: { tx: string; presumption: string }) => `${m.tx} presumed=${m.presumption}`
@@ -13,32 +16,57 @@ const votes = (m: { tx: string; ballot: number; kept: readonly unknown[] }) =>
   `${ballot(m)} votes=${m.kept.length}`
 const replyIf = (isOk: boolean) => (isOk ? 'reply' : 'refusal')
 
+const about = (verb: string) => (m: { tx: string }) => `${verb} ${m.tx}`
+const firstOp = (ops: readonly Op[], sign: 1 | -1 = 1) => opText(ops[0]!, sign)
+
+/** "order c1.1", "audit", "$10 Alice to Bob" */
+function orderCaption({ request, parts }: Order): string {
+  const ops = parts.flatMap((part) => part.ops)
+  if (ops.every(({ kind }) => kind === 'read')) return `audit ${request}`
+  const [from, to] = [ops.find(({ add }) => add < 0), ops.find(({ add }) => add > 0)]
+  return from && to && isAccount(from.key)
+    ? `$${to.add} ${rowName(from.key)} to ${rowName(to.key)}`
+    : `order ${request}`
+}
+
+function answerCaption({ outcome, why, values }: Answer): string {
+  if (outcome === 'abort') return why === 'duplicate' ? 'duplicate ID' : failureText(why)
+  // A saga that changes a row reads at most that one.
+  return values.length > 1 ? `total $${total(values)}` : 'OK'
+}
+
 const own = describeMessages<TransactionMessage>(
   {
     Order: {
       caption: 'request',
+      fullCaption: orderCaption,
       mark: 'request',
       details: (m) => `${m.request} parts=${m.parts.length}`,
       arrival: (m, from, to) => `${from} asks ${to} for ${m.request}`,
     },
     Answer: {
       caption: (m) => (m.outcome === 'commit' ? 'OK' : m.why === 'duplicate' ? 'duplicate ID' : 'failed'),
+      fullCaption: answerCaption,
       mark: (m) => replyIf(m.outcome === 'commit'),
       details: (m) => `${m.request} ${m.outcome}${m.why === '' ? '' : ` (${m.why})`}`,
       arrival: (_, from, to) => `${from} answers ${to}`,
     },
     Work: {
       caption: (m) => (m.writers.length === 0 ? 'read' : 'execute'),
+      fullCaption: (m) => `${m.tx}: ${firstOp(m.ops)}`,
       mark: 'request',
       details: (m) => `${m.tx} ops=${m.ops.length}`,
     },
     Worked: {
+      caption: (m) => (m.isDone ? 'executed' : failureText(m.why)),
+      fullCaption: ({ isDone, why, values: [read] }) =>
+        read ? `${rowName(read.key)}: $${read.value}` : isDone ? 'executed' : failureText(why),
       mark: (m) => replyIf(m.isDone),
       details: (m) => `${m.tx} ${m.isDone ? 'done' : m.why}`,
     },
-    Cancel: { mark: 'refusal' },
+    Cancel: { caption: about('abort'), mark: 'refusal' },
     Prepare: {
-      caption: 'prepare',
+      caption: about('prepare'),
       mark: 'vote',
       details: presumed,
       arrival: (m, from, to) => `${from} asks ${to} again to prepare ${m.tx}, and gets the same vote`,
@@ -48,49 +76,80 @@ const own = describeMessages<TransactionMessage>(
       mark: (m) => (m.vote === 'no' ? 'refusal' : 'granted'),
       details: (m) => `${m.tx} ${m.vote}`,
     },
-    Commit: { caption: 'commit', mark: 'request', details: presumed },
-    Abort: { caption: 'abort', mark: 'refusal', details: presumed },
-    Ack: { mark: 'reply' },
-    Inquiry: { caption: 'decision?', mark: 'request', details: (m) => `${m.tx} to the ${m.asks}` },
+    Commit: { caption: about('commit'), mark: 'request', details: presumed },
+    Abort: { caption: about('abort'), mark: 'refusal', details: presumed },
+    Ack: { caption: about('ack'), mark: 'reply' },
+    Inquiry: {
+      caption: (m) => `${m.tx} decided?`,
+      mark: 'request',
+      details: (m) => `${m.tx} to the ${m.asks}`,
+    },
     Unsure: { caption: 'in doubt', mark: 'refusal' },
     Logged: { mark: 'request' },
-    Probe: { caption: 'probe', mark: 'request', details: (m) => `${m.initiator} → ${m.tx} last=${m.last}` },
-    GiveWay: { caption: 'abort victim', mark: 'refusal', label: 'AbortVictim' },
-    PreCommit: { caption: 'pre-commit', mark: 'vote' },
-    PreAck: { mark: 'reply' },
-    StateAsk: { caption: 'state?', mark: 'request' },
+    Probe: {
+      caption: (m) => `probe from ${m.initiator}`,
+      mark: 'request',
+      details: (m) => `${m.initiator} → ${m.tx} last=${m.last}`,
+    },
+    GiveWay: { caption: about('abort'), mark: 'refusal', label: 'AbortVictim' },
+    PreCommit: { caption: about('pre-commit'), mark: 'vote' },
+    PreAck: { caption: about('ack'), mark: 'reply' },
+    StateAsk: { caption: (m) => `state of ${m.tx}?`, mark: 'request' },
     StateTell: {
       caption: (m) => (m.standing === 'pre' ? 'pre-committed' : m.standing),
       mark: 'reply',
       details: (m) => `${m.tx} ${m.standing}`,
     },
     Claim: { caption: (m) => `ballot ${m.ballot}`, mark: 'vote', label: 'Phase1a', details: ballot },
-    Promised: { caption: 'promise', mark: 'granted', details: votes },
-    Propose: { caption: (m) => (m.ballot === 0 ? 'vote' : 'propose'), mark: 'granted', details: votes },
-    Accepted: { caption: 'accepted', mark: 'reply', details: votes },
+    Promised: { caption: (m) => `promise ${m.ballot}`, mark: 'granted', details: votes },
+    Propose: {
+      caption: (m) => (m.ballot === 0 ? 'vote' : 'propose'),
+      fullCaption: ({ ballot: n, kept }) =>
+        n === 0
+          ? `vote ${kept[0]!.vote}`
+          : `propose ${kept.some(({ vote }) => vote === 'no') ? 'abort' : 'commit'}`,
+      mark: 'granted',
+      details: votes,
+    },
+    Accepted: { caption: about('accepted'), mark: 'reply', details: votes },
     Outbid: { caption: 'rejected', mark: 'refusal', label: 'Nack', details: ballot },
-    Settled: { caption: (m) => m.outcome, mark: 'reply', details: (m) => `${m.tx} ${m.outcome}` },
-    Step: { caption: 'execute', mark: 'request', details: step },
-    Undo: { caption: 'compensate', mark: 'refusal', details: step },
+    Settled: {
+      caption: (m) => `${m.outcome} ${m.tx}`,
+      mark: 'reply',
+      details: (m) => `${m.tx} ${m.outcome}`,
+    },
+    Step: {
+      caption: (m) => `step ${m.step + 1}`,
+      fullCaption: (m) => `step ${m.step + 1}: ${firstOp(m.ops)}`,
+      mark: 'request',
+      details: step,
+    },
+    Undo: {
+      caption: 'compensate',
+      fullCaption: (m) => `undo: ${firstOp(m.ops, -1)}`,
+      mark: 'refusal',
+      details: step,
+    },
     Stepped: {
-      caption: (m) => (m.isDone ? null : 'rejected'),
+      caption: (m) => (m.isDone ? `${m.isUndo ? 'undo' : 'step'} ${m.step + 1} done` : failureText(m.why)),
       mark: (m) => replyIf(m.isDone),
       details: (m) => `${step(m)} ${m.isUndo ? 'undo ' : ''}${m.isDone ? 'done' : m.why}`,
     },
     Event: {
-      caption: (m) => ({ do: `step ${m.step + 1}`, undo: 'compensate', ended: 'saga finished' })[m.kind],
+      caption: eventText,
       mark: (m) => (m.kind === 'undo' ? 'refusal' : 'request'),
       details: (m) => `${step(m)} ${m.kind}`,
     },
-    Got: { mark: 'reply', label: 'EventAck', details: (m) => `${step(m)} ${m.kind}` },
+    Got: { caption: about('ack'), mark: 'reply', label: 'EventAck', details: (m) => `${step(m)} ${m.kind}` },
     Charge: {
       caption: (m) => `${m.isHold ? 'authorize' : 'charge'} $${m.amount}`,
+      fullCaption: (m) => `${m.isHold ? 'authorize' : 'charge'} $${m.amount}, ${m.key}`,
       mark: 'request',
       details: (m) => `${m.key} ${m.amount} of ${m.card}`,
     },
-    Capture: { caption: 'capture', mark: 'request' },
-    Refund: { caption: 'cancel charge', mark: 'refusal' },
-    Lookup: { caption: 'status?', mark: 'request' },
+    Capture: { caption: (m) => `capture ${m.key}`, mark: 'request' },
+    Refund: { caption: (m) => `cancel ${m.key}`, mark: 'refusal' },
+    Lookup: { caption: (m) => `status of ${m.key}?`, mark: 'request' },
     Told: {
       caption: (m) =>
         m.standing === 'none' ? 'not found' : m.standing === 'onHold' ? 'authorized' : m.standing,

@@ -1,198 +1,74 @@
-// What is shown: participants with what they have locked and are in doubt about, the coordinator with what it waits for, clients
-// with what they asked; and the logs of all, record by record, with what is on disk.
+// A moment of a run as pictures: the servers' cards, the clients' requests, and the logs of all sites.
 
 import {
   type CellPicture,
   CLIENT,
-  counted,
   type DrawnNode,
-  hueOf,
-  milliseconds,
-  PLAIN,
   type TablePicture,
   type TableRowPicture,
   waiting,
 } from '../../../src/kit/index.ts'
-import { openSpans } from '../observer/truth.ts'
-import type { RaftDisk } from '../raft.ts'
-import {
-  isProvider,
-  isSite,
-  type LogRecord,
-  type Memory,
-  type PendingStep,
-  type Saga,
-  type Task,
-  type Transaction,
-} from '../state.ts'
+import { isParted } from '../observer/truth.ts'
+import { isProvider, isSite, type LogRecord, type Memory, settingsOf } from '../state.ts'
 import type { PictureView } from '../system.ts'
+import { serverCard } from './cards.ts'
 import { hueOfName } from './hue.ts'
-import { providerPicture, providerRow } from './providerPicture.ts'
+import { rowName } from './names.ts'
+import { providerRow } from './providerPicture.ts'
 import { chartsOf } from './rolePicture.ts'
-import { relevantKeys, summarize } from './summary.ts'
+import type { Context } from './siteState.ts'
 import { transactionsOf } from './transactionsPicture.ts'
 
 type Node<P = string> = PictureView['nodes'][number] & { readonly process: P }
 
 /** Columns that a table shows; earlier records are counted. */
 const MAX_COLUMNS = 40
-/** Rows in words beside a node: the books have all of them. */
-const MAX_ROWS = 2
+export const MAX_RECENT_REQUESTS = 12
+/** A split decision stays on the cards until this many transactions have begun since. */
+const RECENT_VERDICTS = 3
 
 export function picture(view: PictureView) {
+  const context = contextOf(view)
   return {
-    nodes: view.nodes.map((node) => ({ ...drawn(node, view), ...summarize(node, view) })),
+    nodes: view.nodes.map((node) =>
+      node.process === 'client'
+        ? clientPicture(node, view)
+        : { ...serverCard(node, context), ...splitVerdict(node, view) },
+    ),
     table: logTable(view),
     charts: chartsOf(view),
     transactions: view.isBrief ? null : transactionsOf(view),
   }
 }
 
-const BARE: DrawnNode = { ...PLAIN, glyph: 'participant', letter: 'P' }
-
-function drawn(node: Node, view: PictureView): DrawnNode {
-  if (node.process === 'client') return clientPicture(node, view)
-  if (node.process === 'server') return serverPicture(node)
-  if (isProvider(node)) return providerPicture(node)
-  return node.process === 'participant' ? participantPicture(node, view) : coordinatorPicture(node)
-}
-
-// Participants.
-
-function participantPicture(node: Node<'participant'>, view: PictureView): DrawnNode {
-  const { disk } = node
-  const { memory } = node
-  const doubted = openSpans(view.truth, node.id).find((span) => span.kind === 'doubts')
-  if (memory === null) {
-    const caption = doubted === undefined ? 'crashed' : `crashed, in doubt about ${doubted.tx}`
-    return { ...BARE, caption, hue: doubted === undefined ? null : hueOfName(doubted.tx) }
-  }
-  const tasks = Object.values(memory.tasks)
-  const chief =
-    tasks.find(({ phase }) => phase === 'prepared') ??
-    tasks.find(({ phase }) => phase === 'worked') ??
-    tasks[0]
-  const [pendingStep] = Object.values(memory.errands)
-  if (chief === undefined && pendingStep !== undefined)
-    return {
-      ...BARE,
-      hue: hueOfName(pendingStep.id),
-      caption: pendingStepText(pendingStep),
-      detail: rowsText(memory, view),
-    }
-  if (chief === undefined)
-    return { ...BARE, caption: rowsText(memory, view), detail: counted(disk.log.length, 'record') }
-  const waiting = tasks.filter(({ phase }) => phase === 'waits').length
+function contextOf(view: PictureView): Context {
+  const { broken, nodes, history, truth } = view
+  const settings = settingsOf(view)
+  const latest = history.at(-1)
   return {
-    ...BARE,
-    hue: hueOfName(chief.tx),
-    caption: taskText(chief, view.nowUs),
-    ...(chief.phase === 'prepared' && chief.effects.length > 0 && { isInDoubt: true as const }),
-    detail:
-      waiting > 0 ? `${waiting} ${waiting === 1 ? 'waits' : 'wait'} for a lock` : rowsText(memory, view),
+    settings,
+    broken,
+    participants: nodes.filter(({ process }) => process === 'participant').length,
+    isBanking: latest === undefined ? settings.workload === 'transfers' : latest.f !== 'order',
+    requests: truth.ledger.requests
+      .slice(-MAX_RECENT_REQUESTS)
+      .map(({ request }) => request)
+      .reverse(),
   }
 }
 
-function taskText({ tx, phase, doubtUs, versions }: Task, nowUs: number): string {
-  if (phase === 'waits') return `${tx} waits for a lock`
-  if (phase === 'worked' && versions !== undefined) return `${tx}: work done, without locks`
-  return phase === 'worked'
-    ? `${tx} has its locks`
-    : `in doubt about ${tx}, ${milliseconds(Math.max(0, nowUs - doubtUs))} ms`
-}
-
-function pendingStepText({ id, phase, payment }: PendingStep): string {
-  if (phase === 'pays')
-    return payment?.isUnknown === true ? `${id}: charged or not?` : `${id} waits for the payment`
-  return phase === 'waits' ? `${id} waits for a lock` : `${id}, being written to disk`
-}
-
-/** "item=9", "c1=960 shop=40 …": what was written since the start comes first. */
-function rowsText(memory: Memory, view: PictureView): string {
-  const { rows } = memory
-  const keys = relevantKeys(memory, view)
-  const written = keys.filter((key) => rows[key]!.by !== '')
-  const shown = [...written, ...keys.filter((key) => rows[key]!.by === '')].slice(0, MAX_ROWS)
-  const texts = shown.map((key) => `${key}=${rows[key]!.value}`)
-  return [...texts, ...(keys.length > MAX_ROWS ? ['…'] : [])].join(' ')
-}
-
-// The coordinator.
-
-function coordinatorPicture({ memory }: Node<'coordinator'>): DrawnNode {
-  const own: DrawnNode = { ...BARE, glyph: 'coordinator', letter: 'K' }
-  if (memory === null) return { ...own, caption: 'crashed' }
-  const { deals: open, sagas } = memory
-  const [saga] = Object.values(sagas)
-  if (saga !== undefined)
-    return { ...own, hue: hueOfName(saga.tx), caption: sagaText(saga), detail: moreText(sagas) }
-  const deals = Object.values(open)
-  const first = deals.find(({ phase }) => phase === 'claims' || phase === 'proposes') ?? deals[0]
-  if (first === undefined) return { ...own, ...acceptedText(memory) }
-  return {
-    ...own,
-    hue: hueOfName(first.tx),
-    caption: transactionText(first),
-    detail: moreText(open),
-    votes: votesOf(first),
-  }
-}
-
-function moreText(underWay: Readonly<Record<string, unknown>>): string | null {
-  const more = Object.keys(underWay).length - 1
-  return more > 0 ? `${more} more running` : null
-}
-
-function sagaText({ tx, step, direction, parts }: Saga): string {
-  return direction === 'forward'
-    ? `${tx}: step ${step + 1} of ${parts.length}`
-    : `${tx}: compensates step ${step + 1}`
-}
-
-/** Of a coordinator that leads nothing: what it last accepted or promised for others. */
-function acceptedText({ acceptances }: Memory): Pick<DrawnNode, 'caption' | 'hue'> {
-  const latest = Object.values(acceptances).at(-1)
-  if (latest === undefined) return { caption: 'coordinator', hue: null }
-  const { tx, council, kept, promised, whole } = latest
-  const hue = hueOfName(tx)
-  if (whole === promised) return { caption: `accepted ${tx}`, hue }
-  if (promised > 0) return { caption: `${tx}: promised ballot ${promised}`, hue }
-  return { caption: `${tx}: ${Object.keys(kept).length} of ${council.members.length} votes`, hue }
-}
-
-function transactionText({ tx, phase, outcome, lead, council, votes }: Transaction): string {
-  if (phase === 'works') return `${tx}: waits for the work`
-  if (phase === 'votes' && council?.members.every((site) => votes[site] !== undefined))
-    return `${tx}: waits for acceptors`
-  if (phase === 'votes') return `${tx}: waits for votes`
-  if (phase === 'precommits') return `${tx}: pre-commit`
-  if (phase === 'asks') return `${tx}: asks for the outcome`
-  if (phase === 'claims') return `${tx}: ballot ${lead?.ballot ?? 0}, asks acceptors`
-  if (phase === 'proposes') return `${tx}: ballot ${lead?.ballot ?? 0}, proposes`
-  return phase === 'decides' ? `${tx}: ${outcome}, being written to disk` : `${tx}: ${outcome}`
-}
-
-function votesOf({ phase, parts, votes }: Transaction): DrawnNode['votes'] {
-  if (phase !== 'votes') return null
-  return parts.map(({ site }) => {
-    const vote = votes[site]
-    return vote === undefined ? 'open' : vote === 'no' ? 'refused' : 'has'
-  })
-}
-
-// The Raft servers, of which only what matters here is shown.
-
-function serverPicture({ disk, memory }: Node<'server'>): DrawnNode {
-  const { currentTerm, log }: RaftDisk = disk
-  const own: DrawnNode = { ...BARE, glyph: 'follower', letter: 'F', hue: hueOf(currentTerm) }
-  if (memory === null) return { ...own, caption: 'crashed' }
-  const { role, commitIndex } = memory
-  const caption = `${role === 'preCandidate' ? 'candidate' : role}, term ${currentTerm}`
-  const detail = `${commitIndex} of ${log.length} decided`
-  if (role === 'leader') return { ...own, glyph: 'leader', letter: 'L', caption, detail }
-  return role === 'follower'
-    ? { ...own, caption, detail }
-    : { ...own, glyph: 'candidate', letter: 'C', caption, detail }
+/** No participant knows that another one decided the opposite, so this verdict comes from the observer. */
+function splitVerdict({ id }: Node, { truth }: PictureView): Partial<DrawnNode> {
+  if (truth.parted === 0) return {}
+  const fate = truth.names
+    .slice(-RECENT_VERDICTS)
+    .map((tx) => truth.fates[tx]!)
+    .findLast(isParted)
+  const outcome = fate?.writers.includes(id) ? fate.ended[id] : undefined
+  if (outcome === undefined) return {}
+  const detail =
+    outcome === 'commit' ? `committed ${fate!.tx}, others aborted` : `aborted ${fate!.tx}, others committed`
+  return { detail, isBroken: true }
 }
 
 // Clients.
@@ -214,9 +90,9 @@ interface Asked {
   readonly value: unknown
 }
 
-/** "order", "20 from a1 to a2", "audit" */
+/** "order", "$20 Alice to Bob", "audit" */
 export function label({ f, key, value }: Asked): string {
-  return value === null ? f : `${String(value)} from ${key}`
+  return value === null ? f : `$${String(value)} ${key.split(' ').map(rowName).join(' ')}`
 }
 
 const ABORTED: Readonly<Record<string, string>> = {

@@ -1,37 +1,69 @@
-// A payment provider as it is drawn: on the stage, as a row of the logs, and beside the books of the company. And its messages,
-// for people.
+// A payment provider's card, its row in the table of logs, and its line in the ledger.
 
 import {
   type CellPicture,
-  counted,
   type DrawnNode,
   type LedgerPicture,
   PLAIN,
+  type RowPicture,
   type TableRowPicture,
+  tablePart,
 } from '../../../src/kit/index.ts'
 import { heldOn, type ProviderMemory, type ProviderRecord, takenFrom } from '../payment/provider.ts'
+import type { Standing } from '../payment/providerMessages.ts'
 import type { PictureView } from '../system.ts'
 import { hueOfName } from './hue.ts'
 
 type Node = PictureView['nodes'][number] & { readonly process: 'provider' }
 
-const BARE: DrawnNode = { ...PLAIN, glyph: 'provider', letter: 'B' }
+const CHARGE_LINES = 2
+const RECENT_RECORDS = 20
 
-export function providerPicture({ disk, memory }: Node): DrawnNode {
-  if (memory === null) return { ...BARE, caption: 'crashed' }
-  const { log } = disk
-  const last = log.at(-1)
-  if (last === undefined) return { ...BARE, caption: 'payment provider' }
+const STANDINGS: Readonly<Record<Standing, Pick<RowPicture, 'text' | 'state'>>> = {
+  onHold: { text: 'authorized', state: 'pending' },
+  captured: { text: 'charged', state: 'committed' },
+  refunded: { text: 'refunded', state: 'stale' },
+  voided: { text: 'released', state: 'stale' },
+  declined: { text: 'declined', state: 'stale' },
+  cancelled: { text: 'cancelled', state: 'stale' },
+}
+
+/** Its ledger is on disk, so a crash changes nothing here but the unsynced entries. */
+export function providerCard({ disk: { log }, memory, syncedLengths }: Node): DrawnNode {
+  const rows: RowPicture[] = []
+  for (
+    let i = log.length - 1;
+    i >= Math.max(0, log.length - RECENT_RECORDS) && rows.length < CHARGE_LINES;
+    i--
+  ) {
+    const { key, amount, standing } = log[i]!
+    if (rows.some((row) => row.key === key)) continue
+    const { text, state } = STANDINGS[standing]
+    const isVolatile = i >= (syncedLengths.log ?? 0)
+    rows.push({
+      key,
+      text: amount > 0 ? `$${amount} ${text}` : text,
+      state: state!,
+      hue: hueOfName(key),
+      isVolatile,
+    })
+  }
+  const card = log.slice(-RECENT_RECORDS).findLast((record) => record.card !== '')?.card
+  const paid = memory === null || card === undefined ? null : takenFrom(memory, card)
   return {
-    ...BARE,
-    hue: hueOfName(last.key),
-    caption: takenText(memory),
-    detail: counted(log.length, 'record'),
+    ...PLAIN,
+    glyph: 'provider',
+    letter: 'B',
+    role: 'payment provider',
+    caption: memory === null ? 'crashed' : 'payment provider',
+    value: `$${paid ?? 0}`,
+    parts: [tablePart('charges by idempotency key', CHARGE_LINES, rows)],
+    detail: paid === null ? null : `${card} has paid $${paid} in total`,
   }
 }
 
 /** "c1 paid 40, held of c2: 40"; the standings of all its cards. */
-export function takenText(memory: ProviderMemory): string {
+function takenText(memory: ProviderMemory): string {
   const cards = Object.keys(memory.cards)
   const texts = cards.flatMap((card) => [
     ...amountText(takenFrom(memory, card), `${card} paid`),

@@ -2,12 +2,13 @@
 // now.
 
 import type { StepPicture, StepsPicture } from '../../../src/kit/index.ts'
-import type { Op, Part } from '../messages.ts'
+import type { Part } from '../messages.ts'
 import type { SagaFate } from '../observer/truth.ts'
 import { stepName } from '../site/step.ts'
 import { isSite, settingsOf } from '../state.ts'
 import type { PictureView } from '../system.ts'
 import { hueOfName } from './hue.ts'
+import { opText } from './names.ts'
 
 /** Sagas that are shown: those under way before those that are over. */
 const MAX = 3
@@ -69,16 +70,10 @@ function stateOf(saga: SagaFate, place: number, current: number): StepPicture['s
   return isNow ? 'running' : 'ahead'
 }
 
-/** "item −1, shop +40"; "a1 held", and later "a1 as read +10". */
+/** "item −1, shop +$40" */
 function opsText({ ops }: Part, sign: 1 | -1): string {
   return ops
     .filter(({ kind }) => kind !== 'read')
     .map((op) => opText(op, sign))
     .join(', ')
-}
-
-function opText({ key, kind, add }: Op, sign: 1 | -1): string {
-  if (kind === 'hold') return `${key} ${sign > 0 ? 'reserved' : 'released'}`
-  const change = `${sign * add < 0 ? '\u2212' : '+'}${Math.abs(add)}`
-  return kind === 'set' && sign > 0 ? `${key} as read ${change}` : `${key} ${change}`
 }

@@ -9,6 +9,7 @@ import { waitsIn } from '../site/locks.ts'
 import { isProvider, isSite, type Memory, type Outcome } from '../state.ts'
 import type { PictureView } from '../system.ts'
 import { hueOfName } from './hue.ts'
+import { rowName } from './names.ts'
 import { providerBook } from './providerPicture.ts'
 import { stepsOf } from './stepsPicture.ts'
 
@@ -50,7 +51,7 @@ function waitsOf(sites: readonly Node[]): readonly WaitPicture[] {
           from: tx,
           to: on,
           node: id,
-          what: key,
+          what: rowName(key),
         })),
   )
   return waits.map((wait) => {
@@ -109,7 +110,7 @@ function halvesOf({ fates }: Truth): LedgerPicture['halves'] {
 
 function rowsText(rows: Memory['rows']): string {
   return Object.keys(rows)
-    .map((key) => `${key}=${rows[key]!.value}`)
+    .map((key) => `${rowName(key)}=${rows[key]!.value}`)
     .join(' ')
 }
 

@@ -1,0 +1,210 @@
+// A coordinator's card: the votes on one transaction, its decision record, and its timeout.
+
+import {
+  counterPart,
+  type NodeId,
+  type NodePart,
+  type RowPicture,
+  tablePart,
+} from '../../../src/kit/index.ts'
+import { majorityOf } from '../paxosCommit/acceptorGroup.ts'
+import { writersOf } from '../phases/transaction.ts'
+import type { Acceptance, Transaction } from '../state.ts'
+import { hueOfName } from './hue.ts'
+import { failureText } from './names.ts'
+import { deadlinePart, nodeName, nodeNames, type Site } from './siteState.ts'
+
+const MAX_VOTE_LINES = 3
+
+export function coordinatorParts(site: Site): NodePart[] {
+  const { voteTimeoutUs, resendUs } = site.settings
+  const open = findOpen(site)
+  const isWaitingForVotes = open?.phase === 'works' || open?.phase === 'votes' || open?.phase === 'precommits'
+  return [
+    votesPart(site),
+    decisionPart(site),
+    deadlinePart(
+      site,
+      open?.phase === 'tells' ? 'resend' : 'timeout',
+      open?.dueUs ?? -1,
+      isWaitingForVotes ? voteTimeoutUs : resendUs,
+    ),
+  ]
+}
+
+/** The oldest open transaction, since later ones usually wait for its locks. An audit comes last. */
+function findOpen({ state }: Site): Transaction | undefined {
+  const open = Object.values(state.deals)
+  return open.find(({ parts }) => parts.length === 0 || writersOf(parts).length > 0) ?? open[0]
+}
+
+/** The transaction that the card is about: an open one, or else the latest, unless that was a successful audit. */
+export function findSubject(site: Site): string | undefined {
+  const { state, recent, requests, settings } = site
+  const logged = recent.find(({ record }) => record.role === 'coordinator' || record.role === 'acceptor')
+    ?.record.tx
+  const latest = requests
+    .map((request) => state.requests[request])
+    .find((known) => known?.tx && (known.outcome === 'abort' || known.values.length === 0))
+  const accepted = settings.protocol === 'paxosCommit' ? findAccepted(site) : undefined
+  return findOpen(site)?.tx ?? accepted ?? (site.isUp ? latest?.tx : undefined) ?? logged
+}
+
+/** An acceptor keeps the first votes in memory only, under the name of a request that it never received. */
+function findAccepted({ state, requests }: Site): string | undefined {
+  const request = requests.find((each) => each in state.acceptances || each in state.requests)
+  return request === undefined ? undefined : (state.requests[request]?.tx ?? request)
+}
+
+function findRecord({ recent, node, state }: Site, tx: string | undefined) {
+  const isIts = ({ role, kind, tx: each }: (typeof node.disk.log)[number]) =>
+    role === 'coordinator' && kind !== 'end' && each === tx
+  const found = recent.find(({ record }) => isIts(record))
+  // A transaction that stays open can be older than the recent records.
+  const old =
+    found === undefined && tx !== undefined && state.deals[tx]?.outcome != null
+      ? node.disk.log.findLast(isIts)
+      : undefined
+  const record = found?.record ?? old
+  return record?.role === 'coordinator' ? { record, isVolatile: found?.isVolatile ?? false } : undefined
+}
+
+export function decisionPart(site: Site): NodePart {
+  const tx = findSubject(site)
+  const { protocol, place } = site.settings
+  if (protocol === 'twoPhase' && place === 'replicated') return replicatedDecision(site, tx)
+  const title = 'decision record'
+  const found = findRecord(site, tx)
+  if (tx === undefined) return counterPart(title, 'none')
+  if (found === undefined || found.record.kind === 'begin') return counterPart(title, `none for ${tx}`)
+  const {
+    record: { kind },
+    isVolatile,
+  } = found
+  return counterPart(title, `${kind} ${tx}`, {
+    state: kind === 'commit' ? 'committed' : 'stale',
+    hue: hueOfName(tx),
+    isVolatile,
+  })
+}
+
+function replicatedDecision({ state }: Site, tx: string | undefined): NodePart {
+  const [proposal] = Object.values(state.proposals)
+  if (proposal === undefined) return counterPart('proposal to Raft', tx === undefined ? null : 'none')
+  const text = `${proposal.value === 'abort' ? 'abort' : 'commit'} ${proposal.tx}`
+  return counterPart('proposal to Raft', text, {
+    state: 'pending',
+    hue: hueOfName(proposal.tx),
+    isVolatile: true,
+  })
+}
+
+// Votes.
+
+function votesPart(site: Site): NodePart {
+  const tx = findSubject(site)
+  const rows =
+    tx === undefined
+      ? []
+      : listVotes(site, tx).map((row) => ({ ...row, key: nodeName(site, row.key), hue: hueOfName(tx) }))
+  const title = rows.length === 0 ? 'open transactions' : `votes on ${tx}`
+  return tablePart(title, Math.min(MAX_VOTE_LINES, site.participants), rows)
+}
+
+function listVotes(site: Site, tx: string): RowPicture[] {
+  const open = site.isUp ? site.state.deals[tx] : undefined
+  const acceptance = site.state.acceptances[tx]
+  if (acceptance !== undefined && open?.phase !== 'tells') return listAcceptedVotes(acceptance)
+  if (open !== undefined) {
+    const rows = membersOf(open).map((id) => drawVote(open, id))
+    // If not all fit, those that it waits for matter most.
+    return rows.length <= MAX_VOTE_LINES
+      ? rows
+      : rows.sort((a, b) => Number(b.state === 'pending') - Number(a.state === 'pending'))
+  }
+  const record = findRecord(site, tx)?.record
+  return record?.kind === 'commit' ? record.sites.map((key) => ({ key, text: 'yes' })) : []
+}
+
+/** A transaction that was recovered or taken over has no parts. */
+function membersOf({ parts, council, tell }: Transaction): readonly NodeId[] {
+  return parts.length > 0 ? parts.map(({ site }) => site) : (council?.members ?? tell)
+}
+
+function drawVote({ phase, worked, votes, acks, outcome, tell }: Transaction, key: NodeId): RowPicture {
+  const vote = votes[key] ?? (outcome === 'commit' ? 'yes' : undefined)
+  if (phase === 'works')
+    return worked[key] ? { key, text: 'executed' } : { key, text: 'no reply yet', state: 'pending' }
+  const text = vote === 'read' ? 'read-only' : (vote ?? (phase === 'votes' ? 'no vote yet' : 'unknown'))
+  const needsAck = phase === 'precommits' ? vote === 'yes' : phase === 'tells' && tell.includes(key)
+  if (needsAck)
+    return acks[key]
+      ? { key, text: `${text}, acked` }
+      : { key, text: `${text}, no ack yet`, state: 'pending' }
+  return vote === undefined ? { key, text, state: 'pending' } : { key, text, isVolatile: outcome === null }
+}
+
+/** An acceptor writes the votes of ballot 0 to disk only when it has all of them. */
+function listAcceptedVotes({ council, kept, whole, promised }: Acceptance): RowPicture[] {
+  return council.members.map((key) => {
+    const accepted = kept[key]
+    if (accepted === undefined) return { key, text: 'no vote yet', state: 'pending' }
+    return {
+      key,
+      text: `${accepted.vote}, ballot ${accepted.ballot}`,
+      isVolatile: whole < 0 && promised === 0,
+    }
+  })
+}
+
+// The status line.
+
+export function describeCoordinator(site: Site): string | null {
+  const tx = findSubject(site)
+  if (!site.isUp) return describeDisk(site, tx)
+  const open = findOpen(site)
+  if (open !== undefined) return describeOpen(site, open)
+  const [proposal] = Object.values(site.state.proposals)
+  if (proposal !== undefined) return `asks the Raft cluster about ${proposal.tx}`
+  if (tx === undefined) return null
+  const known = site.requests.map((request) => site.state.requests[request]).find((each) => each?.tx === tx)
+  if (known?.outcome === 'abort') return `aborted ${tx}: ${failureText(known.why)}`
+  const promised = site.state.acceptances[tx]?.promised ?? 0
+  return promised > 0 ? `promised ballot ${promised}` : null
+}
+
+function describeDisk(site: Site, tx: string | undefined): string {
+  const { protocol, place } = site.settings
+  if (protocol === 'twoPhase' && place === 'replicated') return 'its decisions are safe in Raft'
+  const kind = findRecord(site, tx)?.record.kind
+  if (findOpen(site) === undefined) return 'undecided transactions are lost'
+  return kind === 'begin' ? `crashed before it decided ${tx}` : `must resend ${kind} after restart`
+}
+
+function describeOpen(site: Site, open: Transaction): string {
+  const { tx, phase, outcome, worked, votes, acks, tell, queue, council } = open
+  const missing = (replies: Readonly<Record<NodeId, unknown>>, among = membersOf(open)) =>
+    nodeNames(
+      site,
+      among.filter((id) => replies[id] === undefined),
+    )
+  if (phase === 'works') return `waits for ${missing(worked)}`
+  if (phase === 'asks') return 'asks the participants for the outcome'
+  if (phase === 'precommits') return `pre-commit: waits for ${missing(acks)}`
+  if (phase === 'decides')
+    return outcome === null ? 'waits for the Raft cluster' : `writes ${outcome} ${tx} to disk`
+  if (phase === 'tells')
+    return queue.length > 0
+      ? `has not told ${nodeNames(site, queue)} yet`
+      : `${outcome} sent to ${missing(acks, tell)}`
+  return council === undefined ? `needs a vote from ${missing(votes)}` : describeBallot(open)
+}
+
+function describeBallot({ phase, council, lead }: Transaction): string {
+  const { ballot, promised, accepted } = lead!
+  const count =
+    phase === 'claims'
+      ? Object.keys(promised).length
+      : Object.values(accepted).filter((each) => each.ballot === ballot).length
+  return `ballot ${ballot}: ${count} ${phase === 'claims' ? 'promised' : 'accepted'}, needs ${majorityOf(council!)}`
+}

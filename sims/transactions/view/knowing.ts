@@ -1,0 +1,38 @@
+// "See as one node": a server's own card, from its state and the messages that it has received.
+
+import { CLIENT, type Knowing, type KnownNode, type OwnPast } from '../../../src/kit/index.ts'
+import type { TransactionMessage } from '../messages.ts'
+import { isAccount } from '../requests.ts'
+import { settingsOf } from '../state.ts'
+import type { TransactionsSystem } from '../system.ts'
+import { serverCard } from './cards.ts'
+import { answer, label, MAX_RECENT_REQUESTS } from './picture.ts'
+
+export const knowing: Knowing = { self }
+
+function self(past: OwnPast<TransactionsSystem>): KnownNode {
+  const { broken, nodes, operations } = past
+  if (past.self.process === 'client') {
+    const last = operations.at(-1)
+    return { ...CLIENT, caption: last === undefined ? 'client' : `${label(last)}: ${answer(last)}` }
+  }
+  const settings = settingsOf(past)
+  const heard = past.heard.map(({ message }) => message as TransactionMessage).reverse()
+  const named = heard.flatMap((m) => (m.type === 'Order' ? m.request : m.type === 'Propose' ? m.tx : []))
+  const key =
+    Object.keys(past.self.process === 'participant' ? past.self.memory!.locks : {})[0] ?? lastKey(past)
+  return serverCard(past.self, {
+    settings,
+    broken,
+    participants: nodes.filter(({ process }) => process === 'participant').length,
+    isBanking: key === undefined ? settings.workload === 'transfers' : isAccount(key),
+    requests: named.slice(0, MAX_RECENT_REQUESTS),
+  })
+}
+
+/** The row in the latest record that names one. */
+function lastKey({ self: node }: OwnPast<TransactionsSystem>): string | undefined {
+  if (node.process !== 'participant') return undefined
+  const record = node.disk.log.findLast((each) => 'effects' in each && each.effects.length > 0)
+  return record !== undefined && 'effects' in record ? record.effects[0]!.key : undefined
+}

@@ -1,0 +1,47 @@
+// How rows, changes and failures are named on screen.
+
+import type { Op } from '../messages.ts'
+import { ITEM, isAccount } from '../requests.ts'
+
+const OWNERS = ['Alice', 'Bob', 'Carol', 'Dave', 'Erin', 'Frank', 'Grace', 'Heidi', 'Ivan']
+
+/** Accounts are shown by their owners. Their keys, a1, a2 and so on, are part of released runs. */
+export function rowName(key: string): string {
+  return isAccount(key) ? (OWNERS[Number(key.slice(1)) - 1] ?? key) : key
+}
+
+export function isInventory(key: string): boolean {
+  return key === ITEM || key === 'slot'
+}
+
+/** "−$10", "+1" */
+export function deltaText(key: string, delta: number): string {
+  return `${delta < 0 ? '\u2212' : '+'}${isInventory(key) ? '' : '$'}${Math.abs(delta)}`
+}
+
+/** "Alice −$10", "read Bob". A `sign` of −1 describes the compensation. */
+export function opText({ key, kind, add }: Op, sign: 1 | -1 = 1): string {
+  if (kind === 'read') return `read ${rowName(key)}`
+  if (kind === 'hold') return `${sign > 0 ? 'reserve' : 'release'} ${rowName(key)}`
+  return `${rowName(key)} ${deltaText(key, sign * add)}`
+}
+
+const FAILURES: Readonly<Record<string, string>> = {
+  tooFew: 'not enough left',
+  lockTimeout: 'lock timeout',
+  deadlock: 'deadlock',
+  tooSlow: 'no reply in time',
+  noVote: 'missing vote',
+  noStep: 'no reply in time',
+  declined: 'card declined',
+  unheard: 'charge unknown',
+  changed: 'row changed',
+  locked: 'row locked',
+  held: 'row reserved',
+  unknownHere: 'work was lost',
+  restarted: 'restarted',
+}
+
+export function failureText(why: string): string {
+  return FAILURES[why] ?? 'refused'
+}

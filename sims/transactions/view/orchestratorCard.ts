@@ -1,0 +1,115 @@
+// An orchestrator's card: the steps of one saga, how far it has come, and which steps it has compensated.
+
+import { type NodePart, type RowPicture, tablePart } from '../../../src/kit/index.ts'
+import type { Part } from '../messages.ts'
+import { writersOf } from '../phases/transaction.ts'
+import { retryAfterUs } from '../saga/saga.ts'
+import type { LogRecord, Saga, SagaRecord } from '../state.ts'
+import { hueOfName } from './hue.ts'
+import { failureText, opText } from './names.ts'
+import { deadlinePart, nodeName, type Site } from './siteState.ts'
+
+interface Progress extends Pick<Saga, 'tx' | 'parts' | 'direction' | 'why'> {
+  /** The step or compensation in progress. It is past either end once the saga has finished. */
+  readonly step: number
+  /** The last step that needs a compensation; −1 if none does. */
+  readonly lastToUndo: number
+}
+
+/** A deposit has three steps, however few participants there are. */
+const STEP_LINES = { least: 3, most: 4 }
+
+export function orchestratorParts(site: Site): NodePart[] {
+  const { settings, participants } = site
+  const steps = participants + (settings.seat === 'reserved' ? 1 : 0)
+  const lines = Math.max(STEP_LINES.least, Math.min(STEP_LINES.most, steps))
+  const [open, progress] = [findOpen(site), findProgress(site)]
+  const rows = progress?.parts.map((part, i) => drawStep(site, progress, part, i)) ?? []
+  const first = Math.max(0, Math.min((progress?.step ?? 0) - 1, rows.length - lines))
+  return [
+    tablePart(progress ? `steps of saga ${progress.tx}` : 'sagas', lines, [
+      ...rows.slice(first),
+      ...rows.slice(0, first),
+    ]),
+    deadlinePart(site, 'retry', open?.dueUs ?? -1, retryAfterUs(open?.attempts ?? 0, settings)),
+  ]
+}
+
+/** The oldest open saga. One that compensates comes first, and an audit last. */
+function findOpen({ state }: Site): Saga | undefined {
+  const open = Object.values(state.sagas)
+  return (
+    open.find(({ direction }) => direction === 'back') ??
+    open.find(({ parts }) => writersOf(parts).length > 0) ??
+    open[0]
+  )
+}
+
+function findProgress(site: Site): Progress | undefined {
+  const open = findOpen(site)
+  if (open === undefined) return findFinished(site)
+  const lastToUndo = open.direction === 'back' ? findRecord(site, open.tx, 'turned')!.step : -1
+  return { ...open, lastToUndo }
+}
+
+function findFinished(site: Site): Progress | undefined {
+  const ended = site.recent.find(({ record }) => record.role === 'saga' && record.kind === 'ended')?.record
+  if (ended?.role !== 'saga') return undefined
+  const { tx, outcome, why } = ended
+  const parts = findRecord(site, tx, 'begun')?.parts
+  if (parts === undefined) return undefined
+  if (outcome === 'commit')
+    return { tx, parts, why, direction: 'forward', step: parts.length, lastToUndo: -1 }
+  return {
+    tx,
+    parts,
+    why,
+    direction: 'back',
+    step: -1,
+    lastToUndo: findRecord(site, tx, 'turned')?.step ?? -1,
+  }
+}
+
+/** The search ends at the saga's first record, so it costs no more as the log grows. */
+function findRecord({ node }: Site, tx: string, kind: SagaRecord['kind']): SagaRecord | undefined {
+  const isIts = (record: LogRecord): record is SagaRecord =>
+    record.role === 'saga' && record.tx === tx && (record.kind === kind || record.kind === 'begun')
+  const record = node.disk.log.findLast(isIts)
+  return record?.kind === kind ? record : undefined
+}
+
+function drawStep(site: Site, progress: Progress, { ops }: Part, i: number): RowPicture {
+  const [text, state] = stepState(site, progress, i)
+  return { key: `${i + 1} ${opText(ops[0]!)}`, text, ...(state && { state, hue: hueOfName(progress.tx) }) }
+}
+
+function stepState(
+  { isUp }: Site,
+  { direction, step, lastToUndo, why }: Progress,
+  i: number,
+): [string, RowPicture['state']?] {
+  if (i < step) return ['done', 'committed']
+  if (direction === 'forward')
+    return i === step ? [isUp ? 'running' : 'unconfirmed', 'pending'] : ['not started']
+  if (i === step) return ['compensating', 'pending']
+  // A step that timed out may have run, so it is compensated like those before it.
+  const hasTimedOut = why === 'noStep' || why === 'lockTimeout'
+  if (i <= lastToUndo) return [hasTimedOut && i === lastToUndo ? 'cancelled' : 'compensated', 'stale']
+  return i === lastToUndo + 1 && !hasTimedOut ? ['refused', 'stale'] : ['not started']
+}
+
+export function describeOrchestrator(site: Site): string | null {
+  const open = findOpen(site)
+  if (open === undefined) {
+    const finished = findFinished(site)
+    if (finished === undefined) return null
+    return finished.direction === 'back'
+      ? `${finished.tx} failed: ${failureText(finished.why)}`
+      : `${finished.tx} completed`
+  }
+  const { tx, step, parts, attempts, direction } = open
+  if (!site.isUp) return `resumes ${tx} after a restart`
+  const name = nodeName(site, parts[step]!.site)
+  const attempt = attempts > 1 ? `, try ${attempts}` : ''
+  return direction === 'back' ? `${name} must compensate${attempt}` : `waits for ${name}${attempt}`
+}

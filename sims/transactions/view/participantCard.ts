@@ -1,0 +1,143 @@
+// A participant's card under a commit protocol: its rows, who holds or waits for their locks, and recent outcomes.
+
+import { type DrawnNode, type NodePart, PLAIN, type RowPicture, tablePart } from '../../../src/kit/index.ts'
+import { requestOf } from '../observer/truth.ts'
+import { blockersOf } from '../site/locks.ts'
+import { keysOf } from '../site/rows.ts'
+import { isSagaIn, type Task } from '../state.ts'
+import { decisionPart, describeCoordinator } from './coordinatorCard.ts'
+import { hueOfName } from './hue.ts'
+import { rowName } from './names.ts'
+import { describeOrchestrator } from './orchestratorCard.ts'
+import { changeText, mainValue, rowLines, rowsPart } from './rowsPart.ts'
+import { describeService, serviceParts } from './serviceCard.ts'
+import { deadlinePart, nodeName, type Site } from './siteState.ts'
+
+const URGENCY: readonly Task['phase'][] = ['prepared', 'worked', 'waits']
+
+export function participantCard(site: Site): DrawnNode {
+  const tasks = URGENCY.flatMap((phase) =>
+    Object.values(site.state.tasks).filter((task) => task.phase === phase),
+  )
+  const isSaga = isSagaIn(site.settings)
+  const isInDoubt = tasks.some(({ phase, effects }) => phase === 'prepared' && effects.length > 0)
+  const role = isInDoubt ? 'in doubt' : isSaga ? 'service' : 'participant'
+  const duplicate = findDuplicate(site)
+  const waiting = tasks[0] ? describeTask(site, tasks[0]) : describeOtherWork(site)
+  return {
+    ...PLAIN,
+    glyph: 'participant',
+    letter: 'P',
+    role,
+    caption: site.isUp ? role : 'crashed',
+    value: mainValue(site),
+    parts: [rowsPart(site), ...(isSaga ? serviceParts(site) : commitParts(site, tasks))],
+    detail: waiting ?? (duplicate === null ? describeIdle(site) : `request ${duplicate} was applied twice`),
+    isBroken: waiting === null && duplicate !== null,
+    ...(isInDoubt && site.isUp && { isInDoubt }),
+  }
+}
+
+/** A co-located coordinator's decision takes the place of the timer. */
+function commitParts(site: Site, tasks: readonly Task[]): NodePart[] {
+  const lines = 3 - rowLines(site)
+  const rows = [...tasks.map((task) => drawTask(site, task)), ...listOutcomes(site, lines - tasks.length)]
+  const last = site.settings.place === 'beside' ? decisionPart(site) : timeoutPart(site, tasks[0])
+  return [tablePart('transactions', lines, rows), last]
+}
+
+function drawTask(site: Site, task: Task): RowPicture {
+  const { tx, phase } = task
+  const vote = site.recent.find(({ record }) => record.tx === tx && record.kind === 'prepared')
+  const isVolatile = phase !== 'prepared' || vote?.isVolatile === true
+  return { key: tx, text: taskText(site, task), state: 'pending', hue: hueOfName(tx), isVolatile }
+}
+
+function taskText({ state: { locks }, isUp }: Site, { tx, phase, ops, isPre }: Task): string {
+  const keys = keysOf(ops)
+  if (phase === 'waits') return `waits for ${blockersOf(locks, tx, keys)[0] ?? 'a lock'}`
+  const lock = keys.flatMap((key) => locks[key]?.holders ?? []).find((each) => each.tx === tx)
+  if (phase === 'worked')
+    return lock === undefined ? 'holds no lock' : lock.mode === 'shared' ? 'holds read lock' : 'holds lock'
+  if (!isUp) return 'voted yes'
+  return `${isPre ? 'pre-commit' : 'voted yes'}, ${lock === undefined ? 'no lock' : 'locked'}`
+}
+
+function listOutcomes(site: Site, count: number): RowPicture[] {
+  const rows: RowPicture[] = []
+  site.recent.forEach(({ record: { role, kind, tx }, isVolatile }, age) => {
+    if (rows.length >= count || role !== 'participant' || kind === 'prepared') return
+    if (tx in site.state.tasks || rows.some(({ key }) => key === tx)) return
+    const text = kind === 'commit' ? `${changeText(site, age)} committed`.trim() : 'aborted'
+    rows.push({
+      key: tx,
+      text,
+      state: kind === 'commit' ? 'committed' : 'stale',
+      hue: hueOfName(tx),
+      isVolatile,
+    })
+  })
+  return rows
+}
+
+/** After a yes vote, a timeout only makes it ask again, except in three-phase commit. */
+function timeoutPart(site: Site, task: Task | undefined): NodePart {
+  const { protocol, inquireUs, lockTimeoutUs, idleUs } = site.settings
+  if (task === undefined) return deadlinePart(site, 'timeout', -1, 0)
+  if (task.phase !== 'prepared')
+    return deadlinePart(site, 'timeout', task.dueUs, task.phase === 'waits' ? lockTimeoutUs : idleUs)
+  const title = protocol === 'threePhase' && !task.isRecovered ? 'take over' : 'ask again'
+  return deadlinePart(site, title, task.dueUs, inquireUs)
+}
+
+function describeTask(site: Site, task: Task): string {
+  const { tx, phase, ops, standings, isRecovered, council } = task
+  const coordinator = nodeName(site, task.coordinator)
+  if (!site.isUp) return `its yes vote on ${tx} is on disk`
+  if (phase === 'waits') return `${tx} needs the lock on ${rowName(ops[0]!.key)}`
+  const hold = site.state.holds[tx]
+  if (phase === 'worked' && hold !== undefined)
+    return hold.isUnknown ? 'cannot vote: authorization unknown' : 'authorizes the card before voting'
+  if (phase === 'worked') return `waits for prepare from ${coordinator}`
+  if (task.coordinator === site.node.id) return describeCoordinator(site) ?? 'waits for its own decision'
+  if (standings !== null) return 'took over: polls the other participants'
+  const isBlocked = task.asked > 0 || isRecovered
+  const source = council === undefined ? `${coordinator}’s decision` : 'the decision'
+  return `${isBlocked ? 'blocked: needs' : 'waits for'} ${source}`
+}
+
+function describeOtherWork(site: Site): string | null {
+  const { holds, deals, sagas } = site.state
+  const [hold] = Object.values(holds)
+  if (hold !== undefined)
+    return `must ${hold.wants === 'capture' ? 'capture' : 'release'} $${hold.amount} for ${hold.tx}`
+  if (Object.keys(deals).length > 0) return describeCoordinator(site)
+  return Object.keys(sagas).length > 0 ? describeOrchestrator(site) : describeService(site)
+}
+
+/** A request that the latest change applied for the second time, under a new transaction id or the same one. */
+function findDuplicate({ recent, state }: Site): string | null {
+  const applied = recent.flatMap(({ record }) => {
+    const request = requestOf(record.tx)
+    if (record.role === 'participant' && record.kind === 'commit' && record.effects.length > 0)
+      return [[request, '']]
+    const stands = record.role === 'step' && record.kind === 'done' && state.steps[record.name] === 'done'
+    return stands && record.effects.length > 0 ? [[request, record.name.split('/')[1]]] : []
+  })
+  const [[request, step] = [], ...earlier] = applied
+  return earlier.some((each) => each[0] === request && each[1] === step) ? request! : null
+}
+
+function describeIdle(site: Site): string | null {
+  if (Object.keys(site.node.disk.rows).length === 0) return 'its data was lost with its disk'
+  const last = site.recent.find(
+    ({ record }) => record.role === 'participant' || (record.role === 'step' && record.kind !== 'sent'),
+  )?.record
+  if (last?.role === 'step' && last.kind === 'undone')
+    return last.effects.length > 0
+      ? `compensated its step of ${last.tx}`
+      : `will refuse ${last.tx} if it comes late`
+  if (last?.role !== 'participant' || last.kind !== 'abort') return null
+  const overdrawn = last.effects.find(({ value }) => value < 0)
+  return overdrawn ? `refused: ${rowName(overdrawn.key)} would be \u2212${-overdrawn.value}` : null
+}

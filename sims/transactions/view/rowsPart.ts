@@ -1,0 +1,77 @@
+// A participant's rows: their committed values, and what an open transaction would make of them.
+
+import { type NodePart, type RowPicture, tablePart } from '../../../src/kit/index.ts'
+import { isAccount } from '../requests.ts'
+import { hueOfName } from './hue.ts'
+import { deltaText, isInventory, rowName } from './names.ts'
+import { committedEffects, type Site } from './siteState.ts'
+
+export function rowLines({ settings: { workload, workloadKeys }, participants }: Site): number {
+  return workload !== 'orders' && workloadKeys > participants ? 2 : 1
+}
+
+export function rowsPart(site: Site): NodePart {
+  const keys = listKeys(site)
+  const rows = keys.map((key) => drawRow(site, key))
+  return tablePart(titleOf(keys[0]), rowLines(site), rows)
+}
+
+/** "$90", "item=4" */
+export function mainValue(site: Site): string {
+  const [key] = listKeys(site)
+  if (key === undefined) return 'empty'
+  const value = site.state.rows[key]?.value ?? 0
+  return isInventory(key) ? `${key}=${value}` : `$${value}`
+}
+
+function titleOf(key: string | undefined): string {
+  if (key === undefined) return 'rows'
+  return isAccount(key) ? 'accounts ($)' : isInventory(key) ? 'inventory' : 'cards ($)'
+}
+
+/** The rows that clients are using: locked ones first, then the most recently written. */
+function listKeys({ state, recent, isBanking, settings }: Site): string[] {
+  const isInUse = (key: string) =>
+    isAccount(key)
+      ? isBanking && (Number(key.slice(1)) <= settings.workloadKeys || state.rows[key]!.by !== '')
+      : !isBanking
+  const inUse = Object.keys(state.rows).filter(isInUse)
+  const written = recent.flatMap(({ record }) => committedEffects(record).map(({ key }) => key))
+  // Accounts keep their places, because a reader compares them over time.
+  const ordered = isBanking ? inUse : [...written.filter((key) => inUse.includes(key)), ...inUse]
+  const locked = Object.keys(state.locks)
+  const isCrowded = ordered.length > 2 || !isBanking || locked.some((key) => !inUse.includes(key))
+  return [...new Set(isCrowded ? [...locked, ...ordered] : ordered)]
+}
+
+function drawRow({ state, recent }: Site, key: string): RowPicture {
+  const { value = 0, holder } = state.rows[key] ?? {}
+  const writers = Object.values(state.tasks).filter(({ effects }) => effects.some((each) => each.key === key))
+  const writer = writers.find(({ phase }) => phase === 'prepared') ?? writers[0]
+  const name = rowName(key)
+  if (writer !== undefined) {
+    const next = writer.effects.find((each) => each.key === key)!.value
+    return { key: name, text: `${value} → ${next}`, state: 'pending', hue: hueOfName(writer.tx) }
+  }
+  const write = recent.find(({ record }) => committedEffects(record).some((each) => each.key === key))
+  const isVolatile = write?.isVolatile ?? false
+  if (holder === undefined) return { key: name, text: String(value), isVolatile }
+  return {
+    key: name,
+    text: `${value}, held by ${holder}`,
+    state: 'pending',
+    hue: hueOfName(holder),
+    isVolatile,
+  }
+}
+
+/** "−$10": how the record at this age changed its first row. Empty if that is too far back to tell. */
+export function changeText({ node, recent }: Site, age: number): string {
+  const [effect] = committedEffects(recent[age]!.record)
+  if (effect === undefined) return ''
+  const { key, value } = effect
+  const earlier = recent.slice(age + 1).flatMap(({ record }) => committedEffects(record))
+  const initial = recent.length === node.disk.log.length ? (node.disk.rows[key]?.value ?? 0) : undefined
+  const before = earlier.find((each) => each.key === key)?.value ?? initial
+  return before === undefined || before === value ? '' : deltaText(key, value - before)
+}

@@ -1,0 +1,138 @@
+// A participant's card in a saga: the steps and compensations that it has processed, and its outbox.
+
+import { type NodePart, queuePart, type RowPicture, tablePart } from '../../../src/kit/index.ts'
+import type { Event } from '../messages.ts'
+import { outName } from '../saga/outbox.ts'
+import { blockersOf } from '../site/locks.ts'
+import { keysOf } from '../site/rows.ts'
+import { isUndo, opsOf } from '../site/step.ts'
+import type { Outgoing, PendingStep, StepRecord } from '../state.ts'
+import { hueOfName } from './hue.ts'
+import { changeText, rowLines } from './rowsPart.ts'
+import { nodeName, type Site } from './siteState.ts'
+
+const MAX_PROCESSED_EVENTS = 2
+
+export function serviceParts(site: Site): NodePart[] {
+  const lines = 3 - rowLines(site)
+  if (site.settings.protocol === 'orchestrated')
+    return [tablePart('saga steps', lines, listSteps(site, lines))]
+  const title = site.broken.noOutbox ? 'events in memory' : 'outbox'
+  const processed = listRecords(site, MAX_PROCESSED_EVENTS).map(({ record, row, change }) => ({
+    ...row,
+    text: [record.tx, { done: '', undone: 'undo', refused: 'refused', sent: '' }[record.kind], change]
+      .filter(Boolean)
+      .join(' '),
+  }))
+  return [tablePart(title, lines, listEvents(site, lines)), queuePart('processed', 1, processed)]
+}
+
+/** "c1.3 step 2", "c1.3 undo 1", "c1.3 end" */
+export function eventText({ tx, kind, step }: Pick<Event, 'tx' | 'kind' | 'step'>): string {
+  return kind === 'ended' ? `${tx} end` : `${tx} ${kind === 'do' ? 'step' : 'undo'} ${step + 1}`
+}
+
+// Steps.
+
+function listSteps(site: Site, lines: number): RowPicture[] {
+  // A step that is being written already has its record.
+  const running = Object.values(site.state.errands)
+    .filter(({ phase }) => phase !== 'writes')
+    .map((step): RowPicture => {
+      const { tx } = step.message
+      return { key: runningName(step), text: runningText(site, step), state: 'pending', hue: hueOfName(tx) }
+    })
+  const finished = listRecords(site, lines - running.length).map(({ row }) => row)
+  return [...running, ...finished.filter(({ key }) => running.every((each) => each.key !== key))]
+}
+
+function runningName({ message }: PendingStep): string {
+  return eventText({ tx: message.tx, kind: isUndo(message) ? 'undo' : 'do', step: message.step })
+}
+
+function runningText({ state }: Site, { id, phase, message, payment }: PendingStep): string {
+  if (phase === 'pays')
+    return payment!.isUnknown ? 'outcome unknown' : payment!.wants === 'charge' ? 'charging' : 'refunding'
+  const [blocker] = blockersOf(state.locks, id, keysOf(opsOf(message)))
+  return blocker === undefined ? 'running' : 'waits for lock'
+}
+
+interface Processed {
+  readonly record: StepRecord
+  readonly row: RowPicture
+  readonly change: string
+}
+
+/** The latest steps and compensations, the newest first. A step that was applied again is listed once. */
+function listRecords(site: Site, count: number): Processed[] {
+  const listed: Processed[] = []
+  site.recent.forEach(({ record, isVolatile }, age) => {
+    if (listed.length >= count || record.role !== 'step' || record.kind === 'sent') return
+    const { tx, kind, name } = record
+    const key = `${tx} ${kind === 'undone' ? 'undo' : 'step'} ${name.split('/')[1]}`
+    if (listed.some(({ row }) => row.key === key)) return
+    const change = changeText(site, age)
+    const stands = kind !== 'refused' && site.state.steps[name] === kind
+    const text = recordText(site, record, change)
+    const row = { key, text, state: stands ? 'committed' : 'stale', hue: hueOfName(tx), isVolatile } as const
+    listed.push({ record, row, change })
+  })
+  return listed
+}
+
+function recordText({ state, recent }: Site, { kind, name, effects }: StepRecord, change: string): string {
+  if (kind === 'refused') return 'refused'
+  if (kind === 'undone') return effects.length === 0 ? 'tombstone' : `${change} done`.trim()
+  if (state.steps[name] === 'undone') return `${change} undone`.trim()
+  const times = recent.filter(
+    ({ record }) => record.role === 'step' && record.kind === kind && record.name === name,
+  ).length
+  return `${change} done${times > 1 ? ` ${times}×` : ''}`.trim()
+}
+
+// The outbox.
+
+function listEvents(site: Site, lines: number): RowPicture[] {
+  const rows = Object.values(site.state.outbox).map((outgoing) => drawOutgoing(site, outgoing))
+  for (const { record } of site.recent) {
+    if (rows.length >= lines || record.role !== 'step' || record.emits === null) continue
+    const key = eventText(record.emits)
+    if (rows.every((row) => row.key !== key))
+      rows.push({ key, text: 'sent, acked', state: 'committed', hue: hueOfName(record.tx) })
+  }
+  return rows
+}
+
+/** The disk records only the acknowledgement, so after a crash every other event counts as unsent. */
+function drawOutgoing({ isUp, recent, broken }: Site, { event, dueUs }: Outgoing): RowPicture {
+  const name = outName(event)
+  const stored = recent.find(
+    ({ record }) => record.role === 'step' && record.emits !== null && outName(record.emits) === name,
+  )
+  return {
+    key: eventText(event),
+    text: isUp && dueUs >= 0 ? 'awaits ack' : 'unsent',
+    state: 'pending',
+    hue: hueOfName(event.tx),
+    isVolatile: stored?.isVolatile ?? broken.noOutbox === true,
+  }
+}
+
+export function describeService(site: Site): string | null {
+  const step = Object.values(site.state.errands).find(({ phase }) => phase !== 'writes')
+  if (step?.payment?.isUnknown) return `was ${step.payment.card} charged? No reply yet`
+  if (step !== undefined)
+    return step.phase === 'pays' ? 'waits for the payment provider' : `${runningName(step)} waits for a lock`
+  const [outgoing] = Object.values(site.state.outbox)
+  if (outgoing === undefined) return describeLostEvent(site)
+  const to = nodeName(site, outgoing.to)
+  if (!site.isUp) return `the event for ${to} is safe on disk`
+  return outgoing.dueUs < 0 ? 'commits the change with its event' : `resends until ${to} acks`
+}
+
+/** Without an outbox, an event that is neither in memory nor acknowledged is gone. */
+function describeLostEvent({ recent, broken, settings }: Site): string | null {
+  if (!broken.noOutbox || settings.protocol !== 'choreographed') return null
+  const last = recent.find(({ record }) => record.role === 'step')?.record
+  return last === undefined || last.kind === 'sent' ? null : `lost the event of ${last.tx} in a crash`
+}

@@ -1,0 +1,81 @@
+// What the cards of participants and coordinators are drawn from: a site's memory, or its disk while it is down.
+
+import { type NodeId, type NodePart, timerPart } from '../../../src/kit/index.ts'
+import { recover } from '../recovery.ts'
+import type { TransactionSettings } from '../settings.ts'
+import type { Disk, Effect, LogRecord, Memory } from '../state.ts'
+import type { PictureView, SiteView } from '../system.ts'
+
+export type SiteNode = PictureView['nodes'][number] & SiteView
+
+/** What a card needs besides its node. It selects what is shown, and never supplies a value. */
+export interface Context {
+  readonly settings: TransactionSettings
+  readonly broken: PictureView['broken']
+  readonly participants: number
+  /** Orders never touch the accounts, and transfers touch nothing else. */
+  readonly isBanking: boolean
+  /** The latest requests of all clients, the newest first. */
+  readonly requests: readonly string[]
+}
+
+export interface RecentRecord {
+  readonly record: LogRecord
+  readonly isVolatile: boolean
+}
+
+export interface Site extends Context {
+  readonly node: SiteNode
+  readonly isUp: boolean
+  /** Its memory, or what its log says if it has crashed. */
+  readonly state: Memory
+  /** The end of its log, the newest first. */
+  readonly recent: readonly RecentRecord[]
+}
+
+/** Bounds the cost of a card, however long the log is. */
+const RECENT_RECORDS = 60
+
+/** By the last record, which never changes and is shared only by logs that are equal up to it. */
+const replays = new WeakMap<LogRecord, Memory>()
+
+export function readSite(node: SiteNode, context: Context): Site {
+  const { log } = node.disk
+  const recent = log
+    .slice(-RECENT_RECORDS)
+    .reverse()
+    .map((record, age) => ({ record, isVolatile: log.length - age > (node.syncedLengths.log ?? 0) }))
+  return { ...context, node, isUp: node.memory !== null, state: node.memory ?? replay(node.disk), recent }
+}
+
+function replay(disk: Disk): Memory {
+  const last = disk.log.at(-1)
+  if (last === undefined) return recover(disk, 0, false)
+  if (!replays.has(last)) replays.set(last, recover(disk, 0, false))
+  return replays.get(last)!
+}
+
+/** The rows that a record changes for good. */
+export function committedEffects(record: LogRecord): readonly Effect[] {
+  const isCommit = record.role === 'participant' && record.kind === 'commit'
+  return isCommit || record.role === 'step' ? record.effects : []
+}
+
+/** A lesson that relabels its nodes puts the labels into their plans. */
+export function nodeName({ node }: Site, id: NodeId): string {
+  return (node.plan.labels as Readonly<Record<NodeId, string>> | undefined)?.[id] ?? id
+}
+
+/** "BankA", "BankA, BankB", "stock +2" */
+export function nodeNames(site: Site, ids: readonly NodeId[]): string {
+  const names = ids.map((id) => nodeName(site, id))
+  return names.length <= 2 ? names.join(', ') : `${names[0]} +${names.length - 1}`
+}
+
+/** `dueUs` is on the node's own clock. Its one real timer gives the offset to simulated time. */
+export function deadlinePart(site: Site, title: string, dueUs: number, lengthUs: number): NodePart {
+  const { tick } = site.node.timers
+  if (!site.isUp || tick === undefined || dueUs < 0) return timerPart(title, null)
+  const untilUs = dueUs + tick.dueUs - site.state.tickUs
+  return timerPart(title, { setUs: untilUs - lengthUs, dueUs: untilUs })
+}
