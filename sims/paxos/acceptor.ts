@@ -23,8 +23,7 @@ export const acceptor: Process<AcceptorDisk, AcceptorMemory> = {
   name: 'acceptor',
   format: () => ({ log: [] }),
   boot({ log }, ctx) {
-    const memory = { promised: {}, accepted: {}, highestPromised: 0 }
-    for (const record of log) index(memory, record)
+    const memory = replay(log)
     if (ctx.now() > 0) ctx.note('recovered', Object.keys(memory.accepted).length)
     return memory
   },
@@ -36,6 +35,12 @@ export const acceptor: Process<AcceptorDisk, AcceptorMemory> = {
   onTimer() {},
   // The engine only calls the observer after a handler, and a value is chosen when it becomes durable.
   onSynced() {},
+}
+
+export function replay(log: readonly LogRecord[]): AcceptorMemory {
+  const memory = { promised: {}, accepted: {}, highestPromised: 0 }
+  for (const record of log) index(memory, record)
+  return memory
 }
 
 export function promisedFor({ promised, highestPromised }: AcceptorMemory, key: string): number {

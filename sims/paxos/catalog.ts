@@ -5,6 +5,7 @@ import { alive, type Catalog, diesAt, part, said, sent, still } from '../../src/
 export const catalog: Catalog = {
   topic: {
     title: 'Paxos',
+    sandboxId: 'paxos/sandbox-2',
     question: 'How do nodes agree without a leader?',
     order: 15,
     core: ['paxos/intro', 'paxos/adopt', 'paxos/dueling-proposers', 'paxos/power-failure'],

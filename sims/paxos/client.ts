@@ -2,7 +2,7 @@
 
 import * as kit from '../../src/kit/index.ts'
 import { settingsOf } from './settings.ts'
-import type { System, Task } from './system.ts'
+import type { ClientMemory, Ctx, System, Task } from './system.ts'
 
 export const client = kit.retryingClient<System, Task>({
   format: () => ({}),
@@ -14,16 +14,8 @@ export const client = kit.retryingClient<System, Task>({
   },
   parseOrder: ({ name, key = 'x', value = 0 }) =>
     name === 'write' || name === 'read' ? { op: name, key: String(key), value: Number(value) } : null,
-  // All clients move on to a new register once per think time, so they often compete for one.
-  drawTask({ memory }, ctx) {
-    const { workloadEveryUs, workloadReads } = settingsOf(ctx)
-    if (workloadEveryUs > 0) memory.position += (ctx.now() - memory.positionUs) / workloadEveryUs
-    memory.positionUs = ctx.now()
-    const register = Math.floor(memory.position)
-    const value = kit.ownValue(ctx.randomInteger('workload value', 1, 30), ctx)
-    if (ctx.random('workload read') >= workloadReads) return { op: 'write', key: `r${register}`, value }
-    return { op: 'read', key: `r${Math.max(1, register - 1)}`, value: 0 }
-  },
+  drawTask: ({ memory }, ctx) =>
+    (settingsOf(ctx).workloadCompetes ? drawSharedTask : drawOwnTask)(memory, ctx),
   begin({ memory }, { op, key, value }, ctx) {
     memory.n++
     if (op === 'write') ctx.note('writes', key, value, memory.proposer)
@@ -51,6 +43,33 @@ export const client = kit.retryingClient<System, Task>({
     return { outcome: m.status === 'taken' ? 'fail' : 'ok', result: m.value }
   },
 })
+
+/** All clients move on to a new register once per think time, so they often compete for one. */
+function drawSharedTask(memory: ClientMemory, ctx: Ctx<object>): Task {
+  const { workloadEveryUs } = settingsOf(ctx)
+  if (workloadEveryUs > 0) memory.position += (ctx.now() - memory.positionUs) / workloadEveryUs
+  memory.positionUs = ctx.now()
+  const register = Math.floor(memory.position)
+  return drawTask(register, Math.max(1, register - 1), ctx)
+}
+
+/** Clients own the registers in turn, and each write takes the client's next one. */
+function drawOwnTask(memory: ClientMemory, ctx: Ctx<object>): Task {
+  const clients = ctx.group('client')
+  const register = (nth: number) => Math.max(0, nth - 1) * clients.length + clients.indexOf(ctx.id) + 1
+  const next = Math.floor(memory.position)
+  const task = drawTask(register(next), register(next - 1), ctx)
+  if (task.op === 'write') memory.position++
+  memory.positionUs = ctx.now()
+  return task
+}
+
+function drawTask(toWrite: number, toRead: number, ctx: Ctx<object>): Task {
+  const value = kit.ownValue(ctx.randomInteger('workload value', 1, 30), ctx)
+  if (ctx.random('workload read') >= settingsOf(ctx).workloadReads)
+    return { op: 'write', key: `r${toWrite}`, value }
+  return { op: 'read', key: `r${toRead}`, value: 0 }
+}
 
 function proposerAfter(id: kit.NodeId, proposers: readonly kit.NodeId[]): kit.NodeId {
   return proposers[(proposers.indexOf(id) + 1) % proposers.length]!

@@ -27,8 +27,18 @@ const BACKOFF: SettingControl = {
   ],
 }
 
+const REGISTERS: SettingControl = {
+  title: 'Registers',
+  isWorkload: true,
+  options: [
+    { name: 'Separate registers', label: 'Separate', settings: { workloadCompetes: false } },
+    { name: 'Shared registers', label: 'Shared', settings: { workloadCompetes: true } },
+  ],
+}
+
 export const sandbox: Sandbox<System> = {
-  controls: () => [PROTOCOL, BACKOFF],
+  guarantee: 'At most one value is ever chosen for each register. Progress needs a majority of acceptors.',
+  controls: () => [PROTOCOL, BACKOFF, REGISTERS],
   requests: [
     { action: 'write', title: 'Write', icon: 'write' },
     { action: 'compete', title: 'Compete', icon: 'write' },

@@ -10,6 +10,7 @@ interface PaxosSettings {
   readonly clientTimeoutUs: number
   readonly workloadEveryUs: number
   readonly workloadReads: number
+  readonly workloadCompetes: boolean
 }
 
 export function settingsOf({ settings }: { readonly settings: Settings }): PaxosSettings {
@@ -63,6 +64,13 @@ export const settings: readonly SettingSpec[] = [
   common('clientRetries', { default: 3 }),
   common('workloadEveryUs'),
   common('workloadReads', { default: 0.3 }),
+  {
+    key: 'workloadCompetes',
+    title: 'Clients compete for registers',
+    help: 'Automatic writes of different clients go to the same registers. Otherwise each write gets a new one.',
+    type: 'switch',
+    default: true,
+  },
 ]
 
 export const swarm = {

@@ -48,8 +48,18 @@ export const sim = kit.defineSim<System>({
   view: {
     housekeeping: ['timerUs', 'lastChosenKey', 'position', 'positionUs', 'finished'],
     leader: findLeadingProposer,
-    symbols: { letters: { P: 'proposer', A: 'acceptor', c: 'client' } },
+    symbols: {
+      letters: { P: 'proposer', A: 'acceptor', c: 'client' },
+      legend: {
+        committed: 'chosen',
+        pending: 'not chosen yet',
+        lost: 'a different value was chosen',
+        volatile: 'not on disk',
+        hue: 'ballot',
+      },
+    },
     picture,
+    knowing: () => import('./view/knowing.ts').then(({ knowing }) => knowing),
     operation: describeOperation,
   },
   narration: {
@@ -87,6 +97,10 @@ export const sim = kit.defineSim<System>({
     },
     first: ['proposer'],
     sandbox: { settings: { workloadEveryUs: 1_200 * kit.MS, clientRetries: 1 } },
+    revisedSandbox: {
+      line: 'p*2 + a*3 + Alice:client + Bob:client',
+      settings: { workloadEveryUs: 1_200 * kit.MS, clientRetries: 1, workloadCompetes: false },
+    },
     settings: {
       backoffUs: 60 * kit.MS,
       resendUs: 300 * kit.MS,

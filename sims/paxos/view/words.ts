@@ -89,7 +89,7 @@ export const messages = describeMessages<Message>(
     },
     Prepare: {
       mark: 'vote',
-      caption: (m) => `prepare ${m.key === ALL_KEYS ? 'all ' : ''}#${m.ballot}`,
+      caption: (m) => `prepare ${m.key === ALL_KEYS ? 'all' : m.key} #${m.ballot}`,
       details: ballotText,
     },
     Promised: {
@@ -101,13 +101,13 @@ export const messages = describeMessages<Message>(
     },
     Accept: {
       mark: 'request',
-      caption: (m) => `accept ${valueText(m)}`,
+      caption: (m) => `accept ${valueText(m)} #${m.ballot}`,
       details: (m) => `${ballotText(m)} value=${m.value}`,
     },
-    Accepted: { mark: 'reply', caption: 'accepted', details: ballotText },
+    Accepted: { mark: 'reply', caption: (m) => `accepted #${m.ballot}`, details: ballotText },
     Rejected: {
       mark: 'refusal',
-      caption: (m) => `reject #${m.ballot}`,
+      caption: (m) => `no: promised #${m.promised}`,
       details: (m) => `${ballotText(m)} promised=${m.promised}`,
     },
     Query: { mark: 'request', caption: (m) => `query ${m.key}`, details: (m) => m.key },

@@ -1,0 +1,174 @@
+// The cards: what an acceptor has promised and accepted, and a proposer's phase with the replies that it has counted.
+
+import * as kit from '../../../src/kit/index.ts'
+import { promisedFor, replay } from '../acceptor.ts'
+import type { Truth } from '../observer.ts'
+import { quorumSize } from '../proposer.ts'
+import { settingsOf } from '../settings.ts'
+import {
+  type AcceptorMemory,
+  ALL_KEYS,
+  type Attempt,
+  type LogRecord,
+  type PictureView,
+  type Proposal,
+  type ProposerMemory,
+} from '../system.ts'
+
+type Node<P> = PictureView['nodes'][number] & { readonly process: P }
+type Cluster = Pick<kit.OwnPast, 'nodes' | 'settings' | 'broken'>
+
+const ACCEPTED_LINES = 2
+/** Bounds the cost of a card, however long the log is. */
+const RECENT_RECORDS = 40
+
+// Acceptors.
+
+/** By the last record, which never changes and is shared only by logs that are equal up to it. */
+const replays = new WeakMap<LogRecord, AcceptorMemory>()
+
+function readLog(log: readonly LogRecord[]): AcceptorMemory {
+  const last = log.at(-1)
+  if (last === undefined) return replay(log)
+  if (!replays.has(last)) replays.set(last, replay(log))
+  return replays.get(last)!
+}
+
+/** No acceptor knows what is chosen, so that mark needs the observer's `truth`. */
+export function acceptorCard(
+  { disk: { log }, memory, syncedLengths }: Node<'acceptor'>,
+  truth?: Truth,
+): kit.DrawnNode {
+  const state = memory ?? readLog(log)
+  const recent = log.slice(-RECENT_RECORDS).reverse()
+  const unsynced = log.slice(syncedLengths.log ?? 0)
+  const key = recent[0]?.key ?? ALL_KEYS
+  const promised = promisedFor(state, key)
+  const keys = new Set(recent.filter(({ value }) => value !== null).map((record) => record.key))
+  const rows = [...keys]
+    .slice(0, ACCEPTED_LINES)
+    .map((each) => drawAccepted(state.accepted[each]!, unsynced, truth))
+  const scope = key === ALL_KEYS ? 'all registers' : key
+  const isVolatile =
+    unsynced.some((record) => record.ballot === promised) &&
+    !isSynced(recent.slice(unsynced.length), key, promised)
+  return {
+    ...kit.PLAIN,
+    glyph: 'participant',
+    letter: 'A',
+    hue: kit.hueOf(promised),
+    role: 'acceptor',
+    caption: memory === null ? 'crashed' : 'acceptor',
+    value: rows[0]?.key ?? 'empty',
+    headline: kit.counterPart('promised', promised === 0 ? null : `#${promised}`, { isVolatile }),
+    parts: [kit.tablePart('accepted', ACCEPTED_LINES, rows)],
+    detail: promised === 0 ? 'has promised nothing' : `${scope}: rejects below #${promised}`,
+  }
+}
+
+function isSynced(records: readonly LogRecord[], key: string, ballot: number): boolean {
+  return records.some((record) => record.ballot === ballot && (record.key === key || record.key === ALL_KEYS))
+}
+
+function drawAccepted(
+  { key, ballot, value }: Proposal,
+  unsynced: readonly LogRecord[],
+  truth: Truth | undefined,
+): kit.RowPicture {
+  const chosen = truth?.registers[key]?.chosen ?? []
+  const state = chosen.includes(value) ? 'committed' : chosen.length > 0 ? 'lost' : 'pending'
+  return {
+    key: `${key}=${value}`,
+    text: `in #${ballot}`,
+    hue: kit.hueOf(ballot),
+    ...(truth && { state }),
+    isVolatile: unsynced.some((record) => record.key === key && record.value !== null),
+  }
+}
+
+// Proposers.
+
+const PHASES: Readonly<Record<Attempt['phase'], { role: string; replies: string; timer: string }>> = {
+  prepare: { role: 'phase 1', replies: 'promises', timer: 'resend' },
+  accept: { role: 'phase 2', replies: 'accepts', timer: 'resend' },
+  backoff: { role: 'backing off', replies: 'replies', timer: 'retry' },
+  forwarded: { role: 'forwarding', replies: 'replies', timer: 'take over' },
+  queued: { role: 'campaigning', replies: 'replies', timer: 'retry' },
+}
+
+export function proposerCard(node: Node<'proposer'>, cluster: Cluster): kit.DrawnNode {
+  const { disk, memory } = node
+  const attempts = Object.values(memory?.attempts ?? {})
+  // A campaign holds up every write, so it comes first.
+  const attempt = memory?.attempts[ALL_KEYS] ?? attempts.at(-1)
+  const write = attempts.findLast(({ key }) => key !== ALL_KEYS)
+  const isLeader = memory?.term != null && settingsOf(cluster).stableLeader
+  const title = isLeader ? 'leader' : 'proposer'
+  const phase = attempt ? PHASES[attempt.phase] : { role: title, replies: 'replies', timer: 'resend' }
+  const hue =
+    attempt?.phase === 'prepare' || attempt?.phase === 'accept' || isLeader ? kit.hueOf(disk.ballot) : null
+  const proposal = write?.phase === 'accept' ? `${write.key}=${write.value}` : null
+  const learned = memory?.lastChosenKey
+    ? `${memory.lastChosenKey}=${memory.chosen[memory.lastChosenKey]}`
+    : null
+  return {
+    ...kit.PLAIN,
+    glyph: 'coordinator',
+    letter: 'P',
+    hue,
+    role: isLeader && attempt ? `leader, ${phase.role}` : phase.role,
+    caption: memory === null ? 'crashed' : attempt ? `${title}, ${phase.role}` : title,
+    value: proposal ?? learned ?? 'idle',
+    headline: kit.counterPart('ballot', ballotText(attempt?.ballot || disk.ballot)),
+    parts: [
+      kit.queuePart(phase.replies, 1, attempt?.replies.map((text) => ({ text, hue })) ?? []),
+      kit.counterPart('wants', write && `${write.key}=${write.preferred}`),
+      kit.counterPart('proposes', proposal, { state: 'pending', hue }),
+      kit.timerPart(phase.timer, attempt && deadlineOf(node, attempt, cluster)),
+      kit.counterPart('learned', learned, { state: 'committed' }),
+    ],
+    detail: memory === null ? 'only its last ballot is on disk' : describeProposer(memory, attempt, cluster),
+  }
+}
+
+function ballotText(ballot: number): string | null {
+  return ballot === 0 ? null : `#${ballot}`
+}
+
+/** `dueUs` is on the node's own clock. Its one real timer gives the offset to simulated time. */
+function deadlineOf({ memory, timers }: Node<'proposer'>, { phase, dueUs }: Attempt, cluster: Cluster) {
+  const timer = timers.attempt
+  if (timer === undefined) return null
+  const untilUs = dueUs + timer.dueUs - memory!.timerUs!
+  const { resendUs, leaderTimeoutUs } = settingsOf(cluster)
+  const setUs =
+    phase === 'backoff' ? timer.setUs : untilUs - (phase === 'forwarded' ? leaderTimeoutUs : resendUs)
+  return { setUs, dueUs: untilUs }
+}
+
+function describeProposer(
+  memory: ProposerMemory,
+  attempt: Attempt | undefined,
+  cluster: Cluster,
+): string | null {
+  const quorum = quorumSize(
+    cluster.nodes.filter(({ process }) => process === 'acceptor').length,
+    cluster.broken,
+  )
+  if (attempt === undefined) {
+    const [read] = Object.values(memory.reads)
+    return read ? `read: ${kit.counted(read.replies.length, 'report')}, needs ${quorum}` : null
+  }
+  const { key, phase, replies, value, preferred, reported } = attempt
+  if (phase === 'backoff') return `preempted by ballot #${memory.highestSeen}`
+  if (phase === 'forwarded') return 'waits for the leader’s reply'
+  if (phase === 'queued') return 'waits for its election'
+  const tally = `has ${replies.length}, needs ${quorum}`
+  if (phase === 'accept')
+    return value === preferred
+      ? `has ${kit.counted(replies.length, 'accept')}, needs ${quorum}`
+      : `adopted ${key}=${value}; ${tally}`
+  return key in reported
+    ? `heard ${key}=${reported[key]!.value}; ${tally}`
+    : `has ${kit.counted(replies.length, 'promise')}, needs ${quorum}`
+}

@@ -1,0 +1,16 @@
+// "See as one node": its own card. An acceptor does not know whether what it accepted is chosen.
+
+import { CLIENT, type Knowing, type KnownNode, type OwnPast } from '../../../src/kit/index.ts'
+import type { System } from '../system.ts'
+import { acceptorCard, proposerCard } from './cards.ts'
+import { describeOperation } from './picture.ts'
+
+export const knowing: Knowing = { self }
+
+function self(past: OwnPast<System>): KnownNode {
+  if (past.self.process === 'acceptor') return acceptorCard(past.self)
+  if (past.self.process === 'proposer') return proposerCard(past.self, past)
+  const last = past.operations.at(-1)
+  const shown = last && describeOperation(last)
+  return { ...CLIENT, caption: shown ? `${shown.label}: ${shown.answer}` : 'client' }
+}
