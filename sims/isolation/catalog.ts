@@ -15,6 +15,7 @@ function overlapping(first: string, second: string): ReturnType<typeof still> {
 export const catalog: Catalog = {
   topic: {
     title: 'Isolation levels',
+    sandboxId: 'isolation/sandbox-2',
     question: 'What can concurrent transactions get wrong?',
     order: 45,
     core: [

@@ -1,6 +1,7 @@
 // The isolation sandbox: the level, the commit mode, and crashes on either side of a commit.
 
 import { crashIf, MS, type Sandbox, type SettingControl } from '../../src/kit/index.ts'
+import type { Level } from './sql.ts'
 import type { System } from './system.ts'
 
 const LEVEL: SettingControl = {
@@ -50,7 +51,15 @@ function trafficControl(everyUs: number): SettingControl {
   }
 }
 
+const PROMISES: Readonly<Record<Level, string>> = {
+  'read-committed': 'Reads see only committed data. Lost updates, read skew and write skew are possible.',
+  snapshot: 'Each transaction reads one snapshot, and no update is lost. Write skew is possible.',
+  serializable: 'Committed transactions behave as if they ran one at a time. Some must abort and retry.',
+}
+
 export const sandbox: Sandbox<System> = {
+  guarantee: ({ isolation, synchronousCommit }) =>
+    PROMISES[isolation as Level] + (synchronousCommit ? '' : ' A crash can lose commits.'),
   controls: ({ workloadEveryUs }) => [LEVEL, COMMIT, trafficControl(Number(workloadEveryUs))],
   requests: [
     { action: 'add-0', title: 'Write', icon: 'write' },

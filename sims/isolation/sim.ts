@@ -71,6 +71,7 @@ export const sim = defineSim<System>({
     leader: soleLeader('database'),
     symbols: { letters: { D: 'database', c: 'client' } },
     picture,
+    knowing: () => import('./view/knowing.ts').then(({ knowing }) => knowing),
     operation: describeOperation,
   },
   narration: {
@@ -95,5 +96,9 @@ export const sim = defineSim<System>({
       ],
     },
     settings: { clientTimeoutUs: 2_000 * MS, sessionTimeoutUs: 4_000 * MS, workloadEveryUs: 100 * MS },
+    revisedSandbox: {
+      line: 'db + Alice:client + Bob:client',
+      settings: { isolation: 'serializable', workloadEveryUs: 1_200 * MS },
+    },
   }),
 })

@@ -1,0 +1,69 @@
+// "See as one node": the database's own card, or a session's. Everywhere else the database figure is drawn instead.
+
+import {
+  CLIENT,
+  hueOf,
+  type Knowing,
+  type KnownNode,
+  type OwnPast,
+  PLAIN,
+  queuePart,
+  type RowPicture,
+  tablePart,
+} from '../../../src/kit/index.ts'
+import { findTransaction, type Store, type VersionedRow } from '../store/mvcc.ts'
+import type { System } from '../system.ts'
+import { describeOperation } from './picture.ts'
+
+const ROW_LINES = 3
+
+export const knowing: Knowing = { self }
+
+function self({ self: node, operations }: OwnPast<System>): KnownNode {
+  if (node.process === 'database') return databaseCard(node.memory!.store)
+  const last = operations.at(-1)
+  const shown = last && describeOperation(last)
+  return { ...CLIENT, caption: shown ? `${shown.label}: ${shown.answer}` : 'idle' }
+}
+
+function databaseCard(store: Store): KnownNode {
+  const rows = store.rows.flatMap((row) => drawRow(row, store))
+  const [waiter] = store.waiters
+  return {
+    ...PLAIN,
+    glyph: 'follower',
+    letter: 'D',
+    role: 'database',
+    caption: 'database',
+    parts: [
+      tablePart(
+        'rows',
+        ROW_LINES,
+        rows.sort((a, b) => Number(b.state === 'pending') - Number(a.state === 'pending')),
+      ),
+      queuePart(
+        'open',
+        1,
+        store.active.map(({ xid }) => ({ text: `T${xid}`, hue: hueOf(xid) })),
+      ),
+    ],
+    detail: waiter ? `T${waiter.xid} waits for T${waiter.holder}’s lock` : null,
+  }
+}
+
+/** The committed value, and what the transaction that holds the lock has made of it. */
+function drawRow({ key, versions, lockedBy }: VersionedRow, store: Store): RowPicture[] {
+  const isCommitted = (xid: number | null) => xid !== null && findTransaction(store, xid) === undefined
+  const committed = versions.find(({ xmin, xmax }) => isCommitted(xmin) && !isCommitted(xmax))
+  if (lockedBy === null) return committed ? [{ key, text: String(committed.value) }] : []
+  const newest = versions.find(({ xmax }) => xmax === null)
+  const change = newest === committed ? '' : ` → ${newest?.value ?? 'none'}`
+  return [
+    {
+      key,
+      text: `${committed?.value ?? 'none'}${change}, T${lockedBy}`,
+      state: 'pending',
+      hue: hueOf(lockedBy),
+    },
+  ]
+}
