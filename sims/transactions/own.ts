@@ -59,7 +59,7 @@ export const own: OwnCluster = {
     settings: {
       workload: 'transfers',
       workloadKeys: 2,
-      workloadReads: 0.3,
+      workloadReads: 0.2,
       workloadEveryUs: 1_500_000,
       clientRetries: 1,
       // A saga gives up on a crashed service, and compensates, before the user loses patience.

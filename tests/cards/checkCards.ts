@@ -5,7 +5,7 @@ import assert from 'node:assert/strict'
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { stockDocument } from '../../src/document/document.ts'
-import { createWorld } from '../../src/engine/world.ts'
+import { createWorld, type World } from '../../src/engine/world.ts'
 import type { Settings } from '../../src/kit/engineTypes.ts'
 import type { Sim } from '../../src/kit/system/sim.ts'
 import { startSettings } from '../../src/kit/system/worldSpec.ts'
@@ -18,6 +18,7 @@ import { checkCard, type Oracle } from './oracle.ts'
 
 const FAULTS_UNTIL_US = 6_000_000
 const MOMENTS = 30
+const OPENING_US = 60_000_000
 
 export interface Case {
   readonly scenario: string
@@ -42,13 +43,34 @@ export function testCards(sim: Sim, oracle: Oracle, cases: readonly Case[]): voi
 }
 
 /** Returns how many parts it checked. */
-function checkRun(
+function checkRun(sim: Sim, oracle: Oracle, each: Case, seed: string, permilles: number[]): number {
+  const sizes = new Map<string, unknown>()
+  let parts = 0
+  for (const { row, view, brief, full } of sampleMoments(sim, each, seed, permilles)) {
+    assert.deepEqual(brief.cluster.nodes, full.cluster.nodes, `row ${row}: brief and full frames differ`)
+    for (const card of full.cluster.nodes) {
+      const node = view.nodes.find(({ id }) => id === card.id)!
+      checkCard(card, oracle(node, view, card))
+      const key = JSON.stringify([card.id, view.settings])
+      assert.deepEqual(
+        cardSize(card, 'full'),
+        sizes.get(key) ?? cardSize(card, 'full'),
+        `${card.id} changed size`,
+      )
+      sizes.set(key, cardSize(card, 'full'))
+      parts += card.parts?.length ?? 0
+    }
+  }
+  return parts
+}
+
+/** Moments of a run with random faults: the true state, and both kinds of frame. */
+export function* sampleMoments(
   sim: Sim,
-  oracle: Oracle,
   { scenario: id, settings = {} }: Case,
   seed: string,
   permilles: number[],
-): number {
+) {
   const scenario = sim.scenarios.find((each) => each.id === id)!
   const start = startSettings(sim, scenario, settings)
   const added = chaosFor(
@@ -65,27 +87,18 @@ function checkRun(
   const { trace, spec } = recording.timeline
   // The truth comes from a world of its own, which never seeks.
   const world = createWorld(spec)
-  const sizes = new Map<string, unknown>()
-  let parts = 0
   for (const row of permilles.map((n) => Math.floor((n * trace.rows) / 1000)).sort((a, b) => a - b)) {
     while (world.rows <= row) world.step()
-    const view = pictureView(world, null)
-    const [brief, full] = [true, false].map(
-      (isBrief) => recording.frame({ row, us: trace.atUs(row) }, isBrief).cluster.nodes,
-    )
-    assert.deepEqual(brief, full, `row ${row}: brief and full frames differ`)
-    for (const card of full!) {
-      const node = view.nodes.find((each) => each.id === card.id)!
-      checkCard(card, oracle(node, view))
-      const key = JSON.stringify([card.id, world.settings])
-      assert.deepEqual(
-        cardSize(card, 'full'),
-        sizes.get(key) ?? cardSize(card, 'full'),
-        `${card.id} changed size`,
-      )
-      sizes.set(key, cardSize(card, 'full'))
-      parts += card.parts?.length ?? 0
-    }
+    const frame = (isBrief: boolean) => recording.frame({ row, us: trace.atUs(row) }, isBrief)
+    yield { row, view: pictureView(world, null), brief: frame(true), full: frame(false) }
   }
-  return parts
+}
+
+/** The first minute of a scenario, if the user does nothing. */
+export function openingRun(sim: Sim, id: string, seed: string): World {
+  const scenario = sim.scenarios.find((each) => each.id === id)!
+  const { spec } = new Recording({ sim, scenario }, { ...stockDocument({ sim, scenario }), seed }).timeline
+  const world = createWorld(spec)
+  while (world.nowUs < OPENING_US) world.step()
+  return world
 }

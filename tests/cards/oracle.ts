@@ -31,6 +31,8 @@ export type Expected =
 export type Oracle = (
   node: PictureView['nodes'][number],
   view: PictureView,
+  /** Only to find out what the card has chosen to show, such as which transaction. */
+  card: NodePicture,
 ) => Readonly<Record<string, Expected>>
 
 export function checkCard(card: NodePicture, expected: ReturnType<Oracle>): void {

@@ -57,7 +57,7 @@ export const facts: Readonly<Record<string, Facts>> = {
     'All three databases lock their rows and stage their changes. Nothing is visible yet.': (m) =>
       value(m, 'stock', 'item') === 1 && !isFree(m),
     'Phase 1: {node} asks all participants to prepare {tx}.': (m) => !isPrepared(m) && !isFree(m),
-    'All three have written their vote to disk and voted yes. From now on none of them may decide on its own.':
+    'All three vote yes, and sync that vote to disk before sending it. From now on none may decide on its own.':
       (m) => isPrepared(m),
     '{node} has three yes votes and logs “commit”. The decision is final once it is on disk.': (m) =>
       isPrepared(m) && said(m, 1) === 'commit',

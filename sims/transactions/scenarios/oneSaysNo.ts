@@ -69,7 +69,7 @@ export const oneSaysNo: Scenario = {
       },
       {
         at: (story) => story.last('votesYes', first),
-        say: 'All three have written their vote to disk and voted yes. From now on none of them may decide on its own.',
+        say: 'All three vote yes, and sync that vote to disk before sending it. From now on none may decide on its own.',
       },
       {
         at: (story) => story.last('decides', first),

@@ -7,6 +7,7 @@ import {
   type RowPicture,
   tablePart,
 } from '../../../src/kit/index.ts'
+import { requestOf } from '../observer/truth.ts'
 import { majorityOf } from '../paxosCommit/acceptorGroup.ts'
 import { writersOf } from '../phases/transaction.ts'
 import type { Acceptance, Transaction } from '../state.ts'
@@ -25,29 +26,47 @@ export function coordinatorParts(site: Site): NodePart[] {
     decisionPart(site),
     deadlinePart(
       site,
-      open?.phase === 'tells' ? 'resend' : 'timeout',
+      site.isUp && open?.phase === 'tells' ? 'resend' : 'timeout',
       open?.dueUs ?? -1,
       isWaitingForVotes ? voteTimeoutUs : resendUs,
     ),
   ]
 }
 
-/** The oldest open transaction, since later ones usually wait for its locks. An audit comes last. */
-function findOpen({ state }: Site): Transaction | undefined {
-  const open = Object.values(state.deals)
-  return open.find(({ parts }) => parts.length === 0 || writersOf(parts).length > 0) ?? open[0]
+/** The transaction that the card is about, if it is still open. */
+function findOpen(site: Site): Transaction | undefined {
+  return site.state.deals[findSubject(site) ?? '']
 }
 
-/** The transaction that the card is about: an open one, or else the latest, unless that was a successful audit. */
-export function findSubject(site: Site): string | undefined {
-  const { state, recent, requests, settings } = site
-  const logged = recent.find(({ record }) => record.role === 'coordinator' || record.role === 'acceptor')
-    ?.record.tx
-  const latest = requests
+/** One that it has taken over or that a participant waits for, else the oldest open one, else the latest. */
+function findSubject(site: Site): string | undefined {
+  const { state, node, awaited, settings } = site
+  const open = Object.values(state.deals)
+  const isPaxos = settings.protocol === 'paxosCommit'
+  const own = isPaxos ? [] : awaited.filter(({ coordinator }) => coordinator === node.id)
+  const candidates = [
+    open.find(({ phase }) => phase === 'claims' || phase === 'proposes'),
+    own.find(({ kind }) => kind === 'prepared'),
+    open.find(({ parts }) => writersOf(parts).length > 0),
+    own.find(({ tx }) => isForgotten(site, tx)),
+    open[0],
+  ]
+  return candidates.find(Boolean)?.tx ?? (isPaxos ? findAccepted(site) : undefined) ?? findLatest(site)
+}
+
+function isForgotten({ state }: Site, tx: string): boolean {
+  return !(tx in state.deals) && !(requestOf(tx) in state.requests)
+}
+
+/** A successful audit leaves nothing to show, so it is skipped. */
+function findLatest({ state, recent, requests }: Site): string | undefined {
+  const known = requests
     .map((request) => state.requests[request])
-    .find((known) => known?.tx && (known.outcome === 'abort' || known.values.length === 0))
-  const accepted = settings.protocol === 'paxosCommit' ? findAccepted(site) : undefined
-  return findOpen(site)?.tx ?? accepted ?? (site.isUp ? latest?.tx : undefined) ?? logged
+    .find((each) => each?.tx && (each.outcome === 'abort' || each.values.length === 0))
+  return (
+    known?.tx ??
+    recent.find(({ record }) => record.role === 'coordinator' || record.role === 'acceptor')?.record.tx
+  )
 }
 
 /** An acceptor keeps the first votes in memory only, under the name of a request that it never received. */
@@ -72,7 +91,7 @@ function findRecord({ recent, node, state }: Site, tx: string | undefined) {
 export function decisionPart(site: Site): NodePart {
   const tx = findSubject(site)
   const { protocol, place } = site.settings
-  if (protocol === 'twoPhase' && place === 'replicated') return replicatedDecision(site, tx)
+  if (protocol === 'twoPhase' && place === 'replicated') return replicatedDecision(site)
   const title = 'decision record'
   const found = findRecord(site, tx)
   if (tx === undefined) return counterPart(title, 'none')
@@ -88,9 +107,9 @@ export function decisionPart(site: Site): NodePart {
   })
 }
 
-function replicatedDecision({ state }: Site, tx: string | undefined): NodePart {
+function replicatedDecision({ state }: Site): NodePart {
   const [proposal] = Object.values(state.proposals)
-  if (proposal === undefined) return counterPart('proposal to Raft', tx === undefined ? null : 'none')
+  if (proposal === undefined) return counterPart('proposal to Raft', 'none')
   const text = `${proposal.value === 'abort' ? 'abort' : 'commit'} ${proposal.tx}`
   return counterPart('proposal to Raft', text, {
     state: 'pending',
@@ -107,14 +126,14 @@ function votesPart(site: Site): NodePart {
     tx === undefined
       ? []
       : listVotes(site, tx).map((row) => ({ ...row, key: nodeName(site, row.key), hue: hueOfName(tx) }))
-  const title = rows.length === 0 ? 'open transactions' : `votes on ${tx}`
+  const title = rows.length === 0 ? 'votes in memory' : `votes on ${tx}`
   return tablePart(title, Math.min(MAX_VOTE_LINES, site.participants), rows)
 }
 
 function listVotes(site: Site, tx: string): RowPicture[] {
   const open = site.isUp ? site.state.deals[tx] : undefined
   const acceptance = site.state.acceptances[tx]
-  if (acceptance !== undefined && open?.phase !== 'tells') return listAcceptedVotes(acceptance)
+  if (acceptance !== undefined && open?.phase !== 'tells') return listAcceptedVotes(site, acceptance)
   if (open !== undefined) {
     const rows = membersOf(open).map((id) => drawVote(open, id))
     // If not all fit, those that it waits for matter most.
@@ -145,15 +164,22 @@ function drawVote({ phase, worked, votes, acks, outcome, tell }: Transaction, ke
 }
 
 /** An acceptor writes the votes of ballot 0 to disk only when it has all of them. */
-function listAcceptedVotes({ council, kept, whole, promised }: Acceptance): RowPicture[] {
+function listAcceptedVotes(
+  { recent }: Site,
+  { tx, council, kept, whole, promised }: Acceptance,
+): RowPicture[] {
+  const records = recent.flatMap(({ record, isVolatile }) =>
+    record.role === 'acceptor' && record.tx === tx ? [{ kept: record.kept, isVolatile }] : [],
+  )
+  const isInMemoryOnly = whole < 0 && promised === 0
   return council.members.map((key) => {
     const accepted = kept[key]
     if (accepted === undefined) return { key, text: 'no vote yet', state: 'pending' }
-    return {
-      key,
-      text: `${accepted.vote}, ballot ${accepted.ballot}`,
-      isVolatile: whole < 0 && promised === 0,
-    }
+    const { vote, ballot } = accepted
+    const first = records.findLast((record) =>
+      record.kept.some((each) => each.site === key && each.ballot === ballot),
+    )
+    return { key, text: `${vote}, ballot ${ballot}`, isVolatile: first?.isVolatile ?? isInMemoryOnly }
   })
 }
 
@@ -167,8 +193,11 @@ export function describeCoordinator(site: Site): string | null {
   const [proposal] = Object.values(site.state.proposals)
   if (proposal !== undefined) return `asks the Raft cluster about ${proposal.tx}`
   if (tx === undefined) return null
-  const known = site.requests.map((request) => site.state.requests[request]).find((each) => each?.tx === tx)
-  if (known?.outcome === 'abort') return `aborted ${tx}: ${failureText(known.why)}`
+  const { protocol, place } = site.settings
+  if (protocol === 'twoPhase' && place !== 'replicated' && isForgotten(site, tx))
+    return `no record of ${tx}: presumes abort`
+  const known = site.state.requests[requestOf(tx)]
+  if (known?.tx === tx && known.outcome === 'abort') return `aborted ${tx}: ${failureText(known.why)}`
   const promised = site.state.acceptances[tx]?.promised ?? 0
   return promised > 0 ? `promised ballot ${promised}` : null
 }
@@ -177,7 +206,9 @@ function describeDisk(site: Site, tx: string | undefined): string {
   const { protocol, place } = site.settings
   if (protocol === 'twoPhase' && place === 'replicated') return 'its decisions are safe in Raft'
   const kind = findRecord(site, tx)?.record.kind
-  if (findOpen(site) === undefined) return 'undecided transactions are lost'
+  if (tx !== undefined && isForgotten(site, tx) && kind === undefined)
+    return `no decision on ${tx} is on disk`
+  if (findOpen(site) === undefined) return null
   return kind === 'begin' ? `crashed before it decided ${tx}` : `must resend ${kind} after restart`
 }
 

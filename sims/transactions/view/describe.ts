@@ -1,7 +1,7 @@
 // How each message is described and drawn.
 
 import { describeMessages, type Message, type NodeId } from '../../../src/kit/index.ts'
-import type { Answer, Op, Order, TransactionMessage } from '../messages.ts'
+import type { Answer, Op, Order, Stepped, TransactionMessage, Worked } from '../messages.ts'
 import * as raft from '../raft.ts'
 import { isAccount, total } from '../requests.ts'
 import { hueOfName } from './hue.ts'
@@ -35,6 +35,15 @@ function answerCaption({ outcome, why, values }: Answer): string {
   return values.length > 1 ? `total $${total(values)}` : 'OK'
 }
 
+function stepResult({ isDone, isUndo, step: index, why }: Stepped): string {
+  return isDone ? `${isUndo ? 'undo' : 'step'} ${index + 1} done` : failureText(why)
+}
+
+/** "Alice has 90", if the reply carries a value that was read. */
+function readText({ isDone, values: [read] }: Stepped | Worked): string | null {
+  return isDone && read ? `${rowName(read.key)} has ${read.value}` : null
+}
+
 const own = describeMessages<TransactionMessage>(
   {
     Order: {
@@ -59,8 +68,7 @@ const own = describeMessages<TransactionMessage>(
     },
     Worked: {
       caption: (m) => (m.isDone ? 'executed' : failureText(m.why)),
-      fullCaption: ({ isDone, why, values: [read] }) =>
-        read ? `${rowName(read.key)}: $${read.value}` : isDone ? 'executed' : failureText(why),
+      fullCaption: (m) => readText(m) ?? (m.isDone ? 'executed' : failureText(m.why)),
       mark: (m) => replyIf(m.isDone),
       details: (m) => `${m.tx} ${m.isDone ? 'done' : m.why}`,
     },
@@ -131,7 +139,8 @@ const own = describeMessages<TransactionMessage>(
       details: step,
     },
     Stepped: {
-      caption: (m) => (m.isDone ? `${m.isUndo ? 'undo' : 'step'} ${m.step + 1} done` : failureText(m.why)),
+      caption: stepResult,
+      fullCaption: (m) => readText(m) ?? stepResult(m),
       mark: (m) => replyIf(m.isDone),
       details: (m) => `${step(m)} ${m.isUndo ? 'undo ' : ''}${m.isDone ? 'done' : m.why}`,
     },

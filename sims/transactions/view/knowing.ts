@@ -27,6 +27,7 @@ function self(past: OwnPast<TransactionsSystem>): KnownNode {
     participants: nodes.filter(({ process }) => process === 'participant').length,
     isBanking: key === undefined ? settings.workload === 'transfers' : isAccount(key),
     requests: named.slice(0, MAX_RECENT_REQUESTS),
+    awaited: [],
   })
 }
 

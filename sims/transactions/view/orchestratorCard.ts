@@ -18,6 +18,7 @@ interface Progress extends Pick<Saga, 'tx' | 'parts' | 'direction' | 'why'> {
 
 /** A deposit has three steps, however few participants there are. */
 const STEP_LINES = { least: 3, most: 4 }
+const REMEMBERED_SAGAS = 3
 
 export function orchestratorParts(site: Site): NodePart[] {
   const { settings, participants } = site
@@ -100,16 +101,22 @@ function stepState(
 
 export function describeOrchestrator(site: Site): string | null {
   const open = findOpen(site)
-  if (open === undefined) {
-    const finished = findFinished(site)
-    if (finished === undefined) return null
-    return finished.direction === 'back'
-      ? `${finished.tx} failed: ${failureText(finished.why)}`
-      : `${finished.tx} completed`
-  }
+  if (open === undefined) return describeFinished(site)
   const { tx, step, parts, attempts, direction } = open
   if (!site.isUp) return `resumes ${tx} after a restart`
   const name = nodeName(site, parts[step]!.site)
   const attempt = attempts > 1 ? `, try ${attempts}` : ''
   return direction === 'back' ? `${name} must compensate${attempt}` : `waits for ${name}${attempt}`
+}
+
+/** A compensation is over in a moment, so it is still mentioned after the next sagas have completed. */
+function describeFinished({ recent }: Site): string | null {
+  const ended = recent
+    .flatMap(({ record }) => (record.role === 'saga' && record.kind === 'ended' ? [record] : []))
+    .slice(0, REMEMBERED_SAGAS)
+  const [last] = ended
+  if (last === undefined) return null
+  if (last.outcome === 'abort') return `${last.tx} failed: ${failureText(last.why)}`
+  const failed = ended.find(({ outcome }) => outcome === 'abort')
+  return `${last.tx} completed${failed ? `; ${failed.tx} was undone` : ''}`
 }

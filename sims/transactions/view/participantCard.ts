@@ -101,9 +101,8 @@ function describeTask(site: Site, task: Task): string {
   if (phase === 'worked') return `waits for prepare from ${coordinator}`
   if (task.coordinator === site.node.id) return describeCoordinator(site) ?? 'waits for its own decision'
   if (standings !== null) return 'took over: polls the other participants'
-  const isBlocked = task.asked > 0 || isRecovered
-  const source = council === undefined ? `${coordinator}’s decision` : 'the decision'
-  return `${isBlocked ? 'blocked: needs' : 'waits for'} ${source}`
+  const source = council === undefined ? ` from ${coordinator}` : ''
+  return task.asked > 0 || isRecovered ? `blocked: no decision${source}` : `waits for a decision${source}`
 }
 
 function describeOtherWork(site: Site): string | null {

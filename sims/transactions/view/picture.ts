@@ -54,6 +54,10 @@ function contextOf(view: PictureView): Context {
       .slice(-MAX_RECENT_REQUESTS)
       .map(({ request }) => request)
       .reverse(),
+    awaited: nodes.filter(isSite).flatMap(({ disk }) => {
+      const last = disk.log.at(-1)
+      return last?.role === 'participant' && last.kind !== 'commit' ? [last] : []
+    }),
   }
 }
 

@@ -80,10 +80,15 @@ function listRecords(site: Site, count: number): Processed[] {
   return listed
 }
 
-function recordText({ state, recent }: Site, { kind, name, effects }: StepRecord, change: string): string {
+function recordText(
+  { state, recent }: Site,
+  { tx, kind, name, effects }: StepRecord,
+  change: string,
+): string {
   if (kind === 'refused') return 'refused'
   if (kind === 'undone') return effects.length === 0 ? 'tombstone' : `${change} done`.trim()
   if (state.steps[name] === 'undone') return `${change} undone`.trim()
+  if (effects.some(({ holder }) => holder === tx)) return 'reserved'
   const times = recent.filter(
     ({ record }) => record.role === 'step' && record.kind === kind && record.name === name,
   ).length

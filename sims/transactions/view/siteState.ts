@@ -3,7 +3,7 @@
 import { type NodeId, type NodePart, timerPart } from '../../../src/kit/index.ts'
 import { recover } from '../recovery.ts'
 import type { TransactionSettings } from '../settings.ts'
-import type { Disk, Effect, LogRecord, Memory } from '../state.ts'
+import type { Disk, Effect, LogRecord, Memory, ParticipantRecord } from '../state.ts'
 import type { PictureView, SiteView } from '../system.ts'
 
 export type SiteNode = PictureView['nodes'][number] & SiteView
@@ -17,6 +17,8 @@ export interface Context {
   readonly isBanking: boolean
   /** The latest requests of all clients, the newest first. */
   readonly requests: readonly string[]
+  /** Each participant's last record, if it is a yes vote or an abort. Its coordinator's card shows that transaction. */
+  readonly awaited: readonly ParticipantRecord[]
 }
 
 export interface RecentRecord {
@@ -66,10 +68,10 @@ export function nodeName({ node }: Site, id: NodeId): string {
   return (node.plan.labels as Readonly<Record<NodeId, string>> | undefined)?.[id] ?? id
 }
 
-/** "BankA", "BankA, BankB", "stock +2" */
+/** "BankA", "BankA, BankB", "3 participants" */
 export function nodeNames(site: Site, ids: readonly NodeId[]): string {
   const names = ids.map((id) => nodeName(site, id))
-  return names.length <= 2 ? names.join(', ') : `${names[0]} +${names.length - 1}`
+  return names.length <= 2 ? names.join(', ') : `${names.length} participants`
 }
 
 /** `dueUs` is on the node's own clock. Its one real timer gives the offset to simulated time. */

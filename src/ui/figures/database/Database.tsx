@@ -40,7 +40,29 @@ export function Database(props: DatabaseProps) {
           </div>
         </div>
       </div>
+      {!isCompact && <Legend hasWal={picture.wal !== null} />}
     </figure>
+  )
+}
+
+function Legend({ hasWal }: { readonly hasWal: boolean }) {
+  return (
+    <ul className="database-legend" aria-label="Legend">
+      <li>
+        <i data-sample="current" /> committed
+      </li>
+      <li>
+        <i /> {hasWal ? 'uncommitted, or not on disk' : 'uncommitted'}
+      </li>
+      <li>
+        <s>{hasWal ? 'replaced or aborted' : 'replaced'}</s>
+      </li>
+      <li>
+        <Lock aria-hidden /> row lock
+      </li>
+      <li>xmin, xmax: created, replaced by</li>
+      <li>color: transaction</li>
+    </ul>
   )
 }
 
