@@ -106,6 +106,8 @@ export function describeOrchestrator(site: Site): string | null {
   if (!site.isUp) return `resumes ${tx} after a restart`
   const name = nodeName(site, parts[step]!.site)
   const attempt = attempts > 1 ? `, try ${attempts}` : ''
+  if (direction === 'back' && open.why === 'noStep' && step === findRecord(site, tx, 'turned')?.step)
+    return `${name} timed out: undoes it${attempt}`
   return direction === 'back' ? `${name} must compensate${attempt}` : `waits for ${name}${attempt}`
 }
 

@@ -10,7 +10,7 @@ import { hueOfName } from './hue.ts'
 import { rowName } from './names.ts'
 import { describeOrchestrator } from './orchestratorCard.ts'
 import { changeText, mainValue, rowLines, rowsPart } from './rowsPart.ts'
-import { describeService, serviceParts } from './serviceCard.ts'
+import { describeCompensation, describeService, serviceParts } from './serviceCard.ts'
 import { deadlinePart, nodeName, type Site } from './siteState.ts'
 
 const URGENCY: readonly Task['phase'][] = ['prepared', 'worked', 'waits']
@@ -129,13 +129,8 @@ function findDuplicate({ recent, state }: Site): string | null {
 
 function describeIdle(site: Site): string | null {
   if (Object.keys(site.node.disk.rows).length === 0) return 'its data was lost with its disk'
-  const last = site.recent.find(
-    ({ record }) => record.role === 'participant' || (record.role === 'step' && record.kind !== 'sent'),
-  )?.record
-  if (last?.role === 'step' && last.kind === 'undone')
-    return last.effects.length > 0
-      ? `compensated its step of ${last.tx}`
-      : `will refuse ${last.tx} if it comes late`
+  if (isSagaIn(site.settings)) return describeCompensation(site)
+  const last = site.recent.find(({ record }) => record.role === 'participant')?.record
   if (last?.role !== 'participant' || last.kind !== 'abort') return null
   const overdrawn = last.effects.find(({ value }) => value < 0)
   return overdrawn ? `refused: ${rowName(overdrawn.key)} would be \u2212${-overdrawn.value}` : null

@@ -12,6 +12,7 @@ import { changeText, rowLines } from './rowsPart.ts'
 import { nodeName, type Site } from './siteState.ts'
 
 const MAX_PROCESSED_EVENTS = 2
+const REMEMBERED_STEPS = 6
 
 export function serviceParts(site: Site): NodePart[] {
   const lines = 3 - rowLines(site)
@@ -133,6 +134,14 @@ export function describeService(site: Site): string | null {
   const to = nodeName(site, outgoing.to)
   if (!site.isUp) return `the event for ${to} is safe on disk`
   return outgoing.dueUs < 0 ? 'commits the change with its event' : `resends until ${to} acks`
+}
+
+/** A compensation is over in a moment, so it is still mentioned after the next few steps. */
+export function describeCompensation(site: Site): string | null {
+  const undone = listRecords(site, REMEMBERED_STEPS).find(({ record }) => record.kind === 'undone')
+  if (undone === undefined) return null
+  const { record, change } = undone
+  return record.effects.length === 0 ? `${record.tx} was undone before it ran` : `compensated ${record.tx}${change && `: ${change}`}`
 }
 
 /** Without an outbox, an event that is neither in memory nor acknowledged is gone. */
