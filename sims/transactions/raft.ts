@@ -1,6 +1,5 @@
 // The Raft servers of sims/raft, as they are: the one door to them. Decisions of coordinators may be kept there.
 
-export { compactedIndex, entryAt, lastLogIndex } from '../raft/log.ts'
 export type { ClientReply, RaftMessage } from '../raft/messages.ts'
 export { raft } from '../raft/raft.ts'
 export { settings } from '../raft/settings.ts'

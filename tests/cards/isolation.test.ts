@@ -94,5 +94,5 @@ test.each([
 test.each(['1', '2', '3'])('the revised sandbox has no anomaly with seed %s', (seed) => {
   const { history, truth, violations } = openingRun(sim, 'isolation/sandbox-2', seed)
   expect(history.filter(({ f, outcome }) => f === 'commit' && outcome === 'ok').length).toBeGreaterThan(20)
-  expect([truth.wrong, violations]).toEqual([[], []])
+  expect([sim.wrong(truth, violations), violations]).toEqual([{}, []])
 })

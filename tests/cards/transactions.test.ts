@@ -27,7 +27,7 @@ testCards(sim, oracle, [
 function textOf({ parts = [], detail }: NodePicture): string {
   const lines = parts.flatMap((part) => {
     if (part.kind === 'table') return part.rows.map(({ key, text }) => `${key}: ${text}`)
-    return part.kind === 'counter' ? [`${part.title}: ${part.text}`] : []
+    return part.kind === 'queue' ? part.items.map(({ text }) => text) : []
   })
   return [...lines, detail].join('\n')
 }
@@ -48,7 +48,7 @@ test('a bank that voted yes shows its pending change and whom it waits for', asy
   const bank = await cardAt(lab, 750, 'p1')
   expect(bank).toContain('Alice: 90 → 80\nc1.2: voted yes, locked\nc2.2: waits for c1.2')
   expect(bank).toContain('blocked: no decision from Payments')
-  expect(await cardAt(lab, 750, 'k1')).toContain('decision record: none for c1.2')
+  expect(await cardAt(lab, 750, 'k1')).toContain('c1.2: no record')
   expect(await cardAt(lab, 1_600, 'k1')).toContain('no record of c1.2: presumes abort')
 })
 

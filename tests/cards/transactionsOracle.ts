@@ -223,24 +223,17 @@ function outbox(node: Node): Card {
 
 function decision(node: Node, { settings, subject: tx }: View): Card {
   if (settings.place === 'replicated') {
-    const [proposal] = Object.values(memoryOf(node)?.proposals ?? {})
-    return {
-      'proposal to Raft': proposal
-        ? `${proposal.value === 'abort' ? 'abort' : 'commit'} ${proposal.tx}`
-        : 'none',
-    }
+    const items = Object.values(memoryOf(node)?.proposals ?? {}).map(
+      (each) => `${each.tx}: ${each.expect ? 'read' : each.value === 'abort' ? 'abort' : 'commit'}`,
+    )
+    return { proposals: { items } }
   }
   const record = logOf(node).findLast(
-    ({ role, kind, tx: each }) => role === 'coordinator' && each === tx && kind !== 'end',
+    (each) =>
+      each.role === 'coordinator' && each.tx === tx && (each.kind === 'commit' || each.kind === 'abort'),
   )
-  const isDecided = record !== undefined && record.kind !== 'begin'
-  return {
-    'decision record': isDecided
-      ? { text: `${record.kind} ${tx}`, isVolatile: isUnsynced(node, record) }
-      : tx
-        ? `none for ${tx}`
-        : 'none',
-  }
+  const item = { text: `${tx}: ${record?.kind ?? 'no record'}`, isVolatile: isUnsynced(node, record) }
+  return { 'decision log': { items: tx ? [item] : [] } }
 }
 
 function votes(node: Node, tx: string | undefined): Rows {
@@ -348,20 +341,21 @@ function provider(node: Node): Card {
 }
 
 function raftServer({ disk, memory }: Node): Card {
-  const entries: { op: string; value: unknown; expect?: unknown }[] = disk.log
-  const log = entries.map(({ op, value, expect }, i) => ({
-    text: op !== 'cas' ? 'no-op' : expect ? 'read' : value === 'abort' ? 'abort' : 'commit',
-    state:
-      memory === null ? undefined : i < memory.commitIndex ? ('committed' as const) : ('pending' as const),
-  }))
-  return { term: disk.currentTerm, decisions: { first: 1, log } }
+  const log: { op: string; key: string; value: unknown; expect?: unknown }[] = disk.log
+  const proposals = log.filter(({ op, expect }) => op === 'cas' && !expect)
+  const decisions = proposals.toReversed().map(({ key }): Rows[number] => {
+    const first = proposals.find((entry) => entry.key === key)!
+    const state = !memory ? undefined : log.indexOf(first) < memory.commitIndex ? 'committed' : 'pending'
+    return [key, { text: first.value === 'abort' ? 'abort' : 'commit', state }]
+  })
+  return { term: disk.currentTerm, decisions: table([], decisions) }
 }
 
 export const oracle: Oracle = (node, bare, card) => {
   const texts = (card.parts ?? []).map((part) =>
-    part.title === 'decision record' && part.kind === 'counter' ? part.text : part.title,
+    part.title === 'decision log' && part.kind === 'queue' ? part.items[0]?.text : part.title,
   )
-  const view = { ...bare, subject: texts.join(' ').match(/c\d\.\S+/)?.[0] }
+  const view = { ...bare, subject: texts.join(' ').match(/c\d\.[^\s:]+/)?.[0] }
   const { protocol, place } = view.settings
   if (node.process === 'provider') return provider(node)
   if (node.process === 'server') return raftServer(node)

@@ -1,7 +1,14 @@
 // The card of each kind of server, from its own state.
 
-import { counterPart, type DrawnNode, hueOf, logPart, PLAIN } from '../../../src/kit/index.ts'
-import { compactedIndex, entryAt, lastLogIndex, type RaftEntry } from '../raft.ts'
+import {
+  counterPart,
+  type DrawnNode,
+  hueOf,
+  PLAIN,
+  type RowPicture,
+  tablePart,
+} from '../../../src/kit/index.ts'
+import type { RaftEntry } from '../raft.ts'
 import { isProvider, isSite } from '../state.ts'
 import type { PictureView } from '../system.ts'
 import { coordinatorParts, describeCoordinator } from './coordinatorCard.ts'
@@ -12,6 +19,10 @@ import { providerCard } from './providerPicture.ts'
 import { type Context, readSite, type Site } from './siteState.ts'
 
 type Node = PictureView['nodes'][number]
+type RaftNode = Node & { readonly process: 'server' }
+
+const DECISION_LINES = 2
+const RECENT_ENTRIES = 40
 
 export function serverCard(node: Exclude<Node, { process: 'client' }>, context: Context): DrawnNode {
   if (isProvider(node)) return providerCard(node)
@@ -38,13 +49,13 @@ function coordinatorCard(site: Site): DrawnNode {
 }
 
 /** A Raft server that stores the coordinators' decisions. */
-function raftCard({ disk, memory, syncedLengths }: Node & { readonly process: 'server' }): DrawnNode {
-  const compacted = compactedIndex(disk)
-  const log = logPart('decisions', { first: compacted + 1, last: lastLogIndex(disk) }, (index) => ({
-    ...drawEntry(entryAt(disk, index)!),
-    ...(memory !== null && { state: index <= memory.commitIndex ? 'committed' : 'pending' }),
-    isVolatile: index > compacted + (syncedLengths.log ?? 0),
-  }))
+function raftCard(node: RaftNode): DrawnNode {
+  const { disk, memory } = node
+  const proposed = disk.log
+    .slice(-RECENT_ENTRIES)
+    .filter(isProposal)
+    .map(({ key }) => key)
+  const rows = [...new Set(proposed.reverse())].slice(0, DECISION_LINES).map((key) => drawDecision(node, key))
   const role = memory?.role === 'preCandidate' ? 'candidate' : (memory?.role ?? 'follower')
   return {
     ...PLAIN,
@@ -54,18 +65,21 @@ function raftCard({ disk, memory, syncedLengths }: Node & { readonly process: 's
     role: `Raft ${role}`,
     caption: memory === null ? 'crashed' : `${role}, term ${disk.currentTerm}`,
     headline: counterPart('term', disk.currentTerm),
-    parts: [log],
+    parts: [tablePart('decisions', DECISION_LINES, rows)],
     detail:
       memory === null ? null : memory.leader === null ? 'knows no leader' : 'the first decision logged wins',
   }
 }
 
 /** A compare-and-set that expects a value only reads the decision. */
-function drawEntry({ op, key, value, expect }: RaftEntry) {
-  if (op !== 'cas') return { text: 'no-op' }
-  return {
-    text: expect != null ? 'read' : value === 'abort' ? 'abort' : 'commit',
-    tag: key,
-    hue: hueOfName(key),
-  }
+function isProposal({ op, expect }: RaftEntry): boolean {
+  return op === 'cas' && expect == null
+}
+
+/** The first proposal in the log wins. It is searched for only until it has been applied. */
+function drawDecision({ disk, memory }: RaftNode, key: string): RowPicture {
+  const applied = memory?.machine.values[key]
+  const value = applied ?? disk.log.find((entry) => isProposal(entry) && entry.key === key)!.value
+  const row = { key, text: value === 'abort' ? 'abort' : 'commit', hue: hueOfName(key) }
+  return memory === null ? row : { ...row, state: applied === undefined ? 'pending' : 'committed' }
 }

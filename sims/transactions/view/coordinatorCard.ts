@@ -1,9 +1,10 @@
 // A coordinator's card: the votes on one transaction, its decision record, and its timeout.
 
 import {
-  counterPart,
   type NodeId,
   type NodePart,
+  type PartValue,
+  queuePart,
   type RowPicture,
   tablePart,
 } from '../../../src/kit/index.ts'
@@ -22,8 +23,8 @@ export function coordinatorParts(site: Site): NodePart[] {
   const open = findOpen(site)
   const isWaitingForVotes = open?.phase === 'works' || open?.phase === 'votes' || open?.phase === 'precommits'
   return [
-    votesPart(site),
     decisionPart(site),
+    votesPart(site),
     deadlinePart(
       site,
       site.isUp && open?.phase === 'tells' ? 'resend' : 'timeout',
@@ -89,33 +90,32 @@ function findRecord({ recent, node, state }: Site, tx: string | undefined) {
 }
 
 export function decisionPart(site: Site): NodePart {
-  const tx = findSubject(site)
   const { protocol, place } = site.settings
-  if (protocol === 'twoPhase' && place === 'replicated') return replicatedDecision(site)
-  const title = 'decision record'
-  const found = findRecord(site, tx)
-  if (tx === undefined) return counterPart(title, 'none')
-  if (found === undefined || found.record.kind === 'begin') return counterPart(title, `none for ${tx}`)
-  const {
-    record: { kind },
-    isVolatile,
-  } = found
-  return counterPart(title, `${kind} ${tx}`, {
-    state: kind === 'commit' ? 'committed' : 'stale',
-    hue: hueOfName(tx),
-    isVolatile,
-  })
+  if (protocol === 'twoPhase' && place === 'replicated') return queuePart('proposals', 1, listProposals(site))
+  const tx = findSubject(site)
+  return queuePart('decision log', 1, tx === undefined ? [] : [drawDecision(site, tx)])
 }
 
-function replicatedDecision({ state }: Site): NodePart {
-  const [proposal] = Object.values(state.proposals)
-  if (proposal === undefined) return counterPart('proposal to Raft', 'none')
-  const text = `${proposal.value === 'abort' ? 'abort' : 'commit'} ${proposal.tx}`
-  return counterPart('proposal to Raft', text, {
+function drawDecision(site: Site, tx: string): PartValue {
+  const found = findRecord(site, tx)
+  if (found === undefined || found.record.kind === 'begin') return { text: `${tx}: no record` }
+  const { kind } = found.record
+  return {
+    text: `${tx}: ${kind}`,
+    state: kind === 'commit' ? 'committed' : 'stale',
+    hue: hueOfName(tx),
+    isVolatile: found.isVolatile,
+  }
+}
+
+/** What it has asked the Raft cluster to store, or to read. */
+function listProposals({ state }: Site): PartValue[] {
+  return Object.values(state.proposals).map(({ tx, expect, value }) => ({
+    text: `${tx}: ${expect !== null ? 'read' : value === 'abort' ? 'abort' : 'commit'}`,
     state: 'pending',
-    hue: hueOfName(proposal.tx),
+    hue: hueOfName(tx),
     isVolatile: true,
-  })
+  }))
 }
 
 // Votes.
@@ -202,7 +202,7 @@ export function describeCoordinator(site: Site): string | null {
   return promised > 0 ? `promised ballot ${promised}` : null
 }
 
-function describeDisk(site: Site, tx: string | undefined): string {
+function describeDisk(site: Site, tx: string | undefined): string | null {
   const { protocol, place } = site.settings
   if (protocol === 'twoPhase' && place === 'replicated') return 'its decisions are safe in Raft'
   const kind = findRecord(site, tx)?.record.kind

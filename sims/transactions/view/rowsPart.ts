@@ -39,7 +39,8 @@ function listKeys({ state, recent, isBanking, settings }: Site): string[] {
   const written = recent.flatMap(({ record }) => committedEffects(record).map(({ key }) => key))
   // Accounts keep their places, because a reader compares them over time.
   const ordered = isBanking ? inUse : [...written.filter((key) => inUse.includes(key)), ...inUse]
-  const locked = Object.keys(state.locks)
+  // An order locks the customer's card and the shop's. The customer's says more.
+  const locked = Object.keys(state.locks).sort((a, b) => Number(a === 'shop') - Number(b === 'shop'))
   const isCrowded = ordered.length > 2 || !isBanking || locked.some((key) => !inUse.includes(key))
   return [...new Set(isCrowded ? [...locked, ...ordered] : ordered)]
 }

@@ -132,7 +132,7 @@ export function describeService(site: Site): string | null {
   const [outgoing] = Object.values(site.state.outbox)
   if (outgoing === undefined) return describeLostEvent(site)
   const to = nodeName(site, outgoing.to)
-  if (!site.isUp) return `the event for ${to} is safe on disk`
+  if (!site.isUp) return `the event for ${to} is in its outbox`
   return outgoing.dueUs < 0 ? 'commits the change with its event' : `resends until ${to} acks`
 }
 
@@ -141,7 +141,9 @@ export function describeCompensation(site: Site): string | null {
   const undone = listRecords(site, REMEMBERED_STEPS).find(({ record }) => record.kind === 'undone')
   if (undone === undefined) return null
   const { record, change } = undone
-  return record.effects.length === 0 ? `${record.tx} was undone before it ran` : `compensated ${record.tx}${change && `: ${change}`}`
+  return record.effects.length === 0
+    ? `${record.tx} was undone before it ran`
+    : `compensated ${record.tx}${change && `: ${change}`}`
 }
 
 /** Without an outbox, an event that is neither in memory nor acknowledged is gone. */

@@ -72,7 +72,7 @@ export function Scene({ toolbox: { actor, menu, openMenu } }: { readonly toolbox
   return (
     <>
       <Hint actor={actor} isDrawing={value === 'drawing'} {...context} />
-      <StageView ref={box} handlers={handlers}>
+      <StageView ref={box} handlers={handlers} tool={context.tool}>
         {(stroke !== null || nodes.length > 0) && (
           <Preview stroke={stroke} side={nodes.filter(({ id }) => context.side.includes(id))} />
         )}

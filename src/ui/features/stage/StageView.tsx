@@ -26,16 +26,18 @@ interface Props {
   /** Default: a press selects, and a right click opens the menu. */
   readonly handlers?: StageHandlers
   readonly ref?: Ref<HTMLDivElement>
+  /** The sandbox's active tool, which a figure's styles may depend on. */
+  readonly tool?: string
   /** Drawn over the figure. */
   readonly children?: ReactNode
 }
 
-export const StageView = memo(function StageView({ handlers, ref, children }: Props) {
+export const StageView = memo(function StageView({ handlers, ref, tool, children }: Props) {
   const selecting = useSelectingHandlers()
   const selected = useViewPart((view) => view.selection)
   return (
     <section className="area-stage" aria-label="Stage">
-      <div className="stage-figure" ref={ref}>
+      <div className="stage-figure" ref={ref} data-tool={tool}>
         <SideBySide>
           {(frame, isOther) => (
             <Figure

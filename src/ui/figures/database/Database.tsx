@@ -52,16 +52,16 @@ function Legend({ hasWal }: { readonly hasWal: boolean }) {
         <i data-sample="current" /> committed
       </li>
       <li>
-        <i /> {hasWal ? 'uncommitted, or not on disk' : 'uncommitted'}
+        <i /> <span>uncommitted{hasWal && <span data-minor>, or not on disk</span>}</span>
       </li>
       <li>
-        <s>{hasWal ? 'replaced or aborted' : 'replaced'}</s>
+        <s>replaced{hasWal && <span data-minor> or aborted</span>}</s>
       </li>
       <li>
         <Lock aria-hidden /> row lock
       </li>
-      <li>xmin, xmax: created, replaced by</li>
-      <li>color: transaction</li>
+      <li data-minor>xmin, xmax: created, replaced by</li>
+      <li data-minor>color: transaction</li>
     </ul>
   )
 }
