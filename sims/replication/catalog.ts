@@ -8,6 +8,7 @@ export const catalog: Catalog = {
   topic: {
     title: 'Sync vs async replication',
     sandbox: 'Primary and replicas',
+    sandboxId: 'replication/sandbox-2',
     question: 'Can failover lose a write?',
     order: 30,
     isFeatured: true,

@@ -105,7 +105,7 @@ export const master: Process<MasterDisk, MasterMemory> = {
   },
 }
 
-function cautious(us: number): number {
+export function cautious(us: number): number {
   return Math.ceil(us * CAUTION)
 }
 

@@ -2,6 +2,15 @@
 
 import { CLIENT_KIND, nodeKind, type OwnCluster } from '../../src/kit/index.ts'
 
+const SANDBOX_SETTINGS = {
+  acks: 'none',
+  shipDelayUs: 150_000,
+  workloadKeys: 1,
+  workloadEveryUs: 900_000,
+  clientTimeoutUs: 600_000,
+  clientRetries: 2,
+}
+
 export const own: OwnCluster = {
   title: 'Build a replicated database and break it',
   kit: {
@@ -27,15 +36,6 @@ export const own: OwnCluster = {
     ],
   },
   settings: { leaseUs: 800_000, heartbeatUs: 100_000, clientTimeoutUs: 800_000, workloadEveryUs: 300_000 },
-  sandbox: {
-    line: 'n*3 + m + c*2',
-    settings: {
-      acks: 'none',
-      shipDelayUs: 150_000,
-      workloadKeys: 1,
-      workloadEveryUs: 900_000,
-      clientTimeoutUs: 600_000,
-      clientRetries: 2,
-    },
-  },
+  sandbox: { line: 'n*3 + m + c*2', settings: SANDBOX_SETTINGS },
+  revisedSandbox: { line: 'n*3 + m + Alice:client + Bob:client', settings: SANDBOX_SETTINGS },
 }

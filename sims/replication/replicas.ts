@@ -26,9 +26,14 @@ function epochOf(replica: LiveReplica): number {
   return configurationOf(replica)?.epoch ?? 0
 }
 
-/** Its timer has run out, or never ran: nothing came from the master for a lease. */
-export function isCutOffAt({ nowUs }: PictureView, { memory, timers }: Replica): boolean {
-  return memory !== null && timers.lease === undefined && nowUs >= memory.cutOffFromUs
+/** By its own clock, its lease has expired, or it got none in time after it started. */
+export function isLeaseExpired({ memory, clock }: Replica): boolean {
+  return memory !== null && clock.monotonicUs >= memory.cutOffFromUs
+}
+
+/** It has also noticed the expiry, which a paused replica has not. */
+export function isCutOffAt(replica: Replica): boolean {
+  return replica.timers.lease === undefined && isLeaseExpired(replica)
 }
 
 /** Entries that the one in charge takes for done and this one does not show. */

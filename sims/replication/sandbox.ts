@@ -1,6 +1,8 @@
 // The replication sandbox: when a write is acknowledged, and where reads go.
 
-import { crashIf, type Sandbox, type SettingControl } from '../../src/kit/index.ts'
+import { crashIf, type Sandbox, type SettingControl, type Settings } from '../../src/kit/index.ts'
+import { whyLogsMayPart } from './promiseLimits.ts'
+import { settingsOf } from './settings.ts'
 import type { ReplicationSystem } from './system.ts'
 
 const REPLICATION: SettingControl = {
@@ -38,7 +40,21 @@ const PARTITION: SettingControl = {
   ],
 }
 
+function guarantee(settings: Settings): string {
+  const { reads, whenCutOff, conflicts } = settingsOf({ settings })
+  const isDurable = whyLogsMayPart(settings) === null
+  if (whenCutOff === 'answer') {
+    const fate = conflicts === 'lastWriter' ? 'one of two conflicting writes is lost' : 'writes can conflict'
+    return `Isolated nodes keep serving, so ${fate}.${isDurable ? '' : ' A failover can lose writes.'}`
+  }
+  const durability = isDurable
+    ? 'Acknowledged writes survive a failover.'
+    : 'A failover can lose acknowledged writes.'
+  return `${durability} ${reads === 'anywhere' ? 'Replica reads can be stale.' : 'Only one primary serves at a time.'}`
+}
+
 export const sandbox: Sandbox<ReplicationSystem> = {
+  guarantee,
   controls: () => [REPLICATION, READS, PARTITION],
   triggers: [
     {

@@ -120,9 +120,17 @@ export const sim = defineSim<ReplicationSystem>({
         F: 'failover manager',
         c: 'client',
       },
-      arc: 'lease of the primary',
+      legend: {
+        committed: 'applied',
+        pending: 'not applied yet',
+        stale: 'stale',
+        lost: 'lost',
+        volatile: 'not on disk yet',
+        hue: 'epoch',
+      },
     },
     picture,
+    knowing: () => import('./view/knowing.ts').then(({ knowing }) => knowing),
     lane: matchNotes({
       activated: laneOf('leads'),
       leaseBack: (fields) => (fields.isPrimary ? laneOf('leads')(fields) : null),

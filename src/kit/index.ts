@@ -129,6 +129,7 @@ export type {
 export type { Heard, Knowing, KnownNode, OwnPast, SenderClaim } from './pictures/localView.ts'
 export {
   counterPart,
+  LOG_WINDOW,
   logPart,
   type NodePart,
   type PartValue,

@@ -1,7 +1,10 @@
-// How each message is shown. A recorded message keeps only its scalars and the lengths of its lists.
+// How each message is shown. A recorded message keeps only its scalars and the lengths of its lists, so only
+// `fullCaption` may use their items.
 
 import { describeMessages, hueOf } from '../../../src/kit/index.ts'
-import type { ReplicationMessage, Reply, Request } from '../messages.ts'
+import type { Append, Appended, ReplicationMessage, Reply, Request, View } from '../messages.ts'
+import { valueText } from './keysShown.ts'
+import { shortEntryText } from './logTable.ts'
 
 /** Pairs such as "prev=4/1" are index/epoch. */
 export const { describe, look, arrival } = describeMessages<ReplicationMessage>(
@@ -14,12 +17,16 @@ export const { describe, look, arrival } = describeMessages<ReplicationMessage>(
         `${from} sends a heartbeat to ${to}: epoch ${m.epoch}, log length ${m.length}`,
     },
     Fence: {
+      caption: (m) => `fence: epoch ${m.epoch}`,
       mark: 'vote',
       details: (m) => `epoch=${m.epoch}`,
       arrival: (m, from, to) => `${from} fences ${to} for epoch ${m.epoch} once more`,
     },
     View: {
-      mark: 'heartbeat',
+      caption: (m) => (isAnnouncement(m) ? `new epoch ${m.epoch}` : null),
+      fullCaption: (m) =>
+        m.shape === 'star' ? `epoch ${m.epoch}: primary ${m.members[0]}` : chainCaption(m),
+      mark: (m) => (isAnnouncement(m) ? 'handover' : 'heartbeat'),
       details: (m) =>
         `epoch=${m.epoch} ${m.shape} of ${m.members.length} acks=${m.acks}${m.isActive ? '' : ' pending'}`,
       arrival: (m, from, to) =>
@@ -34,6 +41,7 @@ export const { describe, look, arrival } = describeMessages<ReplicationMessage>(
     },
     Append: {
       caption: (m) => (m.entries.length > 0 ? 'replicate' : null),
+      fullCaption: appendCaption,
       mark: (m) => (m.entries.length > 0 ? 'request' : 'heartbeat'),
       details: (m) =>
         `epoch=${m.epoch} prev=${m.prevIndex}/${m.prevEpoch}${m.entries.length > 0 ? ` +${m.entries.length}` : ''} commit=${m.commitIndex}`,
@@ -43,7 +51,7 @@ export const { describe, look, arrival } = describeMessages<ReplicationMessage>(
           : `${from} asks ${to} how much of the log it has`,
     },
     Appended: {
-      caption: (m) => (m.success ? 'ack' : null),
+      caption: ackCaption,
       mark: (m) => (m.success ? 'reply' : 'refusal'),
       details: (m) =>
         `epoch=${m.epoch} ${m.success ? 'match' : 'refused, try'}=${m.match} commit=${m.commitIndex}`,
@@ -53,19 +61,22 @@ export const { describe, look, arrival } = describeMessages<ReplicationMessage>(
           : `${from} rejected ${to}’s entries, which already knows that`,
     },
     Handover: {
-      caption: 'reconcile',
+      caption: 'merge local writes',
+      fullCaption: ({ writes }) =>
+        `merge ${writes.length === 1 ? keyAndValue(writes[0]!) : `${writes.length} keys`}`,
       mark: 'request',
       details: (m) => `${m.writes.length} keys`,
       arrival: (_m, from, to) =>
         `${from} hands over the writes it accepted while partitioned. ${to} already has them in its log`,
     },
     HandedOver: {
+      caption: 'merged',
       mark: 'reply',
       details: (m) => `upTo=${m.upTo}`,
       arrival: (_m, from, to) => `${from} has all the writes ${to} accepted while partitioned`,
     },
     Request: {
-      caption: (m) => (m.key === '*' ? m.op : describeRequest(m)),
+      caption: requestCaption,
       mark: 'request',
       details: (m) =>
         `#${m.sequenceNum} ${describeRequest(m)} ${m.level}${m.seen > 0 ? ` seen=${m.seen}` : ''}`,
@@ -73,6 +84,7 @@ export const { describe, look, arrival } = describeMessages<ReplicationMessage>(
     },
     Reply: {
       caption: replyCaption,
+      fullCaption: (m) => (m.response === null ? replyCaption(m) : `value ${valueText(m.response)}`),
       mark: (m) => (m.status === 'OK' ? 'reply' : 'refusal'),
       details: (m) =>
         m.status === 'OK'
@@ -84,8 +96,39 @@ export const { describe, look, arrival } = describeMessages<ReplicationMessage>(
   { hue: (m) => ('epoch' in m ? hueOf(m.epoch) : null) },
 )
 
-function replyCaption({ status, hint, response }: Reply): string {
-  if (status !== 'OK') return hint === null ? 'error' : `try ${hint}`
+const MAX_NAMED_IN_CHAIN = 4
+
+/** The manager's decision, as opposed to a lease renewal or a confirmation. */
+function isAnnouncement({ sentUs, isActive }: View): boolean {
+  return sentUs < 0 && !isActive
+}
+
+function chainCaption({ members }: View): string {
+  return members.length > MAX_NAMED_IN_CHAIN ? `head ${members[0]}` : `chain ${members.join(' ')}`
+}
+
+function requestCaption(m: Request): string {
+  if (m.op === 'append') return `add ${formatValue(m.value)} to ${m.key}`
+  return m.key === '*' ? m.op : describeRequest(m)
+}
+
+function appendCaption({ entries }: Append): string {
+  return `replicate ${shortEntryText(entries[0]!)}${entries.length > 1 ? ` +${entries.length - 1}` : ''}`
+}
+
+function ackCaption({ success, match, epoch }: Appended): string | null {
+  if (success) return match > 0 ? `ack #${match}` : null
+  return match > 0 ? `resend from #${match + 1}` : `rejected: epoch ${epoch}`
+}
+
+function keyAndValue({ key, value }: Pick<Request, 'key' | 'value'>): string {
+  return `${key}=${valueText(value)}`
+}
+
+function replyCaption({ status, hint, response, version }: Reply): string {
+  if (status === 'REFUSED') return 'refused: no lease'
+  if (status !== 'OK') return hint === null ? 'not ready' : `try ${hint}`
+  if (version === '') return 'not found'
   return typeof response === 'object' ? 'OK' : `value ${response}`
 }
 

@@ -30,14 +30,13 @@ function copyAt(replica: LiveReplica, key: string): Copy {
   return {
     node: replica.id,
     name: version,
-    text: value === null ? NOTHING : text(value),
+    text: valueText(value),
     tone: toneOf(version),
   }
 }
 
-const NOTHING = '\u2013'
-
-function text(value: Parameters<typeof shown>[0]): string {
+export function valueText(value: Parameters<typeof shown>[0]): string {
+  if (value === null) return '\u2013'
   return isSiblings(value) ? value.either.map((one) => String(shown(one))).join('|') : String(shown(value))
 }
 

@@ -109,12 +109,27 @@ function ofEntry(entry: Entry): CellPicture {
   }
 }
 
-function ofAlone({ op, key, value }: AloneWrite, isOnDisk: boolean): CellPicture {
-  const text = op === 'append' ? `${key}+=${shown(value)}` : `${key}=${shown(value)}`
+function ofAlone(write: AloneWrite, isOnDisk: boolean): CellPicture {
+  const text = entryText(write)
   return { tag: '!', text, hue: null, state: 'committed', isApplied: true, isOnDisk, isMatched: false }
 }
 
-export function entryText({ op, key, value }: Entry): string {
+const MAX_SHORT_LENGTH = 6
+const SHORT_NAMES: Readonly<Partial<Record<Entry['op'], string>>> = {
+  wipe: 'delete',
+  snapshot: 'backup',
+  restore: 'reload',
+  resolve: 'merge',
+}
+
+/** Fits a log cell on a card. */
+export function shortEntryText(entry: Pick<Entry, 'op' | 'key' | 'value'>): string {
+  const text = entryText(entry)
+  if (text.length <= MAX_SHORT_LENGTH) return text
+  return entry.op === 'append' ? `+${shown(entry.value)}` : (SHORT_NAMES[entry.op] ?? text)
+}
+
+export function entryText({ op, key, value }: Pick<Entry, 'op' | 'key' | 'value'>): string {
   if (op === 'wipe') return 'delete all'
   if (op === 'snapshot' || op === 'restore') return op
   return op === 'append' ? `${key}+=${shown(value)}` : `${key}=${shown(value)}`

@@ -68,7 +68,7 @@ function finding(scene: Scene, client: string, memory: ClientMemory): readonly [
   const index =
     asked.disk.log.findLastIndex((e) => e.clientId === clientId && e.sequenceNum === sequenceNum) + 1
   if (index > 0) return stillNeeded({ ...asked, memory: asked.memory }, index)
-  if (isCutOffAt(view, asked))
+  if (isCutOffAt(asked))
     return [`${client} asked ${server}, which is cut off from the failover manager`, 'Gilbert and Lynch 2002']
   if (isApart(view, client, server)) return [`${client} is cut off from ${server}, which it asked`]
   return [`${client}’s request to ${server}, or the answer, was lost in the network`]

@@ -14,8 +14,8 @@ type Answer = WhyNotQuestion['answer']
 const RULE = 'Lamport, Malkhi and Zhou 2009'
 
 export function chargeQuestions(scene: Scene): readonly WhyNotQuestion[] {
-  const { chief, view } = scene
-  if (chief !== null && !isCutOffAt(view, chief)) return []
+  const { chief } = scene
+  if (chief !== null && !isCutOffAt(chief)) return []
   const ask = 'Why is there no primary?'
   return [{ id: 'nobody in charge', ask, about: {}, answer: answerOf(scene) }]
 }

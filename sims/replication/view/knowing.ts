@@ -1,0 +1,14 @@
+// "See as one node": its own card, without the observer's verdicts.
+
+import { CLIENT, type Knowing } from '../../../src/kit/index.ts'
+import type { ReplicationSystem } from '../system.ts'
+import { drawManager } from './managerCard.ts'
+import { drawReplica } from './replicaCard.ts'
+
+export const knowing: Knowing<ReplicationSystem> = {
+  self(past) {
+    const { self } = past
+    if (self.process === 'replica') return drawReplica(self, past, null)
+    return self.process === 'master' ? drawManager(self, past) : { ...CLIENT, caption: 'client' }
+  },
+}

@@ -1,0 +1,96 @@
+// The failover manager's card: the configuration that it announced, who has gone silent, and what a failover waits for.
+
+import {
+  counterPart,
+  type DrawnNode,
+  hueOf,
+  type NodeId,
+  type NodePart,
+  PLAIN,
+  queuePart,
+  timerPart,
+} from '../../../src/kit/index.ts'
+import { answersNeeded, canKeepPrimary, countAnswers } from '../failover.ts'
+import { type Change, cautious, currentOf, type MasterMemory } from '../master.ts'
+import type { Configuration } from '../messages.ts'
+import { settingsOf } from '../settings.ts'
+import type { PictureView } from '../system.ts'
+
+type Manager = PictureView['nodes'][number] & { readonly process: 'master' }
+type LiveManager = Manager & { readonly memory: MasterMemory }
+type Settings = Pick<PictureView, 'settings' | 'nowUs'>
+
+/** Network jitter alone does not delay a heartbeat by this many intervals. */
+const LATE_HEARTBEATS = 2
+
+export function drawManager(node: Manager, view: Settings): DrawnNode {
+  const { disk, memory } = node
+  const current = currentOf(disk)
+  const isChain = settingsOf(view).protocol === 'chain'
+  const live = memory === null ? null : (node as LiveManager)
+  const silent = live === null || current === null ? [] : silentIn(live, cautious(current.leaseUs))
+  const toItems = (ids: readonly NodeId[]) => ids.map((text) => ({ text }))
+  return {
+    ...PLAIN,
+    glyph: 'coordinator',
+    letter: 'F',
+    role: 'failover manager',
+    hue: hueOf(disk.epoch),
+    caption: memory === null ? 'manager, crashed' : `manager, epoch ${disk.epoch}`,
+    value: `epoch ${disk.epoch}`,
+    parts: [
+      counterPart(isChain ? 'head' : 'primary', current?.members[0]),
+      counterPart('epoch', disk.epoch, { hue: hueOf(disk.epoch) }),
+      queuePart(isChain ? 'chain' : 'members', 1, toItems(current?.members ?? [])),
+      queuePart('timed out', 1, toItems(silent)),
+      drawTimer(node, current, view),
+    ],
+    detail: live === null ? 'down: no leases and no failover' : describeStatus(live, current, view),
+  }
+}
+
+function silentIn({ memory, clock }: LiveManager, forUs: number): NodeId[] {
+  return Object.keys(memory.heardUs).filter((id) => clock.monotonicUs - memory.heardUs[id]! > forUs)
+}
+
+/** Every heartbeat of the primary restarts it. The manager acts at its first check after the deadline. */
+function drawTimer({ memory, clock }: Manager, current: Configuration | null, { nowUs }: Settings): NodePart {
+  if (memory === null || current === null) return timerPart('failover', null)
+  if (memory.change !== null) return timerPart('failover', null, 'new epoch begun')
+  const setUs = nowUs - clock.monotonicUs + memory.heardUs[current.members[0]!]!
+  return timerPart('failover', { setUs, dueUs: setUs + cautious(current.leaseUs) })
+}
+
+function describeStatus(node: LiveManager, current: Configuration | null, view: Settings): string | null {
+  const { disk, memory } = node
+  if (node.paused) return 'paused: no leases and no failover'
+  if (memory.change !== null) return describeChange(node, memory.change, view)
+  if (current === null) return null
+  if (disk.pending !== null) return `waits until ${current.members[0]} is ready`
+  const late = silentIn(node, (LATE_HEARTBEATS + 0.5) * settingsOf(view).heartbeatUs)
+  return late.length === 0 ? 'renews leases on heartbeats' : `no heartbeat from ${nameSome(late)}`
+}
+
+/** Follows the order of the checks in `decide`. */
+function describeChange(node: LiveManager, { fenced, why }: Change, view: Settings): string {
+  const { disk, memory, clock } = node
+  const { base } = disk
+  const unfenced = Object.keys(memory.heardUs).filter((id) => fenced[id] === undefined)
+  if (base === null)
+    return unfenced.length > 0 ? `waits for ${nameSome(unfenced)} to answer` : 'chooses a primary'
+  const { failover } = settingsOf(view)
+  const [answered, needed] = [countAnswers(base, fenced), failover === 'fastest' ? 1 : answersNeeded(base)]
+  if (answered < needed && !canKeepPrimary(base, fenced))
+    return `fence acked by ${answered} of ${base.members.length}, needs ${needed}`
+  const leased = unfenced.filter((id) => memory.leaseUntilUs[id]! >= clock.monotonicUs)
+  if (leased.length > 0) return `waits out the lease of ${nameSome(leased)}`
+  const primary = base.members[0]!
+  if (failover === 'byHand' && unfenced.includes(primary)) return 'waits for a manual promotion'
+  if (Object.keys(fenced).length <= base.acks && settingsOf(view).acks !== 'all' && base.shape === 'star')
+    return `too few replicas: waits for ${nameSome(unfenced)}`
+  return why === 'primarySilent' ? `choosing a successor to ${primary}` : 'choosing the new members'
+}
+
+function nameSome(ids: readonly NodeId[]): string {
+  return ids.length > 3 ? `${ids.length} replicas` : ids.join(', ')
+}

@@ -1,0 +1,140 @@
+// A replica's card: its role and epoch, the end of its log, the data that a read would return, and its lease.
+
+import {
+  counterPart,
+  type DrawnNode,
+  hueOf,
+  logPart,
+  type NodePart,
+  nodeValue,
+  type PartValue,
+  PLAIN,
+  queuePart,
+  timerPart,
+} from '../../../src/kit/index.ts'
+import { seenAt } from '../apply.ts'
+import { entryAt, idOf } from '../log.ts'
+import { isLeaseExpired, type LiveReplica, type Replica, replicasIn } from '../replicas.ts'
+import { settingsOf } from '../settings.ts'
+import { configurationOf } from '../state.ts'
+import type { PictureView } from '../system.ts'
+import { type Place, placeIn } from '../views.ts'
+import { valueText } from './keysShown.ts'
+import { entryText, shortEntryText } from './logTable.ts'
+import { describeStatus, type Rules } from './replicaStatus.ts'
+import { describeLoss, isGone, isReplaced, judgeValue } from './verdicts.ts'
+
+const MAX_LOCAL_WRITES = 4
+const MAX_ITEM_LENGTH = 20
+
+const LETTERS: Readonly<Record<Place, string>> = {
+  primary: 'P',
+  backup: 'R',
+  head: 'H',
+  middle: 'M',
+  tail: 'T',
+  spare: 'S',
+}
+
+/** `observed` is null when the card may show only what the replica itself knows. */
+export function drawReplica(node: Replica, rules: Rules, observed: PictureView | null): DrawnNode {
+  const { reads, applyDelayUs, whenCutOff } = settingsOf(rules)
+  const [log, data] = [drawLog(node, observed), dataItems(node, observed)]
+  // Compact cards show only the first part. Where replicas serve reads, what they return matters more than their log.
+  const isDataFirst = reads === 'anywhere' || applyDelayUs > 0 || whenCutOff === 'answer'
+  const parts = [log, queuePart('applied', 1, data)]
+  const detail = describeStatus(node, rules, observed)
+  return {
+    ...PLAIN,
+    ...drawRole(node, observed),
+    hue: hueOf(node.disk.epoch),
+    headline: counterPart('epoch', node.disk.epoch),
+    parts: [
+      ...(isDataFirst ? parts.reverse() : parts),
+      ...(whenCutOff === 'answer' ? [drawLocalWrites(node, observed)] : []),
+      drawLease(node),
+    ],
+    ...nodeValue(data[0] && { key: data[0].key, text: data[0].value }),
+    detail,
+    isBroken: observed !== null && detail !== null && detail === describeLoss(node, observed),
+  }
+}
+
+function drawRole(
+  node: Replica,
+  observed: PictureView | null,
+): Pick<DrawnNode, 'glyph' | 'letter' | 'role' | 'caption'> {
+  const { disk, memory } = node
+  if (memory === null) return { glyph: 'follower', letter: 'R', role: 'crashed', caption: 'crashed' }
+  const live = { disk, memory }
+  if (configurationOf(live) === null) {
+    const role = memory.bootEpoch === disk.epoch ? 'starting' : 'fenced'
+    return { glyph: 'candidate', letter: 'R', role, caption: `${role}, epoch ${disk.epoch}` }
+  }
+  const place = placeIn(live, node)
+  const isFirst = place === 'primary' || place === 'head'
+  const isOld = isFirst && observed !== null && isReplaced(node, observed)
+  const role = `${isOld ? 'old ' : ''}${place === 'backup' ? 'replica' : place}`
+  const drawn = { letter: LETTERS[place], role }
+  if (isLeaseExpired(node) && place !== 'spare')
+    return { ...drawn, glyph: 'candidate', caption: `${role}, cut off` }
+  if (isFirst && !memory.isActive) return { ...drawn, glyph: 'candidate', caption: `${role}, not ready` }
+  return { ...drawn, glyph: isFirst ? 'leader' : 'follower', caption: `${role}, epoch ${disk.epoch}` }
+}
+
+/** What was applied is in memory, so a crashed replica's entries are neither applied nor pending. */
+function drawLog(node: Replica, observed: PictureView | null): NodePart {
+  const { disk, memory, syncedLengths } = node
+  const lengths = (observed === null ? [node] : replicasIn(observed)).map((each) => each.disk.log.length)
+  return logPart('log', { first: 1, last: disk.log.length, longest: Math.max(...lengths) }, (index) => {
+    const entry = entryAt(disk.log, index)
+    return {
+      text: shortEntryText(entry),
+      tag: `e${entry.epoch}`,
+      hue: hueOf(entry.epoch),
+      ...(memory !== null && { state: index <= memory.machine.applied ? 'committed' : 'pending' }),
+      ...(observed !== null && isGone(observed.truth, idOf(entry)) && { state: 'lost' }),
+      isVolatile: index > (syncedLengths.log ?? 0),
+    }
+  })
+}
+
+/** A paused replica's timer has not fired, but its lease expires all the same. */
+function drawLease(node: Replica): NodePart {
+  const hadLease = node.memory !== null && node.memory.leaseUntilUs >= 0
+  return timerPart('lease', isLeaseExpired(node) ? null : node.timers.lease, hadLease ? 'expired' : 'none')
+}
+
+interface DataItem extends PartValue {
+  readonly key: string
+  readonly value: string
+}
+
+/** Stale and lost values come first. A key that it should have and lacks is stale too. */
+function dataItems(node: Replica, observed: PictureView | null): DataItem[] {
+  if (node.memory === null) return []
+  const own = [...Object.keys(node.memory.machine.cells), ...node.disk.alone.map(({ key }) => key)]
+  const keys = [...new Set([...own, ...Object.keys(observed?.truth.versions ?? {})])].sort()
+  const items = keys.flatMap((key): DataItem[] => {
+    const { value, version } = seenAt(node as LiveReplica, key)
+    const state = observed === null ? undefined : judgeValue(observed.truth, key, version)
+    if (value === null && state === undefined) return []
+    const text = `${key}=${valueText(value)}`
+    const fitting = text.length > MAX_ITEM_LENGTH ? valueText(value) : text
+    return [{ key, value: valueText(value), text: fitting, state: state ?? 'committed' }]
+  })
+  return items.sort((a, b) => Number(a.state === 'committed') - Number(b.state === 'committed'))
+}
+
+/** Writes that it accepted without a lease. They stay outside the log until the primary has merged them. */
+function drawLocalWrites({ disk, syncedLengths }: Replica, observed: PictureView | null): NodePart {
+  const start = Math.max(0, disk.alone.length - MAX_LOCAL_WRITES)
+  const items = disk.alone.slice(start).map(
+    (write, i): PartValue => ({
+      text: entryText(write),
+      isVolatile: start + i >= (syncedLengths.alone ?? 0),
+      ...(observed !== null && isGone(observed.truth, idOf(write)) && { state: 'lost' }),
+    }),
+  )
+  return { ...queuePart('local writes', 1, items.reverse()), total: disk.alone.length }
+}

@@ -1,0 +1,147 @@
+// The last line of a replica's card: what it waits for, or why it refuses requests.
+
+import { counted } from '../../../src/kit/index.ts'
+import { entryAt } from '../log.ts'
+import { isSiblings } from '../machine.ts'
+import type { Configuration } from '../messages.ts'
+import { isLeaseExpired, type LiveReplica, type Replica } from '../replicas.ts'
+import { settingsOf } from '../settings.ts'
+import { configurationOf, isFirst, membersAfter, readerOf } from '../state.ts'
+import type { PictureView } from '../system.ts'
+import { shortEntryText } from './logTable.ts'
+import { describeLag, describeLoss, describeSoleCopies, isReplaced } from './verdicts.ts'
+
+export type Rules = Pick<PictureView, 'settings' | 'broken'>
+
+const MAX_NAMES = 2
+
+export function describeStatus(node: Replica, rules: Rules, observed: PictureView | null): string | null {
+  const loss = observed && describeLoss(node, observed)
+  const sole = observed && describeSoleCopies(node, observed)
+  if (node.memory === null) return loss ?? (sole && `acked ${sole} only on this disk`)
+  const live = node as LiveReplica
+  if (node.paused) return loss ?? (sole ? `acked ${sole} only on this node` : 'paused: sends no heartbeats')
+  const configuration = configurationOf(live)
+  const obstacle = describeLease(live, rules, observed)
+  if (obstacle !== null) return obstacle
+  if (configuration === null) return loss ?? describeUnassigned(live)
+  if (configuration.members[0] === node.id)
+    return (
+      describeBlocked(live, configuration) ??
+      loss ??
+      describeConflict(live) ??
+      describePrimary(live, configuration, sole)
+    )
+  return (
+    loss ??
+    describeBehind(live, configuration, observed) ??
+    describeConflict(live) ??
+    describePlace(live, configuration)
+  )
+}
+
+function describeLease(node: LiveReplica, rules: Rules, observed: PictureView | null): string | null {
+  const { disk, memory } = node
+  const isPrimary = memory.isActive && isFirst(node, node.id)
+  const label = isPrimary && observed !== null && isReplaced(node, observed) ? 'split brain' : 'no lease'
+  if (memory.isDefiant) return 'split brain: ignores the fence'
+  const local = disk.alone.at(-1)
+  if (!isLeaseExpired(node)) return local ? `merging ${counted(disk.alone.length, 'local write')}` : null
+  if (rules.broken.ignoresLease && isPrimary) return `${label}: keeps serving anyway`
+  if (local !== undefined) return `${label}: accepted ${shortEntryText(local)} locally`
+  const { whenCutOff, reads } = settingsOf(rules)
+  if (whenCutOff === 'answer') return `${label}: serves its own copy`
+  return `no lease, so it refuses ${reads === 'anywhere' ? 'writes' : 'requests'}`
+}
+
+function describeUnassigned({ disk }: LiveReplica): string {
+  return disk.isWiped ? 'lost its disk; waits for a role' : 'waits for the manager’s decision'
+}
+
+function describeConflict({ memory }: LiveReplica): string | null {
+  const { cells } = memory.machine
+  const key = Object.keys(cells).find((each) => isSiblings(cells[each]!.value))
+  return key === undefined ? null : `keeps conflicting values of ${key}`
+}
+
+// The primary, or the head of a chain.
+
+function describeBlocked(node: LiveReplica, configuration: Configuration): string | null {
+  const { disk, memory } = node
+  if (memory.bootEpoch === configuration.epoch) return 'restarted, so it needs a new epoch'
+  if (!memory.isActive) {
+    const lagging = configuration.shape === 'star' ? missingAcks(node, configuration, memory.inherited) : null
+    return lagging === null ? 'waits for the manager to confirm' : `not ready: needs ${lagging}`
+  }
+  const index = memory.commitIndex + 1
+  if (index > disk.log.length) return null
+  const write = shortEntryText(entryAt(disk.log, index))
+  const awaited =
+    configuration.shape === 'chain'
+      ? `the tail, ${readerOf(configuration)}`
+      : missingAcks(node, configuration, index)
+  // Every write is unsynced at the instant of its append, so the disk is blamed only after that.
+  const hasWaited = node.clock.monotonicUs > (memory.waiting[0]?.sinceUs ?? 0)
+  if (index > memory.durable && (hasWaited || awaited === null)) return `${write} waits for its disk sync`
+  return awaited && `${write} waits for ${awaited}`
+}
+
+/** "an ack from n2 or n3". Null if enough replicas have acknowledged the entry. */
+function missingAcks(
+  { id, memory }: LiveReplica,
+  configuration: Configuration,
+  index: number,
+): string | null {
+  const backups = membersAfter(configuration, id)
+  const awaited = backups.filter((backup) => (memory.hops[backup]?.match ?? 0) < index)
+  const needed = configuration.acks - (backups.length - awaited.length)
+  if (needed <= 0) return null
+  if (awaited.length > MAX_NAMES) return counted(needed, 'more ack')
+  return needed === 1 ? `an ack from ${awaited.join(' or ')}` : `acks from ${awaited.join(', ')}`
+}
+
+function describePrimary(node: LiveReplica, configuration: Configuration, sole: string | null): string {
+  const { acks, members, shape } = configuration
+  if (node.memory.isAsync)
+    return sole ? `async fallback: ${sole} only here` : 'timed out, so it fell back to async'
+  if (sole !== null) return `acked ${sole} only on this node`
+  if (members.length === 1) return 'no replica left: acks on its own'
+  if (shape === 'chain') return `takes writes, forwards to ${members[1]}`
+  if (acks === 0) return 'async: acks before replicating'
+  return acks === members.length - 1 && acks <= MAX_NAMES
+    ? `each write must reach ${members.slice(1).join(' and ')}`
+    : `each write must reach ${counted(acks, 'replica')}`
+}
+
+// The other replicas.
+
+function describeBehind(
+  node: LiveReplica,
+  { members, shape }: Configuration,
+  observed: PictureView | null,
+): string | null {
+  const { disk, memory } = node
+  const { applied } = memory.machine
+  if (memory.reads[0] !== undefined) return `read waits for #${memory.reads[0].seen}; applied #${applied}`
+  if (!members.includes(node.id))
+    return disk.isWiped ? 'lost its disk; must catch up' : 'must catch up to rejoin'
+  if (memory.durable < disk.log.length) return `#${memory.durable + 1} waits for its disk sync`
+  if (shape === 'chain' && members.at(-1) !== node.id && memory.commitIndex < disk.log.length)
+    return `#${memory.commitIndex + 1} waits for the tail, ${members.at(-1)}`
+  const lag = observed && describeLag(node, observed)
+  return (
+    lag ??
+    (applied < disk.log.length
+      ? `received #${disk.log.length}, applied ${applied > 0 ? `#${applied}` : 'none'}`
+      : null)
+  )
+}
+
+function describePlace({ id }: LiveReplica, { members, shape }: Configuration): string {
+  if (shape === 'star') return `follows ${members[0]}`
+  const place = members.indexOf(id)
+  const [previous, next] = [members[place - 1], members[place + 1]]
+  return next === undefined
+    ? `follows ${previous}, replies to clients`
+    : `follows ${previous}, forwards to ${next}`
+}

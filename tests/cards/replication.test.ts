@@ -1,0 +1,105 @@
+// What the cards of a replica and of the failover manager must show.
+
+import { expect, test } from 'vitest'
+import type { MasterDisk, MasterMemory } from '../../sims/replication/master.ts'
+import type { Truth } from '../../sims/replication/observer/truth.ts'
+import { sim } from '../../sims/replication/sim.ts'
+import type { Disk, Memory } from '../../sims/replication/state.ts'
+import { testCards } from './checkCards.ts'
+import { statusesAtSteps } from './lessonCards.ts'
+import type { Oracle, Value } from './oracle.ts'
+
+type Write = Pick<Disk['log'][number], 'op' | 'key' | 'value' | 'clientId' | 'sequenceNum'>
+
+const idOf = ({ clientId, sequenceNum }: Write) => `${clientId}#${sequenceNum}`
+const isGone = ({ writes }: Truth, id: string) => writes[id]?.isLost || writes[id]?.isDropped
+const siblingsOf = (value: unknown) => (value as { either?: unknown[] } | null)?.either ?? [value ?? '–']
+
+function textOf({ op, key, value }: Write): string {
+  const text = `${key}=${siblingsOf(value).join(' or ')}`
+  return op === 'resolve' && text.length > 6 ? 'merge' : text
+}
+
+/** A value is stale if a client was told of a later version that still counts. */
+function appliedValues(disk: Disk, { machine }: Memory, truth: Truth): Value[] {
+  return Object.entries(truth.versions).flatMap(([key, versions]): Value[] => {
+    const local = disk.alone.findLast((write) => write.key === key)
+    const held = local ? { id: idOf(local), value: local.value } : machine.cells[key]
+    const later = versions.slice(versions.findLastIndex(({ id }) => id === held?.id) + 1)
+    const isStale = later.some(({ id }) => truth.writes[id]!.toldUs >= 0 && !truth.writes[id]!.isLost)
+    const state = held && isGone(truth, held.id) ? 'lost' : isStale ? 'stale' : 'committed'
+    return held || isStale ? [{ text: `${key}=${siblingsOf(held?.value).join('|')}`, state }] : []
+  })
+}
+
+const replica: Oracle = (node, { truth, settings }) => {
+  const disk: Disk = node.disk
+  const memory: Memory | null = node.memory
+  const stateAt = (i: number) => (memory ? (i < memory.machine.applied ? 'committed' : 'pending') : undefined)
+  const hasLease = memory !== null && node.clock.monotonicUs < memory.cutOffFromUs
+  return {
+    epoch: disk.epoch,
+    log: {
+      first: 1,
+      log: disk.log.map((entry, i) => ({
+        text: textOf(entry),
+        tag: `e${entry.epoch}`,
+        state: isGone(truth, idOf(entry)) ? 'lost' : stateAt(i),
+        isVolatile: i >= (node.syncedLengths.log ?? 0),
+      })),
+    },
+    applied: { items: memory === null ? [] : appliedValues(disk, memory, truth) },
+    ...(settings.whenCutOff === 'answer' && { 'local writes': { items: disk.alone.map(textOf) } }),
+    lease: { dueUs: hasLease ? (node.timers.lease?.dueUs ?? null) : null },
+  }
+}
+
+const manager: Oracle = (node, { settings, nowUs }) => {
+  const disk: MasterDisk = node.disk
+  const memory: MasterMemory | null = node.memory
+  const { members = [], leaseUs = Number.POSITIVE_INFINITY } = disk.pending ?? disk.base ?? {}
+  const leftUs = (id: string) => memory!.heardUs[id]! + leaseUs * 1.25 - node.clock.monotonicUs
+  const isChain = settings.protocol === 'chain'
+  return {
+    epoch: disk.epoch,
+    [isChain ? 'head' : 'primary']: members[0] ?? null,
+    [isChain ? 'chain' : 'members']: { items: members },
+    'timed out': { items: Object.keys(memory?.heardUs ?? {}).filter((id) => leftUs(id) < 0) },
+    failover: { dueUs: memory?.change === null && members[0] ? nowUs + leftUs(members[0]) : null },
+  }
+}
+
+const oracle: Oracle = (node, view) =>
+  node.process === 'client' ? {} : (node.process === 'master' ? manager : replica)(node, view)
+
+const scenario = 'replication/sandbox-2'
+testCards(sim, oracle, [
+  { scenario },
+  { scenario, settings: { acks: 'all', workloadKeys: 3 } },
+  { scenario, settings: { acks: 'one', semiSyncTimeoutUs: 200_000, failover: 'fastest' } },
+  { scenario, settings: { protocol: 'chain' } },
+  { scenario, settings: { reads: 'anywhere', session: 'token', applyDelayUs: 300_000 } },
+  { scenario, settings: { whenCutOff: 'answer', workloadEveryUs: 200_000 } },
+  { scenario, settings: { whenCutOff: 'answer', conflicts: 'lastWriter', workloadEveryUs: 200_000 } },
+])
+
+test('an async write is shown as acknowledged on one node, then on one disk, then as lost', async () => {
+  const statuses = await statusesAtSteps(sim, 'replication/sync-vs-async', 'n1')
+  expect([...new Set(statuses)].filter((status) => status?.includes('acked x=2'))).toEqual([
+    'acked x=2 only on this node',
+    'acked x=2 only on this disk',
+    'acked x=2 is lost: not on n2',
+  ])
+})
+
+test.each([
+  ['sync-vs-async', 'n2', 'took over without acked x=2'],
+  ['slow-replica', 'n1', 'x=5 waits for an ack from n3'],
+  ['old-primary', 'n1', 'no lease, so it refuses requests'],
+  ['semi-sync', 'm', 'fence acked by 1 of 3, needs 2'],
+  ['semi-sync', 'm', 'waits for a manual promotion'],
+  ['chain', 'n1', 'x=7 waits for the tail, n3'],
+  ['conflict', 'n1', 'split brain: accepted +milk locally'],
+])('in %s, the card of %s says “%s”', async (lesson, node, status) => {
+  expect(await statusesAtSteps(sim, `replication/${lesson}`, node)).toContain(status)
+})
