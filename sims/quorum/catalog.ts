@@ -8,6 +8,7 @@ export const catalog: Catalog = {
   topic: {
     title: 'CAP theorem',
     sandbox: 'Quorums (leaderless)',
+    sandboxId: 'quorum/sandbox-2',
     question: 'Stale data, or no answer?',
     order: 20,
     isFeatured: true,

@@ -26,4 +26,9 @@ export const own: OwnCluster = {
     workloadEveryUs: 300_000,
   },
   sandbox: { line: 'n*3 + c*2', settings: { workloadKeys: 1, workloadEveryUs: 900_000 } },
+  // With N = 3, the fourth node holds hints for a replica that is unreachable.
+  revisedSandbox: {
+    line: 'n*4 + Alice:client + Bob:client',
+    settings: { workloadKeys: 1, workloadEveryUs: 900_000 },
+  },
 }

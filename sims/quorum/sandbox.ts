@@ -1,6 +1,7 @@
 // The leaderless sandbox: N, R and W.
 
-import { countControl, type Sandbox, type SettingControl } from '../../src/kit/index.ts'
+import { countControl, type Sandbox, type SettingControl, type Settings } from '../../src/kit/index.ts'
+import { settingsIn } from './settings.ts'
 import type { QuorumSystem } from './system.ts'
 
 /** More buttons would not fit in a row. Inspect has the full range. */
@@ -17,7 +18,18 @@ function withReadRepair({ title, options }: SettingControl): SettingControl {
   }
 }
 
+function guarantee(settings: Settings): string {
+  const { n, r, w, whenCutOff } = settingsIn(settings)
+  if (whenCutOff === 'answer')
+    return 'Sloppy quorums keep serving during a partition, but reads can be stale.'
+  const [reads, writes] = [Math.min(r, n), Math.min(w, n)]
+  return reads + writes > n
+    ? `R + W > N (${reads} + ${writes} > ${n}), so a read sees the latest acknowledged write, or fails.`
+    : `R + W ≤ N (${reads} + ${writes} ≤ ${n}), so a read can miss an acknowledged write.`
+}
+
 export const sandbox: Sandbox<QuorumSystem> = {
+  guarantee,
   controls(settings, nodes) {
     const replicas = Math.min(MAX_COPIES, nodes.filter(({ process }) => process === 'replica').length)
     const copies = Math.min(replicas, Number(settings.n))

@@ -90,8 +90,10 @@ export const sim = defineSim<QuorumSystem>({
     symbols: {
       says: 'Every node keeps copies of some keys, and each of them can answer. Clients such as c1 read and write.',
       letters: { R: 'replica', c: 'client' },
+      legend: { committed: 'replied', pending: 'no reply yet', stale: 'stale', hue: 'version' },
     },
     picture,
+    knowing: () => import('./view/knowing.ts').then(({ knowing }) => knowing),
     lane: noteReader<QuorumSystem['notes']>(words).matchNotes({
       stored: ({ tone }) => ({ style: 'follows', hue: hueOf(tone) }),
       restarted: () => ({ style: 'follows', hue: null }),

@@ -72,7 +72,7 @@ export function newestOf(replicas: readonly View[], key: string, conflicts: Conf
   )
 }
 
-export function hueAt({ shows }: KeyPicture, node: string): Hue {
+function hueAt({ shows }: KeyPicture, node: string): Hue {
   return shows.find(({ nodes }) => nodes.includes(node))?.hue ?? null
 }
 

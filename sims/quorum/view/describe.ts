@@ -1,10 +1,11 @@
-// How each message is shown. A recorded message keeps only its scalars and the lengths of its lists.
+// How each message is shown. A recorded message keeps only its scalars and the lengths of its lists, so only
+// `fullCaption` may use their items.
 
 import { describeMessages, hueOf } from '../../../src/kit/index.ts'
-import type { Backing, QuorumMessage } from '../messages.ts'
-import { toneOf } from '../versions.ts'
+import type { Backing, Exchange, QuorumMessage } from '../messages.ts'
+import { shown, toneOf } from '../versions.ts'
 
-const MAX_CAPTION_LENGTH = 16
+const MAX_CAPTION_LENGTH = 20
 const WRITE_VERBS = { put: 'replicate', writeBack: 'write back', repair: 'repair', handoff: 'hand off' }
 
 export const { describe, look, arrival } = describeMessages<QuorumMessage>(
@@ -22,7 +23,7 @@ export const { describe, look, arrival } = describeMessages<QuorumMessage>(
       arrival: (m, from, to) => `${from} asks ${to} to write ${m.key}=${m.shows}`,
     },
     GetReply: {
-      caption: (m) => (m.status === 'OK' ? withValue('', m) : 'error'),
+      caption: (m) => (m.status === 'OK' ? withValue('', m) : refusalCaption(m)),
       mark: replyMark,
       details: (m) =>
         m.status === 'REFUSED'
@@ -30,7 +31,7 @@ export const { describe, look, arrival } = describeMessages<QuorumMessage>(
           : `#${m.serial} ${m.key}=${m.shows} R=${m.need} of ${m.copies}${m.isSloppy ? ' sloppy' : ''}`,
     },
     PutReply: {
-      caption: (m) => (m.status === 'OK' ? 'OK' : 'error'),
+      caption: (m) => (m.status === 'OK' ? `OK${m.isSloppy ? ' (sloppy)' : ''}` : refusalCaption(m)),
       mark: replyMark,
       details: (m) => `#${m.serial} ${m.status} W=${m.need} of ${m.copies}${m.isSloppy ? ' sloppy' : ''}`,
     },
@@ -47,7 +48,8 @@ export const { describe, look, arrival } = describeMessages<QuorumMessage>(
       arrival: (m, from, to) => `${from} tells ${to} that it has ${m.key}=${m.shows}`,
     },
     Write: {
-      caption: (m) => withValue(m.hintFor === null ? WRITE_VERBS[m.why] : 'hint', m),
+      caption: (m) =>
+        m.hintFor === null ? withValue(WRITE_VERBS[m.why], m) : `${withValue('hint', m)} for ${m.hintFor}`,
       mark: 'request',
       details: (m) => `${m.key}=${m.shows} ${m.why}${m.hintFor === null ? '' : ` for ${m.hintFor}`}`,
       arrival: ({ key, shows, hintFor }, from, to) =>
@@ -56,7 +58,7 @@ export const { describe, look, arrival } = describeMessages<QuorumMessage>(
           : `${from} asks ${to} to hold ${key}=${shows} for ${hintFor}, and it already does`,
     },
     WriteReply: {
-      caption: 'ack',
+      caption: (m) => (m.hintFor === null ? 'ack' : 'hint stored'),
       mark: 'reply',
       details: (m) => `${m.key} ${m.why}${m.hintFor === null ? '' : ` for ${m.hintFor}`}`,
       arrival: (m, from, to) => `${from} tells ${to} that it has ${m.key} on disk`,
@@ -68,6 +70,7 @@ export const { describe, look, arrival } = describeMessages<QuorumMessage>(
     },
     Exchange: {
       caption: 'sync keys',
+      fullCaption: exchangeCaption,
       mark: 'request',
       details: (m) => `leaf /${m.path} +${m.entries.length}${m.isBack ? ' back' : ''}`,
       arrival: (m, from, to) => `${from} sends its values of leaf /${m.path}, and ${to} already has them all`,
@@ -82,6 +85,15 @@ export const { describe, look, arrival } = describeMessages<QuorumMessage>(
 function withValue(verb: string, { key, shows }: { key: string; shows: string }): string {
   const full = `${verb} ${key}=${shows}`.trim()
   return full.length <= MAX_CAPTION_LENGTH ? full : `${verb} ${key}`.trim()
+}
+
+function exchangeCaption({ entries }: Exchange): string {
+  if (entries.length !== 1) return `sync ${entries.length} keys`
+  return withValue('sync', { key: entries[0]!.key, shows: shown(entries[0]!.versions) })
+}
+
+function refusalCaption({ need, copies }: Backing): string {
+  return `error: needs ${need} of ${copies}`
 }
 
 function replyMark({ status }: Backing): 'reply' | 'refusal' {

@@ -1,114 +1,60 @@
-// The store as pictures: nodes with what they hold and whom they wait for, clients with what they were told, and a table
-// of every copy of every key.
+// The store as pictures: a card for each node, the clients, and a table of every copy of every key.
 
-import {
-  CLIENT,
-  type DrawnNode,
-  heldBy,
-  type KeyPicture,
-  type Message,
-  nodeValue,
-  PLAIN,
-  told,
-  waiting,
-} from '../../../src/kit/index.ts'
-import type { ReadReply } from '../messages.ts'
+import { CLIENT, type DrawnNode, told, waiting } from '../../../src/kit/index.ts'
 import { answer, label } from '../operations.ts'
 import { settingsIn } from '../settings.ts'
-import { type Disk, glimpse, needsOf, type Request } from '../state.ts'
 import type { PictureView } from '../system.ts'
-import { readsOf, writesOf } from '../tally.ts'
-import { textOf } from '../versions.ts'
-import { hueAt, tableOf } from './copiesTable.ts'
+import { merged, NO_VERSIONS, textOf, type Version } from '../versions.ts'
+import { tableOf } from './copiesTable.ts'
 import { keysIn, keysShown } from './keysShown.ts'
+import { type Cluster, drawReplica, type Replica } from './replicaCard.ts'
 
-type View<P = string> = PictureView['nodes'][number] & { readonly process: P }
+type Client = PictureView['nodes'][number] & { readonly process: 'client' }
 
-/** So many keys are named under a node. */
-const MAX_NAMED = 2
+/** A lost write is on no disk, so for this long its replicas name it in their status line. */
+const LOSS_SHOWN_US = 2_000_000
 
 export function picture(view: PictureView) {
   const replicas = view.nodes.filter((node) => node.process === 'replica')
-  const keys = keysShown(view, replicas, keysIn(replicas))
+  const keys = view.isBrief ? [] : keysShown(view, replicas, keysIn(replicas))
+  const cluster = observeCluster(view, replicas)
   return {
     nodes: view.nodes.map((node) =>
-      node.process === 'replica' ? replica(node, view, keys, replicas.length) : client(node, view),
+      node.process === 'replica' ? drawReplica(node, cluster) : drawClient(node, view),
     ),
-    table: tableOf(view, replicas, keys),
+    table: view.isBrief ? null : tableOf(view, replicas, keys),
     charts: [],
     keys,
   }
 }
 
-function replica(
-  node: View<'replica'>,
-  view: PictureView,
-  keys: readonly KeyPicture[],
-  nodes: number,
-): DrawnNode {
-  const { memory } = node
-  const request = memory?.requests.findLast(({ stage }) => stage !== 'done') ?? null
-  return {
-    ...PLAIN,
-    glyph: 'follower',
-    letter: 'R',
-    role: request === null ? 'replica' : 'coordinator',
-    ...nodeValue(heldBy(node.id, keys, 1)[0]),
-    hue: hueOf(node, view, keys),
-    caption: memory === null ? 'crashed' : amount(node.disk),
-    holds: memory === null ? [] : heldBy(node.id, keys, MAX_NAMED),
-    detail: request === null ? hintsText(node.disk) : waitingFor(request, view, nodes),
-    votes: request === null ? null : dots(node, request, view, nodes),
+function observeCluster(view: PictureView, replicas: readonly Replica[]): Cluster {
+  const { settings, broken, nowUs, history } = view
+  const { conflicts } = settingsIn(settings)
+  const newest = new Map<string, readonly Version[]>()
+  const add = (key: string, versions: readonly Version[]) =>
+    newest.set(key, merged(newest.get(key) ?? NO_VERSIONS, versions, conflicts))
+  for (const { disk } of replicas) {
+    for (const [key, versions] of Object.entries(disk.data)) add(key, versions)
+    for (const { key, versions } of disk.hints) add(key, versions)
   }
+  const ring = replicas.map(({ id }) => id)
+  return { settings, broken, nowUs, ring, newest, activeKey: history.at(-1)?.key, loss: findRecentLoss(view) }
 }
 
-/** Whose write it has of the key that was written last: who is behind has another hue. */
-function hueOf({ id }: View, view: PictureView, keys: readonly KeyPicture[]): DrawnNode['hue'] {
-  const { truth } = view
-  const last = truth.puts.at(-1)?.key
-  const key = keys.find((each) => each.key === last) ?? keys[0]
-  return key === undefined ? null : hueAt(key, id)
+function findRecentLoss({ truth, history, nowUs }: PictureView): Cluster['loss'] {
+  const isOld = ({ incident }: (typeof truth.wrong)[number]) => nowUs - incident.atUs > LOSS_SHOWN_US
+  const loss = truth.wrong.findLast((wrong) => wrong.word === 'lost' || isOld(wrong))
+  if (loss === undefined || isOld(loss)) return null
+  const operation = history[loss.operation]!
+  return { key: operation.key, text: `acknowledged ${label(operation)} was lost` }
 }
 
-/** Where a few keys are all it has, they say so themselves. */
-function amount({ data }: Disk): string {
-  const keys = Object.keys(data).length
-  return keys === 0 ? 'no copies' : keys > MAX_NAMED ? `${keys} keys` : ''
-}
-
-function hintsText({ hints }: Disk): string | null {
-  const [first] = hints
-  if (first === undefined) return null
-  return hints.length === 1
-    ? `hint: ${first.key}=${glimpse(first.versions).shows} for ${first.owner}`
-    : `${hints.length} hints`
-}
-
-/** How many have answered, of how many it waits for. */
-function progress(request: Request, view: PictureView, nodes: number): readonly [has: number, need: number] {
-  const needs = needsOf(request.level, nodes, settingsIn(view.settings))
-  return request.stage === 'reading' ? [readsOf(request).home, needs.r] : [writesOf(request).home, needs.w]
-}
-
-function waitingFor(request: Request, view: PictureView, nodes: number): string {
-  const [has, need] = progress(request, view, nodes)
-  const what = request.stage === 'reading' ? 'reads' : request.kind === 'get' ? 'writes back' : 'writes'
-  return `${what} ${request.key}: ${has} of ${need}`
-}
-
-/** One dot per answer needed: those it has, those on their way to it, those missing. */
-function dots({ id }: View, request: Request, view: PictureView, nodes: number): DrawnNode['votes'] {
-  const [has, need] = progress(request, view, nodes)
-  const isIts = (message: Message) => (message as Partial<ReadReply>).request === request.id
-  const onTheWay = view.inFlight.filter(({ to, message }) => to === id && isIts(message)).length
-  return Array.from({ length: need }, (_, i) => (i < has ? 'has' : i < has + onTheWay ? 'way' : 'open'))
-}
-
-function client({ memory }: View<'client'>, view: PictureView): DrawnNode {
+function drawClient({ memory }: Client, view: PictureView): DrawnNode {
   if (memory === null) return CLIENT
-  const { task, stage, operation, finished, queue } = memory
-  if (task === null) return { ...CLIENT, ...told(finished, view, label, answer) }
+  const { task, operation, finished, queue, coordinator } = memory
+  const node = { ...CLIENT, detail: task === null && finished < 0 ? null : `via ${coordinator}` }
+  if (task === null) return { ...node, ...told(finished, view, label, answer) }
   const what = task.op === 'read' ? `read ${task.key}` : `${task.key}=${textOf(task.value)}`
-  const asking = stage === 'asking' ? ', reads first' : ''
-  return { ...CLIENT, caption: waiting(`${what}${asking}`, operation, queue.length, view) }
+  return { ...node, caption: waiting(what, operation, queue.length, view) }
 }

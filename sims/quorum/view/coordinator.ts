@@ -1,0 +1,61 @@
+// The request on a coordinator's card: who has replied, and how many replies it needs.
+
+import { counted, type NodeId, type NodePart, type PartValue, queuePart } from '../../../src/kit/index.ts'
+import { settingsIn } from '../settings.ts'
+import { needsOf, type Request } from '../state.ts'
+import type { NodeView, PictureView } from '../system.ts'
+import { readsOf, writesOf } from '../tally.ts'
+import { shown } from '../versions.ts'
+
+const MAX_VALUE_LENGTH = 4
+
+/** The oldest request that waits for its quorum, or else the latest answered one that still collects replies. */
+export function shownRequest({ memory }: NodeView<'replica'>): Request | null {
+  return memory?.requests.find(({ stage }) => stage !== 'done') ?? memory?.requests.at(-1) ?? null
+}
+
+function isCountingWrites({ kind, stage }: Request): boolean {
+  return kind === 'put' || stage === 'writing'
+}
+
+export function drawReplies(request: Request | null): NodePart {
+  if (request === null) return queuePart('replies', 1, [])
+  const { asked, heard, stored } = request
+  const replied = Object.keys(isCountingWrites(request) ? stored : heard)
+  const items = [...new Set([...asked, ...replied])].sort().map((id) => drawReply(request, id))
+  return queuePart('replies', 1, items)
+}
+
+function drawReply(request: Request, id: NodeId): PartValue {
+  if (isCountingWrites(request)) {
+    if (request.stored[id]) return { text: id, state: 'committed' }
+    return { text: request.kept[id] ? `${id} hint` : id, state: 'pending' }
+  }
+  const versions = request.heard[id]
+  if (versions === undefined) return { text: id, state: 'pending' }
+  const value = versions.length === 0 ? '–' : shown(versions)
+  // Once the client is answered, read repair overwrites the replies in memory.
+  const hidesValue = request.stage === 'done' || value.length > MAX_VALUE_LENGTH
+  return { text: hidesValue ? id : `${id}:${value}`, state: 'committed' }
+}
+
+/** "write x=5: 1 of 3 acks, needs 2" */
+export function describeRequest(
+  request: Request,
+  { settings, ring }: Pick<PictureView, 'settings'> & { readonly ring: readonly NodeId[] },
+): string {
+  const { r, w, isStrict } = needsOf(request.level, ring.length, settingsIn(settings))
+  const isWriting = isCountingWrites(request)
+  const { home, standIns } = isWriting ? writesOf(request) : readsOf(request)
+  const tally =
+    isStrict || standIns === 0
+      ? `${home} of ${request.home.length} ${isWriting ? 'acks' : 'replies'}`
+      : `${home} + ${counted(standIns, 'fallback')}`
+  return `${nameRequest(request)}: ${tally}, ${request.stage === 'done' ? 'enough' : `needs ${isWriting ? w : r}`}`
+}
+
+function nameRequest({ kind, stage, key, isAsk, versions }: Request): string {
+  if (kind === 'get') return stage === 'writing' ? 'write-back' : isAsk ? 'get version' : `read ${key}`
+  const value = shown(versions)
+  return value.length > MAX_VALUE_LENGTH ? `write ${key}` : `write ${key}=${value}`
+}

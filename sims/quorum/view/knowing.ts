@@ -1,0 +1,21 @@
+// "See as one node": its own card. It cannot know that a copy is stale.
+
+import { CLIENT, type Knowing } from '../../../src/kit/index.ts'
+import type { QuorumSystem } from '../system.ts'
+import { drawReplica } from './replicaCard.ts'
+
+export const knowing: Knowing<QuorumSystem> = {
+  self({ self, nodes, settings, broken, nowUs }) {
+    if (self.process !== 'replica') return { ...CLIENT, caption: 'client' }
+    const ring = nodes.filter(({ process }) => process === 'replica').map(({ id }) => id)
+    return drawReplica(self, {
+      settings,
+      broken,
+      nowUs,
+      ring,
+      newest: new Map(),
+      activeKey: undefined,
+      loss: null,
+    })
+  },
+}
