@@ -1,6 +1,8 @@
 // The multi-leader sandbox: how conflicts are resolved, on which data, and who approves a withdrawal.
 
-import type { OutcomeFigure, RequestTool, Sandbox, SettingControl } from '../../src/kit/index.ts'
+import type { OutcomeFigure, RequestTool, Sandbox, SettingControl, Settings } from '../../src/kit/index.ts'
+import { isLastWriteWins } from './resolution.ts'
+import { optionsOf } from './settings.ts'
 import type { System } from './system.ts'
 
 const RESOLUTION: SettingControl = {
@@ -69,7 +71,22 @@ const HARMS: Readonly<Record<string, OutcomeFigure>> = {
   balance: { id: 'overdrafts', title: 'Overdrafts' },
 }
 
+function guarantee(settings: Settings): string {
+  const { resolution, workload, withdrawals } = optionsOf({ settings })
+  if (isLastWriteWins(resolution)) return 'Regions converge, but one of two concurrent writes is lost.'
+  if (workload === 'register') return 'Regions converge, and concurrent writes are kept as siblings.'
+  if (workload === 'cart')
+    return resolution === 'crdt'
+      ? 'Regions converge, and no cart update is lost. A concurrent add beats a remove.'
+      : 'Regions converge and no added item is lost, but removed items can return.'
+  if (resolution === 'siblings') return 'Regions converge, but concurrent balance updates can be lost.'
+  return withdrawals === 'home'
+    ? 'No update is lost and the account is never overdrawn. Withdrawals need the home region.'
+    : 'No update is lost, but concurrent withdrawals can overdraw the account.'
+}
+
 export const sandbox: Sandbox<System> = {
+  guarantee,
   controls: ({ workload }) => (workload === 'balance' ? [RESOLUTION, DATA, WITHDRAWALS] : [RESOLUTION, DATA]),
   requests: ({ workload }) => [
     ...REQUESTS[String(workload)]!,

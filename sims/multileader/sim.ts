@@ -107,8 +107,17 @@ export const sim = kit.defineSim<System>({
     symbols: {
       says: 'Each region has its own leader, and every leader accepts writes.',
       letters: { L: 'leader', c: 'client' },
+      legend: {
+        committed: 'in effect',
+        pending: 'not in every region',
+        stale: 'overwritten',
+        lost: 'discarded',
+        volatile: 'not on disk yet',
+        hue: 'origin',
+      },
     },
     picture,
+    knowing: () => import('./view/knowing.ts').then(({ knowing }) => knowing),
     operation: describeOperation,
     clockLabel: matchNotes<kit.ClockLabel>({
       accepts: ({ change, lamport, vector }) => ({ text: `${change} L${lamport} ${vector}`, isLocal: true }),

@@ -1,0 +1,15 @@
+// "See as one node": a region's own card. It cannot know what other regions have.
+
+import { CLIENT, type Knowing } from '../../../src/kit/index.ts'
+import type { System } from '../system.ts'
+import { defaultKey } from './picture.ts'
+import { drawRegion } from './regionCard.ts'
+
+export const knowing: Knowing<System> = {
+  self({ self, nodes, settings }) {
+    if (self.process !== 'leader') return { ...CLIENT, caption: 'client' }
+    const regions = nodes.filter(({ process }) => process === 'leader').map(({ id }) => id)
+    const key = self.disk.log.at(-1)?.key ?? defaultKey({ settings })
+    return drawRegion(self, { settings, regions, key, observed: null })
+  },
+}

@@ -1,0 +1,91 @@
+// What a region's card must show.
+
+import { expect, test } from 'vitest'
+import { sim } from '../../sims/multileader/sim.ts'
+import type { RegionMemory } from '../../sims/multileader/system.ts'
+import type { Write } from '../../sims/multileader/writes.ts'
+import { testCards } from './checkCards.ts'
+import { statusesAtSteps } from './lessonCards.ts'
+import type { Oracle, Value } from './oracle.ts'
+
+type View = Parameters<Oracle>[1]
+
+const INITIAL = { x: null, cart: [], balance: 100 }
+const isSame = (a: Write, b: Write) => a.actor === b.actor && a.seq === b.seq
+const keyOf = ({ settings: { workload } }: View) =>
+  (workload === 'register' ? 'x' : workload) as keyof typeof INITIAL
+const isOperationBased = (view: View) => view.settings.resolution === 'crdt' && keyOf(view) !== 'x'
+
+function format(key: string, value: unknown): string {
+  const items = [value].flat()
+  if (key === 'cart') return items.join('+') || 'empty'
+  if (key === 'x') return value === null ? 'x unset' : `x=${items.join('|')}`
+  return items.map((amount) => `$${amount}`.replace('$-', '−$')).join('|')
+}
+
+function originOf({ actor, seq, wallUs, lamport, vector, key, value }: Write, view: View): string {
+  const [region] = actor.split('@')
+  const { resolution } = view.settings
+  if (resolution === 'wallClock') return `${region} @${Math.round(wallUs / 1000).toLocaleString('en')} ms`
+  if (resolution === 'lamport') return `${region} L${lamport}`
+  const counts = Object.values(vector)
+  if (isOperationBased(view) || counts.length > 3) return `${actor} #${seq}`
+  return `${region} [${counts}]${format(key, value)}`.length > 26 ? `[${counts}]` : `${region} [${counts}]`
+}
+
+function stateOf(write: Write, versions: readonly Write[], view: View) {
+  if (isOperationBased(view) || versions.some((each) => isSame(each, write))) {
+    const logs: Write[][] = view.nodes.flatMap(({ disk }) => (disk.log ? [disk.log] : []))
+    return logs.every((log) => log.some((each) => isSame(each, write))) ? 'committed' : 'pending'
+  }
+  const wrong: readonly { operation: number }[] = view.truth.wrong
+  const isUnknownToWinner = versions.every(({ vector }) => (vector[write.actor] ?? 0) < write.seq)
+  return isUnknownToWinner || wrong.some(({ operation }) => operation === write.id) ? 'lost' : 'stale'
+}
+
+const oracle: Oracle = (node, view) => {
+  if (node.process !== 'leader') return {}
+  const log: Write[] = node.disk.log
+  const memory: RegionMemory | null = node.memory
+  const key = keyOf(view)
+  const versions = isOperationBased(view) ? [] : (memory?.data[key]?.versions ?? [])
+  const others = log.filter((write) => !versions.some((each) => isSame(each, write))).reverse()
+  const rows = [...versions, ...others]
+    .slice(0, Math.max(3, versions.length))
+    .map((write): [string, Value] => [
+      originOf(write, view),
+      {
+        text: isOperationBased(view) ? `${write.op} ${format(key, write.arg)}` : format(key, write.value),
+        state: memory === null ? undefined : stateOf(write, versions, view),
+        isVolatile: log.findIndex((each) => isSame(each, write)) >= (node.syncedLengths.log ?? 0),
+      },
+    ])
+  return {
+    ...(view.settings.resolution === 'lamport'
+      ? { Lamport: memory?.lamport ?? null }
+      : { vector: memory && `[${Object.values(memory.vector)}]` }),
+    [key === 'x' ? 'value' : key]: memory && format(key, memory.data[key]?.value ?? INITIAL[key]),
+    'latest writes': { rows: Object.fromEntries(rows) },
+  }
+}
+
+const scenario = 'multileader/sandbox'
+testCards(sim, oracle, [
+  { scenario },
+  { scenario, settings: { resolution: 'lamport' } },
+  { scenario, settings: { resolution: 'siblings' } },
+  { scenario, settings: { resolution: 'siblings', workload: 'cart' } },
+  { scenario, settings: { resolution: 'crdt', workload: 'cart' } },
+  { scenario, settings: { resolution: 'crdt', workload: 'balance', withdrawals: 'home' } },
+])
+
+test.each([
+  ['intro', 'US', 'x=3 discarded: lower timestamp'],
+  ['cart', 'EU', '1 write not yet at US'],
+  ['cart', 'US', 'lacks 1 write from EU'],
+  ['cart', 'US', 'diverged: 1 write ahead, 1 behind'],
+  ['cart', 'EU', 'union of 2 concurrent carts'],
+  ['concurrent', 'EU', '2 siblings: concurrent writes'],
+])('in %s, the card of %s says “%s”', async (lesson, node, status) => {
+  expect(await statusesAtSteps(sim, `multileader/${lesson}`, node)).toContain(status)
+})
