@@ -72,7 +72,7 @@ const oracle: Oracle = (node, view) => {
 const scenario = 'multileader/sandbox'
 testCards(sim, oracle, [
   { scenario },
-  { scenario, settings: { resolution: 'lamport' } },
+  { scenario, settings: { resolution: 'lamport', workloadEveryUs: 150_000 } },
   { scenario, settings: { resolution: 'siblings' } },
   { scenario, settings: { resolution: 'siblings', workload: 'cart' } },
   { scenario, settings: { resolution: 'crdt', workload: 'cart' } },
