@@ -38,7 +38,7 @@ export function pictureNode(world: World, node: NodeView): PictureView['nodes'][
   const timers = Object.fromEntries(
     world.timersOf(id).map(({ name, setUs, dueUs }) => [name, { setUs, dueUs }]),
   )
-  const state = world.nodes[world.indexOf[id]!]!.clock
+  const state = world.nodes.find((each) => each.id === id)!.clock
   const localUs = monotonicUs(state, world.nowUs)
   const clock = { monotonicUs: localUs, wallUs: localUs + state.offsetUs }
   return { id, process, up, paused, plan, disk, memory, unsyncedWrites: writes, syncedLengths, timers, clock }
