@@ -129,7 +129,6 @@ export type {
 export type { Heard, Knowing, KnownNode, OwnPast, SenderClaim } from './pictures/localView.ts'
 export {
   counterPart,
-  LOG_WINDOW,
   logPart,
   type NodePart,
   type PartValue,

@@ -12,8 +12,10 @@ type View = Parameters<Oracle>[1]
 
 const INITIAL = { x: null, cart: [], balance: 100 }
 const isSame = (a: Write, b: Write) => a.actor === b.actor && a.seq === b.seq
-const keyOf = ({ settings: { workload } }: View) =>
-  (workload === 'register' ? 'x' : workload) as keyof typeof INITIAL
+/** Random faults also change the workload and the strategy during a run. */
+const keyOf = ({ history, settings: { workload } }: View) =>
+  (history.findLast(({ f }) => f !== 'read')?.key ??
+    (workload === 'register' ? 'x' : workload)) as keyof typeof INITIAL
 const isOperationBased = (view: View) => view.settings.resolution === 'crdt' && keyOf(view) !== 'x'
 
 function format(key: string, value: unknown): string {
@@ -24,13 +26,16 @@ function format(key: string, value: unknown): string {
 }
 
 function originOf({ actor, seq, wallUs, lamport, vector, key, value }: Write, view: View): string {
-  const [region] = actor.split('@')
-  const { resolution } = view.settings
-  if (resolution === 'wallClock') return `${region} @${Math.round(wallUs / 1000).toLocaleString('en')} ms`
-  if (resolution === 'lamport') return `${region} L${lamport}`
   const counts = Object.values(vector)
-  if (isOperationBased(view) || counts.length > 3) return `${actor} #${seq}`
-  return `${region} [${counts}]${format(key, value)}`.length > 26 ? `[${counts}]` : `${region} [${counts}]`
+  const stamps: Readonly<Record<string, string>> = {
+    wallClock: `@${Math.round(wallUs / 1000).toLocaleString('en')} ms`,
+    lamport: `L${lamport}`,
+  }
+  const timestamp = stamps[String(view.settings.resolution)]
+  if (isOperationBased(view) || (timestamp === undefined && counts.length > 3)) return `${actor} #${seq}`
+  const stamp = timestamp ?? `[${counts}]`
+  const origin = `${actor.split('@')[0]} ${stamp}`
+  return origin.length + format(key, value).length > 26 ? stamp : origin
 }
 
 function stateOf(write: Write, versions: readonly Write[], view: View) {
@@ -43,13 +48,19 @@ function stateOf(write: Write, versions: readonly Write[], view: View) {
   return isUnknownToWinner || wrong.some(({ operation }) => operation === write.id) ? 'lost' : 'stale'
 }
 
-const oracle: Oracle = (node, view) => {
+const oracle: Oracle = (node, world) => {
   if (node.process !== 'leader') return {}
   const log: Write[] = node.disk.log
   const memory: RegionMemory | null = node.memory
+  // A region adopts a new strategy at its next event.
+  const resolution = memory?.resolution ?? world.settings.resolution!
+  const view = { ...world, settings: { ...world.settings, resolution } }
   const key = keyOf(view)
   const versions = isOperationBased(view) ? [] : (memory?.data[key]?.versions ?? [])
-  const others = log.filter((write) => !versions.some((each) => isSame(each, write))).reverse()
+  const others = log
+    .slice(-32)
+    .filter((write) => write.key === key && !versions.some((each) => isSame(each, write)))
+    .reverse()
   const rows = [...versions, ...others]
     .slice(0, Math.max(3, versions.length))
     .map((write): [string, Value] => [
@@ -61,7 +72,7 @@ const oracle: Oracle = (node, view) => {
       },
     ])
   return {
-    ...(view.settings.resolution === 'lamport'
+    ...(world.settings.resolution === 'lamport'
       ? { Lamport: memory?.lamport ?? null }
       : { vector: memory && `[${Object.values(memory.vector)}]` }),
     [key === 'x' ? 'value' : key]: memory && format(key, memory.data[key]?.value ?? INITIAL[key]),

@@ -48,8 +48,7 @@ export const { describe, look, arrival } = describeMessages<QuorumMessage>(
       arrival: (m, from, to) => `${from} tells ${to} that it has ${m.key}=${m.shows}`,
     },
     Write: {
-      caption: (m) =>
-        m.hintFor === null ? withValue(WRITE_VERBS[m.why], m) : `${withValue('hint', m)} for ${m.hintFor}`,
+      caption: (m) => (m.hintFor === null ? withValue(WRITE_VERBS[m.why], m) : withValue('hint', m)),
       mark: 'request',
       details: (m) => `${m.key}=${m.shows} ${m.why}${m.hintFor === null ? '' : ` for ${m.hintFor}`}`,
       arrival: ({ key, shows, hintFor }, from, to) =>

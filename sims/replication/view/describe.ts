@@ -108,6 +108,7 @@ function chainCaption({ members }: View): string {
 }
 
 function requestCaption(m: Request): string {
+  if (m.level === 'eventual') return `local read ${m.key}`
   if (m.op === 'append') return `add ${formatValue(m.value)} to ${m.key}`
   return m.key === '*' ? m.op : describeRequest(m)
 }
@@ -126,7 +127,7 @@ function keyAndValue({ key, value }: Pick<Request, 'key' | 'value'>): string {
 }
 
 function replyCaption({ status, hint, response, version }: Reply): string {
-  if (status === 'REFUSED') return 'refused: no lease'
+  if (status === 'REFUSED') return 'refused'
   if (status !== 'OK') return hint === null ? 'not ready' : `try ${hint}`
   if (version === '') return 'not found'
   return typeof response === 'object' ? 'OK' : `value ${response}`

@@ -126,7 +126,9 @@ const SHORT_NAMES: Readonly<Partial<Record<Entry['op'], string>>> = {
 export function shortEntryText(entry: Pick<Entry, 'op' | 'key' | 'value'>): string {
   const text = entryText(entry)
   if (text.length <= MAX_SHORT_LENGTH) return text
-  return entry.op === 'append' ? `+${shown(entry.value)}` : (SHORT_NAMES[entry.op] ?? text)
+  return entry.op === 'append'
+    ? `+${shown(entry.value)}`
+    : (SHORT_NAMES[entry.op] ?? String(shown(entry.value)))
 }
 
 export function entryText({ op, key, value }: Pick<Entry, 'op' | 'key' | 'value'>): string {

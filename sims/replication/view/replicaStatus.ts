@@ -51,7 +51,9 @@ function describeLease(node: LiveReplica, rules: Rules, observed: PictureView | 
   if (local !== undefined) return `${label}: accepted ${shortEntryText(local)} locally`
   const { whenCutOff, reads } = settingsOf(rules)
   if (whenCutOff === 'answer') return `${label}: serves its own copy`
-  return `no lease, so it refuses ${reads === 'anywhere' ? 'writes' : 'requests'}`
+  // A single request can ask for a local read, whatever the setting.
+  const hasLocalReads = reads === 'anywhere' || observed?.history.at(-1)?.level === 'eventual'
+  return hasLocalReads ? 'no lease: serves only local reads' : 'no lease, so it refuses requests'
 }
 
 function describeUnassigned({ disk }: LiveReplica): string {

@@ -1,6 +1,6 @@
 // What the observer adds to a replica's card: which values are stale or lost, and what other replicas lack.
 
-import { counted, LOG_WINDOW } from '../../../src/kit/index.ts'
+import { counted } from '../../../src/kit/index.ts'
 import { type Entry, idOf } from '../log.ts'
 import { isLost, latestTold, type Truth, versionNumber } from '../observer/truth.ts'
 import { chiefOf, type Replica, replicasIn } from '../replicas.ts'
@@ -9,6 +9,8 @@ import { shortEntryText } from './logTable.ts'
 
 /** How long a new primary's card names a write that the failover lost. The old primary soon discards its copy. */
 const LOSS_SHOWN_US = 5_000_000
+/** The status line names only entries that the card shows. */
+const RECENT_ENTRIES = 4
 
 /** Lost in a failover, or discarded by conflict resolution. */
 export function isGone(truth: Truth, id: string): boolean {
@@ -34,7 +36,7 @@ export function describeSoleCopies(node: Replica, view: PictureView): string | n
     view.truth.writes[idOf(entry)]?.isAcknowledged === true &&
     others.every(({ disk }) => disk.log[i]?.epoch !== entry.epoch)
   const { log } = node.disk
-  const start = Math.max(0, log.length - LOG_WINDOW)
+  const start = Math.max(0, log.length - RECENT_ENTRIES)
   const sole = log.slice(start).filter((entry, i) => isSoleCopy(entry, start + i))
   if (sole.length === 0) return null
   return sole.length === 1 ? shortEntryText(sole[0]!) : 'writes'
@@ -43,7 +45,7 @@ export function describeSoleCopies(node: Replica, view: PictureView): string | n
 /** On the replica that holds a lost write, and on the primary that lacks it. */
 export function describeLoss(node: Replica, view: PictureView): string | null {
   const { truth, nowUs } = view
-  const held = node.disk.log.slice(-LOG_WINDOW).findLast((entry) => {
+  const held = node.disk.log.slice(-RECENT_ENTRIES).findLast((entry) => {
     const known = truth.writes[idOf(entry)]
     return known?.isLost && known.isAcknowledged
   })
