@@ -1,20 +1,18 @@
-// Who keeps what, over the lab's state: as a ring, unrolled as a ruler, as bars and as a table. Two runs that are
-// compared stand beside each other.
+// The Placement tab: which node owns which keys, as a ring, a ruler, bars or a table. Compared runs stand side by side.
 
-import { useMemo, useState } from 'react'
+import { type CSSProperties, useMemo, useState } from 'react'
 import type { RingPicture } from '../../../kit/pictures/picture.ts'
 import { type Shape, useShape } from '../../base/useShape.ts'
 import { Loads } from '../../figures/ring/Loads.tsx'
 import { type RingModel, ringModel } from '../../figures/ring/model.ts'
 import { type PlacementProps, Ring } from '../../figures/ring/Ring.tsx'
 import { Ruler } from '../../figures/ring/Ruler.tsx'
-import { useLook } from '../../figures/shared/canvasTheme.ts'
 import { isCurtained } from '../../state/player.ts'
 import { nameOpenRun } from '../../state/runName.ts'
 import { BARS, listPlacementViews, PLACEMENT_VIEWS } from '../../state/tabs.ts'
 import type { Measure, PlacementView } from '../../state/view.ts'
 import { useLab, useView, useWorkspace } from '../../state/workspace.ts'
-import { PlacementNumbers } from '../panels/PlacementNumbers.tsx'
+import { numbersOf, PlacementNumbers } from '../panels/PlacementNumbers.tsx'
 import { PlacementTable } from '../panels/PlacementTable.tsx'
 import { Schemes } from '../panels/Schemes.tsx'
 import './placement.css'
@@ -29,43 +27,48 @@ export function Placement() {
   if (here === null) return null
   const name = nameOpenRun(state)
   const isTable = stage === 'table'
-  const hasNumbers = !isTable && stage !== 'schemes' && !(stage === 'ring' && shape === 'wide')
+  const hasNumbers = !isTable && stage !== 'schemes'
   return (
-    <div className="placement" data-shape={shape}>
+    <div
+      className="placement"
+      data-shape={shape}
+      style={{ '--nodes': here.picture.nodes.length } as CSSProperties}
+    >
       <header className="placement-tools">
         <ViewSwitch current={stage} />
         {stage === 'ring' && <BarsSwitch />}
-        {hasNumbers && <PlacementNumbers model={here} isInMiddle={false} />}
       </header>
-      {stage === 'schemes' && isCurtained(state) ? (
-        <p className="soft">Answer the question first: trying the schemes would give it away.</p>
-      ) : stage === 'schemes' ? (
-        <Schemes ring={here.picture} draw={(ring) => <Beside ring={ring} />} />
-      ) : isTable ? (
-        <PlacementTable here={here} there={there} names={[name, compare?.name ?? '']} />
-      ) : there === null || shape === 'phone' ? (
-        <Figure stage={stage} model={here} shape={shape} isAlone />
-      ) : (
-        <div className="two-stages">
-          <section aria-label={`Here: ${name}`}>
-            <h2>
-              {name} <span className="soft parted">{here.picture.scheme}</span>
-            </h2>
-            <Figure stage={stage} model={here} shape={shape} isAlone={false} />
-          </section>
-          <section aria-label={`Beside it: ${compare?.name}`}>
-            <h2>
-              {compare?.name} <span className="soft parted">{there.picture.scheme}</span>
-            </h2>
-            <Figure stage={stage} model={there} shape={shape} isAlone={false} />
-          </section>
-        </div>
-      )}
+      <div className="placement-view">
+        {hasNumbers && <PlacementNumbers model={here} />}
+        {stage === 'schemes' && isCurtained(state) ? (
+          <p className="soft">Answer the question first: trying the schemes would give it away.</p>
+        ) : stage === 'schemes' ? (
+          <Schemes ring={here.picture} draw={(ring) => <Beside ring={ring} />} />
+        ) : isTable ? (
+          <PlacementTable here={here} there={there} names={[name, compare?.name ?? '']} />
+        ) : there === null || shape === 'phone' ? (
+          <Figure stage={stage} model={here} shape={shape} isAlone />
+        ) : (
+          <div className="two-stages">
+            <section aria-label={`Here: ${name}`}>
+              <h2>
+                {name} <span className="soft parted">{here.picture.scheme}</span>
+              </h2>
+              <Figure stage={stage} model={here} shape={shape} isAlone={false} />
+            </section>
+            <section aria-label={`Beside it: ${compare?.name}`}>
+              <h2>
+                {compare?.name} <span className="soft parted">{there.picture.scheme}</span>
+              </h2>
+              <Figure stage={stage} model={there} shape={shape} isAlone={false} />
+            </section>
+          </div>
+        )}
+      </div>
     </div>
   )
 }
 
-/** A frame is a new object at every event; what follows from it is worked out once for each. */
 function useModel(ring: RingPicture): RingModel
 function useModel(ring: RingPicture | null): RingModel | null
 function useModel(ring: RingPicture | null): RingModel | null {
@@ -87,47 +90,35 @@ function Figure({ stage, model, shape, isAlone }: FigureProps) {
   const isRoomy = isAlone && shape === 'wide'
   return (
     <div className="ring-and-loads">
-      <RingWithNumbers {...props} measure={bars} />
+      <RingWithNumber {...props} measure={bars} />
       {isRoomy && <Loads {...props} isSaid={false} />}
     </div>
   )
 }
 
-/** A placement that is no run's: it can be looked at, and nothing is done to its nodes. */
+/** A hypothetical placement, whose nodes have no menu. */
 function Beside({ ring }: { ring: RingPicture }) {
   const model = useModel(ring)
   const [node, setNode] = useState<string | null>(null)
   const props = usePlacementProps(model)
-  return <RingWithNumbers {...props} measure="keys" selected={node} onSelect={setNode} onMenu={() => {}} />
+  return <RingWithNumber {...props} measure="keys" selected={node} onSelect={setNode} onMenu={() => {}} />
 }
 
-function RingWithNumbers({ measure, ...props }: PlacementProps & { readonly measure: Measure }) {
-  const letterPx = useLook().sizes.small
+function RingWithNumber({ measure, ...props }: PlacementProps & { readonly measure: Measure }) {
+  const [, value] = numbersOf(props.model)[0]!
   return (
     <Ring {...props} measure={measure}>
-      {({ radii }) => (
-        <div
-          className="ring-middle"
-          style={{ width: radii.free * 2 }}
-          data-room={roomIn(radii.free, letterPx)}
-        >
-          <PlacementNumbers model={props.model} isInMiddle />
-        </div>
-      )}
+      <p className="ring-middle" aria-hidden="true">
+        {value}
+      </p>
     </Ring>
   )
-}
-
-/** How many numbers the middle has room for, by the size of letters: all, three, or one. */
-function roomIn(free: number, letterPx: number): 'least' | 'less' | undefined {
-  const heights = free / letterPx
-  return heights < 5.2 ? 'least' : heights < 7.3 ? 'less' : undefined
 }
 
 function ViewSwitch({ current }: { readonly current: PlacementView }) {
   const { view } = useWorkspace()
   return (
-    <fieldset className="choices stage-switch" aria-label="View of the placement">
+    <fieldset className="choices" aria-label="View of the placement">
       {PLACEMENT_VIEWS.map(([id, title]) => (
         <button
           key={id}
@@ -143,13 +134,13 @@ function ViewSwitch({ current }: { readonly current: PlacementView }) {
   )
 }
 
-/** Where nothing is copied, copies are no measure. */
+/** A cache tier has no copies to count. */
 function BarsSwitch() {
   const { view } = useWorkspace()
   const { bars } = useView()
   const { ring } = useLab().frame
   return (
-    <fieldset className="choices stage-switch" aria-label="Bars in the middle">
+    <fieldset className="choices" aria-label="Bars in the middle">
       {BARS.filter(([id]) => id !== 'held' || ring?.keyBytes !== null).map(([id, title]) => (
         <button
           key={id}
@@ -175,7 +166,7 @@ function usePlacementProps(model: RingModel): PlacementProps {
     onSelect: (id) => {
       const selection = id === null ? null : ({ kind: 'node', id } as const)
       view.set({ selection })
-      // On a phone what can be done stands in a sheet.
+      // On a phone, a node's actions open in a sheet.
       if (isPhone && selection !== null) view.set({ dialog: { kind: 'sheet', target: selection } })
     },
     onMenu: (id, { x, y }) => {
