@@ -32,6 +32,8 @@ const NEAR = [
 const FAR = [-1.3, 1.3, -2.3, 2.3, -3.3, 3.3, -4.3, 4.3].flatMap((y) =>
   [0, -1, 1].map((x) => [x, y] as const),
 )
+/** For a second label in a narrow gap between two cards. */
+const ASIDE = [-2.5, 2.5, -3.5, 3.5].map((x) => [x, 0] as const)
 
 export function createLabeler(cards: readonly Box[], stage: Box): Labeler {
   const taken = [...cards]
@@ -42,7 +44,7 @@ export function createLabeler(cards: readonly Box[], stage: Box): Labeler {
       const [from, to] = [route[0]!, route.at(-1)!]
       const isShort = route.length > 8 && Math.abs(from.x - to.x) < w + 36 && Math.abs(from.y - to.y) < h + 24
       const near = isShort ? NEAR.slice(1) : NEAR
-      for (const [dx, dy] of isRequired ? [...near, ...FAR] : near)
+      for (const [dx, dy] of isRequired ? [...near, ...FAR, ...ASIDE] : near)
         for (const share of shares) {
           const { x, y } = pointAt(route, share)
           const box = clampInto(boxAt({ x: x + (dx * w) / 2, y: y + dy * h }, w, h), stage)
