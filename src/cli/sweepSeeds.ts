@@ -40,7 +40,9 @@ export async function sweepSeeds(
 ): Promise<SweepAnswer> {
   const { sim } = scenarioOf(SIMS, job.document)
   const work = batches(range)
-  const workers = Array.from({ length: availableParallelism() }, () => startWorker('sweepWorker', job))
+  // A worker takes about a second of CPU time to start, so none is started without a batch.
+  const workerCount = Math.min(availableParallelism(), Math.ceil(countSeeds(range) / BATCH_SIZE))
+  const workers = Array.from({ length: workerCount }, () => startWorker('sweepWorker', job))
   let total = EMPTY_SWEEP
   await Promise.all(
     workers.map(async (worker) => {
