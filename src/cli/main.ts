@@ -28,11 +28,12 @@ import { verify } from './verify.ts'
 export async function main(args: readonly string[]): Promise<void> {
   allowLongRuns()
   process.stdout.on('error', stopWhenNobodyReads)
-  try {
-    process.exitCode = await dispatch(args)
-  } catch (error) {
-    process.exitCode = explain(error)
-  }
+  process.exitCode = await runCommand(args)
+}
+
+/** Runs one command and returns its exit code. Unlike `main`, it does not configure the process. */
+export function runCommand(args: readonly string[]): Promise<number> {
+  return dispatch(args).catch(explain)
 }
 
 const CLUSTER = [

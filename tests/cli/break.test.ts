@@ -8,14 +8,15 @@ import { findFailure, mergeSweeps, type SweepAnswer } from '../../src/cli/api.ts
 import { EMPTY_SWEEP } from '../../src/cli/sweepAnswer.ts'
 import { parseShard, parseShardResult } from '../../src/cli/sweepShards.ts'
 import { netsplit } from './netsplit.ts'
+import { spawnBuilt } from './spawn.ts'
 
-const run = (command: string, ...more: string[]) => netsplit([...command.split(' '), ...more])
+const run = (command: string, ...more: string[]) => spawnBuilt([...command.split(' '), ...more])
 
 test('break exits 1 with a link that replays the failure', async () => {
   const { status, out } = await run('break events --switch offsetFirst --json')
   const { found, link, interventions, events } = JSON.parse(out)
   expect([status, found, interventions]).toEqual([1, true, 1])
-  const replayed = JSON.parse((await run('replay --json', link)).out)
+  const replayed = JSON.parse((await netsplit(['replay', '--json', link])).out)
   expect(replayed).toMatchObject({ same: true, events, violations: [{ invariant: 'nothingLost' }] })
 })
 
@@ -46,11 +47,11 @@ test('merged shards are exactly the whole sweep, whose links replay', async () =
   const whole = await run(sweep)
   expect(await run('merge --json', ...files)).toEqual(whole)
   const { invariant, link } = JSON.parse(whole.out).violations[0]
-  expect(JSON.parse((await run('replay --json', link)).out)).toMatchObject({
+  expect(JSON.parse((await netsplit(['replay', '--json', link])).out)).toMatchObject({
     same: true,
     violations: [{ invariant }],
   })
-  expect((await run('merge', ...files)).out).toContain(`\n  ${link}\n`)
+  expect((await netsplit(['merge', ...files])).out).toContain(`\n  ${link}\n`)
 })
 
 test('shards that do not make up one sweep are refused', () => {

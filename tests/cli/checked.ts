@@ -1,4 +1,4 @@
-// `netsplit check` in this process, since one of its own takes a second: what it prints, and how it ends.
+// Calls `netsplit check` synchronously, without the argument parser, and returns its output and exit code.
 
 import { vi } from 'vitest'
 import { BadInput } from '../../src/cli/badInput.ts'

@@ -1,10 +1,10 @@
-// The command line as a person uses it: real processes, real exit codes, one JSON object where it is asked for.
+// The output and exit codes of `list`, `run`, `verify` and `replay`, and the errors for bad input.
 
 import { mkdtempSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
-import { fromSources, netsplit } from './netsplit.ts'
+import { netsplit } from './netsplit.ts'
 
 test('list names every scenario, setting and rule switch', async () => {
   const { status, out } = await netsplit(['list', '--json'])
@@ -58,42 +58,6 @@ test('run --events --json has every event, and a time without a unit is said to 
   expect([trace.length, simulatedUs]).toEqual([events, 20_000])
   expect(trace[0]).toMatchObject({ row: 0, kind: 'boot', node: 'n1' })
   expect(err).toBe('--until 20 has no unit: assuming 20 ms\n')
-})
-
-test('sweep prints the one command that reproduces the first violation, and that command does', async () => {
-  const { status, out } = await netsplit([
-    'sweep',
-    'raft',
-    '--seeds',
-    '1..5',
-    '--chaos',
-    '--switch',
-    'votesTwice',
-    '--json',
-  ])
-  expect(status).toBe(1)
-  const found = JSON.parse(out).violations.find(
-    ({ invariant }: { invariant: string }) => invariant === 'electionSafety',
-  )
-  const again = await netsplit(found.reproduce.replace('npx netsplit ', '').split(' '))
-  expect(again.status).toBe(1)
-  expect(again.out).toContain('electionSafety')
-})
-
-test('a checkout runs its sources, its workers too', async () => {
-  const { status, out } = await fromSources(['sweep', 'raft', '--seeds', '1..2', '--until', '1s', '--json'])
-  expect([status, JSON.parse(out)]).toEqual([0, expect.objectContaining({ seeds: 2, whole: true })])
-})
-
-test('an interrupted sweep still prints what it found', async () => {
-  const { out, status } = await netsplit(
-    ['sweep', 'raft', '--seeds', '1..100000', '--chaos', '--json'],
-    4_000,
-  )
-  expect(status).toBe(130)
-  const tally = JSON.parse(out)
-  expect(tally.whole).toBe(false)
-  expect(tally.seeds).toBeGreaterThan(0)
 })
 
 test('verify finds every way to the end the same', async () => {

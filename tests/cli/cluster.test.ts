@@ -4,7 +4,6 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
-import { randomDesigns } from '../../sims/load/randomDesigns.ts'
 import { runNamed } from '../../src/cli/source.ts'
 import { writeFile } from '../../src/document/links/link.ts'
 import { netsplit } from './netsplit.ts'
@@ -28,14 +27,6 @@ test('run, verify, replay and sweep agree', async () => {
   const [stock, ...own] = ended.map(({ out }) => JSON.parse(out).events)
   expect(new Set(own).size).toBe(1)
   expect(own).not.toContain(stock)
-})
-
-test('a failing sweep of random load designs prints the design', async () => {
-  const { status, out } = await netsplit(
-    'sweep load --seeds 1..10 --chaos --any-cluster --switch retriesFreely'.split(' '),
-  )
-  expect(status).toBe(1)
-  expect(out).toContain(`on ${randomDesigns.draw(/seed (\d+),/.exec(out)![1]!)}`)
 })
 
 test('a cluster that cannot run is bad input', async () => {

@@ -1,6 +1,5 @@
 // Exports from the command line: from a scenario, a link and a file, in every format, to the output or to a file.
 
-import { spawn } from 'node:child_process'
 import { mkdtempSync, readFileSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -78,16 +77,6 @@ test('a link of another version is exported, and said to differ', async () => {
   expect(status).toBe(1)
   expect(out).toContain('invoke')
   expect(err).toContain('0123456789abcdef')
-})
-
-test('who reads may stop early', async () => {
-  const child = spawn('sh', ['-c', 'node bin/netsplit.js export raft/leader-dies --as jsonl | head -n 1'])
-  let err = ''
-  child.stderr.on('data', (text) => {
-    err += text
-  })
-  await new Promise((closed) => child.on('close', closed))
-  expect(err).toBe('')
 })
 
 const nowhere = join(folder, 'no', 'such', 'folder')

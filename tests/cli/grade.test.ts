@@ -2,17 +2,18 @@
 
 import { expect, test } from 'vitest'
 import { netsplit } from './netsplit.ts'
+import { spawnBuilt } from './spawn.ts'
 
 const DESIGN = 'users -> lb -> api x3 -> cache -> db (primary + 2 replicas, async)'
 
 test('grade exits 1 for a lost write, and 0 once the linked design uses semi-sync', {
   timeout: 120_000,
 }, async () => {
-  const failed = await netsplit(['grade', 'load/url-shortener', '--cluster', DESIGN, '--json'])
+  const failed = await spawnBuilt(['grade', 'load/url-shortener', '--cluster', DESIGN, '--json'])
   const { requirements } = JSON.parse(failed.out)
   const failures = requirements.filter(({ status }: { status: string }) => status !== 'passed')
   expect([failed.status, failures]).toMatchObject([1, [{ id: 'primary', metric: 'lostWrites' }]])
-  const passed = await netsplit(['grade', failures[0].watch.link.replace('async', 'semi-sync')])
+  const passed = await spawnBuilt(['grade', failures[0].watch.link.replace('async', 'semi-sync')])
   expect(passed.out).toMatch(/6 of 6 requirements met.*Only the design is graded/s)
   expect(passed.status).toBe(0)
 })

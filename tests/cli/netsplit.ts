@@ -1,41 +1,45 @@
-// Runs the command line as a person does: a real process with a real exit code. It is built first, as that is quicker
-// than to compile the sources for each command.
+// Runs the command line inside the test process, which saves a second of startup per command. Tests of signals, heap
+// limits and worker threads need a real process: see spawn.ts.
 
-import { spawn } from 'node:child_process'
-import { build } from 'vite'
+import { format } from 'node:util'
+import { vi } from 'vitest'
+import { runCommand } from '../../src/cli/main.ts'
 
-export interface Ended {
+export interface CommandResult {
   readonly status: number | null
   readonly out: string
   readonly err: string
 }
 
-// Each process of the tests has its own.
-const FOLDER = `dist/under-test-${process.env.VITEST_POOL_ID}`
-let built: Promise<unknown> | null = null
+let previous: Promise<unknown> = Promise.resolve()
 
-export async function netsplit(args: readonly string[], interruptAfterMs?: number): Promise<Ended> {
-  built ??= build({ configFile: 'dev/vite.node.config.ts', logLevel: 'error', build: { outDir: FOLDER } })
-  await built
-  return started(`${FOLDER}/netsplit.js`, args, interruptAfterMs)
+/** Concurrent calls run one after another, because they share the process's output streams. */
+export function netsplit(args: readonly string[]): Promise<CommandResult> {
+  const result = previous.then(() => runCaptured(args))
+  previous = result.catch(() => {})
+  return result
 }
 
-/** The command line as it is in a checkout: compiled as it is loaded. */
-export function fromSources(args: readonly string[]): Promise<Ended> {
-  return started('bin/netsplit.js', args)
+async function runCaptured(args: readonly string[]): Promise<CommandResult> {
+  const stopOut = capture(process.stdout, 'log')
+  const stopErr = capture(process.stderr, 'error')
+  const status = await runCommand(args)
+  return { status, out: stopOut(), err: stopErr() }
 }
 
-function started(program: string, args: readonly string[], interruptAfterMs?: number): Promise<Ended> {
-  return new Promise((resolve) => {
-    const child = spawn('node', [program, ...args], { env: { ...process.env, NO_COLOR: '1' } })
-    let [out, err] = ['', '']
-    child.stdout.on('data', (text) => {
-      out += text
-    })
-    child.stderr.on('data', (text) => {
-      err += text
-    })
-    if (interruptAfterMs !== undefined) setTimeout(() => child.kill('SIGINT'), interruptAfterMs)
-    child.on('close', (status) => resolve({ status, out, err }))
+/** Returns a function that ends the capture and returns the text. Vitest's console bypasses the stream. */
+function capture(stream: NodeJS.WriteStream, method: 'log' | 'error'): () => string {
+  let text = ''
+  const write = vi.spyOn(stream, 'write').mockImplementation((chunk) => {
+    text += chunk
+    return true
   })
+  const print = vi.spyOn(console, method).mockImplementation((...values) => {
+    text += `${format(...values)}\n`
+  })
+  return () => {
+    write.mockRestore()
+    print.mockRestore()
+    return text
+  }
 }

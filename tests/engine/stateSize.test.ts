@@ -9,7 +9,7 @@ import { Trace } from '../../src/engine/trace.ts'
 import { createWorld, type WorldSpec } from '../../src/engine/world.ts'
 import { Timeline } from '../../src/lab/timeline/timeline.ts'
 import { limitOf } from '../../src/lab/words/limits.ts'
-import { netsplit } from '../cli/netsplit.ts'
+import { spawnBuilt } from '../cli/spawn.ts'
 
 const FAN_OUT = 'users(500/s, 1000 jobs each) -> jobs -> worker'
 const S = 1_000_000
@@ -30,7 +30,7 @@ test.each([
   '%s exits 2 in a 512 MB heap: %s',
   async (command, line) => {
     vi.stubEnv('NODE_OPTIONS', '--max-old-space-size=512')
-    const { status, err } = await netsplit([...command.split(' '), '--cluster', line])
+    const { status, err } = await spawnBuilt([...command.split(' '), '--cluster', line])
     expect(err).toMatch(/^The run stopped at .* 200 MB \(largest part: jobs\)\. Lower the request rate/m)
     expect(status).toBe(2)
   },
@@ -39,7 +39,15 @@ test.each([
 
 test('a run that ends just below the limit reports its outcome in a 512 MB heap', async () => {
   vi.stubEnv('NODE_OPTIONS', '--max-old-space-size=512')
-  const { status, out } = await netsplit(['run', 'load', '--until', '1150ms', '--json', '--cluster', FAN_OUT])
+  const { status, out } = await spawnBuilt([
+    'run',
+    'load',
+    '--until',
+    '1150ms',
+    '--json',
+    '--cluster',
+    FAN_OUT,
+  ])
   expect(status).toBe(0)
   expect(JSON.parse(out).outcome.requests).toBeGreaterThan(500)
 }, 120_000)
@@ -54,7 +62,7 @@ test('a whole session, as in the page, reaches its limit within a 512 MB heap', 
 }, 120_000)
 
 test('a sweep says when it cut a run short', async () => {
-  const { out } = await netsplit([
+  const { out } = await spawnBuilt([
     'sweep',
     'load',
     '--seeds',
