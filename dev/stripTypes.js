@@ -4,6 +4,7 @@
 import { createHash } from 'node:crypto'
 import { existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs'
 import { register } from 'node:module'
+import { basename } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { isMainThread, threadId } from 'node:worker_threads'
 
@@ -26,7 +27,8 @@ export async function load(url, context, nextLoad) {
   if (!url.endsWith('.ts') || url.includes('/tests/e2e/')) return nextLoad(url, context)
   const path = fileURLToPath(url)
   const text = readFileSync(path, 'utf8')
-  const cachePath = CACHE + compiler.copy().update(path).update(text).digest('hex')
+  // The key omits the directory, so that a copy of the checkout can use the same cache.
+  const cachePath = CACHE + compiler.copy().update(basename(path)).update(text).digest('hex')
   const source = existsSync(cachePath)
     ? readFileSync(cachePath, 'utf8')
     : writeCache(cachePath, await compile(text, path))
@@ -37,7 +39,8 @@ export async function load(url, context, nextLoad) {
 async function compile(text, path) {
   const { transformWithOxc } = await import('vite')
   const { code, map } = await transformWithOxc(text, path)
-  const inline = Buffer.from(JSON.stringify({ ...map, sourcesContent: [] })).toString('base64')
+  const relativeMap = { ...map, sources: [basename(path)], sourcesContent: [] }
+  const inline = Buffer.from(JSON.stringify(relativeMap)).toString('base64')
   return `${code}\n//# sourceMappingURL=data:application/json;base64,${inline}`
 }
 

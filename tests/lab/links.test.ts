@@ -12,6 +12,7 @@ import { LATEST_DICE } from '../../src/engine/dice.ts'
 import { chaos } from '../../src/kit/chaos/chaos.ts'
 import type { Command, Intervention } from '../../src/kit/engineTypes.ts'
 import { createLocalLab } from '../../src/lab/remote/local.ts'
+import { tries } from '../effort.ts'
 import { pingSim } from './pingSim.ts'
 import OLD_DICE from './testdata/dice-1.json' with { type: 'json' }
 import LINKS from './testdata/links-1.json' with { type: 'json' }
@@ -156,7 +157,7 @@ test('100 faults, on a branch beside another, with marks and a view, fit into 2,
   const servers = ['n1', 'n2', 'n3', 'n4', 'n5']
   const see = ['select:node:n3', 'tab:outline', 'span:12800ms', 'layout:presenting', 'phone:cluster']
   const drawn = { servers, everyone: [...servers, 'c1', 'c2'], chaosOrders: [], timer: 'election' }
-  for (let seed = 1; seed <= 20; seed++) {
+  for (let seed = 1; seed <= tries(20); seed++) {
     const list = chaos({ ...drawn, seed: String(seed), fromUs: 1_000, untilUs: 60_000_000 }).slice(0, 100)
     const lab = await open('raft/leader-dies')
     await lab.inject({ kind: 'pause', node: 'n4' })

@@ -4,7 +4,7 @@
 import { beforeAll, describe, expect, test } from 'vitest'
 import type { World } from '../../src/engine/world.ts'
 import { momentOf, predictionOf } from '../../src/kit/story/narration.ts'
-import type { Change, Claim, Scenario } from '../../src/kit/story/scenario.ts'
+import type { Change, Claim, Scenario, Story } from '../../src/kit/story/scenario.ts'
 import type { Sim } from '../../src/kit/system/sim.ts'
 import { REPLAY_CHECKS, straight } from '../../src/lab/batch/replayChecks.ts'
 import { tries } from '../effort.ts'
@@ -37,6 +37,15 @@ function moreSeeds({ sim, claims, contrast }: Scenario): number {
   return Number(process.env.SEEDS ?? (needsAll ? count : Math.max(MIN_SEEDS, tries(count))))
 }
 
+let lastStock: { readonly scenario: Scenario; readonly story: Story } | null = null
+
+/** Consecutive tests of a scenario share its unchanged run. Only the latest is kept, to bound memory. */
+function stockStory(sim: Sim, scenario: Scenario): Story {
+  if (lastStock?.scenario !== scenario)
+    lastStock = { scenario, story: told(sim, scenario, scenario.seed).story }
+  return lastStock.story
+}
+
 function seedsThatFail(
   sim: Sim,
   scenario: Scenario,
@@ -45,7 +54,8 @@ function seedsThatFail(
 ): readonly string[] {
   const failures = claims.map((): string[] => [])
   for (const seed of seedsOf(scenario)) {
-    const { story } = told(sim, scenario, seed, change)
+    const isStock = seed === scenario.seed && change === undefined
+    const story = isStock ? stockStory(sim, scenario) : told(sim, scenario, seed, change).story
     for (const [i, { holds }] of claims.entries()) if (!holds(story)) failures[i]!.push(seed)
   }
   return claims.flatMap(({ text, isUsual }, i) => {
@@ -77,7 +87,7 @@ describe.each(all)('%s', (_, sim, scenario) => {
   })
 
   test('its beats come in order on its own seed, none is missing, and it opens before the second', () => {
-    const { story } = told(sim, scenario, scenario.seed)
+    const story = stockStory(sim, scenario)
     const rowsOf = (isForChangedRuns: boolean) =>
       scenario.beats
         .filter((beat) => (beat.isForChangedRuns ?? false) === isForChangedRuns)
@@ -89,6 +99,14 @@ describe.each(all)('%s', (_, sim, scenario) => {
     expect(rows.length).toBeLessThanOrEqual(MAX_BEATS)
     expect(scenario.opensAt(story)).toBe(rows[0])
   })
+
+  const { predict } = scenario
+  if (predict !== undefined)
+    test('its question has one right answer, and feedback for every other', () => {
+      const asked = predictionOf(predict, stockStory(sim, scenario))
+      expect(asked?.options[asked.answer]).toBeDefined()
+      for (const feedback of asked?.feedback ?? []) expect(feedback.length).toBeGreaterThan(20)
+    })
 
   test(`its sentences have at most ${MAX_WORDS} words each`, () => {
     const texts = [scenario.title, scenario.question, scenario.blurb, ...scenario.beats.map(({ say }) => say)]
@@ -110,16 +128,3 @@ test.each(withContrast)('the contrast of %s differs as it says', (_, sim, scenar
   expect(claims.length).toBeGreaterThan(0)
   expect(seedsThatFail(sim, scenario, claims, change)).toEqual([])
 })
-
-const withPrediction = all.flatMap(([id, sim, scenario]) =>
-  scenario.predict === undefined ? [] : [[id, sim, scenario, scenario.predict] as const],
-)
-
-test.each(withPrediction)(
-  'the question of %s has one right answer, and something to say to every other',
-  (_, sim, scenario, predict) => {
-    const asked = predictionOf(predict, told(sim, scenario, scenario.seed).story)
-    expect(asked?.options[asked.answer]).toBeDefined()
-    for (const feedback of asked?.feedback ?? []) expect(feedback.length).toBeGreaterThan(20)
-  },
-)
