@@ -4,7 +4,7 @@ import { defineConfig } from 'vitest/config'
 import { OLDEST } from './dev/browsers.ts'
 import { assetManifest, englishOnly, pageChunks, workerChunks } from './dev/bundling.ts'
 import { hashGraderSources } from './dev/graderVersion.ts'
-import { LongFirst } from './tests/longFirst.ts'
+import { SlowFirst, skippedFiles } from './tests/slowFiles.ts'
 
 const target = Object.entries(OLDEST).map(([browser, version]) => `${browser}${version}`)
 
@@ -12,6 +12,9 @@ const target = Object.entries(OLDEST).map(([browser, version]) => `${browser}${v
 const JIT_FLAGS = process.version.startsWith('v20.')
   ? ['--interrupt-budget=600000', '--max-inlined-bytecode-size-cumulative=300']
   : []
+
+// Vite loads this file too, with arguments of its own.
+const skipped = process.env.VITEST ? skippedFiles(process.argv.slice(2), process.env) : []
 
 export default defineConfig({
   base: './',
@@ -34,11 +37,11 @@ export default defineConfig({
   worker: { format: 'es', rolldownOptions: { output: { codeSplitting: workerChunks } } },
   test: {
     include: ['tests/**/*.test.ts', 'tests/**/*.test.tsx'],
-    exclude: ['tests/e2e/**', 'tests/bench/**'],
+    exclude: ['tests/e2e/**', 'tests/bench/**', ...skipped],
     testTimeout: 300_000,
     // The default would use one worker on a two-core machine.
     maxWorkers: Math.max(2, availableParallelism() - 1),
-    sequence: { sequencer: LongFirst },
+    sequence: { sequencer: SlowFirst },
     setupFiles: ['tests/setup.ts'],
     // Modules hold no state between tests, so each worker loads them once.
     isolate: false,

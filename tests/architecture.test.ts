@@ -1,14 +1,8 @@
 // The rules of the house that a compiler does not check: who may import whom, which words would make a run differ
 // from one machine to the next, and that files stay short and say why they exist.
 
+import { readdirSync, readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
-
-const SOURCES = import.meta.glob<string>(['../src/**/*.{ts,tsx}', '../sims/**/*.ts'], {
-  query: '?raw',
-  import: 'default',
-  eager: true,
-})
-const TESTS = import.meta.glob<string>('./**/*.{ts,tsx}', { query: '?raw', import: 'default', eager: true })
 
 /** What a layer may import besides itself. `*` is everything. */
 const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
@@ -107,8 +101,8 @@ interface File {
   readonly text: string
 }
 
-const sources = named(SOURCES, (path) => path.slice('../'.length))
-const tests = named(TESTS, (path) => `tests/${path.slice('./'.length)}`)
+const sources = [...readFolder('src'), ...readFolder('sims')]
+const tests = readFolder('tests')
 const uiFiles = sources.filter(({ path }) => layerOf(path) === 'src/ui')
 const uiImports = uiFiles
   .flatMap((file) => importsOf(file).map((target): Arrow => [file.path, target]))
@@ -276,8 +270,12 @@ test('what was too long and is not any more has left the list', () => {
   expect(Object.keys(DEBT).filter((path) => (lengths[path] ?? 0) <= MAX_LINES)).toEqual([])
 })
 
-function named(files: Readonly<Record<string, string>>, nameOf: (path: string) => string): File[] {
-  return Object.entries(files).map(([path, text]) => ({ path: nameOf(path), text }))
+function readFolder(folder: string): File[] {
+  return readdirSync(folder, { recursive: true, encoding: 'utf8' })
+    .filter((name) => /\.tsx?$/.test(name))
+    .map((name) => `${folder}/${name.replaceAll('\\', '/')}`)
+    .sort()
+    .map((path) => ({ path, text: readFileSync(path, 'utf8') }))
 }
 
 /** `src/engine`, `src/ui` …; all sims are one layer. */

@@ -1,18 +1,18 @@
-// Where a test loops over stories, seeds or random examples, `npm test` takes a fixed sample to stay quick.
-// `npm run test:long` and CI take them all.
+// Sampling for tests that loop over stories, seeds or random examples. By default they take a fixed quarter; with
+// LONG=1, as in CI, they take everything. slowFiles.ts lists the files that the default run skips altogether.
 
 export const IS_LONG = process.env.LONG === '1'
 
 const PARTS = 4
 
-/** How many of so many seeds or random examples are tried. */
+/** The number of seeds or random examples to try: `count` with LONG=1, otherwise a quarter of it, rounded up. */
 export function tries(count: number): number {
   return IS_LONG ? count : Math.ceil(count / PARTS)
 }
 
 /**
- * Of one system's stories the first and every fourth. Tests take different quarters, so that between them they meet
- * every story.
+ * Samples one system's stories: the first, and every fourth starting at index `quarter`. Tests choose different
+ * quarters, so that they do not all sample the same stories.
  */
 export function someStories<T>(stories: readonly T[], quarter: 0 | 1 | 2 | 3): readonly T[] {
   return stories.filter((_, i) => IS_LONG || i === 0 || i % PARTS === quarter)

@@ -1,5 +1,4 @@
-// The gate tries the same examples every time, so that a red run is red again: FC_SEED=$RANDOM npm run -s test:unit tries
-// others.
+// Property tests use a fixed seed, so that a failure is reproducible. Set FC_SEED to try other examples.
 
 import fc from 'fast-check'
 

@@ -16,6 +16,7 @@ import type { Session } from '../../../src/lab/session/session.ts'
 import { sessionWith } from '../../../src/lab/session/sessionWith.ts'
 import { Origins } from '../../../src/lab/timeline/origins.ts'
 import { touchedTitle } from '../../../src/lab/words/titles.ts'
+import { IS_LONG } from '../../effort.ts'
 import { specOf } from '../../sims/running.ts'
 
 const ALL = [...SIMS, skeleton]
@@ -43,38 +44,44 @@ function troubled({ sim, scenario }: Place, seed: string): Session {
 const groupOf = (impact: ImpactPicture, what: string) =>
   impact.groups.find(({ title }) => title.includes(what))
 
-describe.each(ALL.map((sim) => [sim.id, { sim, scenario: sim.scenarios[0]! }] as const))('%s', (_, place) => {
-  test('lists what was counted, and says that the rest changed nothing', async () => {
-    let lines = 0
-    let empty = 0
-    for (let seed = 1; seed <= 3; seed++) {
-      const session = troubled(place, String(seed))
-      const { run } = session.state
-      const { document } = session
-      const world = createWorld(
-        specOf(place.sim, place.scenario, document.seed, {
-          settings: document.settings,
-          add: document.added,
-        }),
-      )
-      world.advanceTo(2_000_000)
-      for (const { id, do: command } of run.interventions) {
-        const impact = await session.impact(id)
-        const counted = world.faultImpacts[id]
-        if (impact === null || counted === undefined) continue
-        for (const what of ['messages', 'timers', 'writes'] as const) {
-          const group = groupOf(impact, touchedTitle(command, what, counted[what]))
-          if (counted[what] > 0) expect(group?.count).toBe(counted[what])
-          expect(groupOf(impact, what.slice(0, -1)) === undefined).toBe(counted[what] === 0)
-          lines += group?.lines.length ?? 0
+/** The load system has so many more events that it alone takes several seconds. */
+const SAMPLED = ALL.filter(({ id }) => IS_LONG || id !== 'load')
+
+describe.each(SAMPLED.map((sim) => [sim.id, { sim, scenario: sim.scenarios[0]! }] as const))(
+  '%s',
+  (_, place) => {
+    test('lists what was counted, and says that the rest changed nothing', async () => {
+      let lines = 0
+      let empty = 0
+      for (let seed = 1; seed <= 3; seed++) {
+        const session = troubled(place, String(seed))
+        const { run } = session.state
+        const { document } = session
+        const world = createWorld(
+          specOf(place.sim, place.scenario, document.seed, {
+            settings: document.settings,
+            add: document.added,
+          }),
+        )
+        world.advanceTo(2_000_000)
+        for (const { id, do: command } of run.interventions) {
+          const impact = await session.impact(id)
+          const counted = world.faultImpacts[id]
+          if (impact === null || counted === undefined) continue
+          for (const what of ['messages', 'timers', 'writes'] as const) {
+            const group = groupOf(impact, touchedTitle(command, what, counted[what]))
+            if (counted[what] > 0) expect(group?.count).toBe(counted[what])
+            expect(groupOf(impact, what.slice(0, -1)) === undefined).toBe(counted[what] === 0)
+            lines += group?.lines.length ?? 0
+          }
+          if (impact.groups.length === 0) empty++
         }
-        if (impact.groups.length === 0) empty++
       }
-    }
-    expect(lines).toBeGreaterThan(10)
-    expect(empty).toBeGreaterThan(0)
-  })
-})
+      expect(lines).toBeGreaterThan(10)
+      expect(empty).toBeGreaterThan(0)
+    })
+  },
+)
 
 describe('on a run that is known by heart', () => {
   test('the crash of a leader: answers that found nobody, its timers, and the write it was at work on', async () => {

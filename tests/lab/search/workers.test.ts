@@ -23,6 +23,7 @@ import { createSpace, type SearchSpace } from '../../../src/lab/search/space.ts'
 import { drawTactic } from '../../../src/lab/search/tactic.ts'
 import type { Runner } from '../../../src/lab/search/tasks.ts'
 import type { SearchProgress, SearchRequest } from '../../../src/lab/search/types.ts'
+import { IS_LONG } from '../../effort.ts'
 import { documentOf, runWhole, search } from '../../search/measure.ts'
 
 const registry = registryWith(SIMS)
@@ -37,15 +38,18 @@ function startWorker(delayMs: number): Runner {
   return (task) => runner(task).then((reply) => new Promise((resolve) => setTimeout(resolve, delayMs, reply)))
 }
 
-test('three workers of different speeds give the result of one, and report progress', async () => {
-  const progress: SearchProgress[] = []
-  const result = await askSearch([0, 150, 20].map(startWorker), REQUEST, {
-    onProgress: (each) => progress.push(each),
-  })
-  expect(result.tried.runs).toBeGreaterThan(16)
-  expect(result).toEqual(await search(REQUEST))
-  expect([...new Set(progress.map(({ phase }) => phase))]).toEqual(['searching', 'shrinking'])
-})
+test.runIf(IS_LONG)(
+  'three workers of different speeds give the result of one, and report progress',
+  async () => {
+    const progress: SearchProgress[] = []
+    const result = await askSearch([0, 150, 20].map(startWorker), REQUEST, {
+      onProgress: (each) => progress.push(each),
+    })
+    expect(result.tried.runs).toBeGreaterThan(16)
+    expect(result).toEqual(await search(REQUEST))
+    expect([...new Set(progress.map(({ phase }) => phase))]).toEqual(['searching', 'shrinking'])
+  },
+)
 
 test('the budget ends a search at the same run with any number of workers', async () => {
   const request = { subject: { system: 'leases' }, budget: 35_000 }

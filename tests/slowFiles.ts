@@ -1,0 +1,90 @@
+// The test files that a plain `vitest run` skips, to keep `npm test` quick. They run with LONG=1 (as in CI), with
+// `npm run rewrite`, and whenever the command line names a path that matches them.
+
+import { BaseSequencer, parseCLI, type TestSpecification } from 'vitest/node'
+
+/**
+ * Add a file that takes about three CPU seconds or more, unless it pins fingerprints or released formats, checks the
+ * architecture or the docs, or is the main test of its module. The order is roughly slowest first.
+ */
+export const SLOW_FILES: readonly string[] = [
+  'tests/sims/scenarios.test.ts',
+  'tests/lab/search/search.test.ts',
+  'tests/sims/load/knee.test.ts',
+  'tests/sims/load/challenges.test.ts',
+  'tests/lab/scenarios.test.ts',
+  'tests/lab/laws.test.ts',
+  'tests/lab/document/contrast.test.ts',
+  'tests/sims/tables.test.ts',
+  'tests/lab/account/attribution.test.ts',
+  'tests/cli/process.test.ts',
+  'tests/sims/sweep.test.ts',
+  'tests/stories/stories.test.ts',
+  'tests/cli/break.test.ts',
+  'tests/engine/stateSize.test.ts',
+  'tests/sims/transactions/crashPoints.test.ts',
+  'tests/sims/multileader/convergence.test.ts',
+  'tests/cli/grade.test.ts',
+  'tests/lab/search/walkthrough.test.ts',
+  'tests/sims/load/design/databaseSandbox.test.ts',
+  'tests/sims/typedLines.test.ts',
+  'tests/sims/load/design/databases.test.ts',
+  'tests/lab/drillAccount.test.ts',
+  'tests/sims/transactions/threePhase.test.ts',
+  'tests/lab/export/file.test.ts',
+  'tests/kit/cluster/text.test.ts',
+  'tests/lab/sandbox/sandbox.test.ts',
+  'tests/sims/load/randomDesigns.test.ts',
+  'tests/lab/export/judged.test.ts',
+  'tests/check/isolationLevels.test.ts',
+  'tests/sims/quorum/pbs.test.ts',
+  'tests/lab/account/account.test.ts',
+  'tests/engine/traceFork.test.ts',
+  'tests/outcome/stores.test.ts',
+  'tests/sims/raft/whyNot.test.ts',
+  'tests/check/causalCheckers.test.ts',
+  'tests/sims/load/metastable.test.ts',
+  'tests/engine/independence.test.ts',
+  'tests/sims/load/design/behavior.test.ts',
+  'tests/sims/recovery.test.ts',
+  'tests/outcome/databases.test.ts',
+  'tests/sims/raft/sweep.test.ts',
+  'tests/lab/frame/trails.test.ts',
+  'tests/sims/raft/regressions.test.ts',
+  'tests/check/inOrder.test.ts',
+  'tests/sims/raft/roleChart.test.ts',
+  'tests/sims/raft/everythingOn.test.ts',
+  'tests/practice/options.test.ts',
+  'tests/sims/replication/diskLoss.test.ts',
+  'tests/lab/why/causes.test.ts',
+  'tests/lab/export/shiviz.test.ts',
+  'tests/sims/raft/narration.test.ts',
+  'tests/sims/transactions/probes.test.ts',
+  'tests/sims/transactions/isolation.test.ts',
+  'tests/sims/paxos/search.test.ts',
+  'tests/lab/frame/menu.test.ts',
+  'tests/sims/load/scaler.test.ts',
+  'tests/lab/account/anyRun.test.ts',
+  'tests/check/big.test.ts',
+  'tests/sims/transactions/crashReplicated.test.ts',
+  'tests/outcome/load.test.ts',
+]
+
+/** `args` are Vitest's command line arguments. */
+export function skippedFiles(args: readonly string[], env: NodeJS.ProcessEnv): readonly string[] {
+  const { filter, options } = parseCLI(['vitest', ...args])
+  const isSelection = filter.length > 0 || options.related !== undefined
+  return env.LONG === '1' || env.REWRITE === '1' || isSelection ? [] : SLOW_FILES
+}
+
+/** Starts the slow files first, so that no core is left running one alone at the end. */
+export class SlowFirst extends BaseSequencer {
+  override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
+    return files.toSorted((a, b) => rank(a) - rank(b) || (a.moduleId < b.moduleId ? -1 : 1))
+  }
+}
+
+function rank({ moduleId }: TestSpecification): number {
+  const index = SLOW_FILES.findIndex((path) => moduleId.endsWith(`/${path}`))
+  return index < 0 ? SLOW_FILES.length : index
+}
