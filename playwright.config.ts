@@ -4,6 +4,7 @@ import { defineConfig } from '@playwright/test'
 // Reuses the unit tests' compile cache for the sources that specs import.
 import './dev/stripTypes.js'
 import { installedChromium, PLAIN_WINDOW, SHELL } from './tests/e2e/chromium.js'
+import { IS_LONG } from './tests/effort.ts'
 
 const executablePath = installedChromium(SHELL)
 const PORT = Number(process.env.PORT ?? 4173)
@@ -14,6 +15,8 @@ process.env.PAGE_FOLDER = FOLDER
 export default defineConfig({
   testDir: 'tests/e2e',
   outputDir: `test-results/${PORT}`,
+  // `npm test` covers the main paths. LONG=1, or a spec named on the command line, runs everything.
+  ...(IS_LONG || process.argv.some((arg) => arg.includes('.spec')) ? {} : { grep: /@main/ }),
   timeout: 60_000,
   // Retries would hide races.
   retries: 0,

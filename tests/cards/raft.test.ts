@@ -5,7 +5,7 @@ import type { Disk, Entry, Memory } from '../../sims/raft/state.ts'
 import { testCards } from './checkCards.ts'
 import type { Oracle } from './oracle.ts'
 
-const NAMES: Readonly<Record<string, string>> = { noop: 'no-op', configure: 'config', register: 'client' }
+const NAMES: Readonly<Record<string, string>> = { noop: 'no-op', configure: 'config', register: 'session' }
 const textOf = ({ op, key, value }: Entry) => NAMES[op] ?? `${key}=${value}`
 
 const oracle: Oracle = (node) => {

@@ -22,16 +22,12 @@ export function watch(page: Page): string[] {
 export const test = base.extend<{
   problems: string[]
   savesData: boolean
-  inspects: boolean
   saving: undefined
 }>({
   // An idle page prefetches every view and system, which few tests need.
   savesData: [true, { option: true }],
-  // Most specs test the full view. Those of the lesson view turn this off.
-  inspects: [true, { option: true }],
   saving: [
-    async ({ page, savesData, inspects }, use) => {
-      if (inspects) await page.addInitScript(preferInspect)
+    async ({ page, savesData }, use) => {
       if (savesData) await page.addInitScript(saveData)
       await use(undefined)
     },
@@ -52,16 +48,6 @@ export const test = base.extend<{
 /** In the page: as where a person has asked the browser to save data. */
 function saveData(): void {
   Object.defineProperty(navigator, 'connection', { value: { saveData: true } })
-}
-
-/** In the page: turns Inspect on, unless a preference is stored. */
-export function preferInspect(): void {
-  try {
-    const stored = JSON.parse(localStorage.getItem('netsplit.prefs') ?? '{}')
-    localStorage.setItem('netsplit.prefs', JSON.stringify({ isInspecting: true, ...stored }))
-  } catch {
-    // Blank pages and sandboxed frames have no storage.
-  }
 }
 
 /** Opens the lab at an address, in a page that is open by changing it, and waits until the run is on the screen. */
@@ -86,10 +72,7 @@ export async function ready(page: Page): Promise<void> {
   // Asked in the page: a locator, or waitForFunction, would first load Playwright's own scripts into it.
   await page.evaluate(async () => {
     const isReady = () => window.netsplit?.lab.getState().status === 'ready'
-    const isShown = () =>
-      document
-        .querySelector('[aria-label=Transport], .lesson, .home, .sandbox-body, .sandbox-board, .design-page')
-        ?.checkVisibility()
+    const isShown = () => document.querySelector('.lab-main, .home')?.checkVisibility()
     while (!isReady() || !isShown()) await new Promise((later) => setTimeout(later, 10))
   })
   await settled(page)
@@ -103,7 +86,7 @@ export async function settled(page: Page): Promise<void> {
       await lab.fingerprint()
       await new Promise((drawn) => requestAnimationFrame(() => requestAnimationFrame(drawn)))
       // A design plays from the start, and then a slow machine's lab never rests.
-    } while (lab.isBusy() && !document.querySelector('.design-run [aria-label=Pause]'))
+    } while (lab.isBusy() && !document.querySelector('.transport [aria-label=Pause]'))
   })
 }
 
@@ -151,6 +134,14 @@ export function node(page: Page, id: string) {
   return page.locator(`.stage [data-key="node ${id}"]`)
 }
 
+/** Opens the Inspect drawer at a tab, and returns the tab's panel. */
+export async function inspect(page: Page, tab: string) {
+  await page.getByRole('switch', { name: 'Inspect' }).check()
+  await page.getByRole('tab', { name: tab, exact: true }).click()
+  await settled(page)
+  return page.getByRole('tabpanel', { name: tab, exact: true })
+}
+
 export function sentence(page: Page) {
   return page.getByRole('status').first()
 }
@@ -161,12 +152,11 @@ export async function statusOf(page: Page, id: string): Promise<string | undefin
   return frame.nodes.find((each) => each.id === id)?.status
 }
 
-/** Another visitor: nothing shared, and nothing stored but the preference for Inspect. */
+/** Another visitor: nothing shared, and nothing stored. */
 export async function visitor(
   browser: Browser,
   options: Parameters<Browser['newContext']>[0] = {},
 ): Promise<Page> {
   const context = await browser.newContext(options)
-  await context.addInitScript(preferInspect)
   return context.newPage()
 }

@@ -29,7 +29,7 @@ test('every story that a term names exists, and every story is named by one', ()
   const named = new Set(TERMS.flatMap(({ stories }) => stories))
   const runs = new Set(SHELVES.flatMap(({ scenarios }) => scenarios.map(({ id }) => id)))
   expect([...named].filter((id) => !runs.has(id))).toEqual([])
-  expect([...STORIES].filter((id) => !named.has(id) && !/\/(own|sandbox)$/.test(id))).toEqual([])
+  expect([...STORIES].filter((id) => !named.has(id) && !/\/(own|sandbox(-\d+)?)$/.test(id))).toEqual([])
 })
 
 test('every name of a term, and every other word for it, finds the term', () => {

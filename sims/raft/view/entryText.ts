@@ -14,6 +14,6 @@ export function label({ f, key, value }: Pick<Operation, 'f' | 'key' | 'value'>)
 export function entryText({ op, key, value, expect }: Entry): string {
   if (op === 'noop') return 'no-op'
   if (op === 'configure') return 'config'
-  if (op === 'register') return 'client'
+  if (op === 'register') return 'session'
   return label({ f: op, key, value: op === 'cas' ? [expect, value] : value })
 }

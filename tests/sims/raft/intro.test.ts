@@ -8,11 +8,11 @@ import { createLocalLab } from '../../../src/lab/remote/local.ts'
 import { told } from '../running.ts'
 
 test.each([
-  [{}, ['crashed x=2', 'leader x=2', 'follower x=2']],
-  [intro.contrast!.change, ['crashed x=2', 'follower x=1', 'leader x=1']],
-])('servers show their role and stored value with %j', (change, expected) => {
+  [{}, ['crashed –', 'leader x=2', 'follower x=2']],
+  [intro.contrast!.change, ['crashed –', 'follower x=1', 'leader x=1']],
+])('servers show their role and applied value with %j', (change, expected) => {
   const { nodes } = sim.picture(pictureView(told(sim, intro, intro.seed, change).world, null))
-  expect(nodes.slice(0, 3).map(({ role, value }) => `${role} ${value}`)).toEqual(expected)
+  expect(nodes.slice(0, 3).map(({ role, value = '–' }) => `${role} ${value}`)).toEqual(expected)
 })
 
 test('a majority loses no write, and pays with latency and failover time', async () => {

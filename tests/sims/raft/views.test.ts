@@ -80,7 +80,7 @@ test('a leader works while it reaches a majority of its voters, whatever the oth
   expect(amount('no working leader')).toBe(atFirst + 100_000)
 })
 
-test('in a joint configuration, votes have two rows and answers name the half that lacks its majority', async () => {
+test('in a joint configuration, votes are counted twice and answers name the half that lacks its majority', async () => {
   const { lab, drawn, press, says, wait } = await opened()
   await press('n4', 'learner')
   await press('n5', 'learner')
@@ -94,10 +94,7 @@ test('in a joint configuration, votes have two rows and answers name the half th
   expect(await says('commit')).toMatch(/is on 1 of 3 old voters; 2 are needed$/)
   await lab.injectAll('election', [crash('n1'), tell('n4', 'timeout')])
   await wait(1)
-  expect(drawn('n4')).toMatchObject({
-    votes: ['has', 'open'],
-    more: [{ detail: '0 of 2 old votes', votes: ['open', 'open'] }],
-  })
+  expect(drawn('n4')).toMatchObject({ detail: '1 of 2 new votes, 0 of 2 old votes' })
   expect(await says('no leader')).toBe('Only 0 of 3 old voters run, and a leader needs the votes of 2')
 })
 

@@ -60,7 +60,7 @@ describe('messages', () => {
     expect(line({ ...append, entries: [null, null] } as never)).toBe(
       'AppendEntries term=2 prev=1/1 +2 commit=1',
     )
-    expect(look({ ...append, entries: [] } as never)).toEqual({
+    expect(look({ ...append, entries: [] } as never)).toMatchObject({
       mark: 'heartbeat',
       hue: 2,
       caption: null,

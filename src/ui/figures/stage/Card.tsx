@@ -89,12 +89,17 @@ function Compact({ node }: NodeProps) {
   )
 }
 
+/** The roles that stand out from the others. */
+const LETTERED: readonly NodePicture['glyph'][] = ['leader', 'candidate']
+
 function Tiny({ node }: NodeProps) {
   return (
     <>
       <b className="card-name">{node.label ?? node.id}</b>
       <span className="card-role">
-        {node.status === 'up' ? `${node.letter} ${node.value ?? ''}` : node.status}
+        {node.status === 'up'
+          ? `${LETTERED.includes(node.glyph) ? node.letter : ''} ${node.value ?? ''}`
+          : node.status}
       </span>
     </>
   )

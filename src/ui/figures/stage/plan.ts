@@ -93,20 +93,21 @@ function createPlan(
   const boxes = new Map(nodes.map(({ id }, i) => [id, cards[i]!]))
   const boxesFor = (ids: readonly string[]) => ids.flatMap((id) => boxes.get(id) ?? [])
   const stage = { x: 0, y: 0, w: size.width / zoom, h: size.height / zoom }
+  const wallViews = walls.map((picture) => ({
+    picture,
+    lines: traceWall(boxesFor(picture.sides[0]), boxesFor(picture.sides[1]), grown(stage, -6)),
+  }))
   return {
     density,
     zoom,
     stage,
     boxes,
-    walls: walls.map((picture) => ({
-      picture,
-      lines: traceWall(boxesFor(picture.sides[0]), boxesFor(picture.sides[1]), grown(stage, -6)),
-    })),
+    walls: wallViews,
     regions: regions.map(([name, ids]) => ({
       name,
       outline: enclose(boxesFor(ids), density === 'tiny' ? 2 : REGION_PADDING_PX),
     })),
-    ...createRouter(boxes, stage),
+    ...createRouter(boxes, wallViews, stage),
   }
 }
 
@@ -140,14 +141,23 @@ function chooseArrangement(cluster: ClusterPicture, walls: readonly WallPicture[
   return cached(arrangements, [problem, partitions], () => rearrangeNodes(usual, { ...problem, partitions }))
 }
 
-function createRouter(boxes: ReadonlyMap<string, Box>, stage: Box): Pick<StagePlan, 'route' | 'isStraight'> {
+function createRouter(
+  boxes: ReadonlyMap<string, Box>,
+  walls: readonly WallView[],
+  stage: Box,
+): Pick<StagePlan, 'route' | 'isStraight'> {
   const bends = new Map<string, number>()
   const routes = new Map<string, Route>()
   const bendOf = (from: string, to: string): number => {
     if (from > to) return -bendOf(to, from)
     const key = `${from} ${to}`
-    if (!bends.has(key))
-      bends.set(key, findBend(boxes.get(from)!, boxes.get(to)!, [...boxes.values()], stage))
+    if (!bends.has(key)) {
+      const around = walls.filter(({ picture }) =>
+        picture.sides.some((side) => side.includes(from) && side.includes(to)),
+      )
+      const lines = around.flatMap((wall) => wall.lines)
+      bends.set(key, findBend(boxes.get(from)!, boxes.get(to)!, [...boxes.values()], lines, stage))
+    }
     return bends.get(key)!
   }
   return {

@@ -7,18 +7,30 @@ import { segmentsOf } from './outlines.ts'
 /** Points from the edge of one card to the edge of the other. */
 export type Route = readonly Point[]
 
-const BENDS_PX = [0, 45, -45, 90, -90, 140, -140, 200, -200, 270, -270]
+const BENDS_PX = [0, ...[25, 50, 90, 140, 200, 270].flatMap((px) => [px, -px])]
 const SAMPLES = 24
+/** In samples behind a card. A message that crosses a wall looks wrong, and one that passes behind a card only untidy. */
+const WALL_COST = 7
 const CARD_CLEARANCE_PX = 5
 
 function contains({ x, y, w, h }: Box, point: Point): boolean {
   return point.x > x && point.x < x + w && point.y > y && point.y < y + h
 }
 
-export function findBend(from: Box, to: Box, cards: readonly Box[], stage: Box): number {
+/** `walls` are those that the link does not have to cross. */
+export function findBend(
+  from: Box,
+  to: Box,
+  cards: readonly Box[],
+  walls: readonly (readonly Point[])[],
+  stage: Box,
+): number {
   const obstacles = cards.filter((box) => box !== from && box !== to).map((box) => grown(box, 12))
   const isBlocked = (point: Point) => !contains(stage, point) || obstacles.some((box) => contains(box, point))
-  const blocked = (bendPx: number) => traceRoute(from, to, bendPx, 0).filter(isBlocked).length
+  const blocked = (bendPx: number) => {
+    const route = traceRoute(from, to, bendPx, 0)
+    return route.filter(isBlocked).length + (findCrossing(route, walls) === null ? 0 : WALL_COST)
+  }
   return blocked(0) === 0 ? 0 : least(BENDS_PX, (bendPx) => blocked(bendPx) + Math.abs(bendPx) / 300)!
 }
 
