@@ -1,6 +1,8 @@
 // The event sourcing sandbox: where reads go, and when a consumer commits its offset.
 
-import { crashIf, type Sandbox, type SettingControl } from '../../src/kit/index.ts'
+import { crashIf, type Sandbox, type SettingControl, type Settings } from '../../src/kit/index.ts'
+import { whyMayDouble, whyMayLose } from './promiseLimits.ts'
+import { type Level, settingsOf } from './settings.ts'
 import type { EventsSystem } from './system.ts'
 
 const READS: SettingControl = {
@@ -28,7 +30,20 @@ const DELIVERY: SettingControl = {
   ],
 }
 
+function describeDelivery(settings: Settings): string {
+  if (whyMayLose(settings)) return 'A read model applies each event at most once: a crash can skip one.'
+  if (whyMayDouble(settings)) return 'A read model applies each event at least once: a crash can repeat one.'
+  return 'A read model applies each event exactly once.'
+}
+
+const FRESHNESS: Readonly<Record<Level, string>> = {
+  model: 'Reads can be stale.',
+  own: 'Reads wait for the client’s own writes.',
+  writer: 'Reads are never stale.',
+}
+
 export const sandbox: Sandbox<EventsSystem> = {
+  guarantee: (settings) => `${describeDelivery(settings)} ${FRESHNESS[settingsOf({ settings }).reads]}`,
   controls: () => [READS, DELIVERY],
   requests: [
     { action: 'deposit', title: 'Deposit', icon: 'write' },

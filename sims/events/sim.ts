@@ -13,6 +13,7 @@ import { topology } from './scenarios/cluster.ts'
 import { scenarios } from './scenarios/index.ts'
 import { settings, swarm } from './settings.ts'
 import type { EventsSystem } from './system.ts'
+import { drawOwnCard } from './view/cards.ts'
 import { arrival, describe, look } from './view/describe.ts'
 import { lagLevels } from './view/lag.ts'
 import { metrics } from './view/metrics.ts'
@@ -69,8 +70,16 @@ export const sim = defineSim<EventsSystem>({
     symbols: {
       says: 'The writer keeps a log of all events. Read models are built from it, and answer reads.',
       letters: { W: 'writer', R: 'read model', c: 'client' },
+      legend: {
+        committed: 'applied',
+        pending: 'not applied yet',
+        stale: 'behind the log',
+        lost: 'skipped',
+        volatile: 'not on disk yet',
+      },
     },
     picture,
+    knowing: async () => ({ self: drawOwnCard }),
     lane,
     operation: (operation) => ({ label: label(operation), answer: answer(operation) }),
   },

@@ -20,6 +20,8 @@ const INDIRECT: SettingControl = {
 }
 
 export const sandbox: Sandbox<System> = {
+  guarantee:
+    'Every member eventually learns of a crash. A slow or unreachable member can be declared dead too.',
   controls: (_, nodes) => [
     durationControl('Suspicion', 'suspicionUs', [0, 1_500, 5_000]),
     INDIRECT,

@@ -12,6 +12,7 @@ import { slowOrDead } from './scenarios/slowOrDead.ts'
 import { staleRegistry } from './scenarios/staleRegistry.ts'
 import { settings, swarm } from './settings.ts'
 import type { System } from './system.ts'
+import { drawOwnCard } from './view/cards.ts'
 import { describeOperation, picture } from './view/picture.ts'
 import { messages, words } from './view/words.ts'
 
@@ -86,8 +87,12 @@ export const sim = kit.defineSim<System>({
       'lookupCount',
       'isOrdered',
     ],
-    symbols: { letters: { M: 'member', c: 'client' } },
+    symbols: {
+      letters: { M: 'member', c: 'client' },
+      legend: { committed: 'alive', pending: 'suspect', stale: 'dead', lost: 'cached, but crashed' },
+    },
     picture,
+    knowing: async () => ({ self: drawOwnCard }),
     operation: describeOperation,
   },
   narration: {

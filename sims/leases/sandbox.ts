@@ -26,6 +26,10 @@ const LEASE: SettingControl = {
 }
 
 export const sandbox: Sandbox<LeasesSystem> = {
+  guarantee: ({ storage }) =>
+    storage === 'nothing'
+      ? 'The server grants one lease at a time, but a stale holder can still overwrite an update.'
+      : 'No update is lost, even if two workers believe that they hold the lock.',
   controls: () => [STORAGE, LEASE],
   figures: [
     { id: 'lostWrites', title: 'Lost writes' },

@@ -20,6 +20,7 @@ import { scenarios } from './scenarios/index.ts'
 import { settings, swarm, traffic } from './settings.ts'
 import { storage } from './storage.ts'
 import type { LeasesSystem } from './system.ts'
+import { drawOwnCard } from './view/cards.ts'
 import { arrival, describe, look } from './view/describe.ts'
 import { metrics } from './view/metrics.ts'
 import { picture } from './view/picture.ts'
@@ -106,9 +107,10 @@ export const sim = defineSim<LeasesSystem>({
     symbols: {
       says: 'Two workers change the same file. A lock server lets one of them work at a time.',
       letters: { K: 'lock server', W: 'worker', S: 'storage', c: 'client' },
-      arc: 'lease of the lock',
+      legend: { stale: 'out of date', lost: 'overwritten', volatile: 'lost in a crash', hue: 'token' },
     },
     picture,
+    knowing: async () => ({ self: drawOwnCard }),
     operation: ({ value, outcome, result }) => ({
       label: `+${String(value)}`,
       answer:

@@ -1,6 +1,7 @@
 // SKELETON: the system's settings and appearance, and all its parts put together.
 
 import * as kit from '../../src/kit/index.ts'
+import { drawRegister } from './card.ts'
 import { client } from './client.ts'
 import { invariants, observer, rules } from './guarantees.ts'
 import { register } from './register.ts'
@@ -29,16 +30,27 @@ export const sim = kit.defineSim<System>({
     traffic: { workloadEveryUs: 30_000 },
     swarm: { diskSyncUs: [1, 1_000, 10_000, 40_000], latencyMaxUs: [1_000, 3_000, 30_000] },
   },
-  controls: { actions: kit.forClients([kit.WRITE, kit.READ]) },
+  controls: {
+    actions: kit.forClients([kit.WRITE, kit.READ]),
+    sandbox: async () => ({ guarantee: 'An acknowledged write survives a crash.' }),
+  },
   messages: kit.describeMessages<Message>({
-    Write: { mark: 'request', details: (m) => `#${m.n} value=${m.value}` },
-    Read: { mark: 'request', details: (m) => `#${m.n}` },
-    Answer: { mark: 'reply', details: (m) => `#${m.n} value=${m.value} version=${m.version}` },
+    Write: {
+      mark: 'request',
+      caption: (m) => `write x=${m.value}`,
+      details: (m) => `#${m.n} value=${m.value}`,
+    },
+    Read: { mark: 'request', caption: 'read x', details: (m) => `#${m.n}` },
+    Answer: {
+      mark: 'reply',
+      caption: (m) => `OK: x=${m.value}`,
+      details: (m) => `#${m.n} value=${m.value} version=${m.version}`,
+    },
   }),
   view: {
     leader: kit.soleLeader('register'),
-    symbols: { letters: { R: 'register', c: 'client' } },
-    picture: (view) => kit.drawServers(view, ({ disk }) => ({ letter: 'R', caption: `x=${disk.value}` })),
+    symbols: { letters: { R: 'register', c: 'client' }, legend: { volatile: 'not on disk yet' } },
+    picture: (view) => kit.drawServers(view, drawRegister),
   },
   narration: {
     words: kit.defineWords({ notes, rules: { stored: 'write ahead, then answer' } }),

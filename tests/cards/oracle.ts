@@ -2,7 +2,7 @@
 // system's view code, or the test would compare that code with itself.
 
 import assert from 'node:assert/strict'
-import type { NodePart, PartValue } from '../../src/kit/pictures/nodeParts.ts'
+import type { LogEntryPicture, NodePart, PartValue } from '../../src/kit/pictures/nodeParts.ts'
 import type { NodePicture } from '../../src/kit/pictures/picture.ts'
 import type { PictureView } from '../../src/kit/system/sim.ts'
 
@@ -15,6 +15,7 @@ export type Value =
       readonly state?: PartValue['state'] | undefined
       readonly isVolatile?: boolean
       readonly tag?: string
+      readonly note?: string | undefined
     }
 
 export type Expected =
@@ -43,9 +44,14 @@ export function checkCard(card: NodePicture, expected: ReturnType<Oracle>): void
   for (const part of parts) checkPart(part, expected[part.title]!, `${card.id}, ${part.title}`)
 }
 
-function matches(drawn: PartValue & { readonly tag?: string }, value: Value): boolean {
+function matches(drawn: PartValue & Pick<LogEntryPicture, 'tag' | 'note'>, value: Value): boolean {
   const { text, ...marks } = typeof value === 'object' ? value : { text: value }
-  const actual = { state: drawn.state, isVolatile: drawn.isVolatile ?? false, tag: drawn.tag }
+  const actual = {
+    state: drawn.state,
+    isVolatile: drawn.isVolatile ?? false,
+    tag: drawn.tag,
+    note: drawn.note,
+  }
   return (
     drawn.text === String(text) &&
     Object.entries(marks).every(([key, mark]) => actual[key as keyof typeof actual] === mark)

@@ -119,8 +119,8 @@ function checkFlaws(
   memo.twice = flaws.twice
 }
 
-/** Events that are being taken in are neither there nor missing. */
-function flawsNow({ model, offset }: ProjectorDisk, memory: ProjectorMemory | null) {
+/** Events of the current batch count as neither applied nor skipped. */
+export function flawsNow({ model, offset }: ProjectorDisk, memory: ProjectorMemory | null) {
   const first = memory?.pending[0]
   const isUnderWay = first !== undefined && memory?.step !== 'storing'
   return flawsOf(model.made, isUnderWay ? Math.min(first.n - 1, Math.max(model.upTo, offset)) : offset)

@@ -2,22 +2,23 @@
 
 import { describeMessages } from '../../../src/kit/index.ts'
 import type { EventsMessage } from '../messages.ts'
+import { cellText } from './cards.ts'
 
 export const { describe, look, arrival } = describeMessages<EventsMessage>({
   Command: {
-    caption: (m) => `${m.f} ${m.amount}`,
+    caption: (m) => `${m.f} ${m.key}${m.f === 'deposit' ? '+' : '\u2212'}${m.amount}`,
     mark: 'request',
     details: (m) => `#${m.n} ${m.f} ${m.key} ${m.amount}`,
     arrival: (m, from) => `${from} asks to ${m.f} ${m.amount}, account ${m.key}`,
   },
   Decided: {
-    caption: (m) => (m.isDone ? 'OK' : 'rejected'),
+    caption: (m) => (m.isDone ? `OK: event #${m.offset}` : 'denied'),
     mark: (m) => (m.isDone ? 'reply' : 'refusal'),
     details: (m) => `#${m.n} ${m.isDone ? 'done' : 'refused'} offset=${m.offset}`,
     arrival: (_m, from, to) => `${from} answers ${to}`,
   },
   Read: {
-    caption: (m) => `read ${m.key}`,
+    caption: (m) => `read ${m.key}${m.after > 0 ? ` after #${m.after}` : ''}`,
     mark: 'request',
     details: (m) => `#${m.n} ${m.key}${m.after > 0 ? ` after=${m.after}` : ''}`,
     arrival: (m, from, to) => `${from} asks ${to} for ${m.key}`,
@@ -37,6 +38,10 @@ export const { describe, look, arrival } = describeMessages<EventsMessage>({
   Events: {
     caption: (m) =>
       m.events.length === 0 ? null : m.events.length === 1 ? `event ${m.from}` : `${m.events.length} events`,
+    fullCaption: ({ events, from }) =>
+      events.length === 1
+        ? `#${from} ${cellText(events[0]!)}`
+        : `events #${from}–${from + events.length - 1}`,
     mark: (m) => (m.events.length > 0 ? 'request' : 'heartbeat'),
     hue: 1,
     details: (m) => `from=${m.from} +${m.events.length} end=${m.end}`,

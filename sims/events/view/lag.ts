@@ -16,6 +16,10 @@ export function projectorsIn({ nodes }: Pick<PictureView, 'nodes'>): readonly Pr
   return nodes.filter((node) => node.process === 'projector')
 }
 
+export function durableLength({ nodes }: Pick<PictureView, 'nodes'>): number {
+  return nodes.find((node) => node.process === 'writer')?.syncedLengths.log ?? 0
+}
+
 /** Events that are on the writer's disk: only those can leave it. */
 export function durableLog({ nodes }: Pick<PictureView, 'nodes'>): readonly Event[] {
   const writer = nodes.find((node) => node.process === 'writer')

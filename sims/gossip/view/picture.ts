@@ -1,69 +1,20 @@
-// Each member shows what it believes about the others, and each client its cached list. The table has every member's list.
+// SWIM as pictures: a card for each node, and a table of every member's list.
 
 import * as kit from '../../../src/kit/index.ts'
-import type { ClientMemory, MemberMemory, PictureView, Status } from '../system.ts'
+import type { PictureView } from '../system.ts'
+import { drawClient, drawMember, listedAs } from './cards.ts'
 import { STATUS_HUES } from './words.ts'
-
-const MAX_NAMES = 3
 
 export function picture(view: PictureView): ReturnType<kit.Sim['picture']> {
   const nodes = view.nodes.map((node) =>
-    node.process === 'member' ? drawMember(node.id, node.memory, view) : drawClient(node.memory, view),
+    node.process === 'member' ? drawMember(node, view) : drawClient(node, view),
   )
-  return { nodes, table: membershipTable(view), charts: [] }
+  return { nodes, table: view.isBrief ? null : membershipTable(view), charts: [] }
 }
 
 export function describeOperation({ f, outcome, result }: kit.Operation): ReturnType<kit.Sim['operation']> {
   if (outcome !== 'ok') return { label: f, answer: outcome === 'pending' ? 'no reply yet' : 'timed out' }
   return { label: f, answer: f === 'lookup' ? kit.counted(Number(result), 'instance') : `OK from ${result}` }
-}
-
-function listedAs({ members }: MemberMemory, status: Status): kit.NodeId[] {
-  return Object.keys(members).filter((id) => members[id]!.status === status)
-}
-
-function nameAll(ids: readonly kit.NodeId[]): string {
-  return ids.length > MAX_NAMES ? `${ids.length} nodes` : ids.join(' ')
-}
-
-function drawMember(id: kit.NodeId, memory: MemberMemory | null, { nodes }: PictureView): kit.DrawnNode {
-  const base: kit.DrawnNode = { ...kit.PLAIN, glyph: 'follower', letter: 'M', caption: 'crashed' }
-  if (memory === null) return base
-  const [suspects, dead] = [listedAs(memory, 'suspect'), listedAs(memory, 'dead')]
-  const [status, accused] = suspects.length > 0 ? (['suspect', suspects] as const) : (['dead', dead] as const)
-  const upCount = `${listedAs(memory, 'alive').length}/${Object.keys(memory.members).length} up`
-  const opinion = accused.length === 1 ? `${accused[0]}${status === 'dead' ? ' dead' : '?'}` : upCount
-  const { incarnation } = memory.members[id]!
-  const isMisjudged = kit
-    .nodesRunning(nodes, 'member')
-    .some((peer) => peer.memory?.members[id]?.status === 'dead')
-  const beliefs = [
-    ...(suspects.length > 0 ? [`suspects ${nameAll(suspects)}`] : []),
-    ...(dead.length > 0 ? [`lists ${nameAll(dead)} as dead`] : []),
-  ]
-  const role = isMisjudged ? 'believed dead' : incarnation > 0 ? `incarnation ${incarnation}` : ''
-  return {
-    ...base,
-    hue: STATUS_HUES[accused.length === 0 ? 'alive' : status],
-    value: accused.length === 0 ? 'all up' : opinion,
-    role: isMisjudged || suspects.length === 0 ? role : beliefs[0]!,
-    caption: beliefs[0] ?? 'lists all as alive',
-    detail: role || null,
-    isBroken: isMisjudged,
-  }
-}
-
-function drawClient(memory: ClientMemory | null, view: PictureView): kit.DrawnNode {
-  if (memory === null) return kit.CLIENT
-  const { task, operation, queue, instances, registry, target } = memory
-  const role = instances.length === 0 ? 'no list yet' : `list: ${nameAll(instances)}`
-  return {
-    ...kit.CLIENT,
-    role,
-    asks: target ?? registry,
-    caption: task === null ? role : kit.waiting(task, operation, queue.length, view),
-    isBroken: view.nodes.some(({ id, up }) => !up && instances.includes(id)),
-  }
 }
 
 function membershipTable({ nodes }: PictureView): kit.TablePicture {

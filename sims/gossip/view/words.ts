@@ -55,6 +55,12 @@ export const words = defineWords({
 
 export const STATUS_HUES: Readonly<Record<Status, Hue>> = { alive: 1, suspect: 4, dead: 2 }
 
+const MAX_NAMES = 5
+
+export function nameAll(ids: readonly string[], maxNames = MAX_NAMES): string {
+  return ids.length > maxNames ? `${ids.length} nodes` : ids.join(' ')
+}
+
 const isBackground = ({ isNotable, news }: Probe) => !isNotable && news === null
 
 function probeRow(name: string, mark: 'request' | 'granted') {
@@ -80,6 +86,7 @@ export const messages = describeMessages<Message>({
   Instances: {
     mark: 'reply',
     caption: (m) => `list of ${m.instances.length}`,
+    fullCaption: ({ instances }) => `up: ${nameAll(instances)}`,
     details: (m) => `#${m.n} count=${m.instances.length}`,
   },
   Request: { mark: 'request', caption: 'request', details: (m) => `#${m.n}` },

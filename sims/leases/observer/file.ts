@@ -33,10 +33,10 @@ function onEntry(truth: Truth, world: WorldView, log: readonly Entry[], at: numb
   if (storage === 'tokens' && before !== undefined && entry.token < before.token)
     report.violate('noStaleWrite', entry.worker, entry.token, before.worker, before.token)
   for (const lost of log.slice(entry.base, at))
-    if (!isSame(lost, entry)) onLost(truth, world, lost, entry, report)
+    if (!isSameWrite(lost, entry)) onLost(truth, world, lost, entry, report)
 }
 
-function isSame(a: Entry, b: Entry): boolean {
+export function isSameWrite(a: Entry, b: Entry): boolean {
   return a.client === b.client && a.n === b.n && a.k === b.k
 }
 

@@ -6,28 +6,33 @@ import type { LeaseMessage } from '../messages.ts'
 export const { describe, look, arrival } = describeMessages<LeaseMessage>(
   {
     Job: { caption: (m) => `add ${m.count}`, mark: 'request', details: (m) => `#${m.n} +${m.count}` },
-    Done: { caption: 'OK', mark: 'reply', details: (m) => `#${m.n} file=${m.value}` },
+    Done: { caption: (m) => `OK: file=${m.value}`, mark: 'reply', details: (m) => `#${m.n} file=${m.value}` },
     Ask: { caption: 'acquire', mark: 'vote', arrival: (_m, from, to) => `${from} asks ${to} for the lock` },
     Granted: { caption: (m) => `token ${m.token}`, mark: 'granted' },
-    Held: { caption: 'lock busy', mark: 'refusal', details: (m) => `by ${m.by || 'nobody yet'}` },
+    Held: {
+      caption: (m) => (m.by === '' ? 'lock unavailable' : `held by ${m.by}`),
+      mark: 'refusal',
+      details: (m) => `by ${m.by || 'nobody yet'}`,
+    },
     Renew: { mark: 'heartbeat' },
     Renewed: { mark: 'heartbeat' },
     Lost: { caption: 'lease expired', mark: 'refusal' },
-    Release: { caption: (m) => `release #${m.token}`, mark: 'reply' },
-    Read: { caption: (m) => `read (#${m.token})`, mark: 'request' },
+    Release: { caption: (m) => `release token ${m.token}`, mark: 'reply' },
+    Read: { caption: (m) => `read, token ${m.token}`, mark: 'request' },
     Value: {
       caption: (m) => `file=${m.value}`,
       mark: 'reply',
       details: (m) => `token=${m.token} file=${m.value}`,
     },
     Write: {
-      caption: (m) => `write ${m.value} (#${m.token})`,
+      caption: (m) => `write ${m.value}, token ${m.token}`,
       mark: 'request',
       details: (m) => `token=${m.token} file=${m.value} base=${m.base}`,
     },
     Written: { caption: 'OK', mark: 'reply', details: (m) => `token=${m.token} file=${m.value}` },
     Refused: {
-      caption: (m) => `stale ${m.why}`,
+      caption: (m) =>
+        m.why === 'token' ? `rejected: ${m.token} < ${m.newest}` : `rejected: now v${m.newest}`,
       mark: 'refusal',
       details: (m) => (m.why === 'token' ? `token=${m.token} newest=${m.newest}` : `version=${m.newest}`),
     },

@@ -62,7 +62,9 @@ export function describeOperation({
 /** A first picture for a system built on `retryingClient`, which then only has to draw its servers. */
 export function drawServers<S extends SystemTypes>(
   view: PictureView<S>,
-  draw: (server: NodeOf<S, Exclude<ProcessName<S>, 'client'>>) => Partial<DrawnNode> & { letter: string },
+  draw: (
+    server: PictureView<S>['nodes'][number] & NodeOf<S, Exclude<ProcessName<S>, 'client'>>,
+  ) => Partial<DrawnNode> & { letter: string },
 ): ReturnType<Sim['picture']> {
   const nodes = view.nodes.map((node: NodeView): DrawnNode => {
     if (node.process === 'client') return drawClient(node.memory, view)

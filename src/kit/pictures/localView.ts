@@ -66,8 +66,8 @@ export interface SenderClaim {
 
 /** How a system draws what one of its nodes knows. A part that is left out is drawn as it is for any system. */
 export interface Knowing<S extends SystemTypes = AnySystem> {
-  /** The node itself, from its own state. */
-  readonly self?: (past: OwnPast<S>) => KnownNode
+  /** The node itself, from its own state. Undefined for a node without a card. */
+  readonly self?: (past: OwnPast<S>) => KnownNode | undefined
   /** Null for a message that says nothing of its sender's part. */
   readonly claim?: (message: Message, from: NodeId, past: OwnPast<S>) => SenderClaim | null
   /** Its own data, and what it may conclude of others'. */

@@ -24,6 +24,8 @@ export interface LogEntryPicture extends PartValue {
   readonly index: number
   /** Printed next to the index: "t2" for term 2. */
   readonly tag?: string
+  /** Also printed next to the index: "×2". Unlike a new tag, a new note does not mean that the entry was replaced. */
+  readonly note?: string
 }
 
 /** The end of a log. */

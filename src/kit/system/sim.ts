@@ -126,6 +126,8 @@ export interface PictureView<S extends SystemTypes = AnySystem> {
     readonly timers: KeyedBy<TimerName<S>, { readonly setUs: number; readonly dueUs: number }>
     /** For each log on disk: how many leading items are synced. */
     readonly syncedLengths: Readonly<Record<string, number>>
+    /** What `ctx.now()` and `ctx.wallNow()` would return now. */
+    readonly clock: { readonly monotonicUs: number; readonly wallUs: number }
   })[]
   /** The observer's state. */
   readonly truth: S['truth']

@@ -1,6 +1,7 @@
 // The stage at one moment: nodes as the sim pictures them with what was done to them, links, walls, and messages
 // on their way or just lost.
 
+import { monotonicUs } from '../../engine/node.ts'
 import type { World } from '../../engine/world.ts'
 import type { ActiveFault, Link, NodeView } from '../../kit/engineTypes.ts'
 import type { ClusterPicture, LinkPicture, NodePicture } from '../../kit/pictures/picture.ts'
@@ -37,7 +38,10 @@ export function pictureNode(world: World, node: NodeView): PictureView['nodes'][
   const timers = Object.fromEntries(
     world.timersOf(id).map(({ name, setUs, dueUs }) => [name, { setUs, dueUs }]),
   )
-  return { id, process, up, paused, plan, disk, memory, unsyncedWrites: writes, syncedLengths, timers }
+  const state = world.nodes.find((each) => each.id === id)!.clock
+  const localUs = monotonicUs(state, world.nowUs)
+  const clock = { monotonicUs: localUs, wallUs: localUs + state.offsetUs }
+  return { id, process, up, paused, plan, disk, memory, unsyncedWrites: writes, syncedLengths, timers, clock }
 }
 
 export function clusterOf(

@@ -66,7 +66,10 @@ function Log({ title, entries, empty = 'empty' }: LogPart) {
       {entries.length === 0 && <span className="card-title">{`${title}: ${empty}`}</span>}
       {entries.map((entry) => (
         <span key={entry.index} className="card-value" {...marksOf(entry)}>
-          <small>{entry.tag ? `${entry.index} ${entry.tag}` : `#${entry.index}`}</small>
+          <small>
+            {entry.tag ? `${entry.index} ${entry.tag}` : `#${entry.index}`}
+            {entry.note && <b>{` ${entry.note}`}</b>}
+          </small>
           <span>{entry.text}</span>
         </span>
       ))}

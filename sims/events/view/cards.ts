@@ -1,0 +1,162 @@
+// The cards of the writer and the read models: balances, the end of the log, and how far each model has got.
+
+import {
+  counted,
+  counterPart,
+  type DrawnNode,
+  logPart,
+  type NodePart,
+  type OwnPast,
+  type PartValue,
+  PLAIN,
+  queuePart,
+} from '../../../src/kit/index.ts'
+import { type Balances, balanceIn, type Event, eventAt, eventText } from '../log.ts'
+import { flawsNow } from '../observer/modelChecks.ts'
+import { timesIn } from '../readModel.ts'
+import { type ProjectorMemory, shownBy } from '../state.ts'
+import type { EventsSystem, PictureView } from '../system.ts'
+import type { Projector } from './lag.ts'
+import { type Role, roleOf } from './roleChart.ts'
+
+type Writer = PictureView['nodes'][number] & { readonly process: 'writer' }
+
+/** The writer's log. A read model keeps only the numbers of its events, so their text is looked up here. */
+interface Source {
+  readonly log: readonly Event[]
+  /** How many events are on the writer's disk. */
+  readonly durable: number
+}
+
+export function drawOwnCard({ self }: OwnPast<EventsSystem>): DrawnNode | undefined {
+  if (self.process === 'client') return undefined
+  return self.process === 'writer'
+    ? drawWriter(self)
+    : drawProjector(self, { log: [], durable: self.memory?.end ?? 0 })
+}
+
+/** At most six characters. */
+export function cellText(event: Event): string {
+  return event.kind === 'refused' ? 'denied' : eventText(event)
+}
+
+/** Account x is always listed, because a read of an unknown account returns 0. */
+function drawBalances(balances: Balances | undefined, marks: Omit<PartValue, 'text'> = {}): NodePart {
+  const keys = balances === undefined ? [] : Object.keys({ x: 0, ...balances }).sort()
+  return queuePart(
+    'balance',
+    1,
+    keys.map((key) => ({ text: `${key}=${balanceIn(balances!, key)}`, ...marks })),
+  )
+}
+
+export function drawWriter({ disk: { log }, memory, syncedLengths }: Writer): DrawnNode {
+  const synced = syncedLengths.log ?? 0
+  const events = logPart('log', { first: 1, last: log.length }, (n) => ({
+    text: cellText(eventAt(log, n)!),
+    hue: 1,
+    ...(memory !== null && n <= memory.model.upTo && { state: 'committed' }),
+    isVolatile: n > synced,
+  }))
+  const last = log.at(-1)
+  const denial =
+    last?.kind === 'refused' ? `denied ${last.key}\u2212${last.amount}: insufficient funds` : null
+  return {
+    ...PLAIN,
+    glyph: 'leader',
+    letter: 'W',
+    hue: 1,
+    role: 'writer',
+    caption: memory === null ? 'writer, crashed' : 'writer',
+    headline: counterPart('events', log.length),
+    parts: [drawBalances(memory?.model.balances), events],
+    detail: synced < log.length ? `waiting for the disk to sync #${log.length}` : memory && denial,
+    ...(memory !== null && { value: `x=${balanceIn(memory.model.balances, 'x')}` }),
+  }
+}
+
+const ROLES: Readonly<Record<Role, string>> = {
+  down: 'crashed',
+  waits: 'read model',
+  applies: 'read model',
+  rebuilds: 'rebuilding',
+  stands: 'stopped',
+}
+
+export function drawProjector(node: Projector, source: Source): DrawnNode {
+  const { disk, memory, unsyncedWrites } = node
+  const role = roleOf(node)
+  const shown = shownBy(disk)
+  const flaw = describeFlaw(node, source)
+  const isOffsetUnsynced =
+    unsyncedWrites > 0 &&
+    (memory?.step === 'committing' || (memory?.step === 'storing' && memory.commit === 'together'))
+  return {
+    glyph: role === 'rebuilds' || role === 'stands' ? 'candidate' : 'follower',
+    letter: 'R',
+    hue: 2,
+    role: ROLES[role],
+    caption: `${ROLES[role]}, offset ${disk.offset}`,
+    value: `x=${balanceIn(shown.balances, 'x')}`,
+    parts: [
+      drawBalances(shown.balances, shown.upTo < source.durable ? { state: 'stale' } : {}),
+      drawApplied(node, source),
+      counterPart('applied', disk.model.upTo),
+      counterPart('committed offset', disk.offset, { isVolatile: isOffsetUnsynced }),
+    ],
+    detail: flaw ?? describeStatus(node, source),
+    isBroken: flaw !== null,
+  }
+}
+
+function drawApplied({ disk, memory, unsyncedWrites }: Projector, { log, durable }: Source): NodePart {
+  const pending = memory?.pending ?? []
+  const last = Math.max(disk.model.upTo, disk.offset, pending.at(-1)?.n ?? 0)
+  return logPart('events', { first: 1, last, longest: durable }, (n) => {
+    const times = timesIn(disk.model, n)
+    const fetched = pending.find((event) => event.n === n)
+    const event = fetched ?? eventAt(log, n)
+    const text = event === undefined ? 'event' : cellText(event)
+    if (times === 0) return { text, hue: 1, state: fetched ? 'pending' : 'lost' }
+    const isVolatile = fetched !== undefined && memory?.step === 'storing' && unsyncedWrites > 0
+    return {
+      text,
+      state: 'committed',
+      isVolatile,
+      ...(times > 1 ? { hue: 4, note: `×${times}` } : { hue: 1 }),
+    }
+  })
+}
+
+/** It stays on the card after the event has left the visible end of the log. */
+function describeFlaw({ disk, memory }: Projector, { log }: Source): string | null {
+  const { lost, firstLost, twice, firstTwice } = flawsNow(disk, memory)
+  const name = (n: number) => (n > log.length ? `#${n}` : `#${n} (${cellText(eventAt(log, n)!)})`)
+  const more = (count: number) => (count > 1 ? `, ${count - 1} more` : '')
+  if (lost > 0 && twice > 0) return `skipped ${counted(lost, 'event')}, repeated ${twice}`
+  if (lost > 0) return `skipped ${name(firstLost)}${more(lost)}`
+  return twice > 0 ? `applied ${name(firstTwice)} twice${more(twice)}` : null
+}
+
+function describeStatus(node: Projector, { durable }: Source): string | null {
+  const { disk, memory } = node
+  const { offset, model, old } = disk
+  if (memory === null) return model.upTo > offset ? `will fetch #${offset + 1} again after a restart` : null
+  const [read] = memory.reads
+  if (read !== undefined) return `${read.client}’s read waits for #${read.after}`
+  const role = roleOf(node)
+  if (role === 'rebuilds')
+    return old === null ? 'replaying; reads see a partial model' : 'replaying; reads see the old model'
+  const lag = durable > model.upTo ? `${counted(durable - model.upTo, 'event')} behind` : null
+  if (role === 'stands') return lag ?? `stopped at #${offset}`
+  if (role === 'applies') return describeBatch(memory, model.upTo)
+  return lag && `${lag}; fetching #${offset + 1}`
+}
+
+function describeBatch({ pending, step, commit }: ProjectorMemory, applied: number): string {
+  const [first, last] = [pending[0]!.n, pending.at(-1)!.n]
+  const batch = first === last ? `#${first}` : `#${first}–${last}`
+  if (step === 'committing') return `committing offset ${last}${commit === 'before' ? ' first' : ''}`
+  if (step === 'storing') return `syncing ${batch}${commit === 'together' ? ' with the offset' : ''}`
+  return first <= applied ? `received #${first} again` : `applying ${batch}`
+}

@@ -1,0 +1,186 @@
+// The cards of the lock server, the workers and the storage. Each shows the lease as that node sees it, on its own clock.
+
+import {
+  counted,
+  counterPart,
+  type DrawnNode,
+  hueOf,
+  type NodePart,
+  type OwnPast,
+  PLAIN,
+  type RowPicture,
+  timerPart,
+} from '../../../src/kit/index.ts'
+import { isSameWrite } from '../observer/file.ts'
+import type { Truth } from '../observer/truth.ts'
+import { settingsOf } from '../settings.ts'
+import { fileIn } from '../storage.ts'
+import type { LeasesSystem, PictureView } from '../system.ts'
+import type { WorkerMemory } from '../worker.ts'
+
+type Node<P> = PictureView['nodes'][number] & { readonly process: P }
+type Server = Node<'lock' | 'worker' | 'storage'>
+
+/** Without `truth`, as when a node looks at itself, no value is marked as stale. */
+interface Scene extends Pick<PictureView, 'nowUs' | 'settings' | 'broken'> {
+  readonly truth?: Pick<Truth, 'inForce' | 'written' | 'lost'>
+}
+
+const WRITES_SHOWN = 2
+
+export function drawOwnCard({ self, nowUs, settings, broken }: OwnPast<LeasesSystem>): DrawnNode | undefined {
+  return self.process === 'client' ? undefined : drawServer(self, { nowUs, settings, broken })
+}
+
+export function drawServer(node: Server, scene: Scene): DrawnNode {
+  if (node.process === 'lock') return drawLock(node, scene)
+  return node.process === 'worker' ? drawWorker(node, scene) : drawStorage(node, scene)
+}
+
+/** `untilUs` is on the node's own clock. No engine timer matches it: a renewal moves the deadline without setting one. */
+function drawDeadline(
+  title: string,
+  node: Server,
+  untilUs: number | undefined,
+  lengthUs: number,
+  scene: Scene,
+): NodePart {
+  if (untilUs === undefined) return timerPart(title, null, 'none')
+  const leftUs = untilUs - (settingsOf(scene).clock === 'wall' ? node.clock.wallUs : node.clock.monotonicUs)
+  const dueUs = scene.nowUs + leftUs
+  return timerPart(title, leftUs > 0 ? { setUs: dueUs - Math.max(lengthUs, leftUs), dueUs } : null, 'expired')
+}
+
+const CLOSED = { restart: 'restarted: waiting out old leases', delay: 'lock-delay after an expired lease' }
+
+function drawLock(node: Node<'lock'>, scene: Scene): DrawnNode {
+  const { disk, memory, unsyncedWrites } = node
+  const { lease = null, closedFor = null, closedUntilUs } = memory ?? {}
+  const hue = lease && hueOf(lease.token)
+  const idle = memory === null ? 'crashed' : closedFor === null ? 'free' : 'blocked'
+  const waitUs = closedFor === 'delay' ? settingsOf(scene).lockDelayUs : disk.ttlUs
+  return {
+    ...PLAIN,
+    glyph: 'coordinator',
+    letter: 'K',
+    hue,
+    role: 'lock server',
+    value: lease?.worker ?? idle,
+    caption: lease === null ? idle : `${lease.worker}, token ${lease.token}`,
+    parts: [
+      counterPart('holder', lease?.worker, { hue, isVolatile: true }),
+      counterPart('last token', disk.token, { isVolatile: unsyncedWrites > 0 }),
+      closedFor === null
+        ? drawDeadline('lease', node, lease?.untilUs, disk.ttlUs, scene)
+        : drawDeadline('blocked for', node, closedUntilUs, waitUs, scene),
+    ],
+    detail: closedFor ? CLOSED[closedFor] : lease ? 'other workers must wait' : memory && 'the lock is free',
+  }
+}
+
+function drawWorker(node: Node<'worker'>, scene: Scene): DrawnNode {
+  const { id, memory } = node
+  const { truth } = scene
+  const held = memory?.held ?? null
+  const hue = held && hueOf(held.token)
+  const isStale =
+    held !== null &&
+    truth?.inForce.some(({ worker, token }) => worker === id && token === held.token) === false
+  const copy = held !== null && memory?.phase !== 'reads' ? memory : null
+  // Once its write is on the way, the newer version may be its own.
+  const isOutdated =
+    copy !== null && copy.version < (truth?.written ?? 0) && (isStale || copy.phase !== 'writes')
+  return {
+    ...PLAIN,
+    glyph: held ? 'leader' : memory?.phase === 'asks' ? 'candidate' : 'follower',
+    letter: 'W',
+    hue,
+    role: held === null ? 'worker' : isStale ? 'stale holder' : 'lock holder',
+    value: held ? `#${held.token}` : memory?.phase === 'asks' ? 'waits' : 'idle',
+    caption: held
+      ? `${isStale ? 'holds stale' : 'holds'} token ${held.token}`
+      : memory
+        ? describeWork(memory, scene)
+        : 'crashed',
+    headline: counterPart('token', held?.token, isStale ? { state: 'stale' } : { hue }),
+    parts: [
+      counterPart('read', copy && `file=${copy.value}`, isOutdated ? { state: 'stale' } : {}),
+      counterPart('writes done', memory?.job && `${memory.k}/${memory.job.count}`),
+      drawDeadline('lease', node, held?.untilUs, settingsOf(scene).ttlUs, scene),
+    ],
+    detail: memory && describeWork(memory, scene),
+  }
+}
+
+function describeWork({ phase, value, version, refusal }: WorkerMemory, scene: Scene): string {
+  switch (phase) {
+    case 'idle':
+      return 'idle'
+    case 'asks':
+      if (refusal === null) return 'waiting for the lock'
+      return refusal.why === 'token'
+        ? `rejected: token ${refusal.token} < ${refusal.newest}; retrying`
+        : `rejected: read v${version}, file at v${refusal.newest}`
+    case 'reads':
+      return 'reading the file'
+    case 'works':
+      return `computing file=${value + 1}`
+    case 'poised':
+      return `${settingsOf(scene).checksClock ? 'lease checked; will' : 'about to'} write file=${value + 1}`
+    case 'writes':
+      return `sent file=${value + 1}, waiting for the ack`
+  }
+}
+
+function drawStorage(node: Node<'storage'>, scene: Scene): DrawnNode {
+  const { disk, memory } = node
+  const { storage } = settingsOf(scene)
+  const checks = storage === 'tokens' && scene.broken.noFencing === true ? 'nothing' : storage
+  const token = memory?.token ?? disk.token
+  const lost = scene.truth?.lost ?? 0
+  const rule = {
+    tokens: token === 0 ? 'has seen no token yet' : `rejects tokens below ${token}`,
+    versions: `rejects writes not based on v${disk.log.length}`,
+    nothing: 'no fencing: accepts any token',
+  }[checks]
+  return {
+    glyph: 'participant',
+    letter: 'S',
+    hue: hueOf(disk.log.at(-1)?.token ?? 0),
+    role: 'storage',
+    value: String(fileIn(disk)),
+    caption: memory === null ? 'crashed' : `file=${fileIn(disk)}`,
+    headline: counterPart('file', fileIn(disk)),
+    parts: [counterPart('highest token', token, { hue: hueOf(token) }), drawWrites(node)],
+    detail:
+      lost > 0
+        ? `${counted(lost, 'update')} lost${checks === 'nothing' ? ': no fencing' : ''}`
+        : memory && rule,
+    isBroken: lost > 0,
+  }
+}
+
+/** The latest accepted writes, the newest first. */
+function drawWrites({ disk: { log }, syncedLengths }: Node<'storage'>): NodePart {
+  const latest = log.slice(-WRITES_SHOWN)
+  const rows = latest.map((entry, i): RowPicture => {
+    const version = log.length - latest.length + i + 1
+    const isOverwritten = latest
+      .slice(i + 1)
+      .some((later) => later.base < version && !isSameWrite(later, entry))
+    return {
+      key: `v${version} file=${entry.value}`,
+      text: `${entry.worker} token ${entry.token}`,
+      hue: hueOf(entry.token),
+      isVolatile: version > (syncedLengths.log ?? 0),
+      ...(isOverwritten && { state: 'lost' }),
+    }
+  })
+  return {
+    kind: 'table',
+    title: 'accepted writes',
+    lines: WRITES_SHOWN,
+    rows: rows.reverse(),
+    total: log.length,
+  }
+}

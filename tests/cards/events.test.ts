@@ -1,0 +1,75 @@
+// What the cards of the writer and the read models must show.
+
+import { expect, test } from 'vitest'
+import type { Balances, Event } from '../../sims/events/log.ts'
+import { sim } from '../../sims/events/sim.ts'
+import type { ProjectorDisk, ProjectorMemory } from '../../sims/events/state.ts'
+import { sessionWith } from '../../src/lab/session/sessionWith.ts'
+import { testCards } from './checkCards.ts'
+import type { Oracle, Value } from './oracle.ts'
+
+const textOf = ({ kind, key, amount }: Event) =>
+  ({ deposited: `${key}+${amount}`, withdrawn: `${key}−${amount}`, refused: 'denied' })[kind]
+const listBalances = (balances: Balances) =>
+  Object.entries({ x: 0, ...balances }).map(([key, value]) => `${key}=${value}`)
+
+const oracle: Oracle = (node, { nodes }) => {
+  if (node.process === 'client') return {}
+  const writer = nodes.find(({ process }) => process === 'writer')!
+  const log: readonly Event[] = writer.disk.log
+  const synced = writer.syncedLengths.log ?? 0
+  if (node === writer)
+    return {
+      events: log.length,
+      balance: { items: node.memory ? listBalances(node.memory.model.balances) : [] },
+      log: { first: 1, log: log.map((event) => ({ text: textOf(event), isVolatile: event.n > synced })) },
+    }
+  const { model, old, offset }: ProjectorDisk = node.disk
+  const pending: ProjectorMemory['pending'] = node.memory?.pending ?? []
+  const applied = model.made.flatMap(([from, to]) =>
+    Array.from({ length: to - from + 1 }, (_, i) => from + i),
+  )
+  const reached = Math.max(offset, ...applied, ...pending.map(({ n }) => n))
+  const served = old ?? model
+  const state = served.upTo < synced ? 'stale' : undefined
+  return {
+    balance: { items: listBalances(served.balances).map((text) => ({ text, state })) },
+    events: {
+      first: 1,
+      log: log.slice(0, reached).map((event): Value => {
+        const times = applied.filter((n) => n === event.n).length
+        const missing = pending.some(({ n }) => n === event.n) ? 'pending' : 'lost'
+        return {
+          text: textOf(event),
+          state: times > 0 ? 'committed' : missing,
+          note: times > 1 ? `×${times}` : undefined,
+        }
+      }),
+    },
+    applied: Math.max(0, ...applied),
+    'committed offset': offset,
+  }
+}
+
+const BUSY = { workloadEveryUs: 60_000, workloadKeys: 3, applyUs: 20_000, diskSyncUs: 20_000 }
+
+testCards(sim, oracle, [
+  { scenario: 'events/sandbox' },
+  { scenario: 'events/sandbox', settings: { ...BUSY, commit: 'before', reads: 'own' } },
+  {
+    scenario: 'events/sandbox',
+    settings: { ...BUSY, commit: 'after', looksAtNumber: false, rebuild: 'beside' },
+  },
+])
+
+test.each([
+  ['events/offset-first', /^skipped #\d+ \(x\+\d+\)$/],
+  ['events/offset-after', /^applied #\d+ \(x\+\d+\) twice$/],
+])('%s ends with the wrong deposit named on the read model’s card', (id, status) => {
+  const session = sessionWith([sim], { sim, scenario: sim.scenarios.find((each) => each.id === id)! })
+  session.seek({ to: 'end' })
+  const broken = session.state.frame.cluster.nodes.filter(
+    ({ glyph, isBroken }) => isBroken && glyph !== 'client',
+  )
+  expect(broken.map(({ detail }) => detail)).toEqual([expect.stringMatching(status)])
+})
