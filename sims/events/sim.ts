@@ -13,7 +13,6 @@ import { topology } from './scenarios/cluster.ts'
 import { scenarios } from './scenarios/index.ts'
 import { settings, swarm } from './settings.ts'
 import type { EventsSystem } from './system.ts'
-import { drawOwnCard } from './view/cards.ts'
 import { arrival, describe, look } from './view/describe.ts'
 import { lagLevels } from './view/lag.ts'
 import { metrics } from './view/metrics.ts'
@@ -79,7 +78,7 @@ export const sim = defineSim<EventsSystem>({
       },
     },
     picture,
-    knowing: async () => ({ self: drawOwnCard }),
+    knowing: () => import('./view/knowing.ts').then(({ knowing }) => knowing),
     lane,
     operation: (operation) => ({ label: label(operation), answer: answer(operation) }),
   },

@@ -12,7 +12,6 @@ import { slowOrDead } from './scenarios/slowOrDead.ts'
 import { staleRegistry } from './scenarios/staleRegistry.ts'
 import { settings, swarm } from './settings.ts'
 import type { System } from './system.ts'
-import { drawOwnCard } from './view/cards.ts'
 import { describeOperation, picture } from './view/picture.ts'
 import { messages, words } from './view/words.ts'
 
@@ -92,7 +91,7 @@ export const sim = kit.defineSim<System>({
       legend: { committed: 'alive', pending: 'suspect', stale: 'dead', lost: 'cached, but crashed' },
     },
     picture,
-    knowing: async () => ({ self: drawOwnCard }),
+    knowing: () => import('./view/knowing.ts').then(({ knowing }) => knowing),
     operation: describeOperation,
   },
   narration: {

@@ -20,7 +20,6 @@ import { scenarios } from './scenarios/index.ts'
 import { settings, swarm, traffic } from './settings.ts'
 import { storage } from './storage.ts'
 import type { LeasesSystem } from './system.ts'
-import { drawOwnCard } from './view/cards.ts'
 import { arrival, describe, look } from './view/describe.ts'
 import { metrics } from './view/metrics.ts'
 import { picture } from './view/picture.ts'
@@ -110,7 +109,7 @@ export const sim = defineSim<LeasesSystem>({
       legend: { stale: 'out of date', lost: 'overwritten', volatile: 'lost in a crash', hue: 'token' },
     },
     picture,
-    knowing: async () => ({ self: drawOwnCard }),
+    knowing: () => import('./view/knowing.ts').then(({ knowing }) => knowing),
     operation: ({ value, outcome, result }) => ({
       label: `+${String(value)}`,
       answer:

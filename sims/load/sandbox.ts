@@ -20,6 +20,7 @@ import { compile } from './design/compile.ts'
 import { isReplicated } from './design/databases.ts'
 import { optionsInEffect } from './design/defaults.ts'
 import type { LoadSystem, ProcessName } from './system.ts'
+import { describeGuarantee } from './view/guarantee.ts'
 
 type Choice = Omit<SettingOption, 'settings'> & { readonly value: OptionValue }
 
@@ -113,6 +114,7 @@ function crashAfterWrite(id: string, process: ProcessName, role: string): Trigge
 }
 
 export const sandbox: Sandbox<LoadSystem> = {
+  guarantee: (_, nodes) => describeGuarantee(nodes),
   // A text in grammar 1 has no replicated database, but might be read as one.
   controls: ({ line }, nodes) => (nodes.some(({ plan }) => plan?.shard) ? listControls(String(line)) : []),
   requests: [

@@ -33,7 +33,7 @@ import { nodesOf } from './text/nodes.ts'
 import { comeback, timeCharts } from './view/charts.ts'
 import { arrival, describe, look } from './view/describe.ts'
 import { ending } from './view/ending.ts'
-import { gauges } from './view/gauges.ts'
+import { gauges, requestGauges } from './view/gauges.ts'
 import { metrics } from './view/metrics.ts'
 import { nodeActions } from './view/nodeActions.ts'
 import { picture } from './view/picture.ts'
@@ -148,7 +148,7 @@ export const sim = defineSim<LoadSystem>({
     whyNot: () => import('./view/whyNot.ts').then(({ whyNot }) => whyNot),
     waits: [],
   },
-  measurement: { underLoad, ending, gauges, timeCharts, metrics },
+  measurement: { underLoad, ending, gauges, requestGauges, timeCharts, metrics },
   nodesOf: (line, grammar) => (grammar === 2 ? compileNodes(line) : nodesOf(line)),
   designs: { read: readDesign, listComponents, describeUpgrade },
   challenges,

@@ -32,7 +32,7 @@ export const sim = kit.defineSim<System>({
   },
   controls: {
     actions: kit.forClients([kit.WRITE, kit.READ]),
-    sandbox: async () => ({ guarantee: 'An acknowledged write survives a crash.' }),
+    sandbox: () => import('./sandbox.ts').then(({ sandbox }) => sandbox),
   },
   messages: kit.describeMessages<Message>({
     Write: {

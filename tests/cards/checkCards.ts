@@ -7,10 +7,11 @@ import { expect, test } from 'vitest'
 import { stockDocument } from '../../src/document/document.ts'
 import { createWorld } from '../../src/engine/world.ts'
 import type { Settings } from '../../src/kit/engineTypes.ts'
-import type { Sim } from '../../src/kit/system/sim.ts'
+import type { PictureView, Sim } from '../../src/kit/system/sim.ts'
 import { startSettings } from '../../src/kit/system/worldSpec.ts'
 import { chaosFor } from '../../src/lab/batch/trial.ts'
 import { pictureView } from '../../src/lab/frame/clusterOf.ts'
+import type { Frame } from '../../src/lab/frame.ts'
 import { Recording } from '../../src/lab/session/recording.ts'
 import { cardSize } from '../../src/ui/figures/stage/cardSize.ts'
 import { tries } from '../effort.ts'
@@ -24,7 +25,10 @@ export interface Case {
   readonly settings?: Settings
 }
 
-export function testCards(sim: Sim, oracle: Oracle, cases: readonly Case[]): void {
+/** For what a figure draws besides the cards. */
+type FrameCheck = (frame: Frame, view: PictureView) => void
+
+export function testCards(sim: Sim, oracle: Oracle, cases: readonly Case[], checkFrame?: FrameCheck): void {
   test.each(cases)(
     'the cards of $scenario show the nodes’ state under random faults, with $settings',
     (each) => {
@@ -32,7 +36,7 @@ export function testCards(sim: Sim, oracle: Oracle, cases: readonly Case[]): voi
       let parts = 0
       fc.assert(
         fc.property(fc.nat(99_999), moments, (seed, permilles) => {
-          parts += checkRun(sim, oracle, each, String(seed), permilles)
+          parts += checkRun(sim, oracle, each, String(seed), permilles, checkFrame)
         }),
         { numRuns: tries(8), endOnFailure: true, unbiased: true },
       )
@@ -48,6 +52,7 @@ function checkRun(
   { scenario: id, settings = {} }: Case,
   seed: string,
   permilles: number[],
+  checkFrame?: FrameCheck,
 ): number {
   const scenario = sim.scenarios.find((each) => each.id === id)!
   const start = startSettings(sim, scenario, settings)
@@ -74,6 +79,7 @@ function checkRun(
       (isBrief) => recording.frame({ row, us: trace.atUs(row) }, isBrief).cluster.nodes,
     )
     assert.deepEqual(brief, full, `row ${row}: brief and full frames differ`)
+    checkFrame?.(recording.frame({ row, us: trace.atUs(row) }, true), view)
     for (const card of full!) {
       const node = view.nodes.find((each) => each.id === card.id)!
       checkCard(card, oracle(node, view))

@@ -73,7 +73,7 @@ test('the clocks in a picture are those that the nodes read', () => {
 
 test.each([
   ['two-holders', '1 update lost: no fencing'],
-  ['fencing-token', 'rejects tokens below 34'],
+  ['fencing-token', 'rejects tokens below 35'],
 ])('at the end of %s, the storage says “%s”', (name, status) => {
   expect(sim.picture(viewAt(name, 1_300)).nodes.find(({ letter }) => letter === 'S')!.detail).toBe(status)
 })

@@ -6,7 +6,6 @@ import {
   type DrawnNode,
   logPart,
   type NodePart,
-  type OwnPast,
   type PartValue,
   PLAIN,
   queuePart,
@@ -15,7 +14,7 @@ import { type Balances, balanceIn, type Event, eventAt, eventText } from '../log
 import { flawsNow } from '../observer/modelChecks.ts'
 import { timesIn } from '../readModel.ts'
 import { type ProjectorMemory, shownBy } from '../state.ts'
-import type { EventsSystem, PictureView } from '../system.ts'
+import type { PictureView } from '../system.ts'
 import type { Projector } from './lag.ts'
 import { type Role, roleOf } from './roleChart.ts'
 
@@ -26,13 +25,6 @@ interface Source {
   readonly log: readonly Event[]
   /** How many events are on the writer's disk. */
   readonly durable: number
-}
-
-export function drawOwnCard({ self }: OwnPast<EventsSystem>): DrawnNode | undefined {
-  if (self.process === 'client') return undefined
-  return self.process === 'writer'
-    ? drawWriter(self)
-    : drawProjector(self, { log: [], durable: self.memory?.end ?? 0 })
 }
 
 /** At most six characters. */

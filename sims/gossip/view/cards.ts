@@ -3,7 +3,7 @@
 import * as kit from '../../../src/kit/index.ts'
 import { awaitedBy } from '../client.ts'
 import { settingsOf } from '../settings.ts'
-import type { Entry, MemberMemory, PictureView, Status, System } from '../system.ts'
+import type { Entry, MemberMemory, PictureView, Status } from '../system.ts'
 import { nameAll, STATUS_HUES } from './words.ts'
 
 type Node<P> = PictureView['nodes'][number] & { readonly process: P }
@@ -16,12 +16,6 @@ const STATES: Readonly<Record<Status, NonNullable<kit.PartValue['state']>>> = {
 }
 /** The order of a list, so that a card with room for only a few entries shows those that matter. */
 const URGENCY: Readonly<Record<Status, number>> = { suspect: 0, dead: 1, alive: 2 }
-
-export function drawOwnCard(past: kit.OwnPast<System>): kit.DrawnNode {
-  const { self, nowUs, settings } = past
-  const scene = { nodes: [self], settings }
-  return self.process === 'member' ? drawMember(self, scene) : drawCache(self, { ...scene, nowUs })
-}
 
 export function listedAs({ members }: MemberMemory, status: Status): kit.NodeId[] {
   return Object.keys(members).filter((id) => members[id]!.status === status)
@@ -109,7 +103,7 @@ export function drawClient(node: Node<'client'>, view: PictureView): kit.DrawnNo
   return { ...card, caption: kit.waiting(what, memory.operation, memory.queue.length, view), isBroken }
 }
 
-function drawCache(
+export function drawCache(
   { memory, clock }: Node<'client'>,
   scene: Scene & Pick<PictureView, 'nowUs'>,
 ): kit.DrawnNode {

@@ -6,7 +6,6 @@ import {
   type DrawnNode,
   hueOf,
   type NodePart,
-  type OwnPast,
   PLAIN,
   type RowPicture,
   timerPart,
@@ -15,7 +14,7 @@ import { isSameWrite } from '../observer/file.ts'
 import type { Truth } from '../observer/truth.ts'
 import { settingsOf } from '../settings.ts'
 import { fileIn } from '../storage.ts'
-import type { LeasesSystem, PictureView } from '../system.ts'
+import type { PictureView } from '../system.ts'
 import type { WorkerMemory } from '../worker.ts'
 
 type Node<P> = PictureView['nodes'][number] & { readonly process: P }
@@ -27,10 +26,6 @@ interface Scene extends Pick<PictureView, 'nowUs' | 'settings' | 'broken'> {
 }
 
 const WRITES_SHOWN = 2
-
-export function drawOwnCard({ self, nowUs, settings, broken }: OwnPast<LeasesSystem>): DrawnNode | undefined {
-  return self.process === 'client' ? undefined : drawServer(self, { nowUs, settings, broken })
-}
 
 export function drawServer(node: Server, scene: Scene): DrawnNode {
   if (node.process === 'lock') return drawLock(node, scene)

@@ -8,6 +8,10 @@ export function versionAt(term: number, index: number): number {
   return (term - 1) * ENTRIES_PER_TERM + index
 }
 
+export function termOf(version: number): number {
+  return Math.floor(version / ENTRIES_PER_TERM) + 1
+}
+
 export function indexOf(version: number): number {
   return version % ENTRIES_PER_TERM
 }

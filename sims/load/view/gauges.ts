@@ -121,6 +121,15 @@ export function placesOf(nodes: readonly { readonly process: string; readonly pl
   return { users, boxes, caches, scalers, wires }
 }
 
+export function requestGauges(nodes: readonly NodeView[]) {
+  return placesOf(nodes).users.map(({ node, at }) => ({
+    node: nodes[node]!.id,
+    sent: at + USERS.wanted,
+    succeeded: at + USERS.inTime,
+    failed: at + USERS.failed,
+  }))
+}
+
 type Row = readonly number[]
 
 /** How much a total has grown; after a crash it counts from nothing. */

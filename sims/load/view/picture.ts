@@ -1,4 +1,4 @@
-// What is shown: every box with its workers, its queue and what it is busy with, and every wire with how much goes over it.
+// The flow picture: each server with its workers, queue and card, and each wire with its traffic.
 
 import {
   type BoxPicture,
@@ -17,6 +17,8 @@ import { isReplicated } from '../parts/roles.ts'
 import { type BoxPlan, boxPlan, type CallPlan, scalerPlan } from '../plan.ts'
 import { settingsOf } from '../settings.ts'
 import type { PictureNode, PictureView } from '../system.ts'
+import { listEntries, type ShownEntry } from './cacheEntries.ts'
+import { drawCard } from './cards.ts'
 import { describeDatabases } from './databases.ts'
 import { boxBetween, cacheBetween, gauges, placesOf, usersBetween, wireBetween } from './gauges.ts'
 import { logBox } from './logBox.ts'
@@ -24,8 +26,9 @@ import { queueBox } from './queueBox.ts'
 import { isOff, powerSays, scalerBox } from './scalerBox.ts'
 
 const S = 1_000_000
-/** So many of those who wait are drawn one by one. */
+/** Queued requests that are drawn individually. */
 const MAX_CELLS = 20
+const MAX_ENTRIES = 3
 
 const GLYPHS: Readonly<Record<string, readonly [Glyph, string]>> = {
   users: ['client', 'u'],
@@ -45,19 +48,46 @@ const GLYPHS: Readonly<Record<string, readonly [Glyph, string]>> = {
 
 const SHAPES: Readonly<Record<string, BoxShape>> = { worker: 'service', log: 'queue' }
 
-export function picture(view: PictureView) {
-  const flow = flowOf(view)
-  return {
-    nodes: view.nodes.map((node, i) => drawn(node, flow.boxes[i]!)),
-    table: null,
-    charts: [],
-    flow,
-  }
+const ROLES: Readonly<Record<string, string>> = {
+  balancer: 'load balancer',
+  store: 'database',
+  scaler: 'autoscaler',
+  failoverManager: 'manager',
 }
 
-function drawn({ process }: PictureNode, { says }: BoxPicture): DrawnNode {
-  const [glyph, letter] = GLYPHS[process]!
-  return { ...PLAIN, glyph, letter, caption: says[0] ?? '', detail: says[1] ?? null }
+export function picture(view: PictureView) {
+  const entries = view.nodes.map((node) => (node.process === 'cache' ? listEntries(node, view) : null))
+  const bare = flowOf(view)
+  const flow = { ...bare, boxes: bare.boxes.map((box, i) => withEntries(box, entries[i]!)) }
+  const replicas = new Map(
+    flow.databases?.flatMap(({ shards }) => shards.flat().map((each) => [each.node, each])),
+  )
+  const nodes = view.nodes.map((node, i): DrawnNode => {
+    const [glyph, letter] = GLYPHS[node.process]!
+    const { says, cached, status } = flow.boxes[i]!
+    const replica = replicas.get(node.id)
+    const stale = cached?.newer && `${entries[i]![0]!.key} is stale: ${cached.newer}`
+    const detail =
+      stale || replica?.lag || (status === 'crashed' || node.process === 'queue' ? null : says[0])
+    return {
+      ...PLAIN,
+      ...drawCard(node, view, entries[i] ?? []),
+      glyph,
+      letter,
+      role: ROLES[node.process] ?? replica?.role ?? node.process,
+      caption: says[0] ?? '',
+      detail: (glyph !== 'client' && detail) || null,
+    }
+  })
+  return { nodes, table: null, charts: [], flow }
+}
+
+function withEntries(box: BoxPicture, shown: readonly ShownEntry[] | null): BoxPicture {
+  if (shown === null) return box
+  const entries = shown
+    .slice(0, MAX_ENTRIES)
+    .map(({ key, value }) => ({ ...value, text: `${key} ${value.text}` }))
+  return { ...box, cached: { entries, newer: shown[0]?.newer ?? null } }
 }
 
 /** What happened over about the last second. */
@@ -83,7 +113,13 @@ export function flowOf(view: PictureView): FlowPicture {
     wires: places.wires.map((place) => wireOf(view, place, lately)),
     hopUs: (latencyMinUs + latencyMaxUs) / 2,
     ...(isInOutage(view) && { isOutage: true }),
+    ...(hasStaleReads(view) && { hasStaleReads: true }),
   }
+}
+
+function hasStaleReads({ truth, nowUs }: PictureView): boolean {
+  const latest = truth.ledger.staleReads.events?.at(-1)
+  return latest !== undefined && nowUs - latest.atUs < S
 }
 
 /** A second without a success is no outage by itself: traffic may be that light. */

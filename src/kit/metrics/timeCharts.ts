@@ -11,6 +11,14 @@ export interface Samples {
   readonly rows: readonly (readonly number[])[]
 }
 
+/** Where the running totals of a group of users are in a sample, as indices. A crash of its node resets them. */
+export interface RequestGauges {
+  readonly node: string
+  readonly sent: number
+  readonly succeeded: number
+  readonly failed: number
+}
+
 export interface TimeLine {
   readonly id: string
   /** "p99" */

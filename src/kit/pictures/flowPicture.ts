@@ -1,5 +1,7 @@
 // A system of boxes under load, as a figure can draw it: what stands where follows from who asks whom, and is worked out there.
 
+import type { PartValue } from './nodeParts.ts'
+
 export type BoxShape = 'users' | 'balancer' | 'service' | 'cache' | 'store' | 'queue' | 'scaler'
 
 export interface FlowPicture {
@@ -9,6 +11,8 @@ export interface FlowPicture {
   readonly hopUs: number
   /** Users' requests are failing, and none has succeeded for a second or more. */
   readonly isOutage?: true
+  /** A user has read a stale value within the last second. */
+  readonly hasStaleReads?: true
   /** The stores that run a replication protocol. Each of their servers is also among `boxes`. */
   readonly databases?: readonly DatabasePicture[]
 }
@@ -53,6 +57,8 @@ export interface BoxPicture {
   readonly says: readonly string[]
   /** How busy it is, from 0 to 1; null where that means nothing. */
   readonly load: number | null
+  /** A cache's hottest entries, stale ones first. If the first is stale, `newer` says why: "db has v4". */
+  readonly cached?: { readonly entries: readonly PartValue[]; readonly newer: string | null }
   /** Its component elects a leader, and this server does not hold the lease. */
   readonly isStandby?: true
   /** Nodes that it starts and stops. */

@@ -8,7 +8,7 @@ import type { TradeoffSide } from '../story/tradeoff.ts'
 
 export interface Sandbox<S extends SystemTypes = AnySystem> {
   /** What the system is meant to guarantee under these settings, in one short sentence. */
-  readonly guarantee?: BySettings<string>
+  readonly guarantee?: string | ((settings: Settings, nodes: readonly ScenarioNode[]) => string)
   /**
    * The two or three settings that define the trade-off. Faults are replayed against the far end of the first. The text of
    * the design or cluster counts as the setting `line`, so an option can replace it.

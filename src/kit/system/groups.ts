@@ -24,7 +24,7 @@ import type { ComponentTotal, DesignModel } from '../design/model.ts'
 import type { UnderLoad } from '../metrics/knee.ts'
 import type { Metric } from '../metrics/metric.ts'
 import type { IsAnswer } from '../metrics/responses.ts'
-import type { Comeback, Levels, Samples, TimeChart } from '../metrics/timeCharts.ts'
+import type { Comeback, Levels, RequestGauges, Samples, TimeChart } from '../metrics/timeCharts.ts'
 import type { Findings, OutcomeView } from '../outcome/findings.ts'
 import type { ClockLabel } from '../pictures/clockPicture.ts'
 import type { DatabasePicture } from '../pictures/databasePicture.ts'
@@ -312,6 +312,8 @@ export interface SimMeasurement<S extends SystemTypes = AnySystem> {
   }
   /** What is measured as a run goes on: running totals and levels, always in the same order. */
   readonly gauges?: (nodes: readonly NodeOf<S>[], nowUs: number) => readonly number[]
+  /** For "What clients see", if the history holds only a sample of the requests. */
+  readonly requestGauges?: (nodes: readonly NodeOf<S>[]) => readonly RequestGauges[]
   /** What the measurements come to, over time. Left out: how long clients waited, and how many got no answer. */
   readonly timeCharts?: (
     samples: Samples,

@@ -13,7 +13,7 @@ export type SlotState = (typeof SLOT_STATES)[number]
 
 export interface ClientStatus {
   readonly name: string
-  /** It stands for many users, so its name is a plural. */
+  /** It stands for many users. */
   readonly isGroup?: true
   /** `SLOTS` spans of `SLOT_US` each. The last one holds the present. */
   readonly slots: readonly SlotState[]
@@ -30,7 +30,7 @@ export const SLOT_US = 500_000
 /** A request that has waited this long is worth mentioning. */
 export const LATE_US = 750_000
 /** A client that has not asked again for this long is no longer in an outage. */
-const GAVE_UP_US = 3_000_000
+export const GAVE_UP_US = 3_000_000
 /** Keeps the cost of a frame constant if a client has been idle for most of a long run. */
 const MAX_SCANNED_OPERATIONS = 4_000
 

@@ -24,6 +24,7 @@ import { effectText, faultTitle } from '../words/titles.ts'
 import { arrowsOf, type Steps, windowStart, withFullCaptions } from './arrows.ts'
 import { clientStatusOf } from './clientStatus.ts'
 import { clusterOf, pictureView, type SimPicture, serversOf } from './clusterOf.ts'
+import { groupStatusesOf } from './groupStatus.ts'
 import { inspectNodes } from './inspect.ts'
 import { layoutHintsOf, sandboxHintsOf } from './layoutHints.ts'
 import { mapOf, withDistance } from './map.ts'
@@ -87,7 +88,8 @@ export function frameOf(source: FrameSource): Frame {
     changes,
     faults: chipsOf(world, timeline.end, narrated),
     clients: source.brief ?? measureOutcome(sim, world),
-    clientStatus: clientStatusOf(sim, world, cluster.nodes, wrong),
+    clientStatus:
+      groupStatusesOf(sim, world, timeline.samples) ?? clientStatusOf(sim, world, cluster.nodes, wrong),
     hasTransactions: picture.transactions !== undefined,
     promises: promisesOf(sim, world),
     settings: world.settings,

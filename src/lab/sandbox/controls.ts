@@ -28,7 +28,7 @@ export function describeSandbox(sandbox: Sandbox, place: Place, values: Settings
   const { requests = defaultRequests(place.sim), figures = DEFAULT_FIGURES, guarantee = null } = sandbox
   const hasClients = place.scenario.topology.some(({ process }) => !place.sim.servers.includes(process))
   return {
-    guarantee: typeof guarantee === 'function' ? guarantee(settings) : guarantee,
+    guarantee: typeof guarantee === 'function' ? guarantee(settings, place.scenario.topology) : guarantee,
     controls: controls.map(({ title, options }) => ({
       title,
       options: options.map((option) => ({ ...option, isChosen: isChosen(option, settings) })),

@@ -69,7 +69,6 @@ test('a line from a group stands for the links of all of its servers', () => {
     'db,api1',
     'db,api2',
   ])
-  expect(labelRoute(route, routes.get(route.key)!)).toBe('1 of 2 cut')
   expect(describeRoute(route, routes.get(route.key)!)).toBe('api calls db 400 times per second, 1 of 2 cut')
 })
 

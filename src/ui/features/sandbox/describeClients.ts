@@ -4,7 +4,13 @@ import type { ClientStatus } from '../../../lab/frame/clientStatus.ts'
 import type { Frame } from '../../../lab/frame.ts'
 import { formatSeconds } from '../../base/format.ts'
 
-export function describeClients({ clientStatus: clients }: Pick<Frame, 'clientStatus'>): {
+/** A group that has sent nothing for this many slots has stopped. */
+const GROUP_IDLE_SLOTS = 6
+
+export function describeClients({
+  clientStatus: clients,
+  flow,
+}: Pick<Frame, 'clientStatus'> & Partial<Pick<Frame, 'flow'>>): {
   text: string
   isHarmed: boolean
 } {
@@ -15,9 +21,17 @@ export function describeClients({ clientStatus: clients }: Pick<Frame, 'clientSt
   if (wrong) return harmed(`${wrong.name} just got a wrong answer (${wrong.wrongAnswer})`)
   const failed = clients.find(({ failure }) => failure !== null)
   if (failed) return harmed(`${failed.name}: ${failed.failure}`)
+  if (flow?.hasStaleReads) return harmed('Requests succeed, but some reads are stale')
   if (clients.length === 0) return { text: 'This cluster has no clients', isHarmed: false }
-  const isIdle = clients.every(({ slots }) => slots.every((slot) => slot === 'idle'))
+  const isIdle = clients.every(({ slots, isGroup }) =>
+    slots.slice(isGroup ? -GROUP_IDLE_SLOTS : 0).every((slot) => slot === 'idle'),
+  )
   return { text: isIdle ? 'No recent requests' : 'Requests are succeeding', isHarmed: false }
+}
+
+/** The author of a design names its groups: "users", but also "mobile". */
+function isPlural({ name, isGroup }: ClientStatus): boolean {
+  return isGroup === true && name.endsWith('s')
 }
 
 /** With several clients, the duration is the one that holds for all of them. */
@@ -25,7 +39,7 @@ function describeOutage(stuck: readonly ClientStatus[], clients: number): string
   const duration = formatSeconds(Math.min(...stuck.map(({ outage }) => outage!.durationUs)))
   const what = stuck.some(({ outage }) => outage!.hasErrors) ? 'successful reply' : 'reply'
   if (stuck.length === 1)
-    return `${stuck[0]!.name} ${stuck[0]!.isGroup ? 'have' : 'has'} had no ${what} for ${duration}`
+    return `${stuck[0]!.name} ${isPlural(stuck[0]!) ? 'have' : 'has'} had no ${what} for ${duration}`
   if (stuck.length === clients) return `No client has had a ${what} for ${duration}`
   const names = stuck.length === 2 ? stuck.map(({ name }) => name).join(' and ') : `${stuck.length} clients`
   return `${names} have had no ${what} for ${duration}`

@@ -7,6 +7,7 @@ import { Boundary } from '../../base/Boundary.tsx'
 import { formatDuration } from '../../base/format.ts'
 import { lazyView } from '../../base/lazy.ts'
 import { useShape } from '../../base/useShape.ts'
+import { FlowLegend } from '../../figures/flow/FlowLegend.tsx'
 import { Legend } from '../../figures/stage/Legend.tsx'
 import { findNetworkFault } from '../../figures/stage/scene.ts'
 import { useLabPart, useViewPart, useWorkspace } from '../../state/workspace.ts'
@@ -86,6 +87,7 @@ function Footnotes() {
   const legend = useLabPart(({ sim, frame }) =>
     frame.flow || frame.database ? undefined : sim.symbols.legend,
   )
+  const hasCache = useLabPart(({ frame }) => frame.flow?.boxes.some(({ shape }) => shape === 'cache'))
   const warnings = useLabPart((state) => listWarnings(state).join('. '))
   const distances = useLabPart(({ frame }) =>
     (frame.cluster.map?.distances ?? [])
@@ -97,6 +99,7 @@ function Footnotes() {
       {warnings !== '' && <p className="stage-warning">{warnings}</p>}
       {distances !== '' && <p className="soft">{`One-way latency: ${distances}`}</p>}
       {legend && <Legend texts={legend} />}
+      {hasCache !== undefined && <FlowLegend hasCache={hasCache} />}
     </div>
   )
 }

@@ -1,10 +1,8 @@
-// A call as a React Flow edge: a stream or a thin line, with its label and whatever blocks it.
+// A call as a React Flow edge: a stream or a thin line, with its rate and its circuit breaker.
 
 import type { Edge, EdgeProps } from '@xyflow/react'
 import { use } from 'react'
 import { thingKey } from '../../base/selectable.ts'
-import { Hatched } from '../glyphs/Hatch.tsx'
-import { OneWayWall, Wall } from '../glyphs/Wall.tsx'
 import { type Point, pathOf, px } from '../shared/geometry.ts'
 import { textWidth } from '../shared/textWidth.ts'
 import { describeRoute, labelRoute } from './labels.ts'
@@ -14,7 +12,6 @@ import { StreamMark } from './StreamMark.tsx'
 import { editorKey, MotionContext, useScene } from './scene.ts'
 import { linkOf } from './stops.ts'
 import { type Stripes, stripesOf } from './stream.ts'
-import type { LinkFault } from './views.ts'
 
 export type CallEdgeType = Edge<{ route: Route }, 'call'>
 
@@ -48,15 +45,9 @@ export function CallEdge({ data }: EdgeProps<CallEdgeType>) {
         )}
         <g transform={`translate(${px(end.at.x)} ${px(end.at.y)}) rotate(${px(end.angle)})`}>
           {(!hasStream || stripes.width < 6) && <path d="M0 0l-9-5v10z" className="flow-arrow" />}
-          <g transform="translate(-20 0)">
-            {view.cut === 'none' ? (
-              view.sum.breaker && <Breaker state={view.sum.breaker.state} />
-            ) : (
-              <Cut cut={view.cut} />
-            )}
-          </g>
+          <g transform="translate(-20 0)">{view.sum.breaker && <Breaker state={view.sum.breaker.state} />}</g>
         </g>
-        <Label at={route.labelAt} text={labelRoute(route, view)} raisePx={view.cut === 'none' ? 0 : 26} />
+        <Label at={route.labelAt} text={labelRoute(route, view)} />
       </g>
     </svg>
   )
@@ -66,28 +57,13 @@ function Stream({ route, stripes }: { readonly route: Route; readonly stripes: S
   return <StreamMark way={route.way} stripes={stripes} movedPx={use(MotionContext)} />
 }
 
-export function Label({ at, text, raisePx = 0 }: { at: Point; text: string; raisePx?: number }) {
+export function Label({ at, text }: { at: Point; text: string }) {
   if (text === '') return null
   const width = textWidth(text, 13) + 6
   return (
-    <g className="flow-label" transform={`translate(${px(at.x)} ${px(at.y - raisePx)})`}>
+    <g className="flow-label" transform={`translate(${px(at.x)} ${px(at.y)})`}>
       <rect x={-width / 2} y={-10} width={width} height={20} rx={3} />
       <text dy=".35em">{text}</text>
-    </g>
-  )
-}
-
-/** A wall across a link that runs along the x axis. */
-export function Cut({ cut }: Pick<LinkFault, 'cut'>) {
-  return (
-    <g transform="rotate(90) translate(-17 0)">
-      <Hatched>
-        {cut === 'both' ? (
-          <Wall length={34} thickness={8} />
-        ) : (
-          <OneWayWall length={34} towards={cut === 'forth' ? 1 : -1} />
-        )}
-      </Hatched>
     </g>
   )
 }

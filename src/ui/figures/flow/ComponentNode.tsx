@@ -2,6 +2,7 @@
 
 import { Handle, type Node, type NodeProps, Position } from '@xyflow/react'
 import { CircleX, TriangleAlert } from 'lucide-react'
+import { CacheEntries } from './CacheEntries.tsx'
 import { findRegion } from './graph.ts'
 import { KindIcon } from './KindIcon.tsx'
 import { listGroupLines, listServerLines } from './labels.ts'
@@ -122,17 +123,24 @@ function Plate({ component }: Props) {
   return (
     <Server id={id} place={component.body} className="flow-box">
       <Title component={component} />
-      <Figures id={id} lines={useScene().isExpanded ? 2 : 1} />
+      <Figures id={id} lines={useScene().isExpanded ? 2 : 1} widthPx={component.w} />
     </Server>
   )
 }
 
-function Figures({ id, lines }: { readonly id: string; readonly lines: number }) {
+interface FiguresProps {
+  readonly id: string
+  readonly lines: number
+  readonly widthPx: number
+}
+
+function Figures({ id, lines, widthPx }: FiguresProps) {
   const view = useScene().servers.get(id)
   if (view === undefined) return null
   return (
     <>
       <Lines lines={listServerLines(view).slice(0, lines)} />
+      {view.box.cached && <CacheEntries boxes={[view.box]} widthPx={widthPx} />}
       <span className="flow-work">
         <Queue box={view.box} max={20} />
         <Workers box={view.box} />
@@ -151,7 +159,7 @@ function Stack({ component }: Props) {
       {component.servers.map(({ id, region }) => (
         <Server key={id} id={id} place={component.places.get(id)!} className="flow-box">
           <small>{isSpread && region !== null ? `${id} in ${region}` : id}</small>
-          <Figures id={id} lines={1} />
+          <Figures id={id} lines={1} widthPx={component.places.get(id)!.w} />
         </Server>
       ))}
     </>
@@ -167,6 +175,9 @@ function Slots({ component }: Props) {
       <div className="flow-box flow-group" style={placeAt(component.body)}>
         <Title component={component} />
         <Lines lines={isExpanded ? lines : [lines.filter(Boolean).join(', ')]} />
+        {component.shape === 'cache' && (
+          <CacheEntries boxes={views.map(({ box }) => box)} widthPx={component.w} />
+        )}
         <Badges badges={views.flatMap(({ box, badges }) => badges.map((badge) => `${box.node} ${badge}`))} />
       </div>
       {[...component.places].map(([id, place]) => {

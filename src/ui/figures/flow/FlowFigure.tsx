@@ -8,23 +8,28 @@ import type { FlowPicture } from '../../../kit/pictures/flowPicture.ts'
 import type { ClusterPicture } from '../../../kit/pictures/picture.ts'
 import { type Thing, thingKey } from '../../base/selectable.ts'
 import { Hatched } from '../glyphs/Hatch.tsx'
-import type { Size } from '../shared/geometry.ts'
+import { boxAt, centre, type Size } from '../shared/geometry.ts'
 import { SIZES, useSizes } from '../shared/sizes.ts'
 import { useBox } from '../shared/useBox.ts'
+import { findNetworkFault } from '../stage/scene.ts'
 import { type GestureHandlers, type ThingProps, useStageGestures } from '../stage/useStageGestures.ts'
 import { CallEdge, type CallEdgeType } from './CallEdge.tsx'
 import { ComponentNode, type ComponentNodeType } from './ComponentNode.tsx'
+import { FaultMarks } from './FaultMarks.tsx'
 import { FlightHead, type FlightView } from './FlightHead.tsx'
+import { type FaultMark, markFaults } from './faults.ts'
 import { buildGraph, type FlowGraph } from './graph.ts'
 import { type Layout, layOut } from './layout.ts'
 import { placeAt } from './Server.tsx'
+import { ServerCard } from './ServerCard.tsx'
 import { editorKey, type FlowEditing, MotionContext, type Scene, SceneContext } from './scene.ts'
 import { findPort } from './shapes.ts'
 import { listEditorStops, listRunStops } from './stops.ts'
 import { MAX_ZOOM, useViewport } from './useViewport.ts'
-import { buildViews, placeFlights } from './views.ts'
+import { buildViews, placeFlights, type Views } from './views.ts'
 import '@xyflow/react/base.css'
 import './flow.css'
+import './overlays.css'
 import './wires.css'
 
 export interface FlowFigureProps extends GestureHandlers {
@@ -84,6 +89,27 @@ function useLayout({ flow, cluster, graph, maxZoom = 1 }: FlowFigureProps, room:
   return useMemo(() => layOut(JSON.parse(structure), room, scale), [structure, room, scale])
 }
 
+/** A fault of the whole network is stated once, below the figure. Labels are placed again only when the faults change. */
+function useFaults(
+  layout: Layout,
+  { links, databases }: Views,
+  cluster: ClusterPicture,
+  room: Size,
+): FaultMark[] {
+  const isEverywhere = findNetworkFault(cluster) !== null
+  const own = isEverywhere
+    ? links.filter(({ cut }) => cut !== 'none').map((link) => ({ ...link, disturbed: null }))
+    : links
+  const key =
+    own.length === 0
+      ? ''
+      : JSON.stringify([own, databases.map(({ shards }) => shards.flat().map(({ kind }) => kind))])
+  return useMemo(() => {
+    const area = boxAt(centre(layout.bounds), room.width / layout.zoom, room.height / layout.zoom)
+    return markFaults(layout, own, databases, area)
+  }, [layout, room, key])
+}
+
 /** Between two frames of the lab, only the streams render. */
 const Figure = memo(function Figure(
   props: FlowFigureProps & { box: RefObject<HTMLElement | null>; room: Size },
@@ -93,6 +119,9 @@ const Figure = memo(function Figure(
   const layout = useLayout(props, room)
   const port = useViewport(layout, room)
   const views = useMemo(() => buildViews(layout, flow, cluster), [layout, flow, cluster])
+  const faults = useFaults(layout, views, cluster, room)
+  const selectedNode =
+    !editing && selected?.kind === 'node' && cluster.nodes.find(({ id }) => id === selected.id)
   const flights = isStream ? [] : placeFlights(layout, cluster.flights, atUs)
   const stops = editing ? listEditorStops(layout) : listRunStops(layout, views.databases)
   for (const { flight, at } of flights)
@@ -138,8 +167,18 @@ const Figure = memo(function Figure(
           isLive={Boolean(onSelect)}
         />
       </SceneContext>
+      {faults.length > 0 && <Faults faults={faults} port={port} />}
       {flights.length > 0 && (
         <Flights flights={flights} port={port} handsOf={handsOf} selectedKey={selectedKey} />
+      )}
+      {selectedNode && (
+        <ServerCard
+          node={selectedNode}
+          layout={layout}
+          viewport={port.viewport}
+          room={room}
+          onClose={() => onSelect?.(null)}
+        />
       )}
       {onSelect && (port.isMoved || (canPan && layout.zoom < SMALL_ZOOM)) && <ZoomButtons port={port} />}
     </div>
@@ -245,6 +284,26 @@ function toElements({ components, routes, isVertical }: Layout): {
     })),
   }
 }
+
+const Faults = memo(function Faults({
+  faults,
+  port: { viewport },
+}: {
+  readonly faults: readonly FaultMark[]
+  readonly port: Port
+}) {
+  return (
+    <svg
+      className="fig flow-flights"
+      role="img"
+      aria-label={`Link faults: ${faults.map(({ text }) => text).join('; ')}`}
+    >
+      <g transform={`translate(${viewport.x} ${viewport.y}) scale(${viewport.zoom})`}>
+        <FaultMarks marks={faults} />
+      </g>
+    </svg>
+  )
+})
 
 interface FlightsProps {
   readonly flights: readonly FlightView[]

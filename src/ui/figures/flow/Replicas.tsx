@@ -6,7 +6,7 @@ import type { ReplicaPicture } from '../../../kit/pictures/flowPicture.ts'
 import { describeRegion } from '../../base/format.ts'
 import { thingKey } from '../../base/selectable.ts'
 import { along, angleDeg, centre, direction, moved, pathOf } from '../shared/geometry.ts'
-import { Cut, Label } from './CallEdge.tsx'
+import { Label } from './CallEdge.tsx'
 import { findRegion, listRegions } from './graph.ts'
 import { listGroupLines } from './labels.ts'
 import type { PlacedComponent } from './layout.ts'
@@ -131,13 +131,7 @@ function Link({ component, from, to, mode }: Props & { from: string; to: string;
         className="disc"
         transform={`translate(${end.x} ${end.y}) rotate(${angleDeg(a, b)})`}
       />
-      {cut === 'none' ? (
-        Math.abs(a.x - b.x) > 1 && <Label at={middle} text={disturbed ?? mode} />
-      ) : (
-        <g transform={`translate(${middle.x} ${middle.y}) rotate(${angleDeg(a, b)})`}>
-          <Cut cut={cut} />
-        </g>
-      )}
+      {cut === 'none' && disturbed === null && Math.abs(a.x - b.x) > 1 && <Label at={middle} text={mode} />}
     </g>
   )
 }

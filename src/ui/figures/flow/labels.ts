@@ -61,7 +61,7 @@ function tally(words: readonly string[]): string {
 
 /** "db, store, 100% busy, 1 of 1 workers busy, 600 waiting, slow" */
 export function describeServer({ box, badges, out }: ServerView, role?: string): string {
-  const { node, shape, status, says, workers, waiting, bucket } = box
+  const { node, shape, status, says, workers, waiting, bucket, cached } = box
   return [
     node,
     role ?? shape,
@@ -70,6 +70,7 @@ export function describeServer({ box, badges, out }: ServerView, role?: string):
     workers && `${workers.busy} of ${workers.of} workers busy`,
     waiting && shape !== 'queue' && `${withCommas(waiting.count)} waiting`,
     bucket?.says,
+    cached?.newer && `${cached.entries[0]!.text} is stale, ${cached.newer}`,
     out,
     ...badges,
   ]
@@ -78,8 +79,6 @@ export function describeServer({ box, badges, out }: ServerView, role?: string):
 }
 
 export function labelRoute({ role, isMain, hasRate }: Route, view: RouteView): string {
-  const fault = view.partly ?? view.disturbed
-  if (fault !== null) return fault
   if (!isMain || !hasRate) return ''
   if (view.callPerS < 0.5) return role === 'fallback' ? 'fallback' : ''
   return `${role === 'fallback' ? 'fallback ' : ''}${formatCount(view.callPerS)}/s`

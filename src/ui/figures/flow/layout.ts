@@ -68,6 +68,12 @@ export function layOutIn(graph: FlowGraph, style: Style, room: Size, maxZoom: nu
   return { ...style, components, regions, routes, bounds, zoom }
 }
 
+/** In the coordinates of the whole figure. */
+export function locateServer({ x, y, places }: PlacedComponent, id: string): Box {
+  const place = places.get(id)!
+  return { ...place, x: x + place.x, y: y + place.y }
+}
+
 interface Ranked {
   readonly column: number
   readonly y: number

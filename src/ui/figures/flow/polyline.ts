@@ -71,10 +71,13 @@ export function spotAt(way: Polyline, share: number): Spot {
 }
 
 /** The line that runs beside a way, so many pixels to its right. */
-export function beside({ points }: Polyline, by: number): string {
-  const shifted = points.map((point, i) => {
+export function beside(way: Polyline, by: number): string {
+  return pathOf(...shiftPoints(way, by))
+}
+
+export function shiftPoints({ points }: Polyline, by: number): Point[] {
+  return points.map((point, i) => {
     const [before, after] = [points[Math.max(0, i - 1)]!, points[Math.min(points.length - 1, i + 1)]!]
     return moved(point, normal(direction(before, after)), by)
   })
-  return pathOf(...shifted)
 }

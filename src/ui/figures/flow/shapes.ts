@@ -25,6 +25,8 @@ export interface Shape {
 
 const PLATE = { w: 156, h: 80, compactH: 58 }
 const STACKED = { w: 144, h: 54, gap: 8 }
+/** A cache has a line for its entries. */
+const ENTRIES_PX = 18
 const TITLE_PX = 26
 const CAPTION_PX = 58
 const MAX_STACKED = 4
@@ -43,15 +45,16 @@ export function measure(component: FlowComponent, { isVertical, isExpanded }: St
     const regionPx = manager ? textWidth(`manager ${describeRegion(manager.region)}`, 12) : 0
     return measureRing(shards[0]!, managers, titlePx + regionPx)
   }
+  const entriesPx = shape === 'cache' ? ENTRIES_PX : 0
   if (ids.length > 1)
     return isExpanded && !isVertical && ids.length <= MAX_STACKED
-      ? measureStack(ids, titlePx)
-      : measureSlots(ids, Math.max(titlePx, isVertical ? 210 : 0), isExpanded)
+      ? measureStack(ids, titlePx, STACKED.h + entriesPx)
+      : measureSlots(ids, Math.max(titlePx, isVertical ? 210 : 0), isExpanded, entriesPx)
   if (shape === 'users') return measureGlyph('users', ids[0]!, [48, 42], titlePx, isVertical)
   if (shape === 'balancer' && !hasBucket)
     return measureGlyph('bar', ids[0]!, isVertical ? [64, 16] : [16, 64], titlePx, isVertical)
   const w = Math.max(PLATE.w, titlePx)
-  const h = isExpanded ? PLATE.h : PLATE.compactH
+  const h = (isExpanded ? PLATE.h : PLATE.compactH) + entriesPx
   return frame('plate', w, h, [[ids[0]!, { x: 0, y: 0, w, h }]])
 }
 
@@ -84,8 +87,8 @@ function measureGlyph(
   return { form, ...size, body, servers: new Map([[id, body]]) }
 }
 
-function measureStack(ids: readonly string[], titlePx: number): Shape {
-  const { h, gap } = STACKED
+function measureStack(ids: readonly string[], titlePx: number, h: number): Shape {
+  const { gap } = STACKED
   const w = Math.max(STACKED.w + 2 * gap, titlePx)
   const body = { x: 0, y: TITLE_PX, w, h: ids.length * (h + gap) + gap }
   const servers = ids.map(
@@ -94,7 +97,12 @@ function measureStack(ids: readonly string[], titlePx: number): Shape {
   return { form: 'stack', w, h: body.y + body.h, body, servers: new Map(servers) }
 }
 
-function measureSlots(ids: readonly string[], titlePx: number, isExpanded: boolean): Shape {
+function measureSlots(
+  ids: readonly string[],
+  titlePx: number,
+  isExpanded: boolean,
+  entriesPx: number,
+): Shape {
   const rows = Math.ceil(ids.length / Math.max(12, Math.ceil(Math.sqrt(2 * ids.length))))
   const columns = Math.ceil(ids.length / rows)
   const w = Math.max(PLATE.w, titlePx, columns * 24 + 16)
@@ -103,7 +111,7 @@ function measureSlots(ids: readonly string[], titlePx: number, isExpanded: boole
   return frame(
     'slots',
     w,
-    28 + rows * pitch.y + (isExpanded ? 42 : 22),
+    28 + rows * pitch.y + (isExpanded ? 42 : 22) + entriesPx,
     ids.map((id, i) => [id, { ...place(i), w: pitch.x, h: pitch.y }]),
   )
 }

@@ -53,13 +53,13 @@ export function buildViews(
   const links = cluster.links.filter(({ cut, disturbed }) => cut !== 'none' || disturbed !== null)
   const [incoming, outgoing] = [groupWires(wires, 'to'), groupWires(wires, 'from')]
   const badges = new Map(cluster.nodes.map((node) => [node.id, node.badges]))
-  const isolated = cluster.walls.flatMap(({ sides }) =>
-    sides[0].length <= sides[1].length ? sides[0] : sides[1],
-  )
+  const isolated = cluster.walls
+    .filter(({ sides }) => sides.flat().length > 2)
+    .flatMap(({ sides }) => (sides[0].length <= sides[1].length ? sides[0] : sides[1]))
   const servers = boxes.map((box): [string, ServerView] => {
     const own = incoming.get(box.node) ?? []
     const { out, breaker } = together(own)
-    const isCutOff = isolated.includes(box.node) && cluster.walls.some(({ sides }) => sides.flat().length > 2)
+    const isCutOff = isolated.includes(box.node)
     return [
       box.node,
       {
@@ -91,18 +91,26 @@ function groupWires(wires: readonly WirePicture[], end: 'from' | 'to'): Map<stri
 
 const REVERSED = { none: 'none', both: 'both', forth: 'back', back: 'forth' } as const
 
+/** Each link is turned so that `a` is the sender. */
+export function listLinksBetween(
+  senders: readonly string[],
+  receivers: readonly string[],
+  links: readonly LinkPicture[],
+): LinkPicture[] {
+  return links.flatMap((link) => {
+    const { a, b, cut } = link
+    if (senders.includes(a) && receivers.includes(b)) return [link]
+    return senders.includes(b) && receivers.includes(a) ? [{ ...link, a: b, b: a, cut: REVERSED[cut] }] : []
+  })
+}
+
 /** As seen from the senders. */
 export function findLinkFault(
   senders: readonly string[],
   receivers: readonly string[],
   links: readonly LinkPicture[],
 ): LinkFault {
-  const own = links.flatMap((link) => {
-    if (senders.includes(link.a) && receivers.includes(link.b)) return [link]
-    return senders.includes(link.b) && receivers.includes(link.a)
-      ? [{ ...link, cut: REVERSED[link.cut] }]
-      : []
-  })
+  const own = listLinksBetween(senders, receivers, links)
   const cuts = own.filter(({ cut }) => cut !== 'none')
   const total = senders.length * receivers.length
   return {

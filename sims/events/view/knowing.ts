@@ -1,0 +1,14 @@
+// What a node sees of itself: its own card, without the marks that need the state of other nodes.
+
+import type { Knowing } from '../../../src/kit/index.ts'
+import type { EventsSystem } from '../system.ts'
+import { drawProjector, drawWriter } from './cards.ts'
+
+export const knowing: Knowing<EventsSystem> = {
+  self({ self }) {
+    if (self.process === 'client') return undefined
+    return self.process === 'writer'
+      ? drawWriter(self)
+      : drawProjector(self, { log: [], durable: self.memory?.end ?? 0 })
+  },
+}

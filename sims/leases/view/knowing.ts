@@ -1,0 +1,10 @@
+// What a node sees of itself: its own card, without the marks that need the state of other nodes.
+
+import type { Knowing } from '../../../src/kit/index.ts'
+import type { LeasesSystem } from '../system.ts'
+import { drawServer } from './cards.ts'
+
+export const knowing: Knowing<LeasesSystem> = {
+  self: ({ self, nowUs, settings, broken }) =>
+    self.process === 'client' ? undefined : drawServer(self, { nowUs, settings, broken }),
+}

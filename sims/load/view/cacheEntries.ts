@@ -1,0 +1,73 @@
+// The entries that a cache shows: those of the hottest keys, and stale ones before all others.
+
+import type { PartValue } from '../../../src/kit/index.ts'
+import type { CacheMemory } from '../boxes/cache.ts'
+import { nameOf } from '../boxes/store.ts'
+import { PROTOCOLS } from '../database/protocols.ts'
+import { listShards, type Server, type ShardStatus } from '../database/status.ts'
+import { indexOf, termOf } from '../database/versions.ts'
+import { entryOf, isValid } from '../parts/entries.ts'
+import { isReplicated } from '../parts/roles.ts'
+import { boxPlan, cachePlan } from '../plan.ts'
+import type { NodeView, PictureNode, PictureView } from '../system.ts'
+
+export interface ShownEntry {
+  readonly key: string
+  /** "v3", "expired" or "dirty", with its marks. */
+  readonly value: PartValue
+  /** Set for a stale entry: "db has v4". */
+  readonly newer: string | null
+}
+
+/** Keys follow Zipf's law, so the lowest are the hottest. Only these are examined, which bounds the cost of a frame. */
+const HOT_KEYS = 24
+/** A small cache may hold none of the hot keys. */
+const RECENT_KEYS = 3
+
+/** "v12", or "v2.12" for entry 12 of a replicated log in term 2. */
+export function formatVersion(version: number): string {
+  return termOf(version) > 1 ? `v${termOf(version)}.${indexOf(version)}` : `v${version}`
+}
+
+/** 0 if the server has no value, or keeps its values in memory and is down. */
+export function versionOn(server: Server, key: number): number {
+  const protocol = PROTOCOLS[boxPlan(server).shard!.protocol]
+  if (protocol.log !== undefined && server.memory === null) return 0
+  return protocol.latest({ disk: server.disk, memory: server.memory?.protocol }, nameOf(key))
+}
+
+export function listEntries(node: PictureNode<'cache'>, view: PictureView): readonly ShownEntry[] {
+  const { memory, clock } = node
+  if (memory === null) return []
+  const { ttlUs, isUnversioned } = cachePlan(node)
+  const stores = view.truth.ledger.backingStores[view.nodes.indexOf(node)]!.map((index) => view.nodes[index]!)
+  const shards = stores.some(isReplicated) ? listShards(view.nodes) : []
+  const entries = listKeys(memory).map((key): ShownEntry => {
+    const entry = entryOf(memory.entries, key)!
+    const shown = (value: PartValue, newer: string | null = null) => ({ key: nameOf(key), value, newer })
+    if (entry.isUnsaved) return shown({ text: 'dirty', state: 'pending', isVolatile: true })
+    if (!isValid(entry, ttlUs, clock.monotonicUs)) return shown({ text: 'expired' })
+    const text = isUnversioned ? 'cached' : formatVersion(entry.version)
+    const newest = Math.max(0, ...stores.map((store) => newestAt(store, shards, key)))
+    if (newest <= entry.version) return shown({ text, hue: 1 })
+    return shown({ text, state: 'stale' }, `${boxPlan(stores[0]!).box} has ${formatVersion(newest)}`)
+  })
+  return entries.sort((a, b) => Number(b.newer !== null) - Number(a.newer !== null))
+}
+
+function listKeys({ entries }: CacheMemory): number[] {
+  const keys = new Set<number>()
+  for (let key = 1; key <= HOT_KEYS; key++) if (entryOf(entries, key) !== null) keys.add(key)
+  const { order } = entries
+  for (let place = order.newest; place >= 0 && keys.size < RECENT_KEYS; place = order.older[place]!)
+    keys.add(order.keys[place]!)
+  return [...keys]
+}
+
+/** A deposed leader may hold writes that will be discarded, so only the current one counts. */
+function newestAt(store: NodeView, shards: readonly ShardStatus[], key: number): number {
+  if (store.process === 'store') return store.disk[nameOf(key)] ?? 0
+  const { plan, members, leader } = shards.find((shard) => shard.members[0]!.id === store.id)!
+  const sources = plan.protocol === 'quorum' ? members : leader === null ? [] : [leader]
+  return Math.max(0, ...sources.map((server) => versionOn(server, key)))
+}

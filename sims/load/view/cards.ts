@@ -1,0 +1,200 @@
+// The card that a server expands to when it is selected. It reads a bounded part of the state, so its cost is constant.
+
+import {
+  counterPart,
+  type DrawnNode,
+  hueOf,
+  logPart,
+  type NodePart,
+  type PartValue,
+  queuePart,
+  tablePart,
+} from '../../../src/kit/index.ts'
+import { doneBy } from '../boxes/log.ts'
+import { nameOf } from '../boxes/store.ts'
+import { PROTOCOLS } from '../database/protocols.ts'
+import { lengthOf } from '../parts/fifo.ts'
+import { countOf } from '../parts/lru.ts'
+import { boxPlan, queuePlan, usersPlan, workerPlan } from '../plan.ts'
+import type { PictureNode, PictureView, ServerName } from '../system.ts'
+import { formatVersion, type ShownEntry, versionOn } from './cacheEntries.ts'
+
+type Card = Pick<DrawnNode, 'headline' | 'parts'>
+
+const TABLE_LINES = 3
+
+export function drawCard(node: PictureNode, view: PictureView, cached: readonly ShownEntry[]): Card {
+  switch (node.process) {
+    case 'users':
+      return drawUsers(node)
+    case 'queue':
+      return drawQueue(node)
+    case 'log':
+      return { headline: counterPart('records', node.disk.jobs.length), parts: [drawPartitions(node)] }
+    case 'scaler':
+      return {
+        parts: [
+          counterPart('servers', node.memory?.servers),
+          counterPart('needed', node.memory?.wishes.at(-1)?.servers),
+        ],
+      }
+    case 'failoverManager':
+      return drawManager(node)
+    case 'replica':
+    case 'raftNode':
+      return drawReplica(node)
+    case 'quorumNode':
+      return { parts: [...drawVersions(view, (key) => versionOn(node, key)), ...drawWork(node)] }
+    case 'store':
+      return { parts: [...drawVersions(view, (key) => node.disk[nameOf(key)] ?? 0), ...drawWork(node)] }
+    case 'cache':
+      return { parts: [drawEntries(node, cached), ...drawWork(node)] }
+    case 'balancer':
+      return { parts: [drawTargets(node), ...drawWork(node)] }
+    default:
+      return drawService(node)
+  }
+}
+
+function drawUsers({ memory }: PictureNode<'users'>): Card {
+  return {
+    parts: [
+      counterPart('sent', memory?.wanted),
+      counterPart('waiting', memory && memory.wanted - memory.inTime - memory.failed),
+      counterPart('succeeded', memory?.inTime),
+      counterPart('failed', memory?.failed),
+    ],
+  }
+}
+
+function drawWork(node: PictureNode<ServerName>): NodePart[] {
+  const { memory } = node
+  const { workers } = boxPlan(node)
+  if (workers === 0) return []
+  return [
+    counterPart('busy workers', memory && `${memory.workers.busy}/${workers}`),
+    counterPart('queued', memory && lengthOf(memory.queue)),
+  ]
+}
+
+function drawService(node: PictureNode<'service' | 'worker'>): Card {
+  const { calls, election } = boxPlan(node)
+  const callees = Object.keys(calls).length
+  const open = (node.memory?.calls ?? []).map(({ box, active }) => ({ key: box, text: String(active) }))
+  return {
+    ...(election && { headline: counterPart('term', node.memory?.lease?.term || null) }),
+    parts: [
+      ...(node.process === 'worker' ? drawOffsets(node) : []),
+      ...drawWork(node),
+      ...(callees > 0 ? [tablePart('open calls', Math.min(TABLE_LINES, callees), open)] : []),
+    ],
+  }
+}
+
+/** Those that get no traffic come first. */
+function drawTargets(node: PictureNode<'balancer'>): NodePart {
+  const { calls } = boxPlan(node)
+  const targets = (node.memory?.calls ?? []).flatMap(({ box, usable }) =>
+    calls[box]!.to.map(
+      (id, i): PartValue => (usable.includes(i) ? { text: id, hue: 1 } : { text: `${id} unused` }),
+    ),
+  )
+  return queuePart(
+    'targets',
+    2,
+    targets.sort((a, b) => (a.hue ?? 0) - (b.hue ?? 0)),
+  )
+}
+
+function drawEntries({ memory }: PictureNode<'cache'>, cached: readonly ShownEntry[]): NodePart {
+  const rows = cached.map(({ key, value }) => ({ key, ...value }))
+  return {
+    ...tablePart('entries', TABLE_LINES, rows),
+    total: memory === null ? 0 : countOf(memory.entries.order),
+  }
+}
+
+function drawVersions({ nodes }: PictureView, versionOf: (key: number) => number): NodePart[] {
+  const keys = nodes.reduce(
+    (max, node) => Math.max(max, node.process === 'users' ? usersPlan(node).keys : 0),
+    0,
+  )
+  const rows = Array.from({ length: Math.min(TABLE_LINES, keys) }, (_, i) => ({
+    key: nameOf(i + 1),
+    text: formatVersion(versionOf(i + 1)),
+  }))
+  return rows.length === 0 ? [] : [tablePart('hottest keys', rows.length, rows)]
+}
+
+function drawReplica(node: PictureNode<'replica' | 'raftNode'>): Card {
+  const { disk, memory, syncedLengths } = node
+  const log = PROTOCOLS[boxPlan(node).shard!.protocol].log!
+  const entries: readonly { readonly key?: string; readonly stampUs?: number }[] = log.entriesOn(disk)
+  const applied = memory && log.applied(memory.protocol)
+  const isRaft = node.process === 'raftNode'
+  const end = logPart('log', { first: 1, last: entries.length }, (index) => {
+    const term = log.termAt(disk, index)
+    const { key } = entries[index - 1]!
+    return {
+      // Other keys hold leases and fencing tokens, and their names are too long for a cell.
+      text: !key ? 'no-op' : /^k\d+$/.test(key) ? key : 'lease',
+      hue: hueOf(term),
+      ...(applied !== null && { state: index <= applied ? 'committed' : 'pending' }),
+      isVolatile: index > (syncedLengths.log ?? 0),
+    }
+  })
+  return {
+    headline: isRaft ? counterPart('term', disk.currentTerm) : counterPart('epoch', disk.epoch),
+    parts: [end, counterPart('log end', entries.length), counterPart('applied', applied), ...drawWork(node)],
+  }
+}
+
+function drawManager({ disk }: PictureNode<'failoverManager'>): Card {
+  const { epoch, base } = disk as unknown as { epoch: number; base: { members: readonly string[] } | null }
+  const [primary, ...replicas] = base?.members ?? []
+  return {
+    headline: counterPart('epoch', epoch),
+    parts: [
+      counterPart('primary', primary),
+      queuePart(
+        'replicas',
+        1,
+        replicas.map((text) => ({ text })),
+      ),
+    ],
+  }
+}
+
+function drawQueue({ disk, memory }: PictureNode<'queue'>): Card {
+  return {
+    parts: [
+      counterPart('waiting', memory?.cells.waiting),
+      counterPart('in flight', memory?.cells.inFlight),
+      counterPart('done', disk.done.length),
+      counterPart('dead letters', disk.dead.length),
+    ],
+  }
+}
+
+/** One row for each partition and consumer group, the largest uncommitted backlog first. */
+function drawPartitions(node: PictureNode<'log'>): NodePart {
+  const { partitions, calls } = queuePlan(node)
+  const groups = Object.keys(calls)
+  const rows = groups.flatMap((box) =>
+    Array.from({ length: partitions }, (_, part) => {
+      const [committed, end] = [doneBy(node.disk, box, part), node.memory?.parts[part]?.length]
+      const key = groups.length > 1 ? `${box} p${part}` : `p${part}`
+      return { backlog: (end ?? committed) - committed, row: { key, text: `${committed} / ${end ?? '–'}` } }
+    }),
+  )
+  const sorted = rows.sort((a, b) => b.backlog - a.backlog).map(({ row }) => row)
+  return tablePart('committed / end offset', Math.min(TABLE_LINES, rows.length), sorted)
+}
+
+function drawOffsets(node: PictureNode<'worker'>): NodePart[] {
+  if (Object.values(workerPlan(node).takes).every(({ commitUs }) => commitUs === undefined)) return []
+  const rows = (node.memory?.consumers ?? []).flatMap(({ log, lanes }) =>
+    lanes.map(({ part, next }) => ({ key: `${log} p${part}`, text: String(next) })),
+  )
+  return [tablePart('next offset', TABLE_LINES, rows)]
+}

@@ -1,0 +1,36 @@
+// What a design promises, for the sandbox.
+
+import type { ScenarioNode } from '../../../src/kit/index.ts'
+import { boxPlan, cachePlan, type ShardPlan } from '../plan.ts'
+
+type Node = Pick<ScenarioNode, 'process'> & { readonly plan: NonNullable<ScenarioNode['plan']> }
+
+export function describeGuarantee(topology: readonly ScenarioNode[]): string {
+  const nodes = topology.map(({ process, plan = {} }): Node => ({ process, plan }))
+  const shards = nodes.flatMap((node) => boxPlan(node).shard ?? [])
+  const sentences = [describeWrites(nodes, shards), describeReads(nodes, shards)].filter(Boolean)
+  return (
+    sentences.join(' ') || 'Every request succeeds, fails or times out. Overload can make all of them fail.'
+  )
+}
+
+/** The weakest part of the design decides. */
+function describeWrites(nodes: readonly Node[], shards: readonly ShardPlan[]): string | null {
+  if (nodes.some((node) => node.process === 'cache' && cachePlan(node).policy === 'back'))
+    return 'A cache crash can lose acknowledged writes.'
+  if (shards.some(({ settings }) => settings.acks === 'none'))
+    return 'A failover can lose acknowledged writes.'
+  if (nodes.some(({ process }) => process === 'queue' || process === 'log'))
+    return 'Queued jobs survive a crash, but can be delivered more than once.'
+  return shards.length > 0 ? 'Acknowledged writes survive a crash.' : null
+}
+
+function describeReads(nodes: readonly Node[], shards: readonly ShardPlan[]): string | null {
+  if (nodes.some(({ process }) => process === 'cache')) return 'Cached reads can be stale.'
+  if (shards.some(({ settings }) => settings.reads === 'anywhere')) return 'Replica reads can be stale.'
+  const hasWeakQuorum = shards.some(
+    ({ protocol, members, settings }) =>
+      protocol === 'quorum' && Number(settings.r) + Number(settings.w) <= members.length,
+  )
+  return hasWeakQuorum ? 'Reads can be stale, because R + W ≤ N.' : null
+}

@@ -1,0 +1,6 @@
+// SKELETON: what the sandbox offers besides the common faults.
+
+import type { Sandbox } from '../../src/kit/index.ts'
+import type { System } from './system.ts'
+
+export const sandbox: Sandbox<System> = { guarantee: 'An acknowledged write survives a crash.' }

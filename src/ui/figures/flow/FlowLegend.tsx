@@ -1,0 +1,30 @@
+// What the colors and marks of a design's figure mean. It loads before the figure does, so it imports none of it.
+
+import { memo } from 'react'
+import './legend.css'
+
+const MARKS = [
+  ['traffic', 'requests'],
+  ['retries', 'retries'],
+  ['failing', 'failing'],
+  ['queued', 'queued'],
+  ['busy', 'busy workers'],
+  ['fault', 'fault'],
+] as const
+
+export const FlowLegend = memo(function FlowLegend({ hasCache }: { readonly hasCache: boolean }) {
+  return (
+    <ul className="stage-legend flow-legend" aria-label="Legend">
+      {MARKS.map(([mark, text]) => (
+        <li key={mark}>
+          <i data-mark={mark} /> {text}
+        </li>
+      ))}
+      {hasCache && (
+        <li>
+          <i className="card-value" data-state="stale" /> stale entry
+        </li>
+      )}
+    </ul>
+  )
+})
