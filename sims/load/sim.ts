@@ -138,6 +138,7 @@ export const sim = defineSim<LoadSystem>({
     },
     leader: (nodes) => listShards(nodes)[0]?.leader?.id ?? null,
     picture,
+    knowing: () => import('./view/knowing.ts').then(({ knowing }) => knowing),
     requests: () => import('./requests/requests.ts').then(({ requests }) => requests),
     operation,
   },

@@ -2,6 +2,7 @@
 
 import { expect, test } from 'vitest'
 import type { Balances, Event } from '../../sims/events/log.ts'
+import type { Truth } from '../../sims/events/observer/truth.ts'
 import { sim } from '../../sims/events/sim.ts'
 import type { ProjectorDisk, ProjectorMemory } from '../../sims/events/state.ts'
 import { sessionWith } from '../../src/lab/session/sessionWith.ts'
@@ -13,7 +14,7 @@ const textOf = ({ kind, key, amount }: Event) =>
 const listBalances = (balances: Balances) =>
   Object.entries({ x: 0, ...balances }).map(([key, value]) => `${key}=${value}`)
 
-const oracle: Oracle = (node, { nodes }) => {
+const oracle: Oracle = (node, { nodes, truth }) => {
   if (node.process === 'client') return {}
   const writer = nodes.find(({ process }) => process === 'writer')!
   const log: readonly Event[] = writer.disk.log
@@ -38,9 +39,11 @@ const oracle: Oracle = (node, { nodes }) => {
       first: 1,
       log: log.slice(0, reached).map((event): Value => {
         const times = applied.filter((n) => n === event.n).length
-        const missing = pending.some(({ n }) => n === event.n) ? 'pending' : 'lost'
+        const isFetched = pending.some(({ n }) => n === event.n)
+        const missing = isFetched ? 'pending' : 'lost'
+        const isReused = (truth as Truth).ledger.dropped.some((each) => each.event.n === event.n)
         return {
-          text: textOf(event),
+          text: isReused && !isFetched ? 'event' : textOf(event),
           state: times > 0 ? 'committed' : missing,
           note: times > 1 ? `×${times}` : undefined,
         }

@@ -23,8 +23,14 @@ type Writer = PictureView['nodes'][number] & { readonly process: 'writer' }
 /** The writer's log. A read model keeps only the numbers of its events, so their text is looked up here. */
 interface Source {
   readonly log: readonly Event[]
+  /** Events that the writer lost. Their numbers are reused, so a model may hold either version. */
+  readonly dropped: readonly { readonly event: Event }[]
   /** How many events are on the writer's disk. */
   readonly durable: number
+}
+
+function findEvent({ log, dropped }: Source, n: number): Event | undefined {
+  return dropped.some(({ event }) => event.n === n) ? undefined : eventAt(log, n)
 }
 
 /** At most six characters. */
@@ -101,13 +107,13 @@ export function drawProjector(node: Projector, source: Source): DrawnNode {
   }
 }
 
-function drawApplied({ disk, memory, unsyncedWrites }: Projector, { log, durable }: Source): NodePart {
+function drawApplied({ disk, memory, unsyncedWrites }: Projector, source: Source): NodePart {
   const pending = memory?.pending ?? []
   const last = Math.max(disk.model.upTo, disk.offset, pending.at(-1)?.n ?? 0)
-  return logPart('events', { first: 1, last, longest: durable }, (n) => {
+  return logPart('events', { first: 1, last, longest: source.durable }, (n) => {
     const times = timesIn(disk.model, n)
     const fetched = pending.find((event) => event.n === n)
-    const event = fetched ?? eventAt(log, n)
+    const event = fetched ?? findEvent(source, n)
     const text = event === undefined ? 'event' : cellText(event)
     if (times === 0) return { text, hue: 1, state: fetched ? 'pending' : 'lost' }
     const isVolatile = fetched !== undefined && memory?.step === 'storing' && unsyncedWrites > 0
@@ -121,9 +127,12 @@ function drawApplied({ disk, memory, unsyncedWrites }: Projector, { log, durable
 }
 
 /** It stays on the card after the event has left the visible end of the log. */
-function describeFlaw({ disk, memory }: Projector, { log }: Source): string | null {
+function describeFlaw({ disk, memory }: Projector, source: Source): string | null {
   const { lost, firstLost, twice, firstTwice } = flawsNow(disk, memory)
-  const name = (n: number) => (n > log.length ? `#${n}` : `#${n} (${cellText(eventAt(log, n)!)})`)
+  const name = (n: number) => {
+    const event = findEvent(source, n)
+    return event === undefined ? `#${n}` : `#${n} (${cellText(event)})`
+  }
   const more = (count: number) => (count > 1 ? `, ${count - 1} more` : '')
   if (lost > 0 && twice > 0) return `skipped ${counted(lost, 'event')}, repeated ${twice}`
   if (lost > 0) return `skipped ${name(firstLost)}${more(lost)}`
@@ -134,6 +143,7 @@ function describeStatus(node: Projector, { durable }: Source): string | null {
   const { disk, memory } = node
   const { offset, model, old } = disk
   if (memory === null) return model.upTo > offset ? `will fetch #${offset + 1} again after a restart` : null
+  if (offset > durable) return `ahead of the log, which ends at #${durable}`
   const [read] = memory.reads
   if (read !== undefined) return `${read.client}’s read waits for #${read.after}`
   const role = roleOf(node)

@@ -9,6 +9,10 @@ export const knowing: Knowing<EventsSystem> = {
     if (self.process === 'client') return undefined
     return self.process === 'writer'
       ? drawWriter(self)
-      : drawProjector(self, { log: [], durable: self.memory?.end ?? 0 })
+      : drawProjector(self, {
+          log: [],
+          dropped: [],
+          durable: Math.max(self.disk.offset, self.memory?.end ?? 0),
+        })
   },
 }

@@ -10,7 +10,7 @@ import { logTable } from './logTable.ts'
 import { chartOf } from './roleChart.ts'
 
 export function picture(view: PictureView) {
-  const source = { log: logIn(view), durable: durableLength(view) }
+  const source = { log: logIn(view), dropped: view.truth.ledger.dropped, durable: durableLength(view) }
   const nodes = view.nodes.map((node) => {
     if (node.process === 'writer') return drawWriter(node)
     return node.process === 'client' ? drawClient(node, view) : drawProjector(node, source)

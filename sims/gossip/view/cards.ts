@@ -72,13 +72,13 @@ function summarize(ids: readonly kit.NodeId[]): string | null {
 
 function describeOpinion(memory: MemberMemory): Pick<kit.DrawnNode, 'hue' | 'value' | 'caption'> {
   const [suspects, dead] = [listedAs(memory, 'suspect'), listedAs(memory, 'dead')]
-  const upCount = `${listedAs(memory, 'alive').length}/${Object.keys(memory.members).length} up`
+  const upCount = `${listedAs(memory, 'alive').length}/${Object.keys(memory.members).length}`
   if (suspects.length > 0) {
     const value = suspects.length === 1 ? `${suspects[0]}?` : upCount
     return { hue: STATUS_HUES.suspect, value, caption: `suspects ${nameAll(suspects, 3)}` }
   }
   if (dead.length === 0) return { hue: STATUS_HUES.alive, value: 'all up', caption: 'lists all as alive' }
-  const value = dead.length === 1 ? `${dead[0]} dead` : upCount
+  const value = dead.length === 1 ? `${dead[0]} ✕` : upCount
   return { hue: STATUS_HUES.dead, value, caption: `lists ${nameAll(dead, 3)} as dead` }
 }
 
@@ -125,7 +125,7 @@ export function drawCache(
         : `looks up at ${registry}`
   return {
     ...kit.CLIENT,
-    ...(memory !== null && { caption, value: `${instances.length} listed` }),
+    ...(memory !== null && { caption, value: `${instances.length} up` }),
     parts: [
       kit.queuePart('cached', 1, items),
       kit.timerPart('cache TTL', ttl && ttl.dueUs > scene.nowUs ? ttl : null, ttl ? 'expired' : 'off'),

@@ -52,7 +52,7 @@ function drawLock(node: Node<'lock'>, scene: Scene): DrawnNode {
   const { disk, memory, unsyncedWrites } = node
   const { lease = null, closedFor = null, closedUntilUs } = memory ?? {}
   const hue = lease && hueOf(lease.token)
-  const idle = memory === null ? 'crashed' : closedFor === null ? 'free' : 'blocked'
+  const idle = memory === null ? 'crashed' : closedFor === null ? 'free' : 'wait'
   const waitUs = closedFor === 'delay' ? settingsOf(scene).lockDelayUs : disk.ttlUs
   return {
     ...PLAIN,
@@ -61,7 +61,7 @@ function drawLock(node: Node<'lock'>, scene: Scene): DrawnNode {
     hue,
     role: 'lock server',
     value: lease?.worker ?? idle,
-    caption: lease === null ? idle : `${lease.worker}, token ${lease.token}`,
+    caption: closedFor ? CLOSED[closedFor] : lease === null ? idle : `${lease.worker}, token ${lease.token}`,
     parts: [
       counterPart('holder', lease?.worker, { hue, isVolatile: true }),
       counterPart('last token', disk.token, { isVolatile: unsyncedWrites > 0 }),

@@ -36,12 +36,14 @@ export function versionOn(server: Server, key: number): number {
   return protocol.latest({ disk: server.disk, memory: server.memory?.protocol }, nameOf(key))
 }
 
-export function listEntries(node: PictureNode<'cache'>, view: PictureView): readonly ShownEntry[] {
+/** Without a view of the other nodes, no entry is marked stale. */
+export function listEntries(node: PictureNode<'cache'>, view?: PictureView): readonly ShownEntry[] {
   const { memory, clock } = node
   if (memory === null) return []
   const { ttlUs, isUnversioned } = cachePlan(node)
-  const stores = view.truth.ledger.backingStores[view.nodes.indexOf(node)]!.map((index) => view.nodes[index]!)
-  const shards = stores.some(isReplicated) ? listShards(view.nodes) : []
+  const stores =
+    view?.truth.ledger.backingStores[view.nodes.indexOf(node)]?.map((index) => view.nodes[index]!) ?? []
+  const shards = view && stores.some(isReplicated) ? listShards(view.nodes) : []
   const entries = listKeys(memory).map((key): ShownEntry => {
     const entry = entryOf(memory.entries, key)!
     const shown = (value: PartValue, newer: string | null = null) => ({ key: nameOf(key), value, newer })

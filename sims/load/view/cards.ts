@@ -23,7 +23,11 @@ type Card = Pick<DrawnNode, 'headline' | 'parts'>
 
 const TABLE_LINES = 3
 
-export function drawCard(node: PictureNode, view: PictureView, cached: readonly ShownEntry[]): Card {
+export function drawCard(
+  node: PictureNode,
+  view: Pick<PictureView, 'nodes'>,
+  cached: readonly ShownEntry[],
+): Card {
   switch (node.process) {
     case 'users':
       return drawUsers(node)
@@ -114,7 +118,7 @@ function drawEntries({ memory }: PictureNode<'cache'>, cached: readonly ShownEnt
   }
 }
 
-function drawVersions({ nodes }: PictureView, versionOf: (key: number) => number): NodePart[] {
+function drawVersions({ nodes }: Pick<PictureView, 'nodes'>, versionOf: (key: number) => number): NodePart[] {
   const keys = nodes.reduce(
     (max, node) => Math.max(max, node.process === 'users' ? usersPlan(node).keys : 0),
     0,

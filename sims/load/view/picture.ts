@@ -30,7 +30,7 @@ const S = 1_000_000
 const MAX_CELLS = 20
 const MAX_ENTRIES = 3
 
-const GLYPHS: Readonly<Record<string, readonly [Glyph, string]>> = {
+export const GLYPHS: Readonly<Record<string, readonly [Glyph, string]>> = {
   users: ['client', 'u'],
   balancer: ['coordinator', 'B'],
   service: ['participant', 'S'],
@@ -67,14 +67,16 @@ export function picture(view: PictureView) {
     const { says, cached, status } = flow.boxes[i]!
     const replica = replicas.get(node.id)
     const stale = cached?.newer && `${entries[i]![0]!.key} is stale: ${cached.newer}`
-    const detail =
-      stale || replica?.lag || (status === 'crashed' || node.process === 'queue' ? null : says[0])
+    const role = ROLES[node.process] ?? replica?.role ?? node.process
+    // Without a role, the card shows the caption in its place.
+    const usage = says[role === node.id ? 1 : 0]
+    const detail = stale || replica?.lag || (status === 'crashed' || node.process === 'queue' ? null : usage)
     return {
       ...PLAIN,
       ...drawCard(node, view, entries[i] ?? []),
       glyph,
       letter,
-      role: ROLES[node.process] ?? replica?.role ?? node.process,
+      ...(role !== node.id && { role }),
       caption: says[0] ?? '',
       detail: (glyph !== 'client' && detail) || null,
     }

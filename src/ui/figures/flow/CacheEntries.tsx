@@ -8,7 +8,7 @@ import '../stage/cards.css'
 const FONT_PX = 11
 /** A chip's padding, border and gap. */
 const CHIP_EXTRA_PX = 9
-const PADDING_PX = 8
+const PADDING_PX = 14
 
 /** A group of caches shares one line, which shows a server with a stale entry if there is one. */
 export function CacheEntries({

@@ -2,7 +2,16 @@
 
 import type { Viewport } from '@xyflow/react'
 import type { NodePicture } from '../../../kit/pictures/picture.ts'
-import { type Box, centre, clampInto, grown, overlap, pathOf, type Size } from '../shared/geometry.ts'
+import {
+  type Box,
+  centre,
+  clampInto,
+  distance,
+  grown,
+  overlap,
+  pathOf,
+  type Size,
+} from '../shared/geometry.ts'
 import { nodeWords } from '../stage/ariaLabels.ts'
 import { CardContents } from '../stage/Card.tsx'
 import { cardSize } from '../stage/cardSize.ts'
@@ -18,6 +27,8 @@ interface Props {
 }
 
 const GAP_PX = 14
+/** A pixel of distance from the server is as bad as hiding this many square pixels. */
+const COST_PER_PX = 150
 /** The sandbox opens a server's menu above or below it, from its left edge. */
 const MENU_WIDTH_PX = 236
 
@@ -66,8 +77,8 @@ function placeCard({ width: w, height: h }: Size, server: Box, components: reado
   ]
   const costOf = (box: Box) =>
     100 * overlap(box, server) +
-    components.reduce((sum, each) => sum + overlap(box, each), 2 * overlap(box, menu)) +
-    Math.hypot(centre(box).x - centre(server).x, centre(box).y - centre(server).y)
+    components.reduce((sum, each) => sum + overlap(box, each), 10 * overlap(box, menu)) +
+    COST_PER_PX * distance(centre(box), centre(server))
   return xs
     .flatMap((x) => ys.map((y) => clampInto({ x, y, w, h }, frame)))
     .map((box) => ({ box, cost: costOf(box) }))

@@ -14,8 +14,10 @@ import {
   distance,
   dot,
   grown,
+  meetsBox,
   moved,
   normal,
+  overlap,
   type Point,
 } from '../shared/geometry.ts'
 import { cheapest, newGround } from '../shared/labelPlacement.ts'
@@ -187,7 +189,11 @@ function placeLabels({ components, routes }: Layout, marks: readonly Unlabeled[]
       box: clampInto(boxAt(moved(mark.at, offset, 1), w, h), grown(area, -2)),
       is: null,
     }))
-    const { box } = cheapest(ground, choices)!
+    // A leader that crosses another component would seem to label that one.
+    const others = components.filter((each) => overlap(each, boxAt(mark.at, 2, 2)) === 0)
+    const isClear = ({ box }: { box: Box }) =>
+      !others.some((each) => meetsBox({ from: mark.at, to: centre(box) }, each))
+    const { box } = cheapest(ground, [...choices.filter(isClear), ...choices])!
     ground.boxes.push(box)
     return { ...mark, label: box }
   })

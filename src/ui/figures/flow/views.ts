@@ -8,7 +8,6 @@ import type {
 } from '../../../kit/pictures/flowPicture.ts'
 import type { ClusterPicture, FlightPicture, LinkPicture } from '../../../kit/pictures/picture.ts'
 import { type Box, centre, moved } from '../shared/geometry.ts'
-import { shareAt } from '../stage/moment.ts'
 import type { FlightView } from './FlightHead.tsx'
 import type { Layout } from './layout.ts'
 import { buildPolyline, type Polyline, spotAt } from './polyline.ts'
@@ -129,7 +128,7 @@ export function placeFlights(layout: Layout, flights: readonly FlightPicture[], 
     const back = forth ? undefined : findRoute(layout.routes, flight.to, flight.from)
     const way = (forth ?? back)?.way ?? findWayInside(layout, flight)
     if (way === null) return []
-    const share = shareAt(flight, atUs)
+    const share = shareOf(flight, atUs)
     const { at, angle } = spotAt(way, back ? 1 - share : share)
     const radians = (angle * Math.PI) / 180
     const isLost = flight.lost !== null && flight.lost.atUs <= atUs
@@ -140,6 +139,13 @@ export function placeFlights(layout: Layout, flights: readonly FlightPicture[], 
       state: flight.isHeld ? 'held' : isLost ? 'lost' : 'moving',
     }
   })
+}
+
+/** A lost message stays where it was lost, and a held one waits halfway. */
+function shareOf({ sentUs, arrivesUs, lost, isHeld }: FlightPicture, atUs: number): number {
+  const untilUs = Math.min(atUs, lost?.atUs ?? atUs)
+  const share = arrivesUs <= sentUs ? 1 : Math.max(0, Math.min(1, (untilUs - sentUs) / (arrivesUs - sentUs)))
+  return isHeld ? Math.min(0.5, share) : share
 }
 
 function findRoute(routes: readonly Route[], from: string, to: string): Route | undefined {

@@ -1,0 +1,15 @@
+// What a node sees of itself: its own card, without the marks that need the state of other nodes.
+
+import { type Knowing, PLAIN } from '../../../src/kit/index.ts'
+import type { LoadSystem } from '../system.ts'
+import { listEntries } from './cacheEntries.ts'
+import { drawCard } from './cards.ts'
+import { GLYPHS } from './picture.ts'
+
+export const knowing: Knowing<LoadSystem> = {
+  self({ self }) {
+    const [glyph, letter] = GLYPHS[self.process]!
+    const card = drawCard(self, { nodes: [self] }, self.process === 'cache' ? listEntries(self) : [])
+    return { ...PLAIN, ...card, glyph, letter, caption: self.process }
+  },
+}
