@@ -4,14 +4,14 @@ import assert from 'node:assert/strict'
 import { describe, expect, test } from 'vitest'
 import { designNodes } from '../../sims/load/design/compile.ts'
 import { boxPlan, cachePlan, queuePlan, usersPlan, workerPlan } from '../../sims/load/plan.ts'
-import { sandbox } from '../../sims/load/scenarios/sandbox.ts'
 import { sim } from '../../sims/load/sim.ts'
 import type { PictureNode, PictureView, ServerName } from '../../sims/load/system.ts'
 import { describeGuarantee } from '../../sims/load/view/guarantee.ts'
+import type { NodeView } from '../../src/kit/engineTypes.ts'
 import type { Frame } from '../../src/lab/frame.ts'
 import { openDesign } from '../ui/flow/systems.ts'
 import { testCards } from './checkCards.ts'
-import type { Expected, Oracle, Value } from './oracle.ts'
+import type { Expected, Value } from './oracle.ts'
 
 type Parts = Record<string, Expected>
 
@@ -65,7 +65,7 @@ function expectHottest({ nodes }: PictureView, versionOf: (key: string) => numbe
 
 /** The disk and memory of a hosted protocol are not part of this system's types. */
 function expectHosted(
-  { process, disk, memory, syncedLengths }: Parameters<Oracle>[0],
+  { process, disk, memory, syncedLengths }: NodeView & Pick<PictureNode, 'syncedLengths'>,
   view: PictureView,
 ): Parts {
   if (process === 'failoverManager') {
@@ -176,6 +176,7 @@ function checkFigure({ flow }: Frame, view: PictureView): void {
   })
 }
 
+const sandbox = sim.scenarios.find(({ id }) => id === 'load/sandbox')!
 const scenarios = Object.entries(DESIGNS).map(([name, line]) => ({
   ...sandbox,
   id: `load/${name}`,
