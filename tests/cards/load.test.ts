@@ -9,8 +9,9 @@ import type { PictureNode, PictureView, ServerName } from '../../sims/load/syste
 import { describeGuarantee } from '../../sims/load/view/guarantee.ts'
 import type { NodeView } from '../../src/kit/engineTypes.ts'
 import type { Frame } from '../../src/lab/frame.ts'
+import { tries } from '../effort.ts'
 import { openDesign } from '../ui/flow/systems.ts'
-import { testCards } from './checkCards.ts'
+import { sampleMoments, testCards } from './checkCards.ts'
 import type { Expected, Value } from './oracle.ts'
 
 type Parts = Record<string, Expected>
@@ -188,7 +189,21 @@ testCards(
   { ...sim, scenarios },
   (node, view) => expectCard(node as PictureNode, view as PictureView),
   scenarios.map(({ id }) => ({ scenario: id })),
-  (frame, view) => checkFigure(frame, view as PictureView),
+)
+
+test.each(scenarios)(
+  'the figure of $id shows queues, workers and cache entries under random faults',
+  ({ id }) => {
+    const permilles = Array.from({ length: 20 }, (_, i) => i * 50)
+    for (let seed = 1; seed <= tries(3); seed++)
+      for (const { brief, view } of sampleMoments(
+        { ...sim, scenarios },
+        { scenario: id },
+        String(seed),
+        permilles,
+      ))
+        checkFigure(brief, view as PictureView)
+  },
 )
 
 test('a cache that missed writes to a replicated database marks its entry stale', async () => {

@@ -1,0 +1,241 @@
+// A coordinator's card: the votes on one transaction, its decision record, and its timeout.
+
+import {
+  type NodeId,
+  type NodePart,
+  type PartValue,
+  queuePart,
+  type RowPicture,
+  tablePart,
+} from '../../../src/kit/index.ts'
+import { requestOf } from '../observer/truth.ts'
+import { majorityOf } from '../paxosCommit/acceptorGroup.ts'
+import { writersOf } from '../phases/transaction.ts'
+import type { Acceptance, Transaction } from '../state.ts'
+import { hueOfName } from './hue.ts'
+import { failureText } from './names.ts'
+import { deadlinePart, nodeName, nodeNames, type Site } from './siteState.ts'
+
+const MAX_VOTE_LINES = 3
+
+export function coordinatorParts(site: Site): NodePart[] {
+  const { voteTimeoutUs, resendUs } = site.settings
+  const open = findOpen(site)
+  const isWaitingForVotes = open?.phase === 'works' || open?.phase === 'votes' || open?.phase === 'precommits'
+  return [
+    decisionPart(site),
+    votesPart(site),
+    deadlinePart(
+      site,
+      site.isUp && open?.phase === 'tells' ? 'resend' : 'timeout',
+      open?.dueUs ?? -1,
+      isWaitingForVotes ? voteTimeoutUs : resendUs,
+    ),
+  ]
+}
+
+/** The transaction that the card is about, if it is still open. */
+function findOpen(site: Site): Transaction | undefined {
+  return site.state.deals[findSubject(site) ?? '']
+}
+
+/** One that it has taken over or that a participant waits for, else the oldest open one, else the latest. */
+function findSubject(site: Site): string | undefined {
+  const { state, node, awaited, settings } = site
+  const open = Object.values(state.deals)
+  const isPaxos = settings.protocol === 'paxosCommit'
+  const own = isPaxos ? [] : awaited.filter(({ coordinator }) => coordinator === node.id)
+  const candidates = [
+    open.find(({ phase }) => phase === 'claims' || phase === 'proposes'),
+    own.find(({ kind }) => kind === 'prepared'),
+    open.find(({ parts }) => writersOf(parts).length > 0),
+    own.find(({ tx }) => isForgotten(site, tx)),
+    open[0],
+  ]
+  return candidates.find(Boolean)?.tx ?? (isPaxos ? findAccepted(site) : undefined) ?? findLatest(site)
+}
+
+function isForgotten({ state }: Site, tx: string): boolean {
+  return !(tx in state.deals) && !(requestOf(tx) in state.requests)
+}
+
+/** A successful audit leaves nothing to show, so it is skipped. */
+function findLatest({ state, recent, requests }: Site): string | undefined {
+  const known = requests
+    .map((request) => state.requests[request])
+    .find((each) => each?.tx && (each.outcome === 'abort' || each.values.length === 0))
+  return (
+    known?.tx ??
+    recent.find(({ record }) => record.role === 'coordinator' || record.role === 'acceptor')?.record.tx
+  )
+}
+
+/** An acceptor keeps the first votes in memory only, under the name of a request that it never received. */
+function findAccepted({ state, requests }: Site): string | undefined {
+  const request = requests.find((each) => each in state.acceptances || each in state.requests)
+  return request === undefined ? undefined : (state.requests[request]?.tx ?? request)
+}
+
+function findRecord({ recent, node, state }: Site, tx: string | undefined) {
+  const isIts = ({ role, kind, tx: each }: (typeof node.disk.log)[number]) =>
+    role === 'coordinator' && kind !== 'end' && each === tx
+  const found = recent.find(({ record }) => isIts(record))
+  // A transaction that stays open can be older than the recent records.
+  const old =
+    found === undefined && tx !== undefined && state.deals[tx]?.outcome != null
+      ? node.disk.log.findLast(isIts)
+      : undefined
+  const record = found?.record ?? old
+  return record?.role === 'coordinator' ? { record, isVolatile: found?.isVolatile ?? false } : undefined
+}
+
+export function decisionPart(site: Site): NodePart {
+  const { protocol, place } = site.settings
+  if (protocol === 'twoPhase' && place === 'replicated') return queuePart('proposals', 1, listProposals(site))
+  const tx = findSubject(site)
+  return queuePart('decision log', 1, tx === undefined ? [] : [drawDecision(site, tx)])
+}
+
+function drawDecision(site: Site, tx: string): PartValue {
+  const found = findRecord(site, tx)
+  if (found === undefined || found.record.kind === 'begin') return { text: `${tx}: no record` }
+  const { kind } = found.record
+  return {
+    text: `${tx}: ${kind}`,
+    state: kind === 'commit' ? 'committed' : 'stale',
+    hue: hueOfName(tx),
+    isVolatile: found.isVolatile,
+  }
+}
+
+/** What it has asked the Raft cluster to store, or to read. */
+function listProposals({ state }: Site): PartValue[] {
+  return Object.values(state.proposals).map(({ tx, expect, value }) => ({
+    text: `${tx}: ${expect !== null ? 'read' : value === 'abort' ? 'abort' : 'commit'}`,
+    state: 'pending',
+    hue: hueOfName(tx),
+    isVolatile: true,
+  }))
+}
+
+// Votes.
+
+function votesPart(site: Site): NodePart {
+  const tx = findSubject(site)
+  const rows =
+    tx === undefined
+      ? []
+      : listVotes(site, tx).map((row) => ({ ...row, key: nodeName(site, row.key), hue: hueOfName(tx) }))
+  const title = rows.length === 0 ? 'votes in memory' : `votes on ${tx}`
+  return tablePart(title, Math.min(MAX_VOTE_LINES, site.participants), rows)
+}
+
+function listVotes(site: Site, tx: string): RowPicture[] {
+  const open = site.isUp ? site.state.deals[tx] : undefined
+  const acceptance = site.state.acceptances[tx]
+  if (acceptance !== undefined && open?.phase !== 'tells') return listAcceptedVotes(site, acceptance)
+  if (open !== undefined) {
+    const rows = membersOf(open).map((id) => drawVote(open, id))
+    // If not all fit, those that it waits for matter most.
+    return rows.length <= MAX_VOTE_LINES
+      ? rows
+      : rows.sort((a, b) => Number(b.state === 'pending') - Number(a.state === 'pending'))
+  }
+  const record = findRecord(site, tx)?.record
+  return record?.kind === 'commit' ? record.sites.map((key) => ({ key, text: 'yes' })) : []
+}
+
+/** A transaction that was recovered or taken over has no parts. */
+function membersOf({ parts, council, tell }: Transaction): readonly NodeId[] {
+  return parts.length > 0 ? parts.map(({ site }) => site) : (council?.members ?? tell)
+}
+
+function drawVote({ phase, worked, votes, acks, outcome, tell }: Transaction, key: NodeId): RowPicture {
+  const vote = votes[key] ?? (outcome === 'commit' ? 'yes' : undefined)
+  if (phase === 'works')
+    return worked[key] ? { key, text: 'executed' } : { key, text: 'no reply yet', state: 'pending' }
+  const text = vote === 'read' ? 'read-only' : (vote ?? (phase === 'votes' ? 'no vote yet' : 'unknown'))
+  const needsAck = phase === 'precommits' ? vote === 'yes' : phase === 'tells' && tell.includes(key)
+  if (needsAck)
+    return acks[key]
+      ? { key, text: `${text}, acked` }
+      : { key, text: `${text}, no ack yet`, state: 'pending' }
+  return vote === undefined ? { key, text, state: 'pending' } : { key, text, isVolatile: outcome === null }
+}
+
+/** An acceptor writes the votes of ballot 0 to disk only when it has all of them. */
+function listAcceptedVotes(
+  { recent }: Site,
+  { tx, council, kept, whole, promised }: Acceptance,
+): RowPicture[] {
+  const records = recent.flatMap(({ record, isVolatile }) =>
+    record.role === 'acceptor' && record.tx === tx ? [{ kept: record.kept, isVolatile }] : [],
+  )
+  const isInMemoryOnly = whole < 0 && promised === 0
+  return council.members.map((key) => {
+    const accepted = kept[key]
+    if (accepted === undefined) return { key, text: 'no vote yet', state: 'pending' }
+    const { vote, ballot } = accepted
+    const first = records.findLast((record) =>
+      record.kept.some((each) => each.site === key && each.ballot === ballot),
+    )
+    return { key, text: `${vote}, ballot ${ballot}`, isVolatile: first?.isVolatile ?? isInMemoryOnly }
+  })
+}
+
+// The status line.
+
+export function describeCoordinator(site: Site): string | null {
+  const tx = findSubject(site)
+  if (!site.isUp) return describeDisk(site, tx)
+  const open = findOpen(site)
+  if (open !== undefined) return describeOpen(site, open)
+  const [proposal] = Object.values(site.state.proposals)
+  if (proposal !== undefined) return `asks the Raft cluster about ${proposal.tx}`
+  if (tx === undefined) return null
+  const { protocol, place } = site.settings
+  if (protocol === 'twoPhase' && place !== 'replicated' && isForgotten(site, tx))
+    return `no record of ${tx}: presumes abort`
+  const known = site.state.requests[requestOf(tx)]
+  if (known?.tx === tx && known.outcome === 'abort') return `aborted ${tx}: ${failureText(known.why)}`
+  const promised = site.state.acceptances[tx]?.promised ?? 0
+  return promised > 0 ? `promised ballot ${promised}` : null
+}
+
+function describeDisk(site: Site, tx: string | undefined): string | null {
+  const { protocol, place } = site.settings
+  if (protocol === 'twoPhase' && place === 'replicated') return 'its decisions are safe in Raft'
+  const kind = findRecord(site, tx)?.record.kind
+  if (tx !== undefined && isForgotten(site, tx) && kind === undefined)
+    return `no decision on ${tx} is on disk`
+  if (findOpen(site) === undefined) return null
+  return kind === 'begin' ? `crashed before it decided ${tx}` : `must resend ${kind} after restart`
+}
+
+function describeOpen(site: Site, open: Transaction): string {
+  const { tx, phase, outcome, worked, votes, acks, tell, queue, council } = open
+  const missing = (replies: Readonly<Record<NodeId, unknown>>, among = membersOf(open)) =>
+    nodeNames(
+      site,
+      among.filter((id) => replies[id] === undefined),
+    )
+  if (phase === 'works') return `waits for ${missing(worked)}`
+  if (phase === 'asks') return 'asks the participants for the outcome'
+  if (phase === 'precommits') return `pre-commit: waits for ${missing(acks)}`
+  if (phase === 'decides')
+    return outcome === null ? 'waits for the Raft cluster' : `writes ${outcome} ${tx} to disk`
+  if (phase === 'tells')
+    return queue.length > 0
+      ? `has not told ${nodeNames(site, queue)} yet`
+      : `needs an ack from ${missing(acks, tell)}`
+  return council === undefined ? `needs a vote from ${missing(votes)}` : describeBallot(open)
+}
+
+function describeBallot({ phase, council, lead }: Transaction): string {
+  const { ballot, promised, accepted } = lead!
+  const count =
+    phase === 'claims'
+      ? Object.keys(promised).length
+      : Object.values(accepted).filter((each) => each.ballot === ballot).length
+  return `ballot ${ballot}: ${count} ${phase === 'claims' ? 'promised' : 'accepted'}, needs ${majorityOf(council!)}`
+}
