@@ -86,8 +86,12 @@ export const sim = kit.defineSim<System>({
       'lookupCount',
       'isOrdered',
     ],
-    symbols: { letters: { M: 'member', c: 'client' } },
+    symbols: {
+      letters: { M: 'member', c: 'client' },
+      legend: { committed: 'alive', pending: 'suspect', stale: 'dead', lost: 'cached, but crashed' },
+    },
     picture,
+    knowing: () => import('./view/knowing.ts').then(({ knowing }) => knowing),
     operation: describeOperation,
   },
   narration: {

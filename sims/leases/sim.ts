@@ -106,9 +106,10 @@ export const sim = defineSim<LeasesSystem>({
     symbols: {
       says: 'Two workers change the same file. A lock server lets one of them work at a time.',
       letters: { K: 'lock server', W: 'worker', S: 'storage', c: 'client' },
-      arc: 'lease of the lock',
+      legend: { stale: 'out of date', lost: 'overwritten', volatile: 'lost in a crash', hue: 'token' },
     },
     picture,
+    knowing: () => import('./view/knowing.ts').then(({ knowing }) => knowing),
     operation: ({ value, outcome, result }) => ({
       label: `+${String(value)}`,
       answer:

@@ -8,7 +8,6 @@ import type {
 } from '../../../kit/pictures/flowPicture.ts'
 import type { ClusterPicture, FlightPicture, LinkPicture } from '../../../kit/pictures/picture.ts'
 import { type Box, centre, moved } from '../shared/geometry.ts'
-import { shareAt } from '../stage/moment.ts'
 import type { FlightView } from './FlightHead.tsx'
 import type { Layout } from './layout.ts'
 import { buildPolyline, type Polyline, spotAt } from './polyline.ts'
@@ -53,13 +52,13 @@ export function buildViews(
   const links = cluster.links.filter(({ cut, disturbed }) => cut !== 'none' || disturbed !== null)
   const [incoming, outgoing] = [groupWires(wires, 'to'), groupWires(wires, 'from')]
   const badges = new Map(cluster.nodes.map((node) => [node.id, node.badges]))
-  const isolated = cluster.walls.flatMap(({ sides }) =>
-    sides[0].length <= sides[1].length ? sides[0] : sides[1],
-  )
+  const isolated = cluster.walls
+    .filter(({ sides }) => sides.flat().length > 2)
+    .flatMap(({ sides }) => (sides[0].length <= sides[1].length ? sides[0] : sides[1]))
   const servers = boxes.map((box): [string, ServerView] => {
     const own = incoming.get(box.node) ?? []
     const { out, breaker } = together(own)
-    const isCutOff = isolated.includes(box.node) && cluster.walls.some(({ sides }) => sides.flat().length > 2)
+    const isCutOff = isolated.includes(box.node)
     return [
       box.node,
       {
@@ -91,18 +90,26 @@ function groupWires(wires: readonly WirePicture[], end: 'from' | 'to'): Map<stri
 
 const REVERSED = { none: 'none', both: 'both', forth: 'back', back: 'forth' } as const
 
+/** Each link is turned so that `a` is the sender. */
+export function listLinksBetween(
+  senders: readonly string[],
+  receivers: readonly string[],
+  links: readonly LinkPicture[],
+): LinkPicture[] {
+  return links.flatMap((link) => {
+    const { a, b, cut } = link
+    if (senders.includes(a) && receivers.includes(b)) return [link]
+    return senders.includes(b) && receivers.includes(a) ? [{ ...link, a: b, b: a, cut: REVERSED[cut] }] : []
+  })
+}
+
 /** As seen from the senders. */
 export function findLinkFault(
   senders: readonly string[],
   receivers: readonly string[],
   links: readonly LinkPicture[],
 ): LinkFault {
-  const own = links.flatMap((link) => {
-    if (senders.includes(link.a) && receivers.includes(link.b)) return [link]
-    return senders.includes(link.b) && receivers.includes(link.a)
-      ? [{ ...link, cut: REVERSED[link.cut] }]
-      : []
-  })
+  const own = listLinksBetween(senders, receivers, links)
   const cuts = own.filter(({ cut }) => cut !== 'none')
   const total = senders.length * receivers.length
   return {
@@ -121,7 +128,7 @@ export function placeFlights(layout: Layout, flights: readonly FlightPicture[], 
     const back = forth ? undefined : findRoute(layout.routes, flight.to, flight.from)
     const way = (forth ?? back)?.way ?? findWayInside(layout, flight)
     if (way === null) return []
-    const share = shareAt(flight, atUs)
+    const share = shareOf(flight, atUs)
     const { at, angle } = spotAt(way, back ? 1 - share : share)
     const radians = (angle * Math.PI) / 180
     const isLost = flight.lost !== null && flight.lost.atUs <= atUs
@@ -132,6 +139,13 @@ export function placeFlights(layout: Layout, flights: readonly FlightPicture[], 
       state: flight.isHeld ? 'held' : isLost ? 'lost' : 'moving',
     }
   })
+}
+
+/** A lost message stays where it was lost, and a held one waits halfway. */
+function shareOf({ sentUs, arrivesUs, lost, isHeld }: FlightPicture, atUs: number): number {
+  const untilUs = Math.min(atUs, lost?.atUs ?? atUs)
+  const share = arrivesUs <= sentUs ? 1 : Math.max(0, Math.min(1, (untilUs - sentUs) / (arrivesUs - sentUs)))
+  return isHeld ? Math.min(0.5, share) : share
 }
 
 function findRoute(routes: readonly Route[], from: string, to: string): Route | undefined {
