@@ -66,16 +66,12 @@ export const sim = defineSim<EventsSystem>({
   view: {
     housekeeping: ['finished'],
     leader: soleLeader('writer'),
-    symbols: {
-      says: 'The writer keeps a log of all events. Read models are built from it, and answer reads.',
-      letters: { W: 'writer', R: 'read model', c: 'client' },
-      legend: {
-        committed: 'applied',
-        pending: 'not applied yet',
-        stale: 'behind the log',
-        lost: 'skipped',
-        volatile: 'not on disk yet',
-      },
+    legend: {
+      committed: 'applied',
+      pending: 'not applied yet',
+      stale: 'behind the log',
+      lost: 'skipped',
+      volatile: 'not on disk yet',
     },
     picture,
     knowing: () => import('./view/knowing.ts').then(({ knowing }) => knowing),

@@ -86,10 +86,7 @@ export const sim = kit.defineSim<System>({
       'lookupCount',
       'isOrdered',
     ],
-    symbols: {
-      letters: { M: 'member', c: 'client' },
-      legend: { committed: 'alive', pending: 'suspect', stale: 'dead', lost: 'cached, but crashed' },
-    },
+    legend: { committed: 'alive', pending: 'suspect', stale: 'dead', lost: 'cached, but crashed' },
     picture,
     knowing: () => import('./view/knowing.ts').then(({ knowing }) => knowing),
     operation: describeOperation,

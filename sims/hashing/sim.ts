@@ -74,16 +74,12 @@ export const sim = defineSim<HashingSystem>({
   messages: { describe, look, arrival },
   view: {
     leader: soleLeader('directory'),
-    symbols: {
-      says: 'Each node stores one shard of the keys. Clients such as c1 read and write.',
-      letters: { S: 'storage node', C: 'cache', D: 'directory', B: 'database', c: 'client' },
-      legend: {
-        committed: 'primary copy',
-        plain: 'replica',
-        pending: 'not on this disk',
-        stale: 'stale',
-        lost: 'lost',
-      },
+    legend: {
+      committed: 'primary copy',
+      plain: 'replica',
+      pending: 'not on this disk',
+      stale: 'stale',
+      lost: 'lost',
     },
     picture: (view) => ({ ...picture(view), ring: ringOf(view, latestMap(view.nodes)) }),
     knowing: () => import('./view/knowing.ts').then(({ knowing }) => knowing),

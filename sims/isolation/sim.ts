@@ -69,7 +69,7 @@ export const sim = defineSim<System>({
   view: {
     housekeeping: ['step', 'effects', 'heardUs', 'isSweepArmed', 'isWalWriterArmed', 'checkpointAtLength'],
     leader: soleLeader('database'),
-    symbols: { letters: { D: 'database', c: 'client' } },
+
     picture,
     knowing: () => import('./view/knowing.ts').then(({ knowing }) => knowing),
     operation: describeOperation,

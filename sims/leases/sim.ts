@@ -103,11 +103,7 @@ export const sim = defineSim<LeasesSystem>({
   view: {
     housekeeping: ['said', 'saidCount', 'pending'],
     leader: soleLeader('lock'),
-    symbols: {
-      says: 'Two workers change the same file. A lock server lets one of them work at a time.',
-      letters: { K: 'lock server', W: 'worker', S: 'storage', c: 'client' },
-      legend: { stale: 'out of date', lost: 'overwritten', volatile: 'lost in a crash', hue: 'token' },
-    },
+    legend: { stale: 'out of date', lost: 'overwritten', volatile: 'lost in a crash', hue: 'token' },
     picture,
     knowing: () => import('./view/knowing.ts').then(({ knowing }) => knowing),
     operation: ({ value, outcome, result }) => ({

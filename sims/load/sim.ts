@@ -123,19 +123,7 @@ export const sim = defineSim<LoadSystem>({
   messages: { describe, look, arrival },
   view: {
     housekeeping: ['receipts'],
-    symbols: {
-      letters: {
-        u: 'users',
-        B: 'load balancer',
-        S: 'service',
-        C: 'cache',
-        D: 'database',
-        F: 'failover manager',
-        Q: 'queue',
-        W: 'worker',
-        A: 'autoscaler',
-      },
-    },
+
     leader: (nodes) => listShards(nodes)[0]?.leader?.id ?? null,
     picture,
     knowing: () => import('./view/knowing.ts').then(({ knowing }) => knowing),

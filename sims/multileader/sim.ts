@@ -104,17 +104,13 @@ export const sim = kit.defineSim<System>({
   }),
   view: {
     housekeeping: ['rounds'],
-    symbols: {
-      says: 'Each region has its own leader, and every leader accepts writes.',
-      letters: { L: 'leader', c: 'client' },
-      legend: {
-        committed: 'in effect',
-        pending: 'not in every region',
-        stale: 'overwritten',
-        lost: 'discarded',
-        volatile: 'not on disk yet',
-        hue: 'origin',
-      },
+    legend: {
+      committed: 'in effect',
+      pending: 'not in every region',
+      stale: 'overwritten',
+      lost: 'discarded',
+      volatile: 'not on disk yet',
+      hue: 'origin',
     },
     picture,
     knowing: () => import('./view/knowing.ts').then(({ knowing }) => knowing),

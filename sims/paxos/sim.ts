@@ -48,15 +48,12 @@ export const sim = kit.defineSim<System>({
   view: {
     housekeeping: ['timerUs', 'lastChosenKey', 'position', 'positionUs', 'finished'],
     leader: findLeadingProposer,
-    symbols: {
-      letters: { P: 'proposer', A: 'acceptor', c: 'client' },
-      legend: {
-        committed: 'chosen',
-        pending: 'not chosen yet',
-        lost: 'a different value was chosen',
-        volatile: 'not on disk',
-        hue: 'ballot',
-      },
+    legend: {
+      committed: 'chosen',
+      pending: 'not chosen yet',
+      lost: 'a different value was chosen',
+      volatile: 'not on disk',
+      hue: 'ballot',
     },
     picture,
     knowing: () => import('./view/knowing.ts').then(({ knowing }) => knowing),

@@ -87,11 +87,7 @@ export const sim = defineSim<QuorumSystem>({
   controls: { sandbox: () => import('./sandbox.ts').then(({ sandbox }) => sandbox), actions },
   messages: { describe, look, arrival },
   view: {
-    symbols: {
-      says: 'Every node keeps copies of some keys, and each of them can answer. Clients such as c1 read and write.',
-      letters: { R: 'replica', c: 'client' },
-      legend: { committed: 'replied', pending: 'no reply yet', stale: 'stale', hue: 'version' },
-    },
+    legend: { committed: 'replied', pending: 'no reply yet', stale: 'stale', hue: 'version' },
     picture,
     knowing: () => import('./view/knowing.ts').then(({ knowing }) => knowing),
     lane: noteReader<QuorumSystem['notes']>(words).matchNotes({

@@ -154,19 +154,7 @@ export const sim = defineSim<RaftSystem>({
   messages: { describe, look, arrival },
   view: {
     leader,
-    symbols: {
-      says: 'The servers keep copies of the same data, and one of them leads. Clients such as c1 use them.',
-      letters: {
-        L: 'leader',
-        F: 'follower',
-        C: 'candidate',
-        P: 'pre-candidate',
-        N: 'learner',
-        '–': 'not participating',
-        c: 'client',
-      },
-      legend: { committed: 'committed', pending: 'not committed', volatile: 'not on disk yet', hue: 'term' },
-    },
+    legend: { committed: 'committed', pending: 'not committed', volatile: 'not on disk yet', hue: 'term' },
     picture,
     knowing: () => import('./view/knowing.ts').then(({ knowing }) => knowing),
     lane: matchNotes({

@@ -108,26 +108,13 @@ export const sim = defineSim<ReplicationSystem>({
   messages: { describe, look, arrival },
   view: {
     leader: inCharge,
-    symbols: {
-      says: 'The replicas keep the same data, and one of them takes the writes. Clients such as c1 read and write.',
-      letters: {
-        P: 'primary',
-        R: 'replica',
-        H: 'head of the chain',
-        M: 'middle',
-        T: 'tail',
-        S: 'spare',
-        F: 'failover manager',
-        c: 'client',
-      },
-      legend: {
-        committed: 'applied',
-        pending: 'not applied yet',
-        stale: 'stale',
-        lost: 'lost',
-        volatile: 'not on disk yet',
-        hue: 'epoch',
-      },
+    legend: {
+      committed: 'applied',
+      pending: 'not applied yet',
+      stale: 'stale',
+      lost: 'lost',
+      volatile: 'not on disk yet',
+      hue: 'epoch',
     },
     picture,
     knowing: () => import('./view/knowing.ts').then(({ knowing }) => knowing),

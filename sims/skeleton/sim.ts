@@ -49,7 +49,7 @@ export const sim = kit.defineSim<System>({
   }),
   view: {
     leader: kit.soleLeader('register'),
-    symbols: { letters: { R: 'register', c: 'client' }, legend: { volatile: 'not on disk yet' } },
+    legend: { volatile: 'not on disk yet' },
     picture: (view) => kit.drawServers(view, drawRegister),
   },
   narration: {

@@ -114,7 +114,7 @@ export {
   type WrongOperation,
 } from './outcome/wrongAnswers.ts'
 export { majoritySize, proposalToAdopt } from './paxos/ballots.ts'
-export { agreementOn, type Copy, heldBy, nodeValue } from './pictures/agreement.ts'
+export { agreementOn, type Copy, nodeValue } from './pictures/agreement.ts'
 export type { ClockLabel } from './pictures/clockPicture.ts'
 export type { DatabasePicture, StatementPicture, VersionedRowPicture } from './pictures/databasePicture.ts'
 export { CLIENT, drawServers, PLAIN, told, waiting } from './pictures/drawNodes.ts'
@@ -146,7 +146,6 @@ export {
   hueOf,
   type KeyPicture,
   type LanePicture,
-  type NodeDetail,
   type OperationPicture,
   type RingBehindPicture,
   type RingFlightPicture,

@@ -12,10 +12,11 @@ import type { Command, Intervention } from '../kit/engineTypes.ts'
 import type { WhyNotQuestion } from '../kit/explain/question.ts'
 import type { LoadPoint } from '../kit/metrics/knee.ts'
 import type { RunOutcome } from '../kit/outcome/outcome.ts'
+import type { Legend } from '../kit/pictures/nodeParts.ts'
 import type { PlacingAsk, PlacingPicture } from '../kit/pictures/placement.ts'
 import type { RequestReport, WhichRequest } from '../kit/pictures/requestPicture.ts'
 import type { Design } from '../kit/story/scenario.ts'
-import type { RuleSwitch, SettingSpec, Symbols } from '../kit/system/sim.ts'
+import type { RuleSwitch, SettingSpec } from '../kit/system/sim.ts'
 import type { Grammar } from '../kit/topology/grammar.ts'
 import type { TextReading } from '../kit/topology/topology.ts'
 import type { Result } from '../kit/util/result.ts'
@@ -78,7 +79,7 @@ export interface SimCard {
   readonly alignable: { readonly timer: string; readonly title: string } | null
   /** How long its futures are, where that is not as for all others. */
   readonly futureUs: number | null
-  readonly symbols: Symbols
+  readonly legend: Legend | null
   /** What a cluster of one’s own is built from; null where there is no board. */
   readonly kit: ClusterKit | null
   /** Marks of its runs that one can go on to. */

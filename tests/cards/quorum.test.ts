@@ -18,7 +18,7 @@ function isNewer(a: Version, b: Version, isLww: boolean): boolean {
   return a.writer === b.writer ? a.n > b.n : a.writer > b.writer
 }
 
-function dataOf(...[node, { nodes, settings }]: Parameters<Oracle>): Value[] {
+function dataOf(node: Parameters<Oracle>[0], { nodes, settings }: Parameters<Oracle>[1]): Value[] {
   const replicas = nodes.filter(({ process }) => process === 'replica')
   const ring = replicas.map(({ id }) => id)
   return ['x', 'y', 'z'].flatMap((key): Value[] => {

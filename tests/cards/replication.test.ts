@@ -69,8 +69,8 @@ const manager: Oracle = (node, { settings, nowUs }) => {
   }
 }
 
-const oracle: Oracle = (node, view) =>
-  node.process === 'client' ? {} : (node.process === 'master' ? manager : replica)(node, view)
+const oracle: Oracle = (node, view, card) =>
+  node.process === 'client' ? {} : (node.process === 'master' ? manager : replica)(node, view, card)
 
 const scenario = 'replication/sandbox-2'
 testCards(sim, oracle, [

@@ -6,7 +6,7 @@ import { findings } from './axe.ts'
 import { button, centerOf, component, drag, expectRunning, field, pointOnWire } from './canvas.ts'
 import { expect, labState, openLab, press, ready, test, visitor, watch } from './page.ts'
 
-test.use({ inspects: false, hasTouch: true })
+test.use({ hasTouch: true })
 
 const CHALLENGE = 'load/url-shortener'
 const GRADING = { timeout: 90_000 }

@@ -8,7 +8,7 @@ import { findings } from './axe.ts'
 import { button, centerOf, component, drag, expectRunning, field, handleOf, pointOnWire } from './canvas.ts'
 import { expect, moment, node, openLab, press, ready, test } from './page.ts'
 
-test.use({ inspects: false, hasTouch: true })
+test.use({ hasTouch: true })
 
 const START = 'users (20 req/s) -> api -> db'
 

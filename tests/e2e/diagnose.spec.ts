@@ -7,8 +7,6 @@ import { createLocalRunner } from '../../src/lab/search/local.ts'
 import { findings } from './axe.ts'
 import { expect, test } from './page.ts'
 
-test.use({ inspects: false })
-
 async function answer(page: Page, node: string, title: string): Promise<void> {
   await page.getByRole('radio', { name: node, exact: true }).press('Space')
   await page.getByRole('radio', { name: title, exact: true }).press('Space')

@@ -5,8 +5,6 @@ import { ownLink, stockLink } from '../../src/document/links/stockLink.ts'
 import { findings } from './axe.ts'
 import { expect, labState, openLab, test } from './page.ts'
 
-test.use({ inspects: false })
-
 const SEARCH = { timeout: 45_000 }
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true })
 const status = (page: Page) => page.getByRole('dialog').getByRole('status')

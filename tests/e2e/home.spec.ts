@@ -3,8 +3,6 @@
 import { findings } from './axe.ts'
 import { expect, openLab, statusOf, test } from './page.ts'
 
-test.use({ inspects: false })
-
 test('it fits one screen with at most 120 words and 15 controls', async ({ page }) => {
   await page.setViewportSize({ width: 1440, height: 900 })
   await openLab(page, '#/')

@@ -3,8 +3,6 @@
 import type { Page } from '@playwright/test'
 import { expect, openLab, test } from './page.ts'
 
-test.use({ inspects: false })
-
 async function send(page: Page, session: string, sql: string, reply: string) {
   const statements = page.locator('.database-statements li')
   const count = await statements.count()

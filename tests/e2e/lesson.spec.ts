@@ -4,7 +4,7 @@ import type { Page } from '@playwright/test'
 import { findings } from './axe.ts'
 import { expect, labState, moment, openLab, press, ready, sentence, test } from './page.ts'
 
-test.use({ inspects: false, viewport: { width: 1440, height: 900 } })
+test.use({ viewport: { width: 1440, height: 900 } })
 
 const STORY = 'replication/acked-and-lost'
 

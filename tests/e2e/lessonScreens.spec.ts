@@ -8,8 +8,6 @@ import { isStory } from '../isStory.ts'
 import { findings } from './axe.ts'
 import { expect, openLab, settled, test } from './page.ts'
 
-test.use({ inspects: false })
-
 const MAX_WORDS = 120
 const MAX_CONTROLS = 15
 const FIRST_LESSON = /intro$|sync-vs-async|2pc-vs-saga/

@@ -5,7 +5,7 @@ import { ownLink } from '../../src/document/links/stockLink.ts'
 import { button, component } from './canvas.ts'
 import { expect, moment, node, openLab, test } from './page.ts'
 
-test.use({ inspects: false, hasTouch: true })
+test.use({ hasTouch: true })
 
 const DESIGN =
   'us[users(100/s, 50% writes) -> lb -> api x2] -40ms- eu[api -> db(semi-sync, 2 replicas)]; us[db]'

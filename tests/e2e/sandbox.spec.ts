@@ -5,7 +5,7 @@ import { stockLink } from '../../src/document/links/stockLink.ts'
 import { findings } from './axe.ts'
 import { expect, labState, moment, node, openLab, ready, settled, test } from './page.ts'
 
-test.use({ inspects: false, hasTouch: true })
+test.use({ hasTouch: true })
 
 const MAX_ACTIONS = 6
 /** Simulated seconds pass at a quarter of real time. */

@@ -19,16 +19,14 @@ function node(id: string, more: Partial<NodePicture>): NodePicture {
     caption: 'follower, term 3',
     detail: null,
     isBroken: false,
-    silence: null,
-    votes: null,
+
     badges: [],
     unsyncedWrites: 0,
     ...more,
   }
 }
 
-function nodes(atUs: number, crashed: ReadonlySet<string>): readonly NodePicture[] {
-  const silence = { fromUs: atUs - 120_000, untilUs: atUs + 60_000 }
+function nodes(crashed: ReadonlySet<string>): readonly NodePicture[] {
   const all = [
     node('n1', { glyph: 'leader', letter: 'L', caption: 'leader, term 3' }),
     node('n2', {
@@ -37,15 +35,13 @@ function nodes(atUs: number, crashed: ReadonlySet<string>): readonly NodePicture
       hue: 4,
       caption: 'candidate, term 4',
       detail: '1 of 3 votes',
-      votes: ['has', 'way', 'open'],
     }),
     node('n3', {
       hue: 4,
       caption: 'follower, term 4',
-      silence: { fromUs: atUs - 6_000, untilUs: atUs + 180_000 },
     }),
-    node('n4', { silence, unsyncedWrites: 1 }),
-    node('n5', { silence }),
+    node('n4', { unsyncedWrites: 1 }),
+    node('n5', {}),
     node('c1', { glyph: 'client', letter: 'c', hue: null, caption: 'client', detail: 'y=1, waiting 226 ms' }),
     node('c2', {
       glyph: 'client',
@@ -99,7 +95,7 @@ export interface FakeState {
 
 export function fakeFrame(state: FakeState): Frame {
   const { row, atUs } = state
-  const pictures = nodes(atUs, state.crashed)
+  const pictures = nodes(state.crashed)
   const ids = ['n1', 'n2', 'n3', 'n4', 'n5']
   const pairs = ids.flatMap((a, i) => ids.slice(i + 1).map((b) => ({ a, b })))
   const isFar = (id: string) => state.isCut && id === 'n5'

@@ -56,7 +56,7 @@ const SIM: SimCard = {
   title: 'Consensus',
   blurb:
     'Raft, as in the paper: leader election and a replicated log. Every guarantee is checked after every event.',
-  symbols: { letters: { L: 'leader' } },
+  legend: null,
   kit: null,
   sheet: {
     simulated: ['Elections, replication, commit'],

@@ -28,8 +28,7 @@ export function aNode(id: string, more: Partial<NodePicture> = {}): NodePicture 
     caption: 'follower, term 3',
     detail: null,
     isBroken: false,
-    silence: { fromUs: 1_200_000, untilUs: 1_480_000 },
-    votes: null,
+
     badges: [],
     unsyncedWrites: 0,
     ...more,
@@ -37,7 +36,7 @@ export function aNode(id: string, more: Partial<NodePicture> = {}): NodePicture 
 }
 
 export function aClient(id: string, more: Partial<NodePicture> = {}): NodePicture {
-  return aNode(id, { glyph: 'client', letter: 'c', hue: null, caption: 'client', silence: null, ...more })
+  return aNode(id, { glyph: 'client', letter: 'c', hue: null, caption: 'client', ...more })
 }
 
 let nextId = 1
@@ -99,7 +98,6 @@ export const mockCluster: ClusterPicture = {
       status: 'crashed',
       caption: 'crashed',
       detail: 'led term 3',
-      silence: null,
       glyph: 'leader',
       letter: 'L',
     }),
@@ -109,12 +107,10 @@ export const mockCluster: ClusterPicture = {
       hue: 4,
       caption: 'candidate, term 4',
       detail: '1 of 3 votes',
-      votes: ['has', 'way', 'open'],
-      silence: { fromUs: 1_392_000, untilUs: 1_640_000 },
     }),
-    aNode('n3', { hue: 4, caption: 'follower, term 4', silence: { fromUs: 1_406_000, untilUs: 1_680_000 } }),
-    aNode('n4', { silence: { fromUs: 1_214_000, untilUs: 1_478_000 } }),
-    aNode('n5', { silence: { fromUs: 1_130_000, untilUs: 1_430_000 } }),
+    aNode('n3', { hue: 4, caption: 'follower, term 4' }),
+    aNode('n4', {}),
+    aNode('n5', {}),
     aClient('c1', { caption: 'y=1, waiting 226 ms' }),
     aClient('c2', { caption: 'read x: 5, stale', isBroken: true }),
   ],
@@ -143,8 +139,8 @@ export function healthy(count: number, clients: number): ClusterPicture {
   const all = Array.from({ length: clients }, (_, i) => `c${i + 1}`)
   return {
     nodes: [
-      aNode('n1', { glyph: 'leader', letter: 'L', caption: 'leader, term 3', silence: null }),
-      ...others.map((id) => aNode(id, { silence: { fromUs: 1_400_000, untilUs: 1_600_000 } })),
+      aNode('n1', { glyph: 'leader', letter: 'L', caption: 'leader, term 3' }),
+      ...others.map((id) => aNode(id, {})),
       ...all.map((id) => aClient(id, { caption: 'x=7: OK' })),
     ],
     links: [

@@ -44,7 +44,7 @@ function client({ memory }: NodeView<'client'>, view: PictureView): DrawnNode {
   if (memory === null) return CLIENT
   const { task, operation, finished, queue, operating } = memory
   const job = operating?.jobs[0]
-  const asks = job && { more: [{ detail: `asks: ${job.op} ${job.servers}`, votes: null }] }
+  const asks = job && { detail: `requests ${job.op} ${job.servers}` }
   if (task === null) return { ...CLIENT, ...asks, ...told(finished, view, label, answer) }
   const what = task.op === 'read' ? `read ${task.key}` : `${task.key}=${scalar(task.value)}`
   return { ...CLIENT, ...asks, caption: waiting(what, operation, queue.length, view) }

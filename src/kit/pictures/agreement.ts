@@ -1,7 +1,7 @@
 // Who agrees on a key: nodes that show the same of it stand together, and of those that differ it is told whether one only
 // lacks what the other has, or whether they have come apart.
 
-import type { HeldPicture, Hue, KeyPicture, KeyShownPicture } from './picture.ts'
+import type { Hue, KeyPicture, KeyShownPicture } from './picture.ts'
 import { hueOf } from './picture.ts'
 
 /** What one node shows of a key. */
@@ -72,20 +72,12 @@ export function byDisagreement(keys: readonly KeyPicture[]): readonly KeyPicture
   return [...apart, ...behind, ...keys.filter(isAgreed)]
 }
 
-/** What a node shows, of so many keys: of those that it disagrees on with others first. */
-export function heldBy(node: string, keys: readonly KeyPicture[], most: number): readonly HeldPicture[] {
-  return byDisagreement(keys)
-    .flatMap((key) => {
-      const { text, hue } = key.shows.find(({ nodes }) => nodes.includes(node)) ?? { text: '', hue: null }
-      return text === '' ? [] : [{ key: key.key, text, hue, differs: !isAgreed(key) }]
-    })
-    .slice(0, most)
-}
-
 const MAX_VALUE_LENGTH = 7
 
 /** A node's `value`: "x=7", or just the value where the key does not fit too. */
-export function nodeValue(held: Pick<HeldPicture, 'key' | 'text'> | undefined): { value?: string } {
+export function nodeValue(held: { readonly key: string; readonly text: string } | undefined): {
+  value?: string
+} {
   if (held === undefined) return {}
   const fitting = [`${held.key}=${held.text}`, held.text].find(({ length }) => length <= MAX_VALUE_LENGTH)
   return { value: fitting ?? `${held.text.slice(0, MAX_VALUE_LENGTH - 1)}…` }

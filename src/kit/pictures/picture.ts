@@ -43,6 +43,7 @@ export interface NodePicture {
   /** Shown in place of the id: "Alice". */
   readonly label?: string
   readonly glyph: Glyph
+  /** Marks a leader or a candidate on the smallest card. */
   readonly letter: string
   readonly hue: Hue
   readonly status: 'up' | 'crashed' | 'paused'
@@ -52,8 +53,6 @@ export interface NodePicture {
   readonly parts?: readonly NodePart[]
   /** All that the smallest card shows of its state, in at most 8 characters: "x=7". */
   readonly value?: string
-  /** Why that value cannot be relied on: "not committed". */
-  readonly caveat?: string
   /** Its role in a word or two: "leader", "failover manager". */
   readonly role?: string
   /** Its status in one phrase, shown under a client and read out for a server: "follower, term 3". */
@@ -62,29 +61,17 @@ export interface NodePicture {
   readonly detail: string | null
   /** The detail tells of a broken promise. */
   readonly isBroken: boolean
-  /** Silence: an arc that grows from `fromUs` and closes at `untilUs`, when the node stands. */
-  readonly silence?: { readonly fromUs: number; readonly untilUs: number } | null | undefined
-  /** One dot per vote needed for a majority; refusals follow. */
-  readonly votes?: readonly ('has' | 'way' | 'open' | 'refused')[] | null | undefined
-  /** Lines below the detail, such as the votes of a second majority. */
-  readonly more?: readonly NodeDetail[]
   /** It runs, but is no member: drawn pale. */
   readonly isOutside?: true
   /** Short words for what is wrong with it besides its status: "slow", "slow disk", "clock +500 ms". */
   readonly badges: readonly string[]
   /** Writes not yet synced: in the page cache, gone in a crash. */
   readonly unsyncedWrites: number
-  /** What it shows of some keys: of those that nodes differ on first. */
-  readonly holds?: readonly HeldPicture[]
-  /** The one node that this client ever asks: at rest its line goes there. Left out: it asks whoever leads. */
-  readonly asks?: string
   /** It gave its word and may not move before it hears how all ended. */
   readonly isInDoubt?: true
   /** Drawn from what another node was told: as of then, and perhaps no longer so. */
   readonly isHearsay?: true
 }
-
-export type NodeDetail = Pick<NodePicture, 'detail' | 'votes'>
 
 /** A node as its system draws it. What all nodes have, the lab adds. */
 export type DrawnNode = Omit<NodePicture, 'id' | 'status' | 'badges' | 'unsyncedWrites'>
@@ -181,15 +168,6 @@ export interface ClusterPicture {
   readonly links: readonly LinkPicture[]
   readonly walls: readonly WallPicture[]
   readonly flights: readonly FlightPicture[]
-}
-
-/** What a node shows of a key. */
-export interface HeldPicture {
-  readonly key: string
-  readonly text: string
-  readonly hue: Hue
-  /** Other nodes show something else. */
-  readonly differs: boolean
 }
 
 /** A key as its nodes show it: those that show the same stand together. */

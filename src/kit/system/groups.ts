@@ -30,6 +30,7 @@ import type { ClockLabel } from '../pictures/clockPicture.ts'
 import type { DatabasePicture } from '../pictures/databasePicture.ts'
 import type { FlowPicture } from '../pictures/flowPicture.ts'
 import type { Knowing } from '../pictures/localView.ts'
+import type { Legend } from '../pictures/nodeParts.ts'
 import type {
   ChartPicture,
   DrawnNode,
@@ -60,7 +61,6 @@ import type {
   PictureView,
   RuleSwitch,
   SettingSpec,
-  Symbols,
   WhyNot,
 } from './sim.ts'
 import type { Words } from './words.ts'
@@ -220,8 +220,8 @@ export interface SimView<S extends SystemTypes = AnySystem> {
   readonly housekeeping?: readonly string[]
   /** The one that leads now, for "leader alone" and for the first thing to press. */
   readonly leader: (nodes: readonly NodeOf<S>[]) => NodeId | null
-  /** Left out: its letters speak for themselves. */
-  readonly symbols?: Symbols
+  /** What the marks on its cards mean. */
+  readonly legend?: Legend
   readonly picture: (view: PictureView<S>) => {
     readonly nodes: readonly DrawnNode[]
     readonly table: TablePicture | null

@@ -7,7 +7,6 @@ import type { NodeOf, Operation } from '../../engine/observer.ts'
 import type { Message, NodeId, Order, Plan, Settings } from '../../engine/process.ts'
 import type { AnySystem, KeyedBy, RuleId, SystemTypes, TimerName } from '../../engine/systemTypes.ts'
 import type { WhyNotQuestion } from '../explain/question.ts'
-import type { Legend } from '../pictures/nodeParts.ts'
 import type {
   SimChaos,
   SimChecks,
@@ -179,17 +178,6 @@ export interface Before {
   readonly held: Readonly<Record<string, Json>>
   /** What nobody has settled: each may yet take effect, or never. */
   readonly unsettled: readonly Pick<Operation, 'f' | 'key' | 'value'>[]
-}
-
-/** Who is who on the stage. */
-export interface Symbols {
-  /** In a sentence or two, before a story begins. */
-  readonly says?: string
-  /** By the letter in the node: "L" is the leader. */
-  readonly letters: Readonly<Record<string, string>>
-  readonly legend?: Legend
-  /** What runs out when the arc around a node closes. */
-  readonly arc?: string
 }
 
 /** What did not happen and makes sense to ask about at this moment, what matters most first. */

@@ -51,7 +51,7 @@ function besideOf({ contrast, rules }: Scenario): Against | null {
 }
 
 export function simCard(sim: Sim): SimCard {
-  const { id, title, blurb, sheet, settings, rules, alignable, symbols = { letters: {} } } = sim
+  const { id, title, blurb, sheet, settings, rules, alignable, legend = null } = sim
   return {
     id,
     title,
@@ -59,7 +59,7 @@ export function simCard(sim: Sim): SimCard {
     sheet,
     settings,
     rules,
-    symbols,
+    legend,
     kit: sim.kit ?? null,
     marks: marksOf(sim),
     futureUs: sim.ending?.afterUs ?? null,

@@ -79,7 +79,7 @@ export function emptyState(): LabState {
       alignable: null,
       futureUs: null,
       kit: null,
-      symbols: { letters: {} },
+      legend: null,
       marks: [],
     },
     line: null,

@@ -2,13 +2,7 @@
 
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import {
-  agreementOn,
-  agreementText,
-  byDisagreement,
-  type Copy,
-  heldBy,
-} from '../../../src/kit/pictures/agreement.ts'
+import { agreementOn, agreementText, byDisagreement, type Copy } from '../../../src/kit/pictures/agreement.ts'
 
 /** What a node has seen, as a set of three writes. */
 type Seen = number
@@ -82,5 +76,4 @@ test('it reads as a sentence, those that have come apart first', () => {
     'x',
     'x',
   ])
-  expect(heldBy('n1', [agreement([1]), apart], 1)).toEqual([{ key: 'y', text: 'v1', hue: 2, differs: true }])
 })

@@ -178,8 +178,6 @@ function details(frame: LabState['frame'], id: string): readonly Branch[] {
       : [`${table.firstIndex + i}: ${cell.text}${inBrackets(cell, table)}`],
   )
   const lines = [
-    picture?.detail ?? null,
-    ...(picture?.more ?? []).map(({ detail }) => detail),
     row?.snapshot === undefined ? null : `snapshot to ${row.snapshot.lastIndex}`,
     picture !== undefined && picture.badges.length > 0 ? picture.badges.join(', ') : null,
     row === undefined ? null : `log: ${entries.length === 0 ? 'empty' : entries.join('; ')}`,

@@ -86,9 +86,7 @@ function useSelectingHandlers(): StageHandlers {
 }
 
 function Footnotes() {
-  const legend = useLabPart(({ sim, frame }) =>
-    frame.flow || frame.database ? undefined : sim.symbols.legend,
-  )
+  const legend = useLabPart(({ sim, frame }) => (frame.flow || frame.database ? undefined : sim.legend))
   const hasCache = useLabPart(({ frame }) => frame.flow?.boxes.some(({ shape }) => shape === 'cache'))
   const warnings = useLabPart((state) => listWarnings(state).join('. '))
   const distances = useLabPart(({ frame }) =>
