@@ -19,8 +19,8 @@ export const Drawer = memo(function Drawer({ hasPlayButton }: { readonly hasPlay
   const inspectTab = useViewPart((state) => state.inspectTab)
   const open = useLabPart((state) => findOpenTab({ isInspecting: true, inspectTab }, state)!)
   const tabs = useLabPart((state) => listTabs(state).join(' ')).split(' ') as InspectTab[]
-  // On a phone it opens below the fold.
-  useEffect(() => void box.current!.scrollIntoView({ block: 'nearest' }), [])
+  // On a phone, the page may have been scrolled down to the side panel.
+  useEffect(() => void box.current!.parentElement!.scrollTo(0, 0), [])
   return (
     <section
       ref={box}
@@ -37,7 +37,7 @@ export const Drawer = memo(function Drawer({ hasPlayButton }: { readonly hasPlay
         onSelectionChange={(key) => view.set({ inspectTab: key as InspectTab })}
       >
         <div className="drawer-head">
-          <TabList className="tabs" aria-label="Inspect">
+          <TabList className="tabs scrolls-sideways" aria-label="Inspect">
             {tabs.map((id) => (
               <Tab key={id} id={id} className="tab">
                 {TAB_TITLES[id]}

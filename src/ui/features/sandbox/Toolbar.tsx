@@ -73,7 +73,7 @@ export const Toolbar = memo(function Toolbar({ actor, sandbox: { requests, trigg
       action({ id, title, group: 'Break', run: () => armTrigger(workspace, id) }),
     )
   return (
-    <AriaToolbar className="sandbox-tools" aria-label="Tools">
+    <AriaToolbar className="sandbox-tools scrolls-sideways" aria-label="Tools">
       {FAULT_TOOLS.map(([tool, title, Icon]) => (
         <ToolButton key={tool} title={title} Icon={Icon} {...mode(tool)} />
       ))}

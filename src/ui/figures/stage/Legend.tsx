@@ -2,6 +2,7 @@
 
 import { memo } from 'react'
 import type { Legend as LegendTexts, PartValue } from '../../../kit/pictures/nodeParts.ts'
+import { useShape } from '../../base/useShape.ts'
 import { marksOf } from './Parts.tsx'
 
 const SAMPLES: readonly (readonly [keyof LegendTexts, Omit<PartValue, 'text'>])[] = [
@@ -14,8 +15,14 @@ const SAMPLES: readonly (readonly [keyof LegendTexts, Omit<PartValue, 'text'>])[
 ]
 
 export const Legend = memo(function Legend({ texts }: { readonly texts: LegendTexts }) {
+  // A phone has room for one line. What scrolls must be reachable by keyboard.
+  const scrolls = useShape() === 'phone'
   return (
-    <ul className="stage-legend" aria-label="Legend">
+    <ul
+      className={scrolls ? 'stage-legend scrolls-sideways' : 'stage-legend'}
+      aria-label="Legend"
+      tabIndex={scrolls ? 0 : undefined}
+    >
       {SAMPLES.filter(([key]) => texts[key] !== undefined).map(([key, marks]) => (
         <li key={key}>
           <i className="card-value" {...marksOf(marks)} /> {texts[key]}
