@@ -34,6 +34,9 @@ interface Props {
 
 export function Shell({ mode, header, children, side, transport, drawer, needsDetails = false }: Props) {
   const isInspecting = useViewPart((view) => view.isInspecting)
+  const hasFullTransport = useLabPart(
+    ({ task }) => mode === 'sandbox' || (mode === 'lesson' && task !== null),
+  )
   const tool = useSideTool()
   const panel = mode === 'audience' ? side : (tool ?? side)
   usePresentingAttribute()
@@ -47,7 +50,7 @@ export function Shell({ mode, header, children, side, transport, drawer, needsDe
         {drawer ??
           (isInspecting && (
             <Boundary what="Inspect">
-              <Drawer hasPlayButton={mode !== 'sandbox' && mode !== 'design'} />
+              <Drawer transport={hasFullTransport ? 'full' : mode === 'design' ? 'play' : 'steps'} />
             </Boundary>
           ))}
         {panel && (

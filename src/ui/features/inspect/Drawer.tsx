@@ -8,11 +8,17 @@ import { useMoment } from '../../state/player.ts'
 import { findOpenTab, listTabs, TAB_TITLES } from '../../state/tabs.ts'
 import type { InspectTab } from '../../state/view.ts'
 import { useLabPart, usePrefs, useViewPart, useWorkspace } from '../../state/workspace.ts'
-import { PlayButton } from '../transport/Transport.tsx'
+import { Timeline } from '../transport/Timeline.tsx'
+import { PlayButton, SpeedButton } from '../transport/Transport.tsx'
 import { InspectPanel } from './InspectPanel.tsx'
 import { Splitter } from './Splitter.tsx'
 
-export const Drawer = memo(function Drawer({ hasPlayButton }: { readonly hasPlayButton: boolean }) {
+interface Props {
+  /** What the transport below offers. The drawer adds the playback controls that it lacks. */
+  readonly transport: 'full' | 'play' | 'steps'
+}
+
+export const Drawer = memo(function Drawer({ transport }: Props) {
   const { view } = useWorkspace()
   const box = useRef<HTMLElement>(null)
   const { drawerPx } = usePrefs()
@@ -44,7 +50,7 @@ export const Drawer = memo(function Drawer({ hasPlayButton }: { readonly hasPlay
               </Tab>
             ))}
           </TabList>
-          <EventControls hasPlayButton={hasPlayButton} />
+          <EventControls transport={transport} />
         </div>
         <TabPanel key={open} id={open} className="drawer-panel">
           <InspectPanel tab={open} />
@@ -54,11 +60,17 @@ export const Drawer = memo(function Drawer({ hasPlayButton }: { readonly hasPlay
   )
 })
 
-function EventControls({ hasPlayButton }: { readonly hasPlayButton: boolean }) {
+function EventControls({ transport }: Props) {
   const { player, view } = useWorkspace()
   return (
     <fieldset className="drawer-events" aria-label="Events">
-      {hasPlayButton && <PlayButton />}
+      {transport === 'steps' && <PlayButton />}
+      {transport !== 'full' && (
+        <>
+          <Timeline hasClock={false} />
+          <SpeedButton />
+        </>
+      )}
       <button
         type="button"
         className="btn ic"

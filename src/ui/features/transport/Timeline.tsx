@@ -19,7 +19,12 @@ const NO_ACCOUNT: Account = { actions: [] }
 
 const share = (us: number, endUs: number): string => `${(100 * us) / endUs}%`
 
-export function Timeline({ account = NO_ACCOUNT }: { readonly account: Account | undefined }) {
+interface Props {
+  readonly account?: Account | undefined
+  readonly hasClock?: boolean
+}
+
+export function Timeline({ account = NO_ACCOUNT, hasClock = true }: Props) {
   const { player } = useWorkspace()
   const box = useRef<HTMLDivElement>(null)
   const { width } = useBox(box)
@@ -38,9 +43,11 @@ export function Timeline({ account = NO_ACCOUNT }: { readonly account: Account |
   })
   return (
     <>
-      <time className="transport-clock" translate="no">
-        {format(atUs)}
-      </time>
+      {hasClock && (
+        <time className="transport-clock" translate="no">
+          {format(atUs)}
+        </time>
+      )}
       <div
         ref={box}
         className="timeline"

@@ -49,6 +49,16 @@ export function PlayButton({ isDisabled = false }: { readonly isDisabled?: boole
   )
 }
 
+export function SpeedButton() {
+  const workspace = useWorkspace()
+  const speed = formatSpeed(usePlaying(workspace.player).rate)
+  return (
+    <ActionsButton label={`Speed: ${speed}`} actions={() => rateActions(workspace)}>
+      {speed} <ChevronDown size={14} aria-hidden />
+    </ActionsButton>
+  )
+}
+
 interface FullProps {
   /** Its actions and harms are marked on the timeline. */
   readonly account?: Account
@@ -56,8 +66,6 @@ interface FullProps {
 }
 
 export const FullTransport = memo(function FullTransport({ account, onStep }: FullProps) {
-  const workspace = useWorkspace()
-  const speed = formatSpeed(usePlaying(workspace.player).rate)
   return (
     <Transport>
       <PlayButton />
@@ -68,9 +76,7 @@ export const FullTransport = memo(function FullTransport({ account, onStep }: Fu
         <StepForward size={18} aria-hidden /> Next
       </button>
       <Timeline account={account} />
-      <ActionsButton label={`Speed: ${speed}`} actions={() => rateActions(workspace)}>
-        {speed} <ChevronDown size={14} aria-hidden />
-      </ActionsButton>
+      <SpeedButton />
       {account && <Seed />}
     </Transport>
   )
