@@ -25,6 +25,8 @@ interface Props {
   /** The scene. */
   readonly children: ReactNode
   readonly side?: ReactNode
+  /** The side panel waits for the user, so a tool goes below it instead of replacing it. */
+  readonly keepsSide?: boolean
   readonly transport: ReactNode
   /** Replaces the Inspect drawer. */
   readonly drawer?: ReactNode
@@ -32,13 +34,19 @@ interface Props {
   readonly needsDetails?: boolean
 }
 
-export function Shell({ mode, header, children, side, transport, drawer, needsDetails = false }: Props) {
+export function Shell(props: Props) {
+  const { mode, header, children, side, keepsSide = false, transport, drawer, needsDetails = false } = props
   const isInspecting = useViewPart((view) => view.isInspecting)
   const hasFullTransport = useLabPart(
     ({ task }) => mode === 'sandbox' || (mode === 'lesson' && task !== null),
   )
-  const tool = useSideTool()
-  const panel = mode === 'audience' ? side : (tool ?? side)
+  const tool = useSideTool(mode)
+  const panel = (tool || side) && (
+    <>
+      {(!tool || keepsSide) && side}
+      {tool}
+    </>
+  )
   usePresentingAttribute()
   return (
     <div className={`lab ${mode}`} data-inspecting={isInspecting || undefined}>
@@ -66,11 +74,12 @@ export function Shell({ mode, header, children, side, transport, drawer, needsDe
   )
 }
 
-/** These take over the side panel in any mode. */
-function useSideTool(): ReactNode {
+/** These take over the side panel in any mode but the audience's. */
+function useSideTool(mode: Props['mode']): ReactNode {
   const isWriting = useIsWriting()
   const isSeen = useLabPart(({ seen }) => seen !== null)
   const isCompared = useLabPart(({ compare }) => compare !== null)
+  if (mode === 'audience') return null
   if (isSeen) return <Knows />
   if (isCompared) return <Compared />
   return isWriting ? <StoryEditor /> : null

@@ -56,6 +56,7 @@ export function LessonMode() {
       header={
         <LessonHeader isSummary={phase === 'takeaway' || phase === 'tradeoff'} isPractice={isPractice} />
       }
+      keepsSide={isQuestion || isWhyOpen}
       side={
         hasPanel && (
           <div className="lesson-panel">
