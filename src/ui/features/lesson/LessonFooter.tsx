@@ -126,8 +126,11 @@ function summarize({ run, frame, canUndo, scenario, isOwnStory }: LabState): str
 function StepCaption({ phase, isWhyOpen, onWhy }: CaptionProps) {
   const withLabels = useNodeLabels()
   const isExperiment = useLabPart(({ run }) => run.experiment !== undefined)
-  const isTakeaway = phase === 'takeaway'
-  const text = useLabPart((state) => (isTakeaway ? summarize(state) : findCaption(state)))
+  // The story's captions tell what a single node cannot know.
+  const viewer = useLabPart(({ seen }) => seen?.node ?? null)
+  const isTakeaway = phase === 'takeaway' && viewer === null
+  const caption = useLabPart((state) => (isTakeaway ? summarize(state) : findCaption(state)))
+  const text = viewer === null ? caption : `You see only what ${viewer} knows.`
   const hasCause = useLabPart(({ beat, frame }) => beat > 0 && frame.now !== null)
   return (
     <Caption text={text}>

@@ -32,6 +32,7 @@ export function Timeline({ account = NO_ACCOUNT, hasClock = true }: Props) {
   const seenUs = Math.max(useSeen(), atUs)
   // A story is short and has an end, so it gets the whole axis and a finer clock.
   const storyUs = useLabPart(({ isSandbox, run }) => (isSandbox ? null : run.endUs))
+  const isLocalView = useLabPart(({ seen }) => seen !== null)
   const format = storyUs === null ? formatSeconds : clock
   const endUs = storyUs ?? (Math.floor(seenUs / AXIS_STEP_US + 0.1) + 1) * AXIS_STEP_US
   const slider = useSlider(box, {
@@ -64,7 +65,7 @@ export function Timeline({ account = NO_ACCOUNT, hasClock = true }: Props) {
           className="timeline-seen"
           style={{ clipPath: `inset(-30px ${share(endUs - seenUs, endUs)} -30px -12px)` }}
         >
-          <Marks account={account} endUs={endUs} widthPx={width} />
+          <Marks account={isLocalView ? NO_ACCOUNT : account} endUs={endUs} widthPx={width} />
         </div>
         <i className="timeline-thumb" style={{ left: share(atUs, endUs) }} />
       </div>
