@@ -40,11 +40,11 @@ export function clientCharts(history: readonly Operation[], untilUs: number): Ti
   }
   const wait: TimeChart = {
     id: 'wait',
-    title: 'wait',
+    title: 'latency',
     unit: 'us',
     lines: [
-      line('half', 'half', 'plain', ({ waitsUs }) => percentile(waitsUs, 0.5)),
-      line('longest', 'longest', 'strong', ({ waitsUs }) => percentile(waitsUs, 1)),
+      line('half', 'p50', 'plain', ({ waitsUs }) => percentile(waitsUs, 0.5)),
+      line('longest', 'max', 'strong', ({ waitsUs }) => percentile(waitsUs, 1)),
     ],
     goal: null,
   }

@@ -1,6 +1,6 @@
 // The recent past as lanes: client operations against the true value, roles, locks and clocks.
 
-import { TimePane } from '../../figures/timePane/TimePane.tsx'
+import { TimePane, type TimePaneProps } from '../../figures/timePane/TimePane.tsx'
 import { useAskedChain } from '../../state/hooks/useChain.ts'
 import { isAsked, useMoment } from '../../state/player.ts'
 import { useLab, useView, useWorkspace } from '../../state/workspace.ts'
@@ -11,7 +11,7 @@ function windowAt(atUs: number, spanUs: number): { readonly fromUs: number; read
   return { fromUs, untilUs: fromUs + spanUs }
 }
 
-export function TimeView({ isAlone = false }: { readonly isAlone?: boolean }) {
+export function TimeView(props: Pick<TimePaneProps, 'isAlone' | 'maxHeight'>) {
   const { player, view } = useWorkspace()
   const state = useLab()
   const { frame, run } = state
@@ -34,7 +34,7 @@ export function TimeView({ isAlone = false }: { readonly isAlone?: boolean }) {
       holds={frame.transactions?.holds ?? frame.holds}
       records={frame.transactions?.records ?? []}
       clocks={frame.clocks}
-      isAlone={isAlone}
+      {...props}
       faultSpans={run.faultSpans}
       fromUs={fromUs}
       toUs={untilUs}

@@ -1,8 +1,10 @@
 // The contents of each tab of the Inspect drawer.
 
-import type { ReactNode } from 'react'
+import { type ComponentType, type ReactNode, useRef } from 'react'
 import { Boundary } from '../../base/Boundary.tsx'
 import { lazyView } from '../../base/lazy.ts'
+import { useShape } from '../../base/useShape.ts'
+import { useBox } from '../../figures/shared/useBox.ts'
 import type { InspectTab } from '../../state/view.ts'
 import { useLabPart } from '../../state/workspace.ts'
 import { DiagramView } from '../diagram/DiagramView.tsx'
@@ -40,13 +42,26 @@ function Columns({ children }: { readonly children: readonly ReactNode[] }) {
   )
 }
 
+/** Gives a figure the height of the drawer, so that its time axis stays in view. */
+function Fitted({ figure: Figure }: { readonly figure: ComponentType<{ readonly maxHeight: number }> }) {
+  const box = useRef<HTMLDivElement>(null)
+  const { height } = useBox(box)
+  // On a phone, the tab scrolls as a whole.
+  const maxHeight = useShape() === 'phone' ? Number.POSITIVE_INFINITY : height
+  return (
+    <div ref={box} className="drawer-figure">
+      <Figure maxHeight={maxHeight} />
+    </div>
+  )
+}
+
 /** The history is of all clients, which a single node does not know. */
 function Clients() {
   const isSeen = useLabPart(({ seen }) => seen !== null)
-  if (isSeen) return <TimeView />
+  if (isSeen) return <Fitted figure={TimeView} />
   return (
     <Columns>
-      <TimeView />
+      <Fitted figure={TimeView} />
       <History />
     </Columns>
   )
@@ -78,7 +93,7 @@ const PANELS: Readonly<Record<InspectTab, ReactNode>> = {
   clients: <Clients />,
   charts: (
     <Columns>
-      <ChartsView />
+      <Fitted figure={ChartsView} />
       <Metrics />
     </Columns>
   ),

@@ -35,30 +35,34 @@ export interface ChartsProps extends ChartsInput {
   readonly isBar?: boolean
   /** Rows of charts are as high as those of the page, but no higher than this. */
   readonly rowMost?: number
+  /** Rows shrink to fit this height, as long as their values stay readable. */
+  readonly maxHeight?: number
 }
 
 /** With less there is no room for titles beside the charts. */
 const MIN_WIDE = 560
+/** The lowest row, in font sizes. */
+const MIN_ROW_EMS = 1.25
 
 export function Charts(props: ChartsProps) {
   const { here, there, lastsUs, atUs, endUs, onSeek } = props
   const box = useRef<HTMLDivElement>(null)
   const { width } = useBox(box)
   const sizes = useSizes()
-  const { isBar = false, rowMost = Number.POSITIVE_INFINITY } = props
+  const { isBar = false, rowMost = Number.POSITIVE_INFINITY, maxHeight = Number.POSITIVE_INFINITY } = props
   const titles = isBar ? 'none' : width < MIN_WIDE ? 'above' : 'beside'
   const left = titles === 'beside' ? GUTTER : 0
   const ground = useMemo(() => {
     const charts = isBar ? here.charts.slice(0, 1) : here.charts
+    const input = { here: { ...here, charts }, there, lastsUs }
+    const layOut = (rowH: number) => chartsGround(input, Math.max(1, width - left), titles, sizes, rowH)
     const rowH = Math.min(sizes.row, rowMost)
-    return chartsGround(
-      { here: { ...here, charts }, there, lastsUs },
-      Math.max(1, width - left),
-      titles,
-      sizes,
-      rowH,
-    )
-  }, [here, there, lastsUs, width, left, titles, sizes, isBar, rowMost])
+    const full = layOut(rowH)
+    if (full.height <= maxHeight) return full
+    const fixedPx = layOut(0).height
+    const share = (maxHeight - fixedPx) / Math.max(1, full.height - fixedPx)
+    return layOut(Math.max(sizes.small * MIN_ROW_EMS, Math.floor(rowH * share)))
+  }, [here, there, lastsUs, width, left, titles, sizes, isBar, rowMost, maxHeight])
   const moment = chartsMoment(props, ground, sizes)
   const { fromUs } = moment.window
   const track = useRef<HTMLDivElement>(null)

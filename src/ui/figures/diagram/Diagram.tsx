@@ -22,8 +22,10 @@ import { useCanvas } from '../shared/useCanvas.ts'
 import { causesOf, coneOf, effectsOf } from './cone.ts'
 import { draw } from './draw.ts'
 import { drawOverlay, type Lit, type Playhead } from './drawOverlay.ts'
+import { faultRowsOf } from './faultViews.ts'
 import { type DiagramGeometry, diagramGeometry } from './geometry.ts'
 import { type Hit, hitAt } from './hit.ts'
+import { layoutOf } from './layout.ts'
 import type { Model } from './model.ts'
 import { centred, held, lengthOf, panned, zoomed } from './moves.ts'
 import { type Mode, type Span, wholeSpan } from './scale.ts'
@@ -91,6 +93,14 @@ export function Diagram(props: DiagramProps) {
   const plotWidth = Math.max(1, width - gutter)
   const whole = wholeSpan(model.columns, model.slots, mode)
   const lit = useMemo(() => (pointed === null ? null : litFor(model, pointed)), [model, pointed])
+  // With more lanes than fit, the drawer scrolls.
+  const minHeight = useMemo(
+    () =>
+      Math.floor(
+        layoutOf(model.columns, model.options.hiddenLanes, faultRowsOf(model), 0, look.sizes).height,
+      ),
+    [model, look],
+  )
   const geometry = useRef<DiagramGeometry | null>(null)
   const measured = useRef<readonly unknown[]>([])
   const latest = useRef(props)
@@ -165,6 +175,7 @@ export function Diagram(props: DiagramProps) {
     <div
       ref={box}
       className="diagram-box"
+      style={{ minHeight }}
       role="group"
       // biome-ignore lint/a11y/noNoninteractiveTabindex: it has keys of its own
       tabIndex={0}

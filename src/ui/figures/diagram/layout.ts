@@ -35,7 +35,8 @@ export interface Layout {
 const CLIENT_SHARE = 0.68
 /** Between clients and nodes, in rows. */
 const GAP_SHARE = 0.35
-const MIN_PITCH = 14
+/** In font sizes. Below this, the names of lanes overlap. */
+const MIN_PITCH_EMS = 1.1
 const MAX_PITCH = 104
 
 /** From top to bottom: clients stand above the nodes they ask. */
@@ -63,7 +64,12 @@ export function layoutOf(
   const gap = clients.length > 0 && servers.length > 0 ? GAP_SHARE : 0
   const share = Math.max(1, clients.length * CLIENT_SHARE + servers.length + gap)
   const room = height - top - axisHeight(sizes)
-  const pitch = Math.min(MAX_PITCH, Math.max(MIN_PITCH, room / share))
+  const clientPitch = clampPitch((room / share) * CLIENT_SHARE, CLIENT_SHARE, sizes)
+  const pitch = clampPitch(
+    (room - clients.length * clientPitch) / Math.max(1, servers.length + gap),
+    1,
+    sizes,
+  )
   const lanes: LaneRow[] = []
   const yOf = new Float64Array(nodes.length).fill(Number.NaN)
   let y = top
@@ -72,10 +78,14 @@ export function layoutOf(
     yOf[each.lane] = y + own / 2
     y += own
   }
-  for (const client of clients) place(client, pitch * CLIENT_SHARE)
+  for (const client of clients) place(client, clientPitch)
   y += gap * pitch
   for (const server of servers) place(server, pitch)
   return { railY, faultsY, faultPitch, lanes, yOf, top, axisY: y, height: y + axisHeight(sizes) }
+}
+
+function clampPitch(pitch: number, share: number, sizes: FigureSizes): number {
+  return Math.min(MAX_PITCH * share, Math.max(sizes.small * MIN_PITCH_EMS, pitch))
 }
 
 export function axisHeight(sizes: FigureSizes): number {

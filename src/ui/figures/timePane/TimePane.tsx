@@ -24,7 +24,7 @@ import {
   Truth,
   Word,
 } from './Lanes.tsx'
-import { type TimePaneGeometry, type TimePaneInput, timePaneGeometry } from './timePane.ts'
+import { fitRows, type TimePaneGeometry, type TimePaneInput, timePaneGeometry } from './timePane.ts'
 import { trailPaths } from './trailPaths.ts'
 
 export interface TimePaneProps extends TimePaneInput {
@@ -37,6 +37,8 @@ export interface TimePaneProps extends TimePaneInput {
   readonly gutter?: number
   /** No log table stands beside it, so its lanes may be taller to make room for clocks. */
   readonly isAlone?: boolean
+  /** Rows shrink to fit this height, as long as their names stay readable. */
+  readonly maxHeight?: number
   /** While a prediction is open, what lies ahead of the needle is a blank that says why. */
   readonly isFutureHidden?: boolean
   /** A chain of causes to light, from an event back to its root. */
@@ -52,7 +54,7 @@ export function TimePane(props: TimePaneProps) {
   const sizes = useSizes()
   const left = width < 560 ? Math.max(MIN_GUTTER, sizes.medium * 3.8) : gutter
   const row = props.isAlone && props.clocks ? 2 * sizes.row : sizes.row
-  const geometry = timePaneGeometry(props, width - left, { ...sizes, row })
+  const geometry = timePaneGeometry(props, width - left, fitRows(props, { ...sizes, row }, props.maxHeight))
   return (
     <div ref={box} className="time-pane" style={{ height: geometry.height }}>
       {width > left && (

@@ -105,6 +105,11 @@ export interface TimePaneGeometry {
 }
 
 const SPAN_ROWS = 3
+const AXIS_GAP = 4
+
+function axisHeight(sizes: FigureSizes): number {
+  return sizes.small * 2.5
+}
 
 function spanPitch(sizes: FigureSizes): number {
   return sizes.small * 1.25
@@ -116,19 +121,38 @@ export function timePaneHead(clients: number, faultSpans: RunInfo['faultSpans'],
   return sizes.clientRow * (1 + clients) + room
 }
 
+/** The lowest row, in font sizes. */
+const MIN_ROW_EMS = 1.3
+
+/** Clocks are written between the lanes, so rows that carry them keep their height. */
+export function fitRows(
+  input: TimePaneInput,
+  sizes: FigureSizes,
+  maxHeight = Number.POSITIVE_INFINITY,
+): FigureSizes {
+  if (input.clocks !== undefined) return sizes
+  const { clients, nodes, faultSpans } = input
+  const rowsPx = (1 + clients.length) * sizes.clientRow + nodes.length * sizes.row
+  const fullPx =
+    timePaneHead(clients.length, faultSpans, sizes) + nodes.length * sizes.row + AXIS_GAP + axisHeight(sizes)
+  const share = Math.min(1, 1 - (fullPx - maxHeight) / rowsPx)
+  const shrink = (px: number) => Math.max(sizes.small * MIN_ROW_EMS, Math.floor(px * share))
+  return { ...sizes, row: shrink(sizes.row), clientRow: shrink(sizes.clientRow) }
+}
+
 export function timePaneGeometry(input: TimePaneInput, width: number, sizes: FigureSizes): TimePaneGeometry {
   const x = scaleLinear([input.fromUs, Math.max(input.fromUs + 1, input.toUs)], [0, Math.max(1, width)])
   const head = timePaneHead(input.clients.length, input.faultSpans, sizes)
   const rows = rowsOf(input, head, sizes)
   const middle = new Map(rows.map((row) => [row.id, row.y + row.h / 2]))
   const lanesEndY = head + input.nodes.length * sizes.row
-  const axisY = lanesEndY + (input.clocks === undefined ? 4 : sizes.small)
+  const axisY = lanesEndY + (input.clocks === undefined ? AXIS_GAP : sizes.small)
   const needleX = x(input.atUs)
   const truthY = sizes.clientRow / 2
   const locate = ({ atUs, node }: ClockPicture) => ({ x: x(atUs), y: middle.get(node) ?? Number.NaN })
   return {
     width,
-    height: axisY + sizes.small * 2.5,
+    height: axisY + axisHeight(sizes),
     truthY,
     axisY,
     needleX,
