@@ -16,6 +16,10 @@ export function Compared() {
       <h2 id="compared-title">
         {name} vs {compare.name}
       </h2>
+      <div className="row-of-buttons">
+        <FoldButton />
+        <StopButton />
+      </div>
       <Parting compare={compare} ownName={name} />
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a scrolling region must be reachable by keyboard */}
       <section className="compared-numbers" tabIndex={0} aria-label="Metrics of both runs">
@@ -40,10 +44,6 @@ export function Compared() {
           </tbody>
         </table>
       </section>
-      <div className="row-of-buttons">
-        <FoldButton />
-        <StopButton />
-      </div>
     </section>
   )
 }

@@ -3,14 +3,13 @@
 import { besideAction, contrastAction } from '../../actions/contrast.ts'
 import { useLab, useWorkspace } from '../../state/workspace.ts'
 
-export function ContrastButton({ classes, isShort = false }: { classes: string; isShort?: boolean }) {
+export function ContrastButton() {
   useLab()
   const action = contrastAction(useWorkspace())
   if (action === null) return null
-  const shown = isShort ? action.title.split(':')[0] : action.title
   return (
-    <button type="button" className={classes} aria-label={action.title} onClick={action.run}>
-      {shown}
+    <button type="button" className="btn framed" onClick={action.run}>
+      {action.title}
     </button>
   )
 }
@@ -21,7 +20,7 @@ export function BesideButton() {
   const action = besideAction(useWorkspace())
   if (action === null) return null
   return (
-    <button type="button" className="btn" aria-label={action.title} onClick={action.run}>
+    <button type="button" className="btn framed" aria-label={action.title} onClick={action.run}>
       Side by side
     </button>
   )

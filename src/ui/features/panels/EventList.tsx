@@ -117,7 +117,9 @@ function Row({ i, topPx, isActive, list }: RowProps) {
       onClick={() => onGo(i)}
     >
       <span className="feed-mark" aria-hidden />
-      <span className="feed-text">{line?.text ?? '…'}</span>
+      <span className="feed-text" title={line?.text}>
+        {line?.text ?? '…'}
+      </span>
       <span
         className="feed-why quiet"
         aria-hidden

@@ -14,9 +14,8 @@ export function Faults() {
   return (
     <>
       <section className="faults" aria-label="Faults">
-        <h3>Active faults</h3>
-        {hasFaults ? <Chips /> : <p className="quiet">None. Select a node and press X, or choose a fault.</p>}
-        <p>
+        <div className="faults-head">
+          <h3>Active faults</h3>
           <ActionsButton
             label="Choose a fault"
             className="btn framed"
@@ -29,7 +28,8 @@ export function Faults() {
               Heal all <kbd>H</kbd>
             </button>
           )}
-        </p>
+        </div>
+        {hasFaults ? <Chips /> : <p className="quiet">None. Select a node and press X, or choose a fault.</p>}
       </section>
       <Interventions />
     </>

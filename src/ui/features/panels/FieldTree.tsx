@@ -1,6 +1,7 @@
 // State as a tree of fields: short values in line, longer ones behind a disclosure.
 
 import type { Json } from '../../../kit/engineTypes.ts'
+import { counted } from '../../../kit/system/words.ts'
 import type { Asked } from '../../../lab/why/why.ts'
 import { runUntil } from '../../actions/until.ts'
 import { ask } from '../../actions/why.ts'
@@ -51,7 +52,7 @@ function Field({ name, path, json, place }: FieldProps) {
         <AskField title={`${name}: ${fieldValue(path, json)}`} place={place} />
       </li>
     )
-  const size = Array.isArray(json) ? `${json.length} items` : `${Object.keys(json).length} fields`
+  const size = Array.isArray(json) ? counted(json.length, 'item') : counted(Object.keys(json).length, 'field')
   return (
     <li>
       <details>
@@ -71,7 +72,7 @@ export function AskField({ title, place }: { title: string; place: FieldPlace })
   const full = `${place.node} ${title}`
   const change = { kind: 'field', ...place, sign: 'changes', value: null } as const
   return (
-    <>
+    <span className="field-actions">
       <button
         type="button"
         className="plain quiet why-field"
@@ -89,6 +90,6 @@ export function AskField({ title, place }: { title: string; place: FieldPlace })
       >
         until
       </button>
-    </>
+    </span>
   )
 }

@@ -1,13 +1,11 @@
 // What the clients were promised and what they got: verdicts with their evidence, latency and staleness over time, and
 // every operation with its answer and the truth.
 
-import { metricText } from '../../../kit/metrics/metric.ts'
 import type { Judgement } from '../../../lab/verdicts/judgement.ts'
 import type { LedgerLine } from '../../../lab/verdicts/ledger.ts'
 import { Series } from '../../figures/series/Series.tsx'
 import { useJudgement } from '../../state/hooks/useJudgement.ts'
 import { useLab } from '../../state/workspace.ts'
-import { byStory } from './byStory.ts'
 import './history.css'
 import { count } from '../../base/format.ts'
 import { Ledger } from './Ledger.tsx'
@@ -22,27 +20,9 @@ export function History() {
   return (
     <div className="history" aria-busy={!isCurrent}>
       <Verdicts verdicts={verdicts} ledger={ledger} />
-      <Numbers />
       <Charts ledger={ledger} />
       <Ledger ledger={ledger} />
     </div>
-  )
-}
-
-function Numbers() {
-  const { frame, scenario } = useLab()
-  return (
-    <section aria-labelledby="numbers-title">
-      <h3 id="numbers-title">Metrics</h3>
-      <dl className="numbers">
-        {byStory(frame.metrics, scenario).map((metric) => (
-          <div key={metric.title}>
-            <dt>{metric.title}</dt>
-            <dd className={metric.isBroken ? 'data broken' : 'data'}>{metricText(metric)}</dd>
-          </div>
-        ))}
-      </dl>
-    </section>
   )
 }
 

@@ -8,7 +8,7 @@ import { clock } from '../../base/format.ts'
 import { printed } from '../../base/keys.ts'
 import { RoleChart } from '../../figures/roleChart/RoleChart.tsx'
 import { useMoment } from '../../state/player.ts'
-import { useLab, useView, useWorkspace } from '../../state/workspace.ts'
+import { useLab, useLabPart, useView, useWorkspace } from '../../state/workspace.ts'
 import { AskField, FieldTree } from './FieldTree.tsx'
 
 export function NodePanel() {
@@ -31,6 +31,7 @@ export function NodePanel() {
             {id}
           </button>
         ))}
+        {node && <SeeAsButton node={node.id} />}
       </fieldset>
       {node && <Inside node={node} />}
       {frame.charts.map((chart) => (
@@ -43,23 +44,23 @@ export function NodePanel() {
   )
 }
 
-function Inside({ node }: { node: InspectedNode }) {
+function SeeAsButton({ node }: { node: string }) {
   const workspace = useWorkspace()
+  if (useLabPart(({ seen }) => seen !== null)) return null
+  return (
+    <button type="button" className="btn see-as" onClick={seeAction(workspace, node).run}>
+      <Eye size={15} aria-hidden /> See as {node} <kbd>{printed('Shift+v')}</kbd>
+    </button>
+  )
+}
+
+function Inside({ node }: { node: InspectedNode }) {
   const unsynced = node.unsyncedWrites
   return (
     <section className="node-inside" aria-labelledby="node-title">
-      <div>
-        <h3 id="node-title">
-          {node.id} <span className="quiet">{node.status === 'up' ? node.process : node.status}</span>
-        </h3>
-        <p>
-          <button type="button" className="btn see-as" onClick={seeAction(workspace, node.id).run}>
-            <Eye size={15} aria-hidden /> See as {node.id} <kbd>{printed('Shift+v')}</kbd>
-          </button>
-        </p>
-        <h4>Timers</h4>
-        <Timers node={node.id} timers={node.timers} />
-      </div>
+      <h3 id="node-title" className="vh">
+        {node.id} {node.status === 'up' ? node.process : node.status}
+      </h3>
       <div>
         <h4>
           On disk
@@ -78,6 +79,10 @@ function Inside({ node }: { node: InspectedNode }) {
         ) : (
           <FieldTree fields={node.memory} place={{ node: node.id, path: ['memory'] }} />
         )}
+      </div>
+      <div>
+        <h4>Timers{node.status !== 'up' && ` (${node.status})`}</h4>
+        <Timers node={node.id} timers={node.timers} />
       </div>
     </section>
   )

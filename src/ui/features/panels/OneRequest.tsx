@@ -41,19 +41,19 @@ export function OneRequest() {
               started at <span className="data">{clock(request.wantedUs)}</span>
             </span>
           )}
+          <ToggleButtonGroup
+            className="choices"
+            aria-label="Which request"
+            selectedKeys={[kind]}
+            onSelectionChange={(keys) => choose(([...keys][0] as Kind | undefined) ?? kind)}
+          >
+            {KINDS.map(([id, title]) => (
+              <ToggleButton key={id} id={id}>
+                {title}
+              </ToggleButton>
+            ))}
+          </ToggleButtonGroup>
         </div>
-        <ToggleButtonGroup
-          className="choices"
-          aria-label="Which request"
-          selectedKeys={[kind]}
-          onSelectionChange={(keys) => choose(([...keys][0] as Kind | undefined) ?? kind)}
-        >
-          {KINDS.map(([id, title]) => (
-            <ToggleButton key={id} id={id}>
-              {title}
-            </ToggleButton>
-          ))}
-        </ToggleButtonGroup>
         {request !== null && report !== null ? (
           <Request request={request} atUs={report.atUs} />
         ) : (

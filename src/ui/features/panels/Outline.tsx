@@ -6,8 +6,9 @@ import { Button, Collection, Tree, TreeItem, TreeItemContent } from 'react-aria-
 import { agreementText, byDisagreement } from '../../../kit/pictures/agreement.ts'
 import type { NodePicture } from '../../../kit/pictures/picture.ts'
 import type { CellPicture, TablePicture } from '../../../kit/pictures/tablePicture.ts'
+import { counted } from '../../../kit/system/words.ts'
 import type { LabState } from '../../../lab/lab.ts'
-import { clock, count } from '../../base/format.ts'
+import { clock } from '../../base/format.ts'
 import { thingKey } from '../../base/selectable.ts'
 import { keyWord } from '../../figures/logTable/logTable.ts'
 import { partWords } from '../../figures/stage/ariaLabels.ts'
@@ -103,13 +104,13 @@ function outline({ frame }: LabState): readonly Branch[] {
   const leaf = (id: string, text: string): Branch => ({ id, text, target: null, children: [] })
   return [
     {
-      ...leaf('nodes', `${nodes.length} nodes`),
+      ...leaf('nodes', counted(nodes.length, 'node')),
       children: nodes.map((node) => {
         const target: Selection = { kind: 'node', id: node.id }
         const status = node.status === 'up' || node.caption.includes(node.status) ? '' : `, ${node.status}`
         return {
           id: thingKey(target),
-          text: `${node.id}: ${[node.caption, node.detail ?? ''].filter((part) => part !== '').join(', ')}${status}`,
+          text: `${node.id}: ${[...new Set([node.caption, node.detail])].filter(Boolean).join(', ')}${status}`,
           target,
           children: [...partBranches(node), ...details(frame, node.id)],
         }
@@ -119,14 +120,14 @@ function outline({ frame }: LabState): readonly Branch[] {
       ? []
       : [
           {
-            ...leaf('keys', frame.keys.length === 1 ? '1 key' : `${count(frame.keys.length)} keys`),
+            ...leaf('keys', counted(frame.keys.length, 'key')),
             children: byDisagreement(frame.keys).map((key) => leaf(`key ${key.key}`, agreementText(key))),
           },
         ]),
     {
       ...leaf(
         'flights',
-        flights.length === 0 ? 'No messages in flight' : `${flights.length} messages in flight`,
+        flights.length === 0 ? 'No messages in flight' : `${counted(flights.length, 'message')} in flight`,
       ),
       children: flights.map((flight) => {
         const target: Selection = { kind: 'message', id: flight.id }
@@ -135,7 +136,7 @@ function outline({ frame }: LabState): readonly Branch[] {
       }),
     },
     {
-      ...leaf('links', `${links.length} links`),
+      ...leaf('links', counted(links.length, 'link')),
       children: links.map(({ a, b, cut, disturbed }) => {
         const target: Selection = { kind: 'link', a, b }
         const state = { none: 'open', both: 'cut', forth: `cut ${a} → ${b}`, back: `cut ${b} → ${a}` }[cut]

@@ -14,9 +14,13 @@ export function Transactions({ picture }: { readonly picture: TransactionsPictur
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls can be reached by keys
     <section className="transactions" aria-label="Transaction status" tabIndex={0}>
-      {sagas.map((saga) => (
-        <Saga key={saga.of} saga={saga} />
-      ))}
+      {sagas.length > 0 && (
+        <div className="sagas">
+          {sagas.map((saga) => (
+            <Saga key={saga.of} saga={saga} />
+          ))}
+        </div>
+      )}
       {ledger !== null && <Books ledger={ledger} />}
       <WaitGraph waits={waits} />
     </section>

@@ -38,7 +38,7 @@ function Contrast() {
           ? `This is the variant: ${uncapitalised(scenario.contrast)}.`
           : 'The same seed, from the start.'}
       </p>
-      <ContrastButton classes="btn framed" />
+      <ContrastButton />
     </section>
   )
 }

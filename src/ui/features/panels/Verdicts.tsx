@@ -16,8 +16,7 @@ export function Verdicts({ verdicts, ledger }: VerdictsProps) {
   if (verdicts.length === 0)
     return (
       <p className="quiet">
-        These checks apply only to simple reads and writes. This system’s checks are listed under Guarantees,
-        in Story.
+        Consistency checks apply only to simple reads and writes. For this system, see the Guarantees tab.
       </p>
     )
   const first = verdicts.find(({ verdict }) => verdict === 'broken')
