@@ -34,7 +34,7 @@ export function inspectActions(workspace: Workspace): readonly Action[] {
     action({ id: `inspect.${id}`, title, keys, run, also, group: 'Page' })
   const filterEvents = () => {
     openTab(workspace, 'events')
-    view.set({ filterAsked: view.get().filterAsked + 1 })
+    view.set({ wantsFilterFocus: true })
   }
   return [
     open === 'messages'

@@ -108,8 +108,8 @@ export interface View {
   /** How much time the lanes show. */
   readonly spanUs: number
   readonly asked: AskedChain | null
-  /** Raised to move the keyboard's focus into the feed's filter. */
-  readonly filterAsked: number
+  /** The events filter takes the focus once it is mounted, and resets this. */
+  readonly wantsFilterFocus: boolean
   /** Calls off the search that is going on. */
   readonly search: AbortController | null
   readonly diagram: DiagramSettings
@@ -195,7 +195,7 @@ export function createView({ isInspecting = false, isPresenting = false } = {}):
     isFolded: false,
     asked: null,
     begun: 0,
-    filterAsked: 0,
+    wantsFilterFocus: false,
     search: null,
   })
 }

@@ -6,18 +6,19 @@ import { ask } from '../../actions/why.ts'
 import { count } from '../../base/format.ts'
 import { useFeed, useFiltered } from '../../state/hooks/useFeed.ts'
 import { isAsked } from '../../state/player.ts'
-import { useLab, useView, useWorkspace } from '../../state/workspace.ts'
+import { useLab, useViewPart, useWorkspace } from '../../state/workspace.ts'
 import { EventList } from './EventList.tsx'
 
 export function Feed() {
   const [filter, setFilter] = useState('')
-  const { filterAsked } = useView()
+  const { view } = useWorkspace()
+  const wantsFocus = useViewPart(({ wantsFilterFocus }) => wantsFilterFocus)
   const field = useRef<HTMLInputElement>(null)
-  const seen = useRef(0)
   useEffect(() => {
-    if (filterAsked > seen.current) field.current?.focus()
-    seen.current = filterAsked
-  }, [filterAsked])
+    if (!wantsFocus) return
+    field.current!.focus()
+    view.set({ wantsFilterFocus: false })
+  }, [view, wantsFocus])
   return (
     <section className="feed" aria-labelledby="feed-title">
       <h3 id="feed-title" className="vh">
