@@ -19,7 +19,12 @@ const NO_ACCOUNT: Account = { actions: [] }
 
 const share = (us: number, endUs: number): string => `${(100 * us) / endUs}%`
 
-export function Timeline({ account = NO_ACCOUNT }: { readonly account: Account | undefined }) {
+interface Props {
+  readonly account?: Account | undefined
+  readonly hasClock?: boolean
+}
+
+export function Timeline({ account = NO_ACCOUNT, hasClock = true }: Props) {
   const { player } = useWorkspace()
   const box = useRef<HTMLDivElement>(null)
   const { width } = useBox(box)
@@ -27,6 +32,7 @@ export function Timeline({ account = NO_ACCOUNT }: { readonly account: Account |
   const seenUs = Math.max(useSeen(), atUs)
   // A story is short and has an end, so it gets the whole axis and a finer clock.
   const storyUs = useLabPart(({ isSandbox, run }) => (isSandbox ? null : run.endUs))
+  const isLocalView = useLabPart(({ seen }) => seen !== null)
   const format = storyUs === null ? formatSeconds : clock
   const endUs = storyUs ?? (Math.floor(seenUs / AXIS_STEP_US + 0.1) + 1) * AXIS_STEP_US
   const slider = useSlider(box, {
@@ -38,9 +44,11 @@ export function Timeline({ account = NO_ACCOUNT }: { readonly account: Account |
   })
   return (
     <>
-      <time className="transport-clock" translate="no">
-        {format(atUs)}
-      </time>
+      {hasClock && (
+        <time className="transport-clock" translate="no">
+          {format(atUs)}
+        </time>
+      )}
       <div
         ref={box}
         className="timeline"
@@ -57,7 +65,7 @@ export function Timeline({ account = NO_ACCOUNT }: { readonly account: Account |
           className="timeline-seen"
           style={{ clipPath: `inset(-30px ${share(endUs - seenUs, endUs)} -30px -12px)` }}
         >
-          <Marks account={account} endUs={endUs} widthPx={width} />
+          <Marks account={isLocalView ? NO_ACCOUNT : account} endUs={endUs} widthPx={width} />
         </div>
         <i className="timeline-thumb" style={{ left: share(atUs, endUs) }} />
       </div>
