@@ -2,6 +2,7 @@
 
 import { useRef } from 'react'
 import type { ArcsPicture, RingPicture } from '../../../kit/pictures/picture.ts'
+import { distance } from '../shared/geometry.ts'
 import { useBox } from '../shared/useBox.ts'
 import { arcAt, CIRCLE, eachArc } from './arcs.ts'
 import { listKeyNotes } from './holdings.ts'
@@ -100,7 +101,8 @@ function Circle(props: CircleProps) {
   )
 }
 
-function Arcs({ model: { picture, movedArcs }, arcs, radius, labelPx, badges }: LayerProps) {
+function Arcs({ model: { picture, movedArcs }, arcs, radius, labelPx, badges, badgeRadius }: LayerProps) {
+  const zero = { x: 0, y: 18 - radius }
   const paths = picture.nodes.map(() => ({ owned: '', gained: '' }))
   eachArc(arcs, (from, until, owner) => {
     paths[owner]!.owned += arcPath(radius, from, until)
@@ -118,9 +120,11 @@ function Arcs({ model: { picture, movedArcs }, arcs, radius, labelPx, badges }: 
       {labelPx > 0 && badges.length <= picture.nodes.length && (
         <>
           <path d={`M0 ${-radius - 8}v16`} />
-          <text y={-radius + 22} fontSize={labelPx} textAnchor="middle">
-            0°
-          </text>
+          {badges.every(({ center }) => distance(center, zero) > badgeRadius + labelPx) && (
+            <text y={zero.y} dy=".35em" fontSize={labelPx} textAnchor="middle">
+              0°
+            </text>
+          )}
         </>
       )}
     </>

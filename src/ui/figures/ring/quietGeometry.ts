@@ -9,6 +9,8 @@ import { angleOf, apart, onCircle } from './polar.ts'
 /** More keys than this are drawn as dots and counted, not named. */
 const MAX_NAMED_KEYS = 16
 const MAX_BADGES = 24
+/** The part of a badge's width that its name needs. */
+const MIN_BADGE_SHARE = 0.85
 const MIN_LABELED_PX = 180
 
 export interface Badge {
@@ -93,7 +95,9 @@ function placeBadges(
     tokens.length <= MAX_BADGES && tokens.length * (smallRadius + 1) < Math.PI * inside(smallRadius)
   const badgeRadius = allFit ? smallRadius : Math.max(11, nodeRadius * 0.8)
   const shown = allFit ? tokens : onePerNode(tokens, owners)
-  return { badgeRadius, badges: spread(shown, inside(badgeRadius), badgeRadius) }
+  // On a very small ring they would cover each other. The bars beside it name the colors too.
+  const isCrowded = shown.length * badgeRadius * MIN_BADGE_SHARE > Math.PI * inside(badgeRadius)
+  return { badgeRadius, badges: isCrowded ? [] : spread(shown, inside(badgeRadius), badgeRadius) }
 }
 
 type Token = Omit<Badge, 'center'>

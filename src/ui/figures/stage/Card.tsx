@@ -2,7 +2,7 @@
 
 import { memo } from 'react'
 import type { NodePicture } from '../../../kit/pictures/picture.ts'
-import { type Density, groupParts, isPlainClient } from './cardSize.ts'
+import { type Density, describeTags, groupParts, isPlainClient } from './cardSize.ts'
 import { CompactPart, Counter, Part, Timer } from './Parts.tsx'
 
 interface Props {
@@ -117,24 +117,15 @@ function Client({ node }: NodeProps) {
   )
 }
 
-/** On the top edge: the node's faults, and log entries that it has just discarded. */
-function Tags({ node: { status, badges, parts = [] } }: NodeProps) {
-  const faults = status === 'paused' ? ['paused', ...badges] : badges
-  const discarded = parts.flatMap((part) => (part.kind === 'log' ? (part.discarded ?? []) : []))
-  if (faults.length + discarded.length === 0) return null
+function Tags({ node }: NodeProps) {
+  const { faults, discarded } = describeTags(node)
+  if (faults + discarded === '') return null
   return (
     <span className="card-tags">
-      {faults.length > 0 && <span className="card-fault">{faults.join(', ')}</span>}
-      {discarded.length > 0 && (
+      {faults !== '' && <span className="card-fault">{faults}</span>}
+      {discarded !== '' && (
         <span className="card-discarded">
-          discarded{' '}
-          <s>
-            {discarded
-              .slice(0, 2)
-              .map(({ text }) => text)
-              .join(' ')}
-          </s>
-          {discarded.length > 2 && ' …'}
+          discarded <s>{discarded}</s>
         </span>
       )}
     </span>

@@ -5,14 +5,13 @@ import { memo, type RefObject, useMemo, useRef } from 'react'
 import type { ClusterPicture, NodePicture } from '../../../kit/pictures/picture.ts'
 import { isSame, type Thing, thingKey } from '../../base/selectable.ts'
 import { Hatched } from '../glyphs/Hatch.tsx'
-import { boxAt, centre, clampInto, grown } from '../shared/geometry.ts'
 import { SIZES, useSizes } from '../shared/sizes.ts'
 import { useBox } from '../shared/useBox.ts'
 import { clusterWords, nodeWords } from './ariaLabels.ts'
 import { CardContents } from './Card.tsx'
 import { cardSize, isPlainClient } from './cardSize.ts'
 import { MomentContext } from './moment.ts'
-import { planStage, type StagePlan } from './plan.ts'
+import { expandCard, planStage, type StagePlan } from './plan.ts'
 import { stopsOf } from './roving.ts'
 import { buildScene } from './scene.ts'
 import { type GestureHandlers, type ThingProps, useStageGestures } from './useStageGestures.ts'
@@ -103,14 +102,13 @@ interface CardProps {
 function Card({ node, plan, isSelected, handlers }: CardProps) {
   const density = isSelected ? 'full' : plan.density
   const { width, height } = cardSize(node, density)
-  const slot = plan.boxes.get(node.id)!
-  const { x, y } =
-    density === plan.density ? slot : clampInto(boxAt(centre(slot), width, height), grown(plan.stage, -4))
+  const { x, y, w } = density === plan.density ? plan.boxes.get(node.id)! : expandCard(node, plan)
+  const transform = w === width ? undefined : `scale(${w / width})`
   return (
     // biome-ignore lint/a11y/useAriaPropsSupportedByRole: both roles take a label
     <div
       className={isPlainClient(node) && density !== 'tiny' ? 'card client' : 'card'}
-      style={{ left: x, top: y, width, minHeight: height }}
+      style={{ left: x, top: y, width, minHeight: height, transform }}
       data-node={node.id}
       data-density={density}
       data-glyph={node.glyph}

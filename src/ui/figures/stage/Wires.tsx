@@ -9,7 +9,7 @@ import { angleDeg, centre, type Point, pathOf, px } from '../shared/geometry.ts'
 import { flightWords, linkWords } from './ariaLabels.ts'
 import type { Label } from './labels.ts'
 import { MomentContext, shareAt } from './moment.ts'
-import type { StagePlan, WallView } from './plan.ts'
+import type { RegionView, StagePlan, WallView } from './plan.ts'
 import { pointAt } from './routes.ts'
 import type { ArrowView, DotView, LinkView, Scene } from './scene.ts'
 import type { ThingProps } from './useStageGestures.ts'
@@ -72,13 +72,11 @@ export function Wires({ plan, scene, selected, handlersOf, onHeal }: Props) {
   )
 }
 
-function Region({ name, outline }: StagePlan['regions'][number]) {
-  const top = Math.min(...outline.map(({ y }) => y))
-  const left = Math.min(...outline.filter(({ y }) => y === top).map(({ x }) => x))
+function Region({ name, outline, label }: RegionView) {
   return (
     <g className="stage-region">
       <path d={pathOf(...outline)} />
-      <text x={left + 8} y={top} dy=".3em">
+      <text x={label.x} y={centre(label).y} dy=".3em">
         {name}
       </text>
     </g>

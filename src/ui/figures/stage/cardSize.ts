@@ -13,13 +13,16 @@ const CARD_HEIGHT = { compact: 98, mini: 68, tiny: 38 }
 const CLIENT: Readonly<Record<Density, Size>> = {
   full: { width: 112, height: 92 },
   compact: { width: 84, height: 84 },
-  mini: { width: 96, height: 62 },
+  mini: { width: 96, height: 64 },
   tiny: { width: 62, height: 38 },
 }
 /** Padding, border, header and status line. */
 const FRAME_HEIGHT = 54
 const LINE_HEIGHT = { log: 42, title: 17, row: 21, text: 18 }
 const PADDING_X = 20
+const MAX_DISCARDED = 2
+/** How far the tags on a card's top edge reach above it. */
+export const TAG_OVERHANG_PX = 12
 
 export function contentWidth(density: Density): number {
   return CARD_WIDTH[density] - PADDING_X
@@ -28,6 +31,16 @@ export function contentWidth(density: Density): number {
 /** A client without parts is drawn as a figure with a caption instead of a card. */
 export function isPlainClient({ glyph, parts = [] }: NodePicture): boolean {
   return glyph === 'client' && parts.length === 0
+}
+
+/** On the top edge: the node's faults, and log entries that it has just discarded. Empty where there are none. */
+export function describeTags({ status, badges, parts = [] }: NodePicture) {
+  const entries = parts.flatMap((part) => (part.kind === 'log' ? (part.discarded ?? []) : []))
+  const shown = entries.slice(0, MAX_DISCARDED).map(({ text }) => text)
+  return {
+    faults: (status === 'paused' ? ['paused', ...badges] : badges).join(', '),
+    discarded: [...shown, ...(entries.length > shown.length ? ['…'] : [])].join(' '),
+  }
 }
 
 export function cardSize(node: NodePicture, density: Density): Size {

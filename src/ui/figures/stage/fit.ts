@@ -27,8 +27,10 @@ const LARGE_ZOOM = { min: 1, preferred: 1.2, max: 2 }
 /** Room for a wall, and for the fault tags on the top edge of a card. */
 const MIN_GAP: Size = { width: 18, height: 20 }
 const MIN_TINY_GAP: Size = { width: 6, height: 6 }
+/** Room for the outlines of two regions and a name. */
 const MIN_REGION_GAP: Size = { width: 34, height: 40 }
-const MARGIN = { plain: 12, regions: 26 }
+const MIN_TINY_REGION_GAP: Size = { width: 8, height: 18 }
+const MARGIN = { plain: 12, regions: 27 }
 
 export function fit(arrangement: Arrangement, room: Room): Fit {
   const limits = room.isLarge ? LARGE_ZOOM : ZOOM
@@ -37,8 +39,10 @@ export function fit(arrangement: Arrangement, room: Room): Fit {
     const { width, height } = measure(arrangement, room.sizes[density], gap)
     return Math.min(room.size.width / (width + 2 * margin), room.size.height / (height + 2 * margin))
   }
-  const tightZoom = (density: Density) =>
-    zoomFor(density, density === 'tiny' ? MIN_TINY_GAP : room.hasRegions ? MIN_REGION_GAP : MIN_GAP)
+  const [minGap, minTinyGap] = room.hasRegions
+    ? [MIN_REGION_GAP, MIN_TINY_REGION_GAP]
+    : [MIN_GAP, MIN_TINY_GAP]
+  const tightZoom = (density: Density) => zoomFor(density, density === 'tiny' ? minTinyGap : minGap)
   const density = DENSITIES.find((each) => tightZoom(each) >= limits.min) ?? 'tiny'
   const comfortableZoom = zoomFor(density, COMFORTABLE_GAP)
   const zoom = Math.min(limits.max, tightZoom(density), Math.max(comfortableZoom, limits.preferred))

@@ -29,6 +29,8 @@ const NEAR = [
   [-1.2, 0],
   [1.2, 0],
 ] as const
+/** Clear of a short, upright arrow and of its reply. */
+const BESIDE = [-1.6, 1.6].map((x) => [x, 0] as const)
 const FAR = [-1.3, 1.3, -2.3, 2.3, -3.3, 3.3, -4.3, 4.3].flatMap((y) =>
   [0, -1, 1].map((x) => [x, y] as const),
 )
@@ -43,7 +45,8 @@ export function createLabeler(cards: readonly Box[], stage: Box): Labeler {
       // A label must not hide a short route.
       const [from, to] = [route[0]!, route.at(-1)!]
       const isShort = route.length > 8 && Math.abs(from.x - to.x) < w + 36 && Math.abs(from.y - to.y) < h + 24
-      const near = isShort ? NEAR.slice(1) : NEAR
+      const isUpright = Math.abs(from.y - to.y) > Math.abs(from.x - to.x)
+      const near = !isShort ? NEAR : isUpright ? [...BESIDE, ...NEAR.slice(1)] : NEAR.slice(1)
       for (const [dx, dy] of isRequired ? [...near, ...FAR, ...ASIDE] : near)
         for (const share of shares) {
           const { x, y } = pointAt(route, share)

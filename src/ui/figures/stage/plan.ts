@@ -2,9 +2,10 @@
 
 import { group } from 'd3-array'
 import type { ClusterPicture, NodePicture, WallPicture } from '../../../kit/pictures/picture.ts'
-import { type Box, grown, type Point, type Size } from '../shared/geometry.ts'
+import { type Box, boxAt, centre, clampInto, grown, type Point, type Size } from '../shared/geometry.ts'
+import { textWidth } from '../shared/textWidth.ts'
 import { arrangeNodes, boxesOf, hasRoomForWall, type LayoutProblem, rearrangeNodes } from './arrange.ts'
-import { cardSize, DENSITIES, type Density } from './cardSize.ts'
+import { cardSize, DENSITIES, type Density, TAG_OVERHANG_PX } from './cardSize.ts'
 import { fit, type Room } from './fit.ts'
 import type { Arrangement } from './grid.ts'
 import { enclose, traceWall } from './outlines.ts'
@@ -15,6 +16,13 @@ export interface WallView {
   readonly lines: readonly (readonly Point[])[]
 }
 
+export interface RegionView {
+  readonly name: string
+  readonly outline: readonly Point[]
+  /** Where its name stands: on the left end of its top edge. */
+  readonly label: Box
+}
+
 /** All positions are before zooming. */
 export interface StagePlan {
   readonly density: Density
@@ -22,7 +30,7 @@ export interface StagePlan {
   readonly stage: Box
   readonly boxes: ReadonlyMap<string, Box>
   readonly walls: readonly WallView[]
-  readonly regions: readonly { readonly name: string; readonly outline: readonly Point[] }[]
+  readonly regions: readonly RegionView[]
   route(from: string, to: string, asidePx?: number): Route
   isStraight(from: string, to: string): boolean
 }
@@ -40,6 +48,7 @@ const TYPICAL_SIZES: readonly (Size & { readonly minWidth: number })[] = [
   { minWidth: 0, width: 366, height: 420 },
 ]
 const REGION_PADDING_PX = 13
+const REGION_LABEL = { px: 12, height: 13 }
 const MAX_CACHED = 24
 
 // Both are keyed by content, because every frame arrives from the worker as a new object.
@@ -61,6 +70,14 @@ export function planStage(cluster: ClusterPicture, size: Size, options: PlanOpti
   return cached(plans, [cards, hints, map, walls, size, options], () =>
     createPlan(cluster, walls, size, options),
   )
+}
+
+/** The box of a full card over a smaller one. It stays readable however far a crowded stage is zoomed out. */
+export function expandCard(node: NodePicture, { boxes, stage, zoom }: StagePlan): Box {
+  const { width, height } = cardSize(node, 'full')
+  const area = grown(stage, -TAG_OVERHANG_PX / Math.min(1, zoom))
+  const scale = Math.min(Math.max(1, 1 / zoom), area.w / width, area.h / height)
+  return clampInto(boxAt(centre(boxes.get(node.id)!), width * scale, height * scale), area)
 }
 
 /** A wall would misplace a cut that leaves out a server or works in one direction. Those are drawn on their links. */
@@ -103,12 +120,18 @@ function createPlan(
     stage,
     boxes,
     walls: wallViews,
-    regions: regions.map(([name, ids]) => ({
-      name,
-      outline: enclose(boxesFor(ids), density === 'tiny' ? 2 : REGION_PADDING_PX),
-    })),
+    regions: regions.map(([name, ids]) =>
+      labelRegion(name, enclose(boxesFor(ids), density === 'tiny' ? 2 : REGION_PADDING_PX), stage),
+    ),
     ...createRouter(boxes, wallViews, stage),
   }
+}
+
+function labelRegion(name: string, outline: readonly Point[], stage: Box): RegionView {
+  const top = Math.min(...outline.map(({ y }) => y))
+  const left = Math.min(...outline.filter(({ y }) => y === top).map(({ x }) => x))
+  const { px, height: h } = REGION_LABEL
+  return { name, outline, label: clampInto({ x: left, y: top - h, w: textWidth(name, px), h }, stage) }
 }
 
 function listRegions({ map }: ClusterPicture): (readonly [string, string[]])[] {

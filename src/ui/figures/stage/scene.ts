@@ -9,6 +9,7 @@ import type {
 import { type Box, boxAt, grown, type Point } from '../shared/geometry.ts'
 import { dataWidth, textWidth } from '../shared/textWidth.ts'
 import { arrowText, nameIn } from './ariaLabels.ts'
+import { describeTags, TAG_OVERHANG_PX } from './cardSize.ts'
 import { createLabeler, type Label, type Labeler } from './labels.ts'
 import type { StagePlan } from './plan.ts'
 import { cutShort, findCrossing, pointAt, type Route } from './routes.ts'
@@ -53,10 +54,8 @@ const MAX_ARROW_LABELS = 10
 export function buildScene(cluster: ClusterPicture, plan: StagePlan): Scene {
   const isDrawn = ({ from, to }: Ends) => from !== to && plan.boxes.has(from) && plan.boxes.has(to)
   const arrows = (cluster.arrows ?? []).filter(isDrawn)
-  const place = createLabeler(
-    [...plan.boxes.values()].map((box) => grown(box, 2)),
-    plan.stage,
-  )
+  const place = createLabeler(listCardBoxes(cluster, plan), plan.stage)
+  for (const { label } of plan.regions) place.reserve(label)
   const links = drawLinks(cluster, plan, place)
   const routeOf = (ends: Ends, isDropped: boolean) => {
     const hasReply = arrows.some(({ from, to }) => from === ends.to && to === ends.from)
@@ -79,6 +78,16 @@ export function buildScene(cluster: ClusterPicture, plan: StagePlan): Scene {
       isBackground: !arrows.some(({ id }) => id === flight.id),
     })),
   }
+}
+
+/** Each card, with the strip above it if it has tags there. */
+function listCardBoxes({ nodes }: ClusterPicture, { boxes, density }: StagePlan): Box[] {
+  return nodes.map((node) => {
+    const box = grown(boxes.get(node.id)!, 2)
+    const { faults, discarded } = describeTags(node)
+    if (density === 'tiny' || faults + discarded === '') return box
+    return { ...box, y: box.y - TAG_OVERHANG_PX, h: box.h + TAG_OVERHANG_PX }
+  })
 }
 
 type Ends = Pick<ArrowPicture, 'from' | 'to'>

@@ -197,7 +197,7 @@ function Keys({ tools, onStep }: { readonly tools: Tools; readonly onStep: (by: 
       make('move.nextBeat', 'Next step', 'PageDown', () => onStep(1)),
       make('move.previousBeat', 'Previous step', 'PageUp', () => onStep(-1)),
     ]
-    const cancel = make('select.none', 'Put the tool down', 'Escape', () => {
+    const cancel = make('tool.cancel', 'Put the tool down', 'Escape', () => {
       tools.send({ type: 'CANCEL' })
       view.set({ selection: null })
     })
