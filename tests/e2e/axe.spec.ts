@@ -1,18 +1,22 @@
-// axe finds nothing, on any page, in any state, in any look. The gate samples the dark look and the projector’s.
+// axe finds nothing on any page, in any state or theme. Without LONG=1, the dark and projector themes are sampled.
 
 import type { Page } from '@playwright/test'
 import { IS_LONG } from '../effort.ts'
 import { findings } from './axe.ts'
-import { closeDialog, expect, labState, node, openLab, settled, test } from './page.ts'
+import { closeDialog, expect, inspect, labState, node, openLab, settled, test } from './page.ts'
+import { storePrefs } from './screens.ts'
 
 interface State {
   readonly name: string
   readonly show: (page: Page) => Promise<void>
-  /** Leads back to where the next one begins. */
+  /** Returns to where the next state begins. */
   readonly leave?: (page: Page) => Promise<void>
   /** What is new here. The rest of the page is as in the state before. */
   readonly within?: string
 }
+
+/** On a phone, a node's menu is a sheet. */
+const MENU = '[role=menu], [role=dialog]'
 
 const dialogBy = (name: string, key: string): State => ({
   name,
@@ -24,18 +28,20 @@ const dialogBy = (name: string, key: string): State => ({
   within: '[role=dialog]',
 })
 
-/** A shut reasoning column, as on the projector, is opened first. */
-async function openReasons(page: Page): Promise<void> {
-  const why = page.getByRole('tab', { name: 'Why' })
-  if (await why.isVisible()) await why.click()
-  const more = page.getByRole('button', { name: 'Show the side panel' })
-  if (await more.isVisible()) await more.click()
-}
+const tab = (name: string, before?: (page: Page) => Promise<unknown>): State => ({
+  name: `the tab ${name}`,
+  show: async (page) => {
+    await before?.(page)
+    await expect((await inspect(page, name)).locator('*').first()).toBeAttached()
+    await settled(page)
+  },
+  within: '.drawer',
+})
 
 const STATES: readonly State[] = [
-  { name: 'the lab as it opens', show: (page) => openLab(page) },
+  { name: 'a lesson as it opens', show: (page) => openLab(page) },
   {
-    name: 'the lab, broken in many ways',
+    name: 'a lesson with many faults',
     show: async (page) => {
       await page.evaluate(async () => {
         const { inject, step } = window.netsplit
@@ -55,15 +61,15 @@ const STATES: readonly State[] = [
     },
   },
   {
-    name: 'a promise broken',
+    name: 'a violated guarantee',
     show: async (page) => {
       await openLab(page, '#/raft/leader-dies?off=noDedup&t=2400ms')
-      await openReasons(page)
+      await inspect(page, 'Guarantees')
       await expect(page.locator('.promises .broken')).toHaveCount(1)
     },
   },
   {
-    name: 'copies that have come apart, beside a run where they have not',
+    name: 'diverged replicas, compared with a run where they agree',
     show: async (page) => {
       await openLab(page, '#/replication/cap?set=whenCutOff:answer')
       await page.evaluate(async () => {
@@ -73,36 +79,26 @@ const STATES: readonly State[] = [
         await seek(1200)
         await lab.compare({ name: 'refusing', settings: { whenCutOff: 'refuse' } })
       })
-      await openReasons(page)
       await settled(page)
       expect((await labState(page)).compare?.parting).toBeTruthy()
     },
     leave: (page) => page.evaluate(async () => void (await window.netsplit.lab.compare(null))),
   },
   {
-    name: 'a prediction open',
+    name: 'an open question',
     show: async (page) => {
       await openLab(page, '#/raft/leader-dies')
       await page.getByRole('button', { name: 'Kill the leader' }).click()
-      await expect(page.getByRole('radio')).toHaveCount(3)
+      await expect(page.locator('.lesson-question').getByRole('button')).toHaveCount(3)
     },
     leave: (page) => page.evaluate(async () => void (await window.netsplit.lab.predict('skip'))),
   },
-  ...['Story', 'Feed', 'Node', 'Rules', 'History', 'Outline'].map((tab) => ({
-    name: `the tab ${tab}`,
-    show: async (page: Page) => {
-      await openReasons(page)
-      await page.getByRole('tab', { name: tab, exact: true }).click()
-      await page.keyboard.press('2')
-      await expect(
-        page.getByRole('tabpanel', { name: tab, exact: true }).locator('h3').first(),
-      ).toBeAttached()
-      await settled(page)
-    },
-    within: '[role=tabpanel]',
-  })),
+  tab('Messages', (page) => page.keyboard.press('2')),
+  ...['Logs', 'Node state', 'Events', 'Clients', 'Charts', 'Faults and rules', 'Branches'].map((name) =>
+    tab(name),
+  ),
   dialogBy('the palette', 'Control+k'),
-  dialogBy('the sheet of keys', '?'),
+  dialogBy('the list of shortcuts', '?'),
   dialogBy('the share dialog', 'y'),
   {
     name: 'the dialog of a fault',
@@ -129,14 +125,15 @@ const STATES: readonly State[] = [
   {
     name: 'the menu of a node',
     show: async (page) => {
-      const cluster = page.getByRole('tab', { name: 'Cluster' })
-      if (await cluster.isVisible()) await cluster.click()
       await node(page, 'n2').click({ button: 'right' })
-      await expect(page.getByRole('menu')).toBeVisible()
+      await expect(page.locator(MENU).first()).toBeVisible()
     },
     leave: (page) => page.keyboard.press('Escape'),
-    within: '[role=menu]',
+    within: MENU,
   },
+  tab('Placement', (page) => openLab(page, '#/hashing/node-joins?t=1500ms')),
+  tab('Transactions', (page) => openLab(page, '#/transactions/coordinator-dies?t=500ms')),
+  tab('Requests', (page) => openLab(page, '#/load/busy?t=2000ms')),
   { name: 'a bad link', show: (page) => openLab(page, '#/raft/nowhere?x=zzz'), within: '[role=alert]' },
   {
     name: 'the gallery',
@@ -146,7 +143,7 @@ const STATES: readonly State[] = [
     },
   },
   {
-    name: 'an answer of the gallery',
+    name: 'a search in the gallery',
     show: async (page) => {
       await page.getByRole('searchbox').fill('split brain')
       await expect(page.getByRole('heading', { name: 'Split brain', exact: true })).toBeVisible()
@@ -166,12 +163,12 @@ interface Look {
   readonly rules: readonly string[]
 }
 
-const COLOURS = ['color-contrast', 'link-in-text-block']
-const DARK: Look = { theme: 'dark', rules: COLOURS }
+const COLORS = ['color-contrast', 'link-in-text-block']
+const DARK: Look = { theme: 'dark', rules: COLORS }
 // On a projector contrast is enhanced, 7 to 1.
-const PROJECTOR: Look = { theme: 'projector', rules: [...COLOURS, 'color-contrast-enhanced'] }
+const PROJECTOR: Look = { theme: 'projector', rules: [...COLORS, 'color-contrast-enhanced'] }
 
-/** Another theme is other colours, so there only those are looked at, in the same state. */
+/** A theme changes only colors, so only the color rules run again. */
 async function expectNothing(page: Page, { name, within }: State, others: readonly Look[]): Promise<void> {
   expect.soft(await findings(page, { within }), name).toEqual([])
   for (const { theme, rules } of others) {
@@ -181,13 +178,13 @@ async function expectNothing(page: Page, { name, within }: State, others: readon
   await page.evaluate(() => document.documentElement.removeAttribute('data-theme'))
 }
 
-/** The gate looks at every second state in the dark, and at those between on a projector. */
+/** By default, the states alternate between the dark and the projector theme. */
 function isDue(look: Look, nth: number): boolean {
   return IS_LONG || look === (nth % 2 === 1 ? DARK : PROJECTOR)
 }
 
 const DEVICES = [
-  { device: 'a desk', viewport: { width: 1440, height: 900 }, hasTouch: false, others: [DARK, PROJECTOR] },
+  { device: 'a desktop', viewport: { width: 1440, height: 900 }, hasTouch: false, others: [DARK, PROJECTOR] },
   { device: 'a phone', viewport: { width: 360, height: 740 }, hasTouch: true, others: [DARK] },
 ]
 
@@ -211,12 +208,12 @@ for (const { device, viewport, hasTouch, others } of DEVICES) {
   })
 }
 
-test('axe finds nothing on a projector, its reasons shut and open', async ({ page }) => {
-  await page.addInitScript(() => {
-    localStorage.setItem('netsplit.prefs', JSON.stringify({ isInspecting: true, theme: 'projector' }))
-  })
+test('axe finds nothing in the projector theme, with Inspect closed and open', { tag: '@main' }, async ({
+  page,
+}) => {
+  await storePrefs(page, { theme: 'projector' })
   await openLab(page)
   expect(await findings(page)).toEqual([])
-  await openReasons(page)
+  await inspect(page, 'Events')
   expect(await findings(page)).toEqual([])
 })

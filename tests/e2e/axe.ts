@@ -1,5 +1,4 @@
-// What axe finds wrong with a page. It is loaded once, and what is in order it does not tell: that would take most of
-// its time.
+// Runs axe on a page. It is injected once, and reports only violations, because listing passes takes most of its time.
 
 import type { Page } from '@playwright/test'
 import axe from 'axe-core'

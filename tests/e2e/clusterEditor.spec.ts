@@ -1,12 +1,13 @@
-// The board by mouse and by keys, and regions in the run that comes of it.
+// Editing a cluster on the stage by mouse and by keyboard, and losing a region in the run that results.
 
 import type { Page } from '@playwright/test'
 import { ownLink } from '../../src/document/links/stockLink.ts'
 import { findings } from './axe.ts'
-import { expect, labState, openLab, press, statusOf, test } from './page.ts'
+import { button, field } from './canvas.ts'
+import { expect, inspect, moment, node, openLab, press, settled, statusOf, test } from './page.ts'
+import { stageProblems } from './screens.ts'
 
-const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true })
-const lineOf = (page: Page) => page.getByRole('textbox', { name: 'The cluster in one line' })
+const lineOf = (page: Page) => field(page, 'The cluster in one line')
 
 async function choose(page: Page, menu: string, name: string): Promise<void> {
   await button(page, menu).click()
@@ -14,79 +15,85 @@ async function choose(page: Page, menu: string, name: string): Promise<void> {
   await expect(page.getByRole('menu')).toBeHidden()
 }
 
-async function write(page: Page, text: string): Promise<void> {
-  await expect(page.locator('input:focus')).toBeVisible()
-  await page.keyboard.type(text)
+async function write(page: Page, name: string, text: string): Promise<void> {
+  await field(page, name).fill(text)
   await press(page, 'Enter')
 }
 
-test('a cluster is sketched on an empty board, and a region is cut off, lost and brought back', async ({
+async function moveTo(page: Page, id: string, region: string): Promise<void> {
+  await node(page, id).click()
+  await page.getByRole('combobox', { name: 'Region' }).selectOption({ label: region })
+  await settled(page)
+}
+
+test('a cluster is spread over regions, and one is cut off, lost and brought back', { tag: '@main' }, async ({
   page,
 }) => {
   await openLab(page, '#/raft/own')
-  await choose(page, 'Start from', 'Empty board')
-  await expect(page.locator('#board-problem')).toContainText('at least 1 server')
-  const { x, y } = (await page.getByRole('group', { name: 'Nodes and regions' }).boundingBox())!
-  const drag = async (fromX: number, fromY: number, toX: number, toY: number): Promise<void> => {
-    await page.mouse.move(x + fromX, y + fromY)
-    await page.mouse.down()
-    await page.mouse.move(x + toX, y + toY, { steps: 2 })
-    await page.mouse.up()
-  }
-  for (const left of [100, 350, 620]) await page.mouse.click(x + left, y + 150)
-  await write(page, 'n1')
+  await node(page, 'n3').click()
+  await write(page, 'Name', 'n1')
   await expect(page.getByText('The name n1 is taken')).toBeVisible()
-  await write(page, '0')
-  await drag(30, 60, 200, 240)
-  await write(page, 'eu')
-  await drag(560, 60, 780, 240)
-  await write(page, 'us')
-  await expect(page.locator('#board-problem')).toContainText('n2 is in no region')
-  await drag(360, 150, 110, 170)
-  await button(page, 'eu to us: 30 ms').click()
-  await write(page, '24')
-  await expect(page.locator('.board mark')).toHaveText('-24ms-')
-  await button(page, 'Tidy up').click()
-  await expect(lineOf(page)).toHaveValue('eu[n1 + n2] -24ms- us[n10]')
+  await write(page, 'Name', 'n10')
+  await moveTo(page, 'n1', 'A new region')
+  await write(page, 'Region 1', 'eu')
+  await moveTo(page, 'n10', 'A new region')
+  await write(page, 'Region 2', 'us')
+  await write(page, 'eu to us', '24')
+  await expect(lineOf(page)).toHaveValue('eu[n1 + n2 + c1] -24ms- us[n10]')
+  await expect(page.locator('.stage-region')).toHaveText(['eu', 'us'])
+  await expect(page.locator('.stage-foot')).toContainText('eu–us 24 ms')
+  expect(await stageProblems(page)).toEqual([])
   expect(await findings(page)).toEqual([])
 
-  await button(page, 'Watch it run').click()
-  await choose(page, 'Region eu', 'Cut off eu')
-  await expect(page.locator('.stage .wall-bent')).toHaveCount(1)
-  await choose(page, 'Region eu', 'Take down eu')
+  await button(page, 'Run it').click()
+  await choose(page, 'Network faults', 'Cut off eu')
+  await expect(page.getByRole('button', { name: /^Heal the partition/ })).toHaveCount(1)
+  await choose(page, 'Network faults', 'Take down eu')
   await expect.poll(() => statusOf(page, 'n2')).toBe('crashed')
-  await choose(page, 'Region eu', 'Bring back eu')
-  await expect.poll(async () => (await labState(page)).frame.faults).toEqual([])
+  await choose(page, 'Network faults', 'Bring back eu')
+  await expect.poll(async () => (await moment(page)).faults).toEqual([])
 })
 
-test('keys, commands and the line build too, and a step shows the run', async ({ page }) => {
+test('a cluster without servers says so and does not run', async ({ page }) => {
+  await openLab(page, ownLink('raft', 'n1 + c1'))
+  await expect(node(page, 'n1')).toBeVisible()
+  if (!(await lineOf(page).isVisible())) await press(page, 'Shift+e')
+  await node(page, 'n1').click()
+  await button(page, 'Remove n1').click()
+  await expect(page.locator('#cluster-problem')).toContainText('at least 1 server')
+  await button(page, 'Run it').click()
+  await expect(page.locator('.notice')).toContainText('It cannot run yet')
+  await button(page, 'Add server').click()
+  await button(page, 'Run it').click()
+  await expect(button(page, 'Pause')).toBeVisible()
+})
+
+test('keys, commands and the line edit it too', async ({ page }) => {
   await openLab(page, '#/raft/own')
   await expect(lineOf(page)).toBeVisible()
-  await press(page, 'n', 'Enter')
-  await write(page, 'witness')
-  await press(page, 'ArrowDown')
-  await expect(lineOf(page)).toHaveValue(/witness\(at/)
+  await press(page, 'n')
+  await write(page, 'Name', 'witness')
+  await expect(lineOf(page)).toHaveValue(/witness/)
+  await node(page, 'witness').focus()
   await press(page, 'Delete')
-  await expect(lineOf(page)).not.toHaveValue(/witness/)
-  await press(page, 'Control+z', 'Control+z', 'Control+k')
-  await page.keyboard.type('Add a region')
+  await expect(node(page, 'witness')).toHaveCount(0)
+  await press(page, 'Control+z', 'Control+k')
+  await page.keyboard.type('Add client')
   await press(page, 'Enter')
-  await expect(page.getByLabel('Name of region1')).toBeFocused()
-  await write(page, 'eu')
-  await expect(lineOf(page)).toHaveValue('eu[n1 + n2 + n3 + c1 + witness]')
+  await expect(lineOf(page)).toHaveValue('n1 + n2 + n3 + c1 + witness + c2')
 
-  await lineOf(page).fill('n1 + n2:toaster')
-  await press(page, 'Enter')
-  await expect(page.locator('.board mark')).toHaveText('n2:toaster')
-  await expect(button(page, 'Server witness in eu')).toBeVisible()
-  await lineOf(page).fill('n*5')
-  await press(page, 'Enter', 'Tab', 'ArrowRight')
-  await expect(button(page, 'Edit the cluster')).toBeVisible()
+  await write(page, 'The cluster in one line', 'n1 + n2:toaster')
+  await expect(page.locator('.cluster-text mark')).toHaveText('n2:toaster')
+  await expect(node(page, 'witness')).toBeVisible()
+  await write(page, 'The cluster in one line', 'n*5')
+  await press(page, 'Tab', 'Shift+e')
+  await expect(page.getByRole('toolbar', { name: 'Tools' })).toBeVisible()
   expect(await statusOf(page, 'n5')).toBe('up')
 })
 
 test('a system under load loses a region too', async ({ page }) => {
   await openLab(page, ownLink('load', 'eu[users + api] -40ms- us[db]; users -> api -> db'))
+  await inspect(page, 'Faults and rules')
   await choose(page, 'Choose a fault', 'Take down us')
   await expect.poll(() => statusOf(page, 'db')).toBe('crashed')
 })

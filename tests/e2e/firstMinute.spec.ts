@@ -1,10 +1,9 @@
-// The first minute: nothing in the way, one thing to press, and the leader can be dead within ten seconds, by mouse,
-// by key and by thumb.
+// The first minute: no dialog, one main button, and the leader can be crashed within ten seconds by mouse, key or touch.
 
 import type { Page } from '@playwright/test'
 import { expect, labState, node, openLab, press, settled, statusOf, test, visitor, watch } from './page.ts'
 
-test('a first visit shows a healthy cluster, paused, with one thing to press and nothing in front', async ({
+test('a first visit shows a healthy cluster, paused, with one main button and no dialog', async ({
   page,
 }) => {
   await openLab(page)
@@ -18,15 +17,14 @@ test('a first visit shows a healthy cluster, paused, with one thing to press and
   expect(frame.cluster.nodes.filter(({ glyph }) => glyph === 'leader')).toHaveLength(1)
   expect(frame.faults).toEqual([])
   expect(frame.promises.every(({ broken }) => broken === null)).toBe(true)
-  await expect(page.getByRole('heading', { name: scenario.question })).toBeVisible()
+  await expect(page.getByRole('heading', { name: scenario.title })).toBeVisible()
 
-  await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeVisible()
   await page.waitForTimeout(400)
   expect((await labState(page)).frame.atUs).toBe(frame.atUs)
 })
 
 const WAYS: Readonly<Record<string, (page: Page) => Promise<void>>> = {
-  'the one button': (page) => page.getByRole('button', { name: 'Kill the leader' }).click(),
+  'the main button': (page) => page.getByRole('button', { name: 'Kill the leader' }).click(),
   'its menu': async (page) => {
     await node(page, 'n1').click({ button: 'right' })
     await page.getByRole('menuitem', { name: /^Crash(?! and)/ }).click()
@@ -53,11 +51,11 @@ for (const [way, kill] of Object.entries(WAYS)) {
     await settled(page)
     expect(await statusOf(page, 'n1')).toBe('crashed')
     expect(Date.now() - since).toBeLessThan(10_000)
-    await expect(page.locator('.chip')).toContainText('n1 crashed')
+    await expect(node(page, 'n1')).toContainText('crashed')
   })
 }
 
-test('the leader can be killed by thumb', async ({ browser }) => {
+test('the leader can be killed by touch', async ({ browser }) => {
   const since = Date.now()
   const page = await visitor(browser, {
     hasTouch: true,
@@ -67,7 +65,7 @@ test('the leader can be killed by thumb', async ({ browser }) => {
   const problems = watch(page)
   await openLab(page)
   await node(page, 'n1').tap()
-  await page.getByRole('dialog').getByRole('button', { name: 'Crash', exact: true }).tap()
+  await page.getByRole('toolbar', { name: 'Break n1' }).getByRole('button', { name: 'Crash' }).tap()
   await settled(page)
   expect(await statusOf(page, 'n1')).toBe('crashed')
   expect(Date.now() - since).toBeLessThan(10_000)
@@ -76,7 +74,7 @@ test('the leader can be killed by thumb', async ({ browser }) => {
   await page.context().close()
 })
 
-test('what was broken by one key is undone by one chord', async ({ page }) => {
+test('Ctrl+Z undoes a crash', { tag: '@main' }, async ({ page }) => {
   await openLab(page)
   const before = (await labState(page)).frame.fingerprint
   await press(page, '1', 'x')

@@ -1,7 +1,8 @@
 // Dragging and zooming, checked by where they lead.
 
 import type { Locator, Page } from '@playwright/test'
-import { expect, moment, openLab, press, settled, test } from './page.ts'
+import { lineLink } from '../../src/document/links/stockLink.ts'
+import { expect, inspect, moment, openLab, press, settled, test } from './page.ts'
 
 test.use({ hasTouch: true })
 
@@ -34,8 +35,9 @@ async function swipe(
 
 test('a finger scrubs, even when the touched mark is removed', async ({ page }) => {
   await open(page, '#/raft/two-leaders')
-  const bar = page.locator('.scrub-bar')
-  const endMs = Number(await bar.getAttribute('aria-valuemax'))
+  await inspect(page, 'Guarantees')
+  const bar = page.locator('.timeline')
+  const endMs = 1000 * Number(await bar.getAttribute('aria-valuemax'))
   await bar.evaluate((element) => {
     const mark = element.appendChild(document.createElement('i'))
     mark.style.cssText = 'position: absolute; inset: 0'
@@ -47,25 +49,24 @@ test('a finger scrubs, even when the touched mark is removed', async ({ page }) 
 
 test('a vertical swipe over the charts scrolls', async ({ page }) => {
   await open(page, '#/load/stays-down')
+  const panel = await inspect(page, 'Charts')
   await page.addStyleTag({
     content:
       ".charts { max-height: 200px; overflow-y: auto } .charts::after { content: ''; display: block; height: 900px }",
   })
-  const charts = page.locator('.charts')
+  const charts = panel.locator('.charts')
   await swipe(charts, 0, -80)
   await expect.poll(() => charts.evaluate(({ scrollTop }) => scrollTop)).toBeGreaterThan(20)
 })
 
-test('a finger moves a node on the board, unless the touch is canceled', async ({ page }) => {
-  await openLab(page, '#/raft/own')
-  const node = page.locator('.board-node button').first()
-  await expect(node).toBeVisible()
-  await settled(page)
-  const { x } = (await node.boundingBox())!
-  await swipe(node, 80, 0, 'touchCancel')
-  expect((await node.boundingBox())!.x).toBe(x)
-  await swipe(node, 80, 0)
-  await expect.poll(async () => (await node.boundingBox())!.x).toBeCloseTo(x + 80, -1)
+test('a finger draws a partition, unless the touch is canceled', async ({ page }) => {
+  await openLab(page, `${lineLink('raft/sandbox-2', 'n*3 + c1')}&t=2000ms`)
+  const stage = page.locator('.stage-figure')
+  const { height } = (await stage.boundingBox())!
+  await swipe(stage, 40, height / 2 - 4, 'touchCancel')
+  expect((await moment(page)).faults).toEqual([])
+  await swipe(stage, 40, height / 2 - 4)
+  await expect.poll(async () => (await moment(page)).faults).toHaveLength(1)
 })
 
 test('diagram gestures continue from a keyboard zoom and keep the time under the pointer', async ({

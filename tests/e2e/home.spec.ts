@@ -2,14 +2,19 @@
 
 import { findings } from './axe.ts'
 import { expect, openLab, statusOf, test } from './page.ts'
+import { stageProblems } from './screens.ts'
 
-test('it fits one screen with at most 120 words and 15 controls', async ({ page }) => {
+test('it fits one screen with at most 15 controls, and 120 words outside the stage', {
+  tag: '@main',
+}, async ({ page }) => {
   await page.setViewportSize({ width: 1440, height: 900 })
   await openLab(page, '#/')
   const topics = page.getByRole('navigation', { name: 'Topics' }).getByRole('link')
   await expect(topics).toHaveCount(5)
   await expect(topics.last()).toBeInViewport({ ratio: 1 })
-  expect((await page.locator('.home').innerText()).split(/\s+/).length).toBeLessThanOrEqual(120)
+  const countWords = async (part: string) => (await page.locator(part).innerText()).split(/\s+/).length
+  expect((await countWords('.home')) - (await countWords('.card-stage'))).toBeLessThanOrEqual(120)
+  expect(await stageProblems(page)).toEqual([])
   expect(await page.locator('a, button, input, [tabindex="0"]').count()).toBeLessThanOrEqual(15)
   expect(await findings(page)).toEqual([])
 })

@@ -1,6 +1,7 @@
-// In slides, in frames and on a zoomed laptop, nothing has to be looked for: what to press and the sentence are in sight.
+// In slides, in frames and on a zoomed laptop, the caption, Next and the whole cluster are visible without scrolling.
 
 import { expect, ready, test } from './page.ts'
+import { stageProblems } from './screens.ts'
 
 const PLACES = [
   { name: 'a laptop', search: '', width: 1366, height: 657 },
@@ -9,12 +10,13 @@ const PLACES = [
   { name: 'a slide', search: '?embed', width: 960, height: 540 },
   { name: 'a small slide', search: '?embed', width: 480, height: 400 },
 ]
-const PARTS = ['.say', '.ask .primary', '.area-stage svg']
+const PARTS = ['.lesson-caption', '.lesson-next', '.card-stage']
 
 for (const { name, search, width, height } of PLACES)
-  test(`sentence, button and cluster are in sight in ${name}`, async ({ page }) => {
+  test(`the caption, Next and the cluster are visible in ${name}`, async ({ page }) => {
     await page.setViewportSize({ width, height })
     await page.goto(`./${search}#/raft/leader-dies`)
     await ready(page)
     for (const part of PARTS) await expect(page.locator(part).first()).toBeInViewport({ ratio: 0.99 })
+    expect(await stageProblems(page)).toEqual([])
   })

@@ -19,7 +19,7 @@ import {
   test,
 } from './page.ts'
 
-/** What has the focus, in words; the page itself is nothing. */
+/** Names the focused element. The body counts as "nothing". */
 function focused(page: Page): Promise<string> {
   return page.evaluate(() => {
     const { activeElement: it } = document
@@ -70,9 +70,9 @@ test('the stage is one tab stop, and arrows reach every node', async ({ page }) 
   expect(await focused(page)).toMatch(/^(link|message|node) /)
 })
 
-test('crash, pause, isolate, write, read, heal and undo by keys, with the focus where it was', async ({
-  page,
-}) => {
+test('crash, pause, isolate, write, read, heal and undo by keys, with the focus unchanged', {
+  tag: '@main',
+}, async ({ page }) => {
   await openLab(page)
   await tabToStage(page)
   await arrowTo(page, 'n3')
@@ -116,7 +116,7 @@ test('a message is dropped by key, and the focus stays on the stage when it is g
   expect(await focused(page)).toMatch(/^(node|link|message) /)
 })
 
-test('the menu of a thing opens by key, runs by key, and gives the focus back', async ({ page }) => {
+test('a node’s menu opens by key, runs by key, and gives the focus back', async ({ page }) => {
   await openLab(page)
   for (const key of ['Shift+F10', 'ContextMenu']) {
     await node(page, 'n4').focus()
@@ -149,7 +149,7 @@ test('every dialog gives the focus back to where it was', async ({ page }) => {
 
 const nothingDone = () => {}
 
-/** The registry as the page has it now, made here from the same state. */
+/** Builds the list of commands from the page's current state. */
 async function registry(page: Page, selection: Selection | null) {
   const state = await labState(page)
   const client = state.frame.cluster.nodes.find(({ glyph }) => glyph === 'client')?.id ?? null
@@ -171,7 +171,7 @@ async function registry(page: Page, selection: Selection | null) {
     lab: { getState: () => state },
     player: { getPlaying: () => ({ isPlaying: false, direction: 1, rate: 3 }), seek: nothingDone },
     view,
-    prefs: { get: () => ({ theme: 'system', isLarge: false, keysOn: true, sizes: {} }) },
+    prefs: { get: () => ({ theme: 'system', isLarge: false, keysOn: true }) },
     catalogue: { get: () => ({ list: [] }) },
   } as unknown as Workspace
   return actionsNow(workspace, offers)
@@ -213,7 +213,7 @@ test('the palette has every command there is, whatever is selected', async ({ pa
   }
 })
 
-test('arrows lead on beyond the commands that the palette lists at first', async ({ page }) => {
+test('arrow keys reach commands beyond the first that the palette lists', async ({ page }) => {
   await openLab(page)
   await page.keyboard.press('Control+k')
   const items = page.locator('.palette-menu [role=menuitem]')
@@ -259,15 +259,13 @@ test('commands are found by a few words and run by Enter, without a mouse', asyn
   }
 })
 
-test('every key of the sheet does what the registry says, and single keys can be turned off', async ({
-  page,
-}) => {
+test('the list of shortcuts matches the commands, and single keys can be turned off', async ({ page }) => {
   await openLab(page)
   await press(page, '2')
   const keys = (await registry(page, { kind: 'node', id: 'n2' })).filter((each) => each.keys.length > 0)
   await page.keyboard.press('?')
   const sheet = page.getByRole('dialog')
-  // Of several commands with one key the first has it.
+  // If commands share a key, the first one gets it.
   const own = keys.filter((each, i) => keys.findIndex((other) => other.keys[0] === each.keys[0]) === i)
   for (const { title, id } of own.filter((each) => !each.id.startsWith('need.')))
     await expect(sheet.locator('dd').filter({ hasText: title }).first(), id).toBeVisible()

@@ -1,10 +1,11 @@
-// The page is in English whatever the browser speaks: every dialog and every menu opens there too, from left to right.
+// The page is in English whatever the browser's locale: every dialog and menu opens, and runs from left to right.
 
 import type { Page } from '@playwright/test'
 import type { OpenDialog } from '../../src/ui/state/view.ts'
-import { closeDialog, expect, node, openLab, settled, test } from './page.ts'
+import { closeDialog, expect, inspect, node, openLab, settled, test } from './page.ts'
 
-async function choose(page: Page, menu: string | RegExp, item: string): Promise<void> {
+async function choose(page: Page, tab: string, menu: string | RegExp, item: string): Promise<void> {
+  await inspect(page, tab)
   await page.getByRole('button', { name: menu }).click()
   await page.getByRole('menuitem', { name: item }).click()
 }
@@ -12,7 +13,7 @@ async function choose(page: Page, menu: string | RegExp, item: string): Promise<
 /** Only systems that are written as text have these: load.spec.ts opens them. */
 type OfLoad = 'knee' | 'estimate'
 
-/** How each dialog is opened where a node has crashed. One that is added without its way does not compile. */
+/** How to open each dialog once a node has crashed. A new kind of dialog does not compile without an entry. */
 const DIALOGS: Readonly<Record<Exclude<OpenDialog['kind'], OfLoad>, (page: Page) => Promise<void>>> = {
   palette: (page) => page.keyboard.press('Control+k'),
   choice: async (page) => {
@@ -25,13 +26,15 @@ const DIALOGS: Readonly<Record<Exclude<OpenDialog['kind'], OfLoad>, (page: Page)
   go: (page) => page.keyboard.press('g'),
   odds: (page) => page.keyboard.press('u'),
   until: (page) => page.keyboard.press('Shift+g'),
-  branches: (page) => choose(page, /^Branch: /, 'Rename, remove or compare'),
-  impact: (page) => page.getByRole('button', { name: /^n1 crashed/ }).click(),
-  cut: (page) => choose(page, 'Choose a fault', 'Cut off nodes you choose'),
-  fault: (page) => choose(page, 'Choose a fault', 'Lose messages everywhere'),
+  branches: (page) => choose(page, 'Branches', /^Branch: /, 'Rename, remove or compare'),
+  impact: async (page) =>
+    (await inspect(page, 'Faults and rules')).getByRole('button', { name: /^n1 crashed/ }).click(),
+  cut: (page) => choose(page, 'Faults and rules', 'Choose a fault', 'Cut off nodes you choose'),
+  fault: (page) => choose(page, 'Faults and rules', 'Choose a fault', 'Lose messages everywhere'),
   sheet: async (page) => {
     await page.setViewportSize({ width: 360, height: 740 })
-    await node(page, 'n2').click()
+    await settled(page)
+    await node(page, 'n2').click({ button: 'right' })
   },
 }
 
@@ -53,7 +56,7 @@ async function openEveryDialog(page: Page): Promise<void> {
   for (const [kind, open] of Object.entries(DIALOGS)) {
     await test.step(`the dialog ${kind}`, async () => {
       await open(page)
-      // The first of them may still be on its way from the server.
+      // The first lazy dialog may still be loading.
       await expect(dialog).toHaveCSS('direction', 'ltr', { timeout: 20_000 })
       await closeDialog(page)
     })

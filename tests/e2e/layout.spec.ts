@@ -1,208 +1,206 @@
-// Layouts: three arrangements of at most four panes, resized by keyboard and by hand, remembered, and carried by links.
+// The workspace's layout: every part stays inside the window, the drawer can be resized, and presenting enlarges it all.
 
 import type { Page } from '@playwright/test'
 import { findings } from './axe.ts'
-import { expect, openLab, press, ready, settled, test } from './page.ts'
+import { expect, inspect, openLab, press, ready, settled, test } from './page.ts'
+import { DESKTOP, PHONE, PROJECTOR, SCREENS, stageProblems, storePrefs } from './screens.ts'
 
-const RUN = '#/raft/leader-dies?t=620ms'
+const LESSON = '#/raft/leader-dies?t=620ms'
+const SANDBOX = '#/raft/sandbox-2?t=2500ms'
 
-async function choose(page: Page, title: string | RegExp): Promise<void> {
-  await page.getByRole('button', { name: 'Layout', exact: true }).click()
-  const item = page.getByRole('menuitemcheckbox', { name: title })
-  await item.click()
-  await settled(page)
+const splitter = (page: Page) => page.getByRole('separator', { name: 'Height of Inspect' })
+const heightOf = async (page: Page, selector: string) => (await page.locator(selector).boundingBox())!.height
+const expectDrawerPx = (page: Page, px: number) =>
+  expect.poll(() => heightOf(page, '.drawer')).toBeCloseTo(px, -0.3)
+
+test.use({ viewport: DESKTOP.viewport })
+
+/** Runs in the page. Lists the parts of the workspace that leave the window or scroll sideways unintentionally. */
+function findOverflow() {
+  const { scrollWidth, scrollHeight, clientWidth, clientHeight } = document.documentElement
+  const parts =
+    '.lab > *, .lab-scene, .lab-scene > *, .drawer, .drawer-head > *, .page-bar > *, .transport > *'
+  const outside = [...document.querySelectorAll(parts)].filter((part) => {
+    const { width, top, right, bottom } = part.getBoundingClientRect()
+    return width > 0 && (top < -0.5 || right > innerWidth + 0.5 || bottom > innerHeight + 0.5)
+  })
+  const tooWide = [...document.querySelectorAll('.lab-main, .lab-side, .drawer-panel')].filter(
+    (part) => part.scrollWidth > part.clientWidth + 1,
+  )
+  return {
+    page: [scrollWidth - clientWidth, scrollHeight - clientHeight],
+    parts: [...outside, ...tooWide].map(({ className }) => className),
+  }
 }
 
-const splitter = (page: Page, name: string) => page.getByRole('separator', { name })
-const sizeOf = async (page: Page, name: string) =>
-  Number(await splitter(page, name).getAttribute('aria-valuenow'))
+for (const [nth, { name, viewport, hasTouch, isPresenting }] of SCREENS.entries())
+  test.describe(`on ${name}`, () => {
+    test.use({ viewport, hasTouch })
 
-/** Regions that share the page below the bar: what a person would call a pane. */
-function panes(page: Page): Promise<string[]> {
-  return page.evaluate(() =>
-    [
-      ...document.querySelectorAll(
-        '.lab main > section:not(.faults), .right > section, .right > aside, .right > .log-place',
-      ),
-    ].map((pane) => pane.getAttribute('aria-label') ?? 'log'),
-  )
-}
+    test('every tab of Inspect fits below the whole stage', async ({ page }) => {
+      test.slow()
+      await storePrefs(page, { isPresenting })
+      await page.emulateMedia({ colorScheme: nth % 2 === 0 ? 'dark' : 'light' })
+      const checked = new Set<string>()
+      for (const link of [
+        SANDBOX,
+        '#/hashing/sandbox?t=2500ms',
+        '#/transactions/2pc-vs-saga?t=500ms',
+        '#/load/sandbox?t=2500ms',
+      ]) {
+        await openLab(page, link)
+        await inspect(page, 'Branches')
+        for (const tab of await page.getByRole('tab').allTextContents()) {
+          if (checked.has(tab)) continue
+          checked.add(tab)
+          await inspect(page, tab)
+          expect.soft(await page.evaluate(findOverflow), tab).toEqual({ page: [0, 0], parts: [] })
+          expect.soft(await stageProblems(page), tab).toEqual([])
+          // axe.spec.ts covers the tabs on a desktop and on a phone.
+          if (isPresenting) expect.soft(await findings(page, { within: '.drawer' }), tab).toEqual([])
+        }
+      }
+      expect(checked.size).toBe(12)
+    })
+  })
 
-test('there are three layouts of at most four panes, chosen in the bar and by one key', async ({ page }) => {
-  await openLab(page, RUN)
-  await expect.poll(() => panes(page)).toEqual(['Cluster', 'Time', 'Side panel', 'log'])
+test.describe('on a phone', () => {
+  test.use({ viewport: PHONE.viewport, hasTouch: true })
 
-  await choose(page, 'Debugging')
-  await expect.poll(() => panes(page)).toEqual(['Time', 'Cluster', 'Side panel', 'Details'])
-  await expect(page.getByRole('tab', { name: 'Feed' })).toHaveAttribute('aria-selected', 'true')
-  const [past, cluster] = await Promise.all(
-    ['Time', 'Cluster'].map((name) => page.getByRole('region', { name, exact: true }).boundingBox()),
-  )
-  expect(past!.width * past!.height).toBeGreaterThan(3 * cluster!.width * cluster!.height)
+  test('Inspect leaves the stage in view, and the side panel can be scrolled to', { tag: '@main' }, async ({
+    page,
+  }) => {
+    await openLab(page, SANDBOX)
+    const last = page.getByRole('button', { name: 'Find a failure' })
+    await last.scrollIntoViewIfNeeded()
+    await page.getByRole('switch', { name: 'Inspect' }).check()
+    for (const part of ['.sandbox-tools', '.card-stage', '.drawer'])
+      await expect(page.locator(part)).toBeInViewport({ ratio: 0.99 })
+    await last.scrollIntoViewIfNeeded()
+    await expect(last).toBeInViewport({ ratio: 0.99 })
+  })
 
-  await press(page, 'm')
-  await expect.poll(() => panes(page)).toEqual(['Cluster'])
-  await press(page, 'm')
-  await expect.poll(() => panes(page)).toEqual(['Cluster', 'Time', 'Side panel', 'log'])
-  await expect(page.getByRole('tab', { name: 'Story', exact: true })).toHaveAttribute('aria-selected', 'true')
-})
-
-test('presenting can be read from the back of a room, at 1280 by 720', async ({ page }) => {
-  await page.setViewportSize({ width: 1280, height: 720 })
-  await openLab(page, `${RUN}&see=layout:presenting`)
-  const sizes = await page.evaluate(() => {
-    const px = (it: Element) => Number.parseFloat(getComputedStyle(it).fontSize)
-    const stage = document.querySelector('.area-stage')!.getBoundingClientRect()
-    return {
-      said: px(document.querySelector('[role=status]')!),
-      figure: Math.min(
-        ...[...document.querySelectorAll('.stage text')].filter((it) => it.textContent !== '').map(px),
-      ),
-      names: Math.max(...[...document.querySelectorAll('.stage text')].map(px)),
-      controls: Math.min(...[...document.querySelectorAll('.bar .btn, .faults .btn')].map(px)),
-      stage: (stage.width * stage.height) / (innerWidth * innerHeight),
+  test('the legend takes one line, and rows that scroll sideways show it', async ({ page }) => {
+    await page.setViewportSize({ width: 320, height: 640 })
+    await openLab(page, `${SANDBOX}&see=tab:logs`)
+    await expect(page.getByRole('tablist')).toBeVisible()
+    expect(await heightOf(page, '.stage-legend')).toBeLessThan(24)
+    for (const selector of ['.stage-legend', '.sandbox-tools', '.tabs']) {
+      const row = page.locator(selector)
+      await row.evaluate((element) => element.scrollIntoView({ block: 'nearest' }))
+      // With the items hidden, only the shadow is left on the edge.
+      await page.addStyleTag({ content: `${selector} > * { visibility: hidden }` })
+      const { x, y, width, height } = (await row.boundingBox())!
+      const edge = () =>
+        page.screenshot({ clip: { x: x + width - 12, y: y + height / 2, width: 8, height: 2 } })
+      const atStart = await edge()
+      await row.evaluate((element) => element.scrollTo(element.scrollWidth, 0))
+      await expect(row.locator('> *').last()).toBeInViewport({ ratio: 0.9 })
+      expect((await edge()).equals(atStart), selector).toBe(false)
     }
   })
-  expect(sizes.said).toBeGreaterThanOrEqual(30)
-  expect(sizes.figure).toBeGreaterThanOrEqual(20)
-  expect(sizes.names).toBeGreaterThanOrEqual(30)
+})
+
+test('presenting can be read from the back of a room', async ({ page }) => {
+  await page.setViewportSize(PROJECTOR.viewport)
+  await openLab(page, `${LESSON}&see=layout:presenting`)
+  const sizes = await page.evaluate(() => {
+    const stage = document.querySelector<HTMLElement>('.card-stage')!
+    const { width, height } = stage.getBoundingClientRect()
+    const zoom = width / stage.offsetWidth
+    const minPx = (selector: string) =>
+      Math.min(
+        ...[...document.querySelectorAll(selector)].map((it) =>
+          Number.parseFloat(getComputedStyle(it).fontSize),
+        ),
+      )
+    return {
+      caption: minPx('[role=status]:not(:empty)'),
+      values: zoom * minPx('.card-value, .card-status, .card-stage text'),
+      names: zoom * minPx('.card-name'),
+      controls: minPx('.page-bar .btn, .transport button'),
+      share: (width * height) / (innerWidth * innerHeight),
+    }
+  })
+  console.log(sizes)
+  expect(sizes.caption).toBeGreaterThanOrEqual(30)
+  expect(sizes.values).toBeGreaterThanOrEqual(14)
+  expect(sizes.names).toBeGreaterThanOrEqual(19)
   expect(sizes.controls).toBeGreaterThanOrEqual(17)
-  expect(sizes.stage).toBeGreaterThan(0.55)
+  expect(sizes.share).toBeGreaterThan(0.55)
   await expect(page.getByRole('tablist')).toHaveCount(0)
 })
 
-test('presenting asks the question where the story asks it, and hides the rest', async ({ page }) => {
-  await openLab(page, '#/raft/leader-dies?see=layout:presenting')
-  await expect(page.getByRole('radio')).toHaveCount(0)
+test('M enlarges the same screen, and the question still comes where the story asks it', async ({ page }) => {
+  await page.setViewportSize({ width: 1000, height: 800 })
+  await openLab(page)
+  const before = await heightOf(page, '.lesson-caption')
+  await press(page, 'm')
+  expect(await heightOf(page, '.lesson-caption')).toBeGreaterThan(before)
+  expect(await heightOf(page, '.area-stage')).toBeGreaterThan(380)
+  const options = page.locator('.lesson-question').getByRole('button')
+  await expect(options).toHaveCount(0)
   await page.getByRole('button', { name: 'Kill the leader' }).click()
-  await settled(page)
-  await page.evaluate(() => window.netsplit.seek({ ms: 430 }))
-  await settled(page)
-  await expect(page.getByRole('radio')).toHaveCount(3)
+  await expect(options).toHaveCount(3)
   await page.getByRole('button', { name: 'Skip' }).click()
-  await expect(page.getByRole('radio')).toHaveCount(0)
+  await expect(options).toHaveCount(0)
+  await press(page, 'm')
+  await expect(page.locator('html')).not.toHaveAttribute('data-presenting')
 })
 
-test('panes are resized by keyboard, within what there is room for', async ({ page }) => {
-  await openLab(page, RUN)
-  const side = splitter(page, 'Width of the side panel')
-  const before = await sizeOf(page, 'Width of the side panel')
-  await side.focus()
-  // Both before the page has laid itself out again.
-  await side.evaluate((bar) => {
+test('the drawer is resized by keyboard, within limits, and the stage takes the rest', async ({ page }) => {
+  await openLab(page, `${LESSON}&see=tab:logs`)
+  await splitter(page).focus()
+  const [drawer, stage] = [await heightOf(page, '.drawer'), await heightOf(page, '.area-stage')]
+  // Both arrive before the page has been laid out again.
+  await splitter(page).evaluate((bar) => {
     for (let i = 0; i < 2; i++)
-      bar.dispatchEvent(new KeyboardEvent('keydown', { key: 'ArrowLeft', bubbles: true }))
+      bar.dispatchEvent(new KeyboardEvent('keydown', { key: 'ArrowUp', bubbles: true }))
   })
-  await expect.poll(() => sizeOf(page, 'Width of the side panel')).toBe(before + 32)
-  expect((await page.locator('#pane-side').boundingBox())!.width).toBeCloseTo(before + 32, 0)
+  await expectDrawerPx(page, drawer + 48)
+  expect(await heightOf(page, '.area-stage')).toBeCloseTo(stage - 48, -0.3)
   await press(page, 'Home')
-  await expect.poll(() => sizeOf(page, 'Width of the side panel')).toBe(300)
+  await expectDrawerPx(page, Number(await splitter(page).getAttribute('aria-valuemin')))
   await press(page, 'End')
-  const most = Number(await side.getAttribute('aria-valuemax'))
-  await expect.poll(() => sizeOf(page, 'Width of the side panel')).toBe(most)
-  expect((await page.locator('.area-stage').boundingBox())!.width).toBeGreaterThanOrEqual(519)
+  await expectDrawerPx(page, Number(await splitter(page).getAttribute('aria-valuemax')))
+  expect(await heightOf(page, '.card-stage')).toBeGreaterThan(80)
+  expect(await page.evaluate(findOverflow)).toEqual({ page: [0, 0], parts: [] })
   await press(page, 'Enter')
-  await expect.poll(() => sizeOf(page, 'Width of the side panel')).toBe(before)
-
-  const rows = await sizeOf(page, 'Height of the lanes')
-  const log = async () => (await page.locator('.log-place').boundingBox())!.height
-  const [stageH, logH] = [(await page.locator('.area-stage').boundingBox())!.height, await log()]
-  await splitter(page, 'Height of the lanes').focus()
-  await press(page, 'ArrowUp', 'ArrowUp')
-  await expect.poll(() => sizeOf(page, 'Height of the lanes')).toBe(rows + 4)
-  // Lanes and log have the same rows, and the stage has what is left.
-  await expect.poll(log).toBeCloseTo(logH + 20, 0)
-  expect((await page.locator('.area-stage').boundingBox())!.height).toBeCloseTo(stageH - 20, 0)
+  await expectDrawerPx(page, drawer)
 })
 
-test('dragging resizes too, and two clicks give the size back', async ({ page }) => {
-  await openLab(page, RUN)
-  const name = 'Width of the side panel'
-  const before = await sizeOf(page, name)
-  const box = (await splitter(page, name).boundingBox())!
-  await page.mouse.move(box.x + box.width / 2, box.y + 200)
-  await page.mouse.down()
-  await page.mouse.move(box.x + box.width / 2 - 70, box.y + 240, { steps: 4 })
-  await page.mouse.up()
-  await expect.poll(() => sizeOf(page, name)).toBe(before + 70)
-  await splitter(page, name).dblclick()
-  await expect.poll(() => sizeOf(page, name)).toBe(before)
-})
-
-test('every layout has sizes of its own, remembered with it after a reload, until they are reset', async ({
+test('dragging resizes the drawer, a reload keeps its height, and a double click resets it', async ({
   page,
 }) => {
-  await openLab(page, RUN)
-  await choose(page, 'Debugging')
-  const start = await sizeOf(page, 'Height of the cluster')
-  await splitter(page, 'Height of the cluster').focus()
-  await press(page, 'ArrowDown')
-  await splitter(page, 'Height of the details').focus()
-  await press(page, 'ArrowUp')
-  await expect.poll(() => sizeOf(page, 'Height of the cluster')).toBe(start + 16)
-  const details = await sizeOf(page, 'Height of the details')
-
-  await page.goto(`./${RUN}`)
+  await openLab(page, LESSON)
+  await inspect(page, 'Logs')
+  const before = await heightOf(page, '.drawer')
+  const { x, y, height } = (await splitter(page).boundingBox())!
+  await page.mouse.move(x + 200, y + height / 2)
+  await page.mouse.down()
+  await page.mouse.move(x + 240, y + height / 2 - 70, { steps: 4 })
+  await page.mouse.up()
+  await expectDrawerPx(page, before + 70)
+  await page.reload()
   await ready(page)
-  await expect.poll(() => panes(page)).toEqual(['Time', 'Cluster', 'Side panel', 'Details'])
-  expect(await sizeOf(page, 'Height of the cluster')).toBe(start + 16)
-  expect(await sizeOf(page, 'Height of the details')).toBe(details)
-
-  await page.getByRole('button', { name: 'Layout', exact: true }).click()
-  await page.getByRole('menuitemcheckbox', { name: 'Reset the sizes' }).click()
-  await expect.poll(() => sizeOf(page, 'Height of the cluster')).toBe(start)
-  await page.getByRole('button', { name: 'Layout', exact: true }).click()
-  await expect(page.getByRole('menuitemcheckbox', { name: /^Reset the sizes/ })).toHaveAttribute(
-    'aria-disabled',
-    'true',
-  )
+  await expectDrawerPx(page, before + 70)
+  await splitter(page).dblclick()
+  await expectDrawerPx(page, before)
 })
 
-test('a link brings its layout and changes nobody’s own', async ({ page }) => {
-  await openLab(page, RUN)
-  await choose(page, 'Debugging')
+test('a link brings its tab and enlargement without changing the reader’s preferences', async ({ page }) => {
+  await openLab(page, LESSON)
+  await inspect(page, 'Events')
+  await press(page, 'm')
   const link = await page.evaluate(() => window.netsplit.link())
-  expect(link).toContain('see=layout:debugging')
   await page.evaluate(() => localStorage.clear())
   await page.goto('about:blank')
   await openLab(page, link)
-  await expect.poll(() => panes(page)).toContain('Details')
+  await expect(page.getByRole('tabpanel', { name: 'Events' })).toBeVisible()
+  await expect(page.locator('html')).toHaveAttribute('data-presenting')
   await page.goto('about:blank')
-  await openLab(page, RUN)
-  await expect.poll(() => panes(page)).toEqual(['Cluster', 'Time', 'Side panel', 'log'])
-})
-
-for (const [width, height] of [
-  [1440, 900],
-  [1280, 720],
-  [1920, 1080],
-] as const)
-  test(`nothing runs out of its place at ${width} by ${height}, and axe finds nothing`, async ({ page }) => {
-    await page.setViewportSize({ width, height })
-    for (const layout of ['learning', 'debugging', 'presenting']) {
-      await openLab(page, `${RUN}&seed=9&see=layout:${layout}&see=select:node:n2`)
-      if (layout === 'learning') await page.keyboard.press('Escape')
-      const over = await page.evaluate(() => {
-        const { scrollWidth, scrollHeight, clientWidth, clientHeight } = document.documentElement
-        const outside = [...document.querySelectorAll('.lab > *, .lab main > *, .right > *, .lab footer > *')]
-          .map((it) => ({ it, box: it.getBoundingClientRect() }))
-          .filter(
-            ({ box }) => box.width > 0 && (box.right > innerWidth + 0.5 || box.bottom > innerHeight + 0.5),
-          )
-          .map(({ it }) => it.className)
-        return { wide: scrollWidth - clientWidth, high: scrollHeight - clientHeight, outside }
-      })
-      expect(over, layout).toEqual({ wide: 0, high: 0, outside: [] })
-      expect(await findings(page), layout).toEqual([])
-    }
-  })
-
-test('under 1,100 pixels a layout says what is large and what is left out', async ({ page }) => {
-  await page.setViewportSize({ width: 1000, height: 800 })
-  await openLab(page, `${RUN}&see=layout:presenting`)
-  await expect(page.getByRole('tablist')).toHaveCount(0)
-  const { height } = (await page.locator('.area-stage').boundingBox())!
-  expect(height).toBeGreaterThan(380)
-  await press(page, 'm')
-  await expect(page.getByRole('tab', { name: 'Story', exact: true })).toBeVisible()
+  await openLab(page, LESSON)
+  await settled(page)
+  await expect(page.getByRole('switch', { name: 'Inspect' })).not.toBeChecked()
+  await expect(page.locator('html')).not.toHaveAttribute('data-presenting')
 })

@@ -2,11 +2,12 @@
 
 import type { Page } from '@playwright/test'
 import { findings } from './axe.ts'
-import { expect, labState, moment, openLab, press, ready, sentence, test } from './page.ts'
+import { expect, labState, moment, openLab, press, sentence, test } from './page.ts'
 
 test.use({ viewport: { width: 1440, height: 900 } })
 
 const STORY = 'replication/acked-and-lost'
+const TAKEAWAY = '.lesson-caption > b'
 
 const inspect = (page: Page) => page.getByRole('switch', { name: 'Inspect' })
 
@@ -15,9 +16,9 @@ async function pressUntil(page: Page, key: string, selector: string): Promise<vo
   await expect(page.locator(selector)).toBeVisible()
 }
 
-test('Tab and Enter lead through story, prediction, variant and trade-off to the next lesson', async ({
-  page,
-}) => {
+test('Tab and Enter lead through story, prediction, variant and trade-off to the next lesson', {
+  tag: '@main',
+}, async ({ page }) => {
   await openLab(page, `#/${STORY}`)
   await expect(page.locator('.lesson-harm')).toHaveCount(0)
   await pressUntil(page, 'Tab', '.lesson-next:focus')
@@ -28,13 +29,13 @@ test('Tab and Enter lead through story, prediction, variant and trade-off to the
   const { prediction, run } = await labState(page)
   expect(run.predict!.options[prediction!.chosen!]).toBe(option)
 
-  await pressUntil(page, 'Enter', '[data-phase=takeaway]')
+  await pressUntil(page, 'Enter', TAKEAWAY)
   await expect(sentence(page)).toHaveText(run.learnt!)
   await expect(page.locator('.lesson-harm')).toHaveText('1 acknowledged write lost')
   const progress = await page.evaluate(() => JSON.parse(localStorage.getItem('netsplit.progress')!))
   expect(progress.stories).toEqual({ [STORY]: prediction!.chosen === prediction!.answer ? 'right' : 'wrong' })
 
-  await pressUntil(page, 'Enter', '[data-phase=variant]')
+  await pressUntil(page, 'Enter', '.bar-progress:has-text(",")')
   await press(page, 'ArrowLeft')
   await expect(sentence(page)).toHaveText(run.learnt!)
   await pressUntil(page, 'Enter', '.tradeoff')
@@ -42,8 +43,9 @@ test('Tab and Enter lead through story, prediction, variant and trade-off to the
   await expect(page.locator('.prediction-result')).toContainText(option)
   await expect(page.locator('.prediction-result')).toContainText(run.predict!.question)
   await press(page, 'Enter')
-  await expect(page.locator('[data-phase=story] .lesson-next')).toBeFocused()
-  expect((await labState(page)).scenario.id).not.toBe(STORY)
+  await expect.poll(async () => (await labState(page)).scenario.id).not.toBe(STORY)
+  await expect(page.locator('.tradeoff')).toHaveCount(0)
+  await expect(page.locator('.lesson-next')).toBeFocused()
 })
 
 for (const [index, verdict] of ['Not quite.', 'Correct.'].entries())
@@ -65,11 +67,11 @@ for (const [index, verdict] of ['Not quite.', 'Correct.'].entries())
     await expect(page.locator('.prediction-result, .lesson-causes')).toHaveCount(0)
   })
 
-for (const view of ['the lesson', 'Inspect'])
+for (const view of ['a lesson', 'a lesson with Inspect'])
   test(`no event appears in the caption while ${view} plays to the next step`, async ({ page }) => {
     await page.emulateMedia({ reducedMotion: 'no-preference' })
     await openLab(page)
-    if (view === 'Inspect') await inspect(page).click()
+    if (view.endsWith('Inspect')) await inspect(page).click()
     await page.evaluate(async () => {
       const { lab } = window.netsplit
       const { run } = await lab.predict('skip')
@@ -105,24 +107,24 @@ test('Inspect opens at the same moment and is remembered', async ({ page }) => {
   await press(page, 'ArrowRight')
   const before = await moment(page)
   await inspect(page).press('Space')
-  await expect(page.getByRole('tab', { name: 'Feed' })).toBeVisible()
+  await expect(page.getByRole('tab', { name: 'Events' })).toBeVisible()
   await expect(inspect(page)).toBeFocused()
   expect(await moment(page)).toEqual(before)
   await page.reload()
-  await page.getByRole('tab', { name: 'Feed' }).click()
+  await page.getByRole('tab', { name: 'Events' }).click()
   await inspect(page).click()
-  await expect(page.locator('.lesson')).toBeVisible()
+  await expect(page.getByRole('tabpanel')).toHaveCount(0)
 })
 
-test('links to a panel and stored layouts open the full view', async ({ page }) => {
+test('released links to a panel and stored layouts open Inspect', async ({ page }) => {
   await openLab(page, '#/raft/leader-dies?see=tab:feed')
-  await page.getByRole('tab', { name: 'Story', exact: true }).click()
+  await expect(page.getByRole('tabpanel', { name: 'Events' })).toBeVisible()
   await expect(inspect(page)).toBeChecked()
   await openLab(page, `#/${STORY}`)
   await expect(inspect(page)).not.toBeChecked()
   await page.evaluate(() => localStorage.setItem('netsplit.prefs', '{"layout":"debugging"}'))
   await page.reload()
-  await expect(page.locator('.lab')).toHaveAttribute('data-layout', 'debugging')
+  await expect(page.getByRole('tabpanel', { name: 'Messages' })).toBeVisible()
 })
 
 test('a task is solved with the controls next to it', async ({ page }) => {
@@ -139,14 +141,6 @@ test('a task is solved with the controls next to it', async ({ page }) => {
   await expect(practice).toContainText('Solved.')
   await practice.getByRole('button', { name: 'Back to the story' }).click()
   await expect(page.locator('.lesson-next')).toBeFocused()
-})
-
-test('an embedded lesson fits a small slide', async ({ page }) => {
-  await page.setViewportSize({ width: 480, height: 400 })
-  await page.goto('./?embed#/raft/leader-dies')
-  await ready(page)
-  for (const part of ['.lesson-caption', '.lesson-next', '.area-stage svg'])
-    await expect(page.locator(part).first()).toBeInViewport({ ratio: 0.99 })
 })
 
 for (const [step, node] of [
@@ -167,7 +161,7 @@ for (const [step, node] of [
     await expect(sentence(page)).toContainText(`You crashed the leader, ${node}`)
     await press(page, 'ArrowRight')
     await expect(sentence(page)).toContainText('n3')
-    await pressUntil(page, 'ArrowRight', '[data-phase=takeaway]')
+    await pressUntil(page, 'ArrowRight', TAKEAWAY)
     await expect(page.locator('.lesson-caption')).toContainText(/Outcome of your change: \d requests/)
     await expect(page.locator('.lesson-next')).toHaveText('Compare: No majority (1 of 3)')
   })

@@ -1,104 +1,64 @@
-// Every screen of a lesson is checked for overlapping text, and the first and last with axe. The opening screen has a
-// budget of words and controls. LONG=1 takes every story; otherwise the first lessons and one story of each system.
+// Every screen of a lesson is readable. The first lessons are also checked with axe, and their opening screen has a
+// budget of words and controls. LONG=1 takes every story; otherwise a sample of each system's.
 
 import { SIMS } from '../../src/app/registry.ts'
-import { stockLink } from '../../src/document/links/stockLink.ts'
-import { IS_LONG } from '../effort.ts'
+import { someStories } from '../effort.ts'
 import { isStory } from '../isStory.ts'
 import { findings } from './axe.ts'
-import { expect, openLab, settled, test } from './page.ts'
+import { expect, test } from './page.ts'
+import { DESKTOP, LAPTOP, PHONE } from './screens.ts'
+import { openLesson, walkLesson } from './walkLesson.ts'
 
 const MAX_WORDS = 120
 const MAX_CONTROLS = 15
 const FIRST_LESSON = /intro$|sync-vs-async|2pc-vs-saga/
 
-/** In the page. Nodes and messages on the stage are part of the picture, and do not count as controls. */
+/** Runs in the page. Text on the stage does not count as words, nor do the nodes in a figure as controls. */
 function measureScreen() {
+  const countWords = (element: HTMLElement) =>
+    element.innerText.split(/\s+/).filter((word) => /\w/.test(word)).length
   const controls = [
     ...document.querySelectorAll('button, a[href], input, select, summary, [role=tab], [role=slider]'),
   ]
   return {
-    words: document.body.innerText.split(/\s+/).filter((word) => /\w/.test(word)).length,
-    controls: controls.filter((control) => control.checkVisibility()).length,
+    words: countWords(document.body) - countWords(document.querySelector('.area-stage')!),
+    controls: controls.filter((control) => control.checkVisibility() && !control.closest('[data-figure]'))
+      .length,
   }
 }
 
-/** In the page: steps to the end of the lesson, and lists what is wrong on each screen. */
-async function walkLesson(): Promise<readonly string[]> {
-  const { lab } = window.netsplit
-  const has = (selector: string) => document.querySelector(selector) !== null
-  const boxesOf = (selector: string) =>
-    [...document.querySelectorAll(selector)].map((each) => ({
-      text: each.textContent,
-      box: each.getBoundingClientRect(),
-    }))
-  const findOverlaps = (parts: ReturnType<typeof boxesOf>) =>
-    parts.flatMap((a, i) =>
-      parts.slice(i + 1).flatMap((b) => {
-        const x = Math.min(a.box.right, b.box.right) - Math.max(a.box.left, b.box.left)
-        const y = Math.min(a.box.bottom, b.box.bottom) - Math.max(a.box.top, b.box.top)
-        return x > 3 && y > 4 ? [`“${a.text}” overlaps “${b.text}”`] : []
-      }),
-    )
-  const checkScreen = () => {
-    const { run, beat } = lab.getState()
-    const parts = boxesOf(
-      '.lesson-header > *, .area-stage, .lesson-results > *, .lesson-panel, .lesson-footer > *',
-    )
-    const figure = document.querySelector<HTMLElement>('.lesson-panel [data-figure]')?.dataset.figure
-    return [
-      ...findOverlaps(parts),
-      ...findOverlaps(boxesOf(':is(.area-stage, .tradeoff) text:not(.letter)')),
-      ...parts
-        .filter(({ box }) => box.right > innerWidth || box.bottom > innerHeight)
-        .map(({ text }) => `“${text}” is off screen`),
-      ...(has('.tradeoff') || figure === run.beats[beat - 1]?.show ? [] : [`the figure is ${figure}`]),
-    ].map((problem) => `${document.querySelector('.lesson-progress')?.textContent}: ${problem}`)
-  }
-  const problems: string[] = []
-  for (let screen = 0; screen < 60; screen++) {
-    problems.push(...checkScreen())
-    if (has('.lesson-footer[data-last]')) return problems
-    document.dispatchEvent(new KeyboardEvent('keydown', { key: 'ArrowRight', bubbles: true }))
-    do {
-      await lab.settled()
-      await new Promise((drawn) => requestAnimationFrame(() => requestAnimationFrame(drawn)))
-    } while (lab.isBusy())
-  }
-  return [...problems, 'the lesson does not end']
-}
+const SYSTEMS = SIMS.map(({ id: system, scenarios }) => ({
+  system,
+  stories: scenarios.filter((scenario) => isStory(scenario) && !scenario.isRetired).map(({ id }) => id),
+}))
+const FIRST_LESSONS = SYSTEMS.flatMap(({ stories }) => stories.filter((id) => FIRST_LESSON.test(id)))
+const OPENERS = [...new Set([...FIRST_LESSONS, ...SYSTEMS.map(({ stories }) => stories[0]!)])]
 
-const STORIES = SIMS.flatMap(({ scenarios }) =>
-  scenarios
-    .filter((scenario) => isStory(scenario) && !scenario.isRetired)
-    .filter(({ id }, i) => IS_LONG || i === 0 || FIRST_LESSON.test(id))
-    .map(({ id }) => id),
-)
-const FIRST_LESSONS = STORIES.filter((id) => FIRST_LESSON.test(id))
-
-const SCREENS = [
-  { width: 1440, height: 900, colorScheme: 'light', stories: STORIES },
-  {
-    width: 1366,
-    height: 657,
-    colorScheme: 'dark',
-    stories: IS_LONG ? FIRST_LESSONS : FIRST_LESSONS.slice(0, 1),
-  },
-  { width: 390, height: 780, colorScheme: 'dark', stories: FIRST_LESSONS },
-] as const
-
-for (const { width, height, colorScheme, stories } of SCREENS)
+for (const [{ name, viewport }, colorScheme, stories] of [
+  [DESKTOP, 'light', OPENERS],
+  [PHONE, 'dark', FIRST_LESSONS],
+] as const)
   for (const id of stories)
-    test(`${id} is readable at ${width}×${height}`, async ({ page }) => {
-      await page.setViewportSize({ width, height })
+    test(`${id} is readable and accessible on ${name}`, {
+      tag: id === 'raft/intro' ? ['@main'] : [],
+    }, async ({ page }) => {
+      await page.setViewportSize(viewport)
       await page.emulateMedia({ colorScheme })
-      await openLab(page, stockLink(id))
-      await expect(page.locator('.area-stage :is(svg, canvas, figure)').first()).toBeVisible()
-      await settled(page)
-      const { words, controls } = await page.evaluate(measureScreen)
-      expect.soft(words).toBeLessThanOrEqual(MAX_WORDS)
-      expect.soft(controls).toBeLessThanOrEqual(MAX_CONTROLS)
+      await openLesson(page, id)
       expect.soft(await findings(page)).toEqual([])
-      expect.soft(await page.evaluate(walkLesson)).toEqual([])
+      expect.soft(await walkLesson(page, 'ArrowRight')).toEqual([])
       expect.soft(await findings(page)).toEqual([])
     })
+
+for (const { system, stories } of SYSTEMS)
+  test(`the stories of ${system} open calmly and are readable on ${LAPTOP.name}`, async ({ page }) => {
+    test.setTimeout(300_000)
+    await page.setViewportSize(LAPTOP.viewport)
+    for (const id of someStories(stories, 0)) {
+      await openLesson(page, id)
+      const { words, controls } = await page.evaluate(measureScreen)
+      expect.soft(words, id).toBeLessThanOrEqual(MAX_WORDS)
+      expect.soft(controls, id).toBeLessThanOrEqual(MAX_CONTROLS)
+      expect.soft(await walkLesson(page, 'ArrowRight'), id).toEqual([])
+    }
+  })

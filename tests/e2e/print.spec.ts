@@ -1,4 +1,4 @@
-// On paper a moment is one page: its picture, its sentence and its link.
+// On paper a moment is one page: the stage, its caption and its link.
 
 import { expect, openLab, test } from './page.ts'
 
@@ -14,7 +14,7 @@ for (const size of SIZES)
     await openLab(page, '#/raft/two-leaders?dice=2&t=900ms')
     await page.evaluate(() => {
       addEventListener('beforeprint', () => {
-        const shown = ['.area-stage', '.say', '.printed'].map(
+        const shown = ['.area-stage', '.lesson-caption [role=status]', '.printed'].map(
           (part) => document.querySelector(part)?.textContent,
         )
         Object.assign(window, { shown })

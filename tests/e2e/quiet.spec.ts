@@ -1,4 +1,4 @@
-// What the page does not do: move when nothing happens, ask the network for anything, or need a place of its own.
+// What the page must not do: move while nothing happens, use the network, or depend on the path it is served from.
 
 import { createServer, type Server } from 'node:http'
 import type { AddressInfo } from 'node:net'
@@ -6,17 +6,17 @@ import type { Page } from '@playwright/test'
 import { stockLink } from '../../src/document/links/stockLink.ts'
 import { GOLDEN } from './golden.ts'
 import { answer } from './host.ts'
-import { closeDialog, expect, labState, openLab, press, ready, settled, test } from './page.ts'
+import { closeDialog, expect, inspect, labState, openLab, press, ready, settled, test } from './page.ts'
 
 test.use({ savesData: false })
 
-test('a paused page is still: two pictures a second apart are the same', async ({ page }) => {
+test('a paused page is still: two screenshots a second apart are the same', async ({ page }) => {
   await openLab(page)
-  // Until what is loaded apart is there, with its styles: they have some pixels drawn anew.
+  // Prefetched stylesheets repaint a few pixels when they arrive.
   await page.waitForTimeout(5000)
   for (const key of [[], ['1', 'x', 'n', 'n']]) {
     await press(page, ...key)
-    // Until the notes that fade have faded.
+    // Waits for transitions to end.
     await page.waitForTimeout(500)
     const first = await page.screenshot()
     await page.waitForTimeout(1000)
@@ -25,7 +25,7 @@ test('a paused page is still: two pictures a second apart are the same', async (
   }
 })
 
-/** How many different pictures of the messages are drawn while the run is played, and how many events go by. */
+/** Counts the distinct positions of the messages during playback, and the events that pass. */
 function playedFor(page: Page, ms: number): Promise<{ pictures: number; events: number }> {
   return page.evaluate(async (length) => {
     const { lab } = window.netsplit
@@ -34,10 +34,8 @@ function playedFor(page: Page, ms: number): Promise<{ pictures: number; events: 
     const until = performance.now() + length
     while (performance.now() < until) {
       await new Promise((drawn) => requestAnimationFrame(drawn))
-      const marks = [...document.querySelectorAll('.stage [data-key^="message"]')]
-      pictures.add(
-        marks.map((mark) => `${mark.getAttribute('data-key')} ${mark.getAttribute('transform')}`).join(),
-      )
+      const dots = [...document.querySelectorAll('.card-stage .disc')]
+      pictures.add(dots.map((dot) => dot.parentElement!.getAttribute('transform')).join())
     }
     return { pictures: pictures.size, events: lab.getState().frame.row - first }
   }, ms)
@@ -46,30 +44,31 @@ function playedFor(page: Page, ms: number): Promise<{ pictures: number; events: 
 async function play(page: Page, rate: string): Promise<void> {
   // The prediction would stop it.
   await page.evaluate(() => window.netsplit.lab.predict('skip'))
+  await inspect(page, 'Guarantees')
   await page.getByRole('button', { name: /^Speed/ }).click()
-  await page.getByRole('menuitemcheckbox', { name: rate }).click()
+  await page.getByRole('menuitemcheckbox', { name: rate, exact: true }).click()
   await page.getByRole('button', { name: 'Play', exact: true }).click()
 }
 
-test.describe('for everybody else', () => {
-  // On a busy machine, what is fetched at rest takes the frames that are counted here.
+test.describe('with normal motion', () => {
+  // On a busy machine, prefetching would take the frames that are counted here.
   test.use({ savesData: true, contextOptions: { reducedMotion: 'no-preference' } })
 
-  test('played, messages travel', async ({ page }) => {
+  test('messages move smoothly during playback', async ({ page }) => {
     await openLab(page)
-    await play(page, '1 s shows 5 ms')
+    await play(page, '0.005×')
     const { pictures, events } = await playedFor(page, 1000)
     expect(pictures).toBeGreaterThan(events + 5)
   })
 })
 
-test.describe('for those who want less motion', () => {
+test.describe('with reduced motion', () => {
   test.use({ contextOptions: { reducedMotion: 'reduce' } })
 
   test('the run goes on in steps, and nothing is animated', async ({ page }) => {
     await openLab(page)
-    await play(page, '1 s shows 20 ms')
-    // Messages are drawn where they are at an event, and at no place between two.
+    await play(page, '0.02×')
+    // Messages move only when an event happens.
     const { pictures, events } = await playedFor(page, 1500)
     expect(events).toBeGreaterThan(1)
     expect(pictures).toBeLessThanOrEqual(events + 2)
@@ -81,7 +80,7 @@ test.describe('for those who want less motion', () => {
   })
 })
 
-test('nothing is asked of any other place, and once the page is at rest of none at all', async ({ page }) => {
+test('no request goes to another origin, and none at all once the page is idle', async ({ page }) => {
   const asked: string[] = []
   page.on('request', (request) => asked.push(request.url()))
   page.on('websocket', (socket) => asked.push(socket.url()))
@@ -93,11 +92,9 @@ test('nothing is asked of any other place, and once the page is at rest of none 
   await page.waitForTimeout(2500)
   asked.length = 0
   await page.context().setOffline(true)
-  // Everything that is loaded apart, with no network at all.
-  for (const tab of ['Feed', 'Node', 'Rules', 'Outline', 'Story']) {
-    await page.getByRole('tab', { name: tab, exact: true }).click()
-    await expect(page.getByRole('tabpanel', { name: tab, exact: true }).locator('h3').first()).toBeAttached()
-  }
+  // Every lazy view must work offline now.
+  for (const tab of ['Messages', 'Logs', 'Node state', 'Events', 'Clients', 'Charts', 'Faults and rules'])
+    await expect((await inspect(page, tab)).locator('*').first()).toBeAttached()
   for (const key of ['Control+k', '?', 'y', 'g']) {
     await page.keyboard.press(key)
     await expect(page.getByRole('dialog')).toBeVisible()
@@ -106,7 +103,7 @@ test('nothing is asked of any other place, and once the page is at rest of none 
   await page.getByRole('button', { name: 'Choose a fault' }).click()
   await page.getByRole('menuitem', { name: /^Lose messages everywhere/ }).click()
   await page.getByRole('button', { name: 'Lose them' }).click()
-  await page.getByRole('link', { name: 'Scenarios', exact: true }).click()
+  await page.getByRole('link', { name: 'Learn', exact: true }).click()
   await expect(page.getByRole('heading', { name: 'Raft', exact: true })).toBeVisible()
   await page
     .locator(`a[href="${stockLink('raft/two-leaders')}"]`)
@@ -118,7 +115,7 @@ test('nothing is asked of any other place, and once the page is at rest of none 
   expect(asked).toEqual([])
 })
 
-/** Has the built page under one path, and nothing else. */
+/** Serves the built page under one path, and nothing else. */
 function serveUnder(path: string, strays: string[]): Promise<Server> {
   const server = createServer(({ url = '/' }, response) => {
     const { pathname } = new URL(url, 'http://localhost')
@@ -126,7 +123,7 @@ function serveUnder(path: string, strays: string[]): Promise<Server> {
     const isThere = answer(response, process.env.PAGE_FOLDER!, file)
     if (!isThere && pathname !== '/favicon.ico') strays.push(pathname)
   })
-  return new Promise((listening) => server.listen(0, () => listening(server)))
+  return new Promise((listening) => server.listen(0, 'localhost', () => listening(server)))
 }
 
 test('it works from any folder of a static host', async ({ page }) => {

@@ -3,7 +3,7 @@
 import type { Page } from '@playwright/test'
 import { stockLink } from '../../src/document/links/stockLink.ts'
 import { findings } from './axe.ts'
-import { expect, labState, moment, node, openLab, ready, settled, test } from './page.ts'
+import { expect, labState, moment, node, openLab, press, ready, settled, test } from './page.ts'
 
 test.use({ hasTouch: true })
 
@@ -40,8 +40,8 @@ async function startAtHome(page: Page, system: string | null): Promise<() => Pro
 }
 
 async function centerOf(page: Page, id: string) {
-  const { x, y, width, height } = (await node(page, id).locator('.hit').boundingBox())!
-  return { x: x + width / 2, y: y + height / 2, radius: width / 2 }
+  const { x, y, width, height } = (await node(page, id).boundingBox())!
+  return { x: x + width / 2, y: y + height / 2, radius: Math.min(width, height) / 2 }
 }
 
 /** An ellipse around one or two nodes. */
@@ -74,7 +74,7 @@ function middleOf(page: Page, selector: string) {
 
 const WALL = '[aria-label^="Heal the partition"] path'
 
-test('isolate a Raft leader and see a new one elected', async ({ page }) => {
+test('isolate a Raft leader and see a new one elected', { tag: '@main' }, async ({ page }) => {
   const presses = await startAtHome(page, null)
   await expect(node(page, 'n1')).toHaveAccessibleName(/leader/)
   await draw(page, await loopAround(page, 'n1'))
@@ -114,7 +114,7 @@ test('add a ring node and see which keys move, then remove one', async ({ page }
   expect(await presses()).toBeLessThanOrEqual(MAX_ACTIONS)
   await expect(figure(page, 'Keys reassigned')).toHaveText('3', PLAYING)
   await expect.poll(async () => (await labState(page)).frame.ring?.isMoving, PLAYING).toBe(false)
-  await page.locator('[data-key="node A"] .hit').click()
+  await node(page, 'A').click()
   await page.getByRole('menuitem', { name: 'Leave the cluster' }).click()
   await expect(page.locator('.key-owners ins')).toHaveText(['cherry', 'cumin'], PLAYING)
 })
@@ -149,7 +149,7 @@ test('a wall, a link and a message can be clicked, and each action undone', asyn
   await page.mouse.click(wall.x, wall.y)
   await expect.poll(() => faults(page)).toEqual([])
 
-  const link = await middleOf(page, '[data-key="link n2 n3"] .hit')
+  const link = await middleOf(page, '[data-key="link n2 n3"] .target-band')
   await page.mouse.click(link.x, link.y)
   await page.getByRole('menuitem', { name: /Slow the link/ }).click()
   await button(page, 'Crash').click()
@@ -165,6 +165,16 @@ test('a wall, a link and a message can be clicked, and each action undone', asyn
   await expect.poll(async () => (await labState(page)).lastAction).toBe('Drop a message')
   for (let i = 0; i < 7; i++) await button(page, 'Undo').click()
   await expect.poll(async () => (await labState(page)).run.interventions).toEqual([])
+})
+
+test('0 and Escape clear the selection', async ({ page }) => {
+  await openLab(page, paused('raft'))
+  for (const key of ['0', 'Escape']) {
+    await press(page, '2')
+    await expect(node(page, 'n2')).toHaveAttribute('aria-pressed', 'true')
+    await press(page, key)
+    await expect(node(page, 'n2')).toHaveAttribute('aria-pressed', 'false')
+  }
 })
 
 test('Escape cancels a stroke', async ({ page }) => {
@@ -201,7 +211,7 @@ test('a menu offers only what applies, and a running sandbox continues after it'
   await page.getByRole('menuitem', { name: 'Crash' }).click()
   await expect(button(page, 'Pause')).toBeVisible()
   await node(page, 'n3').click()
-  await expect(page.getByRole('menuitem')).toHaveText(['Restart'])
+  await expect(page.getByRole('menuitem')).toHaveText(['Restart', 'All actions…'])
   await page.keyboard.press('Escape')
   await node(page, 'c1').click()
   await expect(page.getByRole('menuitem').first()).toHaveText('Write a new value')

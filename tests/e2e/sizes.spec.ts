@@ -1,15 +1,15 @@
-// Everything can be hit, and nothing runs out of the window: targets of 24 px, 44 px under a thumb, no scrolling
-// sideways at 320 px.
+// Every control is easy to hit: 24 px, or 44 px on a touch screen. The page never scrolls sideways, down to 320 px.
 
 import type { Page } from '@playwright/test'
-import { closeDialog, expect, node, openLab, press, settled, test } from './page.ts'
+import { closeDialog, expect, inspect, node, openLab, press, settled, test } from './page.ts'
 
+const SANDBOX = '#/raft/sandbox-2?t=2500ms'
 const TARGETS =
   'button, a[href], input, select, textarea, summary, [role=tab], [role=slider], [role=menuitem], [role=option], [role=radio], [role=switch]'
 
 /**
- * Controls that can be seen and are smaller than this. Left out: a link inside a sentence, which is as high as its line,
- * and under a thumb the names of rows in the log table, whose nodes stand on the stage in full size.
+ * Visible controls that are smaller than `least`. Exempt are links inside a sentence and, on a touch screen, the row
+ * names of the log table, whose nodes are on the stage at full size.
  */
 function tooSmall(page: Page, least: number): Promise<string[]> {
   return page.evaluate(
@@ -19,7 +19,7 @@ function tooSmall(page: Page, least: number): Promise<string[]> {
       const isNameOfRow = (it: Element) => px > 24 && it.closest('th') !== null
       const isSeen = (it: Element) => {
         const { width, height } = it.getBoundingClientRect()
-        // What only screen readers find is one pixel wide, and the label around it is the target.
+        // A visually hidden input is one pixel wide, and its label is the target.
         return width > 1 && height > 1 && it.checkVisibility({ visibilityProperty: true })
       }
       const hitOf = (it: Element) => {
@@ -39,15 +39,16 @@ function tooSmall(page: Page, least: number): Promise<string[]> {
   )
 }
 
-/** Hit areas of what stands on the stage: circles by their diameter, links by the width of their line. */
-function stageHits(page: Page): Promise<number[]> {
-  return page.evaluate(() =>
-    [...document.querySelectorAll('.stage .hit')].map((hit) =>
-      hit instanceof SVGCircleElement
-        ? 2 * Number.parseFloat(getComputedStyle(hit).r)
-        : Number.parseFloat(getComputedStyle(hit).strokeWidth),
-    ),
-  )
+/** The narrowest target on the stage: a card, or the invisible band along a link or a message. */
+function smallestOnStage(page: Page): Promise<number> {
+  return page.evaluate(() => {
+    const sizes = [...document.querySelectorAll('.card, .thing .target-band')].map((target) => {
+      const { width, height } = target.getBoundingClientRect()
+      if (!(target instanceof SVGPathElement)) return Math.min(width, height)
+      return Number.parseFloat(getComputedStyle(target).strokeWidth) * target.getScreenCTM()!.a
+    })
+    return sizes.length === 0 ? 0 : Math.min(...sizes)
+  })
 }
 
 async function brokenLab(page: Page): Promise<void> {
@@ -59,50 +60,41 @@ async function brokenLab(page: Page): Promise<void> {
   await settled(page)
 }
 
-const TABS = ['Story', 'Feed', 'Node', 'Rules', 'Outline']
-
-async function panelOf(page: Page, tab: string): Promise<void> {
-  await page.getByRole('tab', { name: tab, exact: true }).click()
-  await expect(page.getByRole('tabpanel', { name: tab, exact: true }).locator('h3').first()).toBeAttached()
-  await settled(page)
+async function checkEveryTab(page: Page, least: number): Promise<void> {
+  await inspect(page, 'Messages')
+  for (const tab of await page.getByRole('tab').allTextContents()) {
+    await inspect(page, tab)
+    expect.soft(await tooSmall(page, least), tab).toEqual([])
+  }
 }
 
-test('at a desk every control is 24 px or more', async ({ page }) => {
+test('on a desktop every control is at least 24 px', async ({ page }) => {
   await brokenLab(page)
   await node(page, 'n2').click()
-  for (const tab of TABS) {
-    await panelOf(page, tab)
-    expect.soft(await tooSmall(page, 24), tab).toEqual([])
-  }
-  expect(Math.min(...(await stageHits(page)))).toBeGreaterThanOrEqual(16)
+  expect.soft(await smallestOnStage(page)).toBeGreaterThanOrEqual(16)
+  await checkEveryTab(page, 24)
   for (const key of ['Control+k', '?', 'y']) {
     await page.keyboard.press(key)
     await expect(page.getByRole('dialog')).toBeVisible()
     expect.soft(await tooSmall(page, 24), key).toEqual([])
     await closeDialog(page)
   }
+  await openLab(page, SANDBOX)
+  expect.soft(await tooSmall(page, 24), 'sandbox').toEqual([])
   await page.goto('./#/gallery')
   await expect(page.getByRole('heading', { name: 'Raft', exact: true })).toBeVisible()
   expect.soft(await tooSmall(page, 24), 'gallery').toEqual([])
 })
 
-test.describe('under a thumb', () => {
+test.describe('on a touch screen', () => {
   test.use({ viewport: { width: 360, height: 740 }, hasTouch: true, isMobile: true })
-  test('every control is 44 px or more', async ({ page }) => {
+  test('every control is at least 44 px', async ({ page }) => {
     await brokenLab(page)
-    for (const tab of ['Cluster', 'Time', 'Log', 'Why']) {
-      await page.getByRole('tab', { name: tab, exact: true }).tap()
-      await settled(page)
-      expect.soft(await tooSmall(page, 44), tab).toEqual([])
-    }
-    for (const tab of TABS) {
-      await panelOf(page, tab)
-      expect.soft(await tooSmall(page, 44), tab).toEqual([])
-    }
-    await page.getByRole('tab', { name: 'Cluster' }).tap()
-    await settled(page)
-    expect(Math.min(...(await stageHits(page)))).toBeGreaterThanOrEqual(44)
+    expect.soft(await smallestOnStage(page)).toBeGreaterThanOrEqual(44)
+    await checkEveryTab(page, 44)
     await node(page, 'n2').tap()
+    expect.soft(await tooSmall(page, 44), 'the toolbar of the selection').toEqual([])
+    await node(page, 'n2').dispatchEvent('contextmenu')
     await expect(page.getByRole('dialog')).toBeVisible()
     expect.soft(await tooSmall(page, 44), 'the sheet').toEqual([])
   })
@@ -111,20 +103,23 @@ test.describe('under a thumb', () => {
     await openLab(page)
     const titles = async (target: string) => {
       await page.locator(`.stage [data-key="${target}"]`).dispatchEvent('click')
-      await expect(page.getByRole('dialog')).toBeVisible()
-      await settled(page)
-      const shown = await page.locator('.sheet-actions button').allTextContents()
-      await page.getByRole('dialog').getByRole('button', { name: 'Close' }).tap()
-      await expect(page.getByRole('dialog')).toHaveCount(0)
+      const toolbar = page.getByRole('toolbar', { name: /^Break/ })
+      await toolbar.getByRole('button', { name: /^More for/ }).tap()
+      await expect(page.getByRole('menu')).toBeVisible()
+      const shown = await page.locator('.do, [role=menu]').allTextContents()
+      await page.keyboard.press('Escape')
+      await expect(page.getByRole('menu')).toHaveCount(0)
       return shown.join('\n')
     }
-    for (const fault of ['Crash', 'Pause', 'Cut off', 'lose the disk', 'Slow down', 'ignore fsync', 'clock'])
-      expect(await titles('node n2')).toContain(fault)
-    for (const fault of ['Cut both ways', 'n1 → n2', 'Lose messages', 'Duplicate', 'Reorder', 'Hold'])
-      expect(await titles('link n1 n2')).toContain(fault)
     const key = await page.locator('.stage [data-key^="message"]').first().getAttribute('data-key')
-    for (const act of ['Drop', 'Hold', 'Deliver now', 'Duplicate'])
-      expect(await titles(key ?? '')).toContain(act)
+    for (const [target, faults] of [
+      ['node n2', ['Crash', 'Pause', 'Cut off', 'lose the disk', 'Slow down', 'ignore fsync', 'clock']],
+      ['link n1 n2', ['Cut both ways', 'n1 → n2', 'Lose messages', 'Duplicate', 'Reorder', 'Hold']],
+      [key!, ['Drop', 'Hold', 'Deliver now', 'Duplicate']],
+    ] as const) {
+      const offered = await titles(target)
+      for (const fault of faults) expect(offered).toContain(fault)
+    }
   })
 })
 
@@ -138,9 +133,11 @@ test('nothing scrolls sideways at any width from 320 px on', async ({ page }) =>
     }
   }
   await openLab(page)
-  await expectNoneWide('the lab')
-  await press(page, '1', 'x', '2', 'i', '3', 'z')
-  await expectNoneWide('the lab, broken')
+  await expectNoneWide('a lesson')
+  await press(page, '1', 'x', '2', 'i', '3', 'z', 's')
+  await expectNoneWide('a lesson with faults and Inspect')
+  await openLab(page, SANDBOX)
+  await expectNoneWide('a sandbox')
   await page.goto('./#/raft/nowhere?x=zzz')
   await expect(page.getByRole('alert')).toBeVisible()
   await expectNoneWide('a bad link')

@@ -1,10 +1,10 @@
-// A page that the browser translates goes on telling the truth: translators put elements of their own in the place of
-// text, and whatever is said after that must still be seen.
+// A page that the browser translates stays correct. Translators replace text nodes with their own elements, and later
+// updates must still appear.
 
 import type { Page } from '@playwright/test'
 import { expect, labState, openLab, press, settled, test, visitor, watch } from './page.ts'
 
-/** In the page: does as Google's translator does, now and with all that comes later. Its language is ‹English›. */
+/** Runs in the page. Imitates Google Translate, also for text that appears later, by marking it ‹like this›. */
 function translate(): void {
   const KEPT = 'svg, canvas, script, style, code, kbd, input, textarea, [translate=no], font'
   const font = () => {
@@ -35,7 +35,7 @@ function translate(): void {
   })
 }
 
-/** What the page says there, without what the translator put around it. */
+/** The text of a part of the page, without the translator's marks. */
 async function said(page: Page, where = '#root'): Promise<string> {
   await settled(page)
   const texts = await page.locator(where).allTextContents()
@@ -43,34 +43,36 @@ async function said(page: Page, where = '#root'): Promise<string> {
 }
 
 const STORY = '#/raft/leader-dies'
-const SIDE = ['Node', 'Rules', 'Story']
+const CLOCK = '.drawer-events .data'
+const TABS = ['Node state', 'Faults and rules', 'Events']
 
-test('a translated page says what another says, at every beat and while it plays', async ({
+test('a translated page has the same text as a plain one, at every step and while it plays', async ({
   page,
   browser,
 }) => {
-  // In a window of its own: a page that is behind another one hardly ever paints.
+  // It needs its own window, because a background tab hardly paints.
   const plain = await visitor(browser)
   const problems = watch(plain)
   const pages = [page, plain]
   for (const each of pages) await openLab(each, STORY)
   await page.evaluate(translate)
-  await expect(page.getByText('‹Scenarios›')).toBeVisible()
+  await expect(page.getByText('‹Learn›')).toBeVisible()
 
   const both = async (what: string, act: (page: Page) => Promise<unknown>) => {
     for (const each of pages) await act(each)
-    // What is loaded when it is first shown may come a little later in one of them.
+    // A lazy view may arrive a little later in one of them.
     await expect(async () => expect(await said(page), what).toBe(await said(plain))).toPass()
   }
   for (let n = 0; n < 4; n++) await both(`beat ${n}`, (each) => press(each, 'PageDown'))
   await both('a crash', (each) => press(each, '3', 'x'))
-  await both('a step back', (each) => press(each, 'ArrowLeft'))
-  for (const name of SIDE) {
+  await both('a step back', (each) => press(each, 'p'))
+  await both('Inspect', (each) => press(each, 's'))
+  for (const name of TABS) {
     await both(name, (each) => each.getByRole('tab', { name: new RegExp(`^‹?${name}›?$`) }).click())
-    await both(`${name}, an event later`, (each) => press(each, 'ArrowRight'))
+    await both(`${name}, an event later`, (each) => press(each, 'n'))
   }
 
-  const before = await said(page, '.clock')
+  const before = await said(page, CLOCK)
   const from = (await labState(page)).frame.row
   await page.getByRole('button', { name: 'Play', exact: true }).click()
   await expect
@@ -79,7 +81,8 @@ test('a translated page says what another says, at every beat and while it plays
   await page.getByRole('button', { name: 'Pause', exact: true }).click()
   const { row } = (await labState(page)).frame
   for (const each of pages) await each.evaluate((to) => window.netsplit.seek({ row: to }), row)
-  for (const place of ['.clock', '.say']) expect(await said(page, place)).toBe(await said(plain, place))
-  expect(await said(page, '.clock')).not.toBe(before)
+  for (const place of [CLOCK, '.lesson-caption', '.card-stage'])
+    expect(await said(page, place)).toBe(await said(plain, place))
+  expect(await said(page, CLOCK)).not.toBe(before)
   expect(problems).toEqual([])
 })

@@ -1,0 +1,73 @@
+// Steps through a lesson by key, and reports what is wrong on each screen: a caption that is not the step's, a Next
+// button that moves, a missing figure, or parts that overlap, are cut off or leave the window.
+
+import type { Page } from '@playwright/test'
+import { stockLink } from '../../src/document/links/stockLink.ts'
+import { expect, openLab, settled } from './page.ts'
+import { type StageCheck, stageCheck } from './screens.ts'
+
+export async function openLesson(page: Page, id: string): Promise<void> {
+  await openLab(page, stockLink(id))
+  await expect(page.locator('.area-stage :is(svg, canvas, figure)').first()).toBeVisible()
+  await settled(page)
+}
+
+export async function walkLesson(page: Page, key: 'ArrowRight' | 'PageDown'): Promise<readonly string[]> {
+  return page.evaluate(walk, { key, checkStage: await stageCheck(page) })
+}
+
+/** Runs in the page. */
+async function walk({ key, checkStage }: { key: string; checkStage: StageCheck }): Promise<string[]> {
+  const { lab } = window.netsplit
+  const find = (selector: string) => document.querySelector<HTMLElement>(selector)
+  const checkParts = () => {
+    const parts = [
+      ...document.querySelectorAll(
+        '.page-bar > *, .area-stage, .lesson-results > *, .drawer, .transport > *',
+      ),
+    ].map((part) => ({ name: part.className, box: part.getBoundingClientRect() }))
+    return parts.flatMap((a, i) => [
+      ...(a.box.right > innerWidth + 0.5 || a.box.bottom > innerHeight + 0.5
+        ? [`${a.name} is off screen`]
+        : []),
+      ...parts.slice(i + 1).flatMap((b) => {
+        const x = Math.min(a.box.right, b.box.right) - Math.max(a.box.left, b.box.left)
+        const y = Math.min(a.box.bottom, b.box.bottom) - Math.max(a.box.top, b.box.top)
+        return x > 3 && y > 4 ? [`${a.name} overlaps ${b.name}`] : []
+      }),
+    ])
+  }
+  const checkStep = () => {
+    const { run, beat } = lab.getState()
+    const step = run.beats[beat - 1]
+    if (step === undefined || find('.tradeoff, .lesson-caption > b') !== null) return []
+    const figure = find('.lesson-panel [data-figure]')?.dataset.figure
+    const caption = find('.lesson-caption [role=status]')?.textContent
+    return [
+      ...(figure === step.show ? [] : [`the figure is ${figure}`]),
+      ...(caption === step.say ? [] : [`the caption is “${caption}” instead of “${step.say}”`]),
+    ]
+  }
+  // Its label changes its width, but a pointer that rests on it must keep hitting it.
+  const start = find('.lesson-next')!.getBoundingClientRect()
+  const checkNext = () => {
+    const isHit = document
+      .elementFromPoint(start.right - 30, start.y + start.height / 2)
+      ?.closest('.lesson-next')
+    return isHit ? [] : ['the Next button has moved']
+  }
+  const hasVariant = lab.getState().scenario.contrast !== null
+  const isLast = () => find(hasVariant ? '.tradeoff' : '.lesson-caption > b') !== null
+  const problems: string[] = []
+  for (let screen = 0; screen < 80; screen++) {
+    const found = [...checkParts(), ...checkStep(), ...checkNext(), ...checkStage()]
+    problems.push(...found.map((problem) => `${find('.bar-progress')?.textContent}: ${problem}`))
+    if (isLast()) return problems
+    document.dispatchEvent(new KeyboardEvent('keydown', { key, bubbles: true }))
+    do {
+      await lab.settled()
+      await new Promise((drawn) => requestAnimationFrame(() => requestAnimationFrame(drawn)))
+    } while (lab.isBusy())
+  }
+  return [...problems, 'the lesson does not end']
+}
