@@ -33,7 +33,7 @@ export function TimeView(props: Pick<TimePaneProps, 'isAlone' | 'maxHeight'>) {
       trails={frame.trails}
       holds={frame.transactions?.holds ?? frame.holds}
       records={frame.transactions?.records ?? []}
-      clocks={frame.clocks}
+      clocks={state.seen === null ? frame.clocks : undefined}
       {...props}
       faultSpans={run.faultSpans}
       fromUs={fromUs}
