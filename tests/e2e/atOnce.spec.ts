@@ -1,25 +1,28 @@
-// What is pressed right after something else goes where it was meant to.
+// Input that follows other input immediately reaches its intended target.
 
 import type { Page } from '@playwright/test'
-import { closeDialog, expect, labState, node, openLab, settled, statusOf, test } from './page.ts'
+import { closeDialog, expect, labState, node, openLab, press, settled, statusOf, test } from './page.ts'
+import { openStory } from './stories.ts'
 
-test('after a click on a node the arrows are the run’s, and Escape gives them back from a walk on the stage', async ({
+test('the arrows step through the run after a click on a node, and after Escape leaves the stage', async ({
   page,
 }) => {
-  await openLab(page)
-  const { row } = (await labState(page)).frame
-  await page.locator('[data-key="node n3"]').click()
+  await openStory(page, '#/raft/leader-dies')
+  await node(page, 'n3').click()
   await page.keyboard.press('x')
   await page.keyboard.press('ArrowRight')
   await settled(page)
-  expect((await labState(page)).frame.row).toBe(row + 2)
+  const { frame, run } = await labState(page)
+  const { steps } = run.experiment!
+  expect(await statusOf(page, 'n3')).toBe('crashed')
+  expect(frame.row).toBe(steps[1]!.row)
 
-  await page.locator('[data-key="node n2"]').focus()
-  await page.keyboard.press('ArrowLeft')
+  await node(page, 'n2').focus()
+  await press(page, 'ArrowLeft')
+  expect((await labState(page)).frame.row).toBe(frame.row)
   await page.keyboard.press('Escape')
-  await page.keyboard.press('ArrowRight')
-  await settled(page)
-  expect((await labState(page)).frame.row).toBe(row + 3)
+  await page.keyboard.press('ArrowLeft')
+  await expect.poll(async () => (await labState(page)).frame.row).toBe(steps[0]!.row)
 })
 
 /** Simulates the slowest machine: from here on no download, timer or animation frame completes. */
@@ -30,7 +33,7 @@ async function stall(page: Page): Promise<void> {
   )
 }
 
-test('the palette takes text and Enter immediately', async ({ page }) => {
+test('the palette takes text and Enter immediately', { tag: '@main' }, async ({ page }) => {
   await openLab(page)
   // After a scripted focus change, React Aria assumes a screen reader and defers its own autofocus.
   await node(page, 'n1').focus()
@@ -66,20 +69,20 @@ test('a dialog has the focus as soon as it opens', async ({ page }) => {
   }
 })
 
-test('a story that is opened from the gallery is the first that is seen', async ({ page }) => {
+test('opening a story from the gallery never shows the previous story', async ({ page }) => {
   await openLab(page)
-  await page.getByRole('link', { name: 'Scenarios', exact: true }).click()
+  await page.getByRole('link', { name: 'Learn', exact: true }).click()
   const link = page.locator('a[href^="#/raft/two-leaders"]').first()
   await link.waitFor()
   await page.evaluate(() => {
     const titles: string[] = []
     Object.assign(window, { titles })
     new MutationObserver(() => {
-      const title = document.querySelector('.bar h1')?.textContent
+      const title = document.querySelector('.lab .page-bar h1')?.textContent
       if (title && titles.at(-1) !== title) titles.push(title)
     }).observe(document.body, { childList: true, subtree: true, characterData: true })
   })
   await link.click()
-  await expect(page.locator('.bar h1')).toHaveText(/^Split brain/)
+  await expect(page.locator('.lab .page-bar h1')).toHaveText(/^Split brain/)
   expect(await page.evaluate(() => (window as unknown as { titles: string[] }).titles)).toHaveLength(1)
 })

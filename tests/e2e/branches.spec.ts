@@ -1,8 +1,9 @@
-// Nothing is lost by trying: forks and the way back, two runs side by side, and whether it was luck.
+// Branches: forking and returning, comparing two runs, and running 200 futures.
 
 import type { Page } from '@playwright/test'
 import { findings } from './axe.ts'
-import { expect, labState, node, openLab, press, settled, test } from './page.ts'
+import { expect, inspect, labState, node, openLab, press, settled, test } from './page.ts'
+import { seek } from './stories.ts'
 
 async function crashAt(page: Page, ms: number, node: string): Promise<void> {
   await page.evaluate(
@@ -15,10 +16,13 @@ async function crashAt(page: Page, ms: number, node: string): Promise<void> {
   await settled(page)
 }
 
-test('a deed forks, and one key leads back to the main line as it was', async ({ page }) => {
+test('a fault forks the run, and Escape returns to the unchanged main branch', { tag: '@main' }, async ({
+  page,
+}) => {
   await openLab(page, '#/raft/two-leaders')
   const main = await page.evaluate(async () => (await window.netsplit.seek(1500)).fingerprint)
   await crashAt(page, 1000, 'n4')
+  await inspect(page, 'Branches')
   await expect(page.getByRole('button', { name: 'Branch: Crash n4, 2 of 2' })).toBeVisible()
   expect(await page.evaluate(async () => (await window.netsplit.seek(1500)).fingerprint)).not.toBe(main)
   await press(page, '0', 'Escape')
@@ -29,17 +33,18 @@ test('a deed forks, and one key leads back to the main line as it was', async ({
   await expect(page.getByRole('button', { name: 'Branch: Crash n4, 2 of 2' })).toBeVisible()
 })
 
-/** Three branches: n2's crash on the main line, n3's in that one, n4's on the main line, which is on show. */
+/** Crashes n2 on main, n3 on that branch, and n4 on main. The last branch stays open. */
 async function threeBranches(page: Page): Promise<void> {
   await openLab(page, '#/raft/two-leaders')
   await crashAt(page, 600, 'n2')
-  await page.evaluate(() => window.netsplit.seek(1200))
+  await seek(page, 1200)
   await crashAt(page, 900, 'n3')
   await page.evaluate(() => window.netsplit.lab.branch('main'))
   await crashAt(page, 1000, 'n4')
+  await inspect(page, 'Branches')
 }
 
-test('undo pressed before the deed is answered undoes it', async ({ page }) => {
+test('undo pressed before the worker has applied a fault undoes it', async ({ page }) => {
   await openLab(page, '#/raft/two-leaders')
   await page.keyboard.press('1')
   await page.keyboard.press('x')
@@ -52,9 +57,7 @@ test('undo pressed before the deed is answered undoes it', async ({ page }) => {
   expect((await labState(page)).run.interventions.at(-1)?.title).toBe('Heal everything')
 })
 
-test('every branch stands in the tree, and pressing one shows it, by hand and by keyboard', async ({
-  page,
-}) => {
+test('the tree lists every branch, and opens one by mouse or keyboard', async ({ page }) => {
   await threeBranches(page)
   const tree = page.getByRole('listbox', { name: 'Branches' })
   await expect(tree.getByRole('option')).toHaveCount(4)
@@ -88,7 +91,7 @@ test('a branch is renamed and removed in the list of branches, and undo brings b
   expect(await findings(page)).toEqual([])
   await list.getByRole('button', { name: 'Remove Crash n4' }).click()
   const isInside = () => document.activeElement?.closest('[role=dialog]') != null
-  expect(await page.evaluate(isInside), 'the keys stay in the dialog').toBe(true)
+  expect(await page.evaluate(isInside), 'the focus stays in the dialog').toBe(true)
   await list.getByRole('button', { name: 'Remove one follower fewer' }).click()
   await expect(list.getByText('leaves main at 600 ms')).toBeVisible()
   await page.keyboard.press('Escape')
@@ -99,11 +102,13 @@ test('a branch is renamed and removed in the list of branches, and undo brings b
   expect(names).toEqual(['main', 'Crash n2', 'Crash n3', 'Crash n4'])
 })
 
-test('two runs side by side show where they part and what came of it', async ({ page }) => {
+test('comparing two runs shows where they diverge and how their metrics differ', { tag: '@main' }, async ({
+  page,
+}) => {
   await openLab(page, '#/raft/quorum-lost')
   await crashAt(page, 350, 'n2')
   await page.evaluate(() => window.netsplit.lab.predict('skip'))
-  await page.evaluate(() => window.netsplit.seek(800))
+  await seek(page, 800)
   await press(page, 'c')
   const finder = page.getByRole('dialog', { name: 'Compare with' })
   await finder.getByRole('menuitem', { name: 'Compare with the branch main' }).click()
@@ -113,10 +118,13 @@ test('two runs side by side show where they part and what came of it', async ({ 
   const row = page.getByRole('row', { name: /writes answered/ })
   await expect(row).toContainText('of')
   expect(await findings(page)).toEqual([])
-  await page.getByRole('button', { name: /event/ }).filter({ hasText: '350 ms' }).click()
+  await page
+    .getByRole('button', { name: /, event/ })
+    .filter({ hasText: '350 ms' })
+    .click()
   await settled(page)
   expect((await labState(page)).frame.now?.text).toContain('crash')
-  await page.evaluate(() => window.netsplit.seek(800))
+  await seek(page, 800)
   await page.getByRole('button', { name: 'Overlay both runs' }).click()
   await expect(page.getByRole('region', { name: 'Beside it: main' })).toBeHidden()
   await expect(node(page, 'n2')).toHaveAccessibleName(/crashed.*main: /)
@@ -127,7 +135,7 @@ test('two runs side by side show where they part and what came of it', async ({ 
 
 test('a rule and a setting are compared from where they are changed', async ({ page }) => {
   await openLab(page, '#/raft/two-leaders')
-  await page.getByRole('tab', { name: 'Rules' }).click()
+  await inspect(page, 'Faults and rules')
   await page.getByRole('button', { name: 'Compare with Reads changed' }).click()
   await page.getByRole('menuitem').first().click()
   await expect(page.getByRole('heading', { name: /^main vs “Reads”/ })).toBeVisible()
@@ -139,11 +147,23 @@ test('a rule and a setting are compared from where they are changed', async ({ p
 
 test('two hundred futures are counted, and one can be opened', async ({ page }) => {
   await openLab(page, '#/raft/leader-dies')
-  await page.evaluate(() => window.netsplit.seek(430))
-  await press(page, 'u')
+  await seek(page, 430)
+  await inspect(page, 'Branches')
+  await page.getByRole('button', { name: 'Run 200 futures' }).click()
   await expect(page.getByRole('status').filter({ hasText: '200 futures' })).toBeVisible({ timeout: 30_000 })
   await expect(page.getByText('delayed requests')).toBeVisible()
   expect(await findings(page)).toEqual([])
   await page.getByRole('button', { name: 'Open the longest' }).click()
   await expect(page.getByRole('button', { name: 'Branch: Change the random seed, 2 of 2' })).toBeVisible()
+})
+
+test('an open question stays in view beside a comparison', async ({ page }) => {
+  await openLab(page, '#/raft/leader-dies')
+  await page.getByRole('button', { name: 'Kill the leader' }).click()
+  const question = page.locator('.lesson-question')
+  await expect(question).toBeVisible()
+  await press(page, 'c')
+  await page.getByRole('menuitem', { name: 'Compare with the branch main' }).click()
+  await expect(page.getByRole('heading', { name: /vs main$/ })).toBeVisible()
+  await expect(question).toBeInViewport()
 })

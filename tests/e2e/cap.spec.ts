@@ -1,9 +1,9 @@
-// CAP, seen: the same seed and the same cut in two panes, one refusing and one answering; then the switch is flipped, and
-// the verdict on what the clients were told is followed to an event.
+// CAP: one partition under two settings, one that refuses requests and one that answers them.
 
-import { expect, labState, openLab, settled, test } from './page.ts'
+import { expect, inspect, labState, node, test } from './page.ts'
+import { openStory, seek } from './stories.ts'
 
-/** What two settings are compared by. */
+/** The metrics that the comparison must list. */
 const NUMBERS = [
   'write p50',
   'write p99',
@@ -15,13 +15,9 @@ const NUMBERS = [
   'messages per operation',
 ]
 
-test('two panes, one cut: one side refuses, the other answers and meets its conflict', async ({ page }) => {
-  await openLab(page, '#/replication/cap')
-  await page.evaluate(() => window.netsplit.lab.predict('skip'))
-  await page.evaluate(() => window.netsplit.seek('end'))
-  await settled(page)
-
-  await page.getByRole('button', { name: 'Finish' }).click()
+test('side by side, one run refuses requests and the other answers them', async ({ page }) => {
+  await openStory(page, '#/replication/cap', 'end')
+  await inspect(page, 'Branches')
   await page.getByRole('button', { name: /^Side by side with/ }).click()
   await expect(page.getByRole('region', { name: /^Here:/ })).toBeVisible()
   await expect(page.getByRole('region', { name: /^Beside it: AP/ })).toBeVisible()
@@ -36,32 +32,24 @@ test('two panes, one cut: one side refuses, the other answers and meets its conf
   await expect(page.getByRole('region', { name: /^Beside it:/ })).toBeHidden()
 })
 
-test('what is in conflict is seen on each replica, and told in words', async ({ page }) => {
-  await openLab(page, '#/replication/cap?set=whenCutOff:answer')
-  await page.evaluate(() => window.netsplit.lab.predict('skip'))
-  await page.evaluate(() => window.netsplit.seek('end'))
-  await page.evaluate(() => window.netsplit.seek(1200))
-  await settled(page)
-  const told = page.getByRole('region', { name: 'Keys that nodes differ on' })
-  await expect(told).toHaveText(/x is in conflict: ?1 at n1 ?2 at n2, n3/)
-  await expect(page.getByRole('button', { name: /^n1, .*x=1, not the same everywhere/ })).toBeVisible()
-  await expect(page.getByRole('button', { name: /^n2, .*x=2, not the same everywhere/ })).toBeVisible()
-  await page.evaluate(() => window.netsplit.seek('end'))
-  await expect(told).toHaveText('All nodes agree.')
+test('a conflict is shown on each replica and summarized under the logs', async ({ page }) => {
+  await openStory(page, '#/replication/cap?set=whenCutOff:answer', 'end')
+  await seek(page, 1200)
+  await inspect(page, 'Logs')
+  const summary = page.getByRole('region', { name: 'Keys that nodes differ on' })
+  await expect(summary).toHaveText(/x is in conflict: ?1 at n1 ?2 at n2, n3/)
+  await expect(node(page, 'n1')).toHaveAccessibleName(/x=1, not the same everywhere/)
+  await expect(node(page, 'n2')).toHaveAccessibleName(/x=2, not the same everywhere/)
+  await seek(page, 'end')
+  await expect(summary).toHaveText('All nodes agree.')
 })
 
-test('the switch flipped: reads are no longer linearizable, and the evidence leads to its event', async ({
+test('answering when cut off breaks linearizability, and the evidence links to its event', async ({
   page,
 }) => {
-  await openLab(page, '#/replication/cap?set=whenCutOff:answer')
-  await page.evaluate(() => window.netsplit.lab.predict('skip'))
-  await page.evaluate(() => window.netsplit.seek('end'))
-  await settled(page)
-  await page.getByRole('tab', { name: 'History' }).click()
-  const verdict = page
-    .getByRole('tabpanel', { name: 'History' })
-    .getByRole('group')
-    .filter({ hasText: 'Linearizable' })
+  await openStory(page, '#/replication/cap?set=whenCutOff:answer', 'end')
+  const clients = await inspect(page, 'Clients')
+  const verdict = clients.getByRole('group').filter({ hasText: 'Linearizable' })
   await expect(verdict.getByRole('img', { name: 'broken' })).toBeVisible()
   const shown = verdict.getByRole('button').first()
   const text = (await shown.textContent()) ?? ''

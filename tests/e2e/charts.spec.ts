@@ -1,18 +1,18 @@
-// Charts over time: a press goes to the moment, for other systems they stand where the lanes do, and one request is looked at.
+// The Charts and Requests tabs.
 
-import { expect, labState, openLab, settled, test } from './page.ts'
+import { expect, inspect, labState, openLab, settled, test } from './page.ts'
+import { openStory } from './stories.ts'
 
-test('charts of a system under load lead to a moment, and one request says why it took long', async ({
+test('a click on a chart seeks, and a single request shows why it was slow', { tag: '@main' }, async ({
   page,
 }) => {
-  await openLab(page, '#/load/stays-down')
-  await page.evaluate(() => window.netsplit.lab.predict('skip'))
-  const charts = page.getByRole('slider', { name: 'Time' })
+  await openStory(page, '#/load/stays-down')
+  const charts = (await inspect(page, 'Charts')).getByRole('slider', { name: 'Time' })
   const box = (await charts.boundingBox())!
   const { run } = await labState(page)
   const { fromUs, untilUs } = run.faultSpans[0]!
 
-  // The axis begins behind the titles, and ends a quarter behind the story: the fault lies well before its middle.
+  // The axis starts after the 88 px of titles. The fault covers the point a quarter of the way along it.
   await charts.click({ position: { x: 88 + (box.width - 88) * 0.25, y: box.height / 2 } })
   await settled(page)
   const { frame } = await labState(page)
@@ -22,6 +22,7 @@ test('charts of a system under load lead to a moment, and one request says why i
 
   await charts.press('Home')
   await expect(charts).toHaveAttribute('aria-valuenow', '0')
+  await inspect(page, 'Requests')
   await expect(page.getByText('No request completed or timed out in the last second.')).toBeVisible()
 
   await page.evaluate((ms) => window.netsplit.seek({ ms }), untilUs! / 1000)
@@ -30,15 +31,26 @@ test('charts of a system under load lead to a moment, and one request says why i
   await expect(page.getByText('queued at db', { exact: true })).toBeVisible()
 })
 
-test('other systems have charts in the place of their lanes, and a link keeps them there', async ({
-  page,
-}) => {
+test('every system has charts, and a link names their tab', async ({ page }) => {
   await openLab(page, '#/raft/leader-dies?t=900ms')
-  await page.getByRole('button', { name: 'Charts' }).click()
-  const told = page.getByRole('list', { name: 'What the charts show' })
-  await expect(told.getByRole('listitem').filter({ hasText: /^wait, longest: / })).toBeAttached()
+  await inspect(page, 'Charts')
+  const summary = page.getByRole('list', { name: 'What the charts show' })
+  await expect(summary.getByRole('listitem').filter({ hasText: /^latency, max: / })).toBeAttached()
   const link = await page.evaluate(() => window.netsplit.link())
-  expect(link).toMatch(/time.*charts/)
-  await page.getByRole('button', { name: 'Lanes' }).click()
-  await expect(told).not.toBeAttached()
+  expect(link).toMatch(/see=tab:charts/)
+  await inspect(page, 'Clients')
+  await expect(summary).not.toBeAttached()
+})
+
+test('on a laptop, the time axis of each figure is in view', async ({ page }) => {
+  await page.setViewportSize({ width: 1366, height: 657 })
+  await openStory(page, '#/raft/leader-dies', 900)
+  for (const [tab, figure] of [
+    ['Messages', '.diagram-box'],
+    ['Clients', '.time-pane'],
+    ['Charts', '.charts-slider'],
+  ] as const) {
+    const panel = await inspect(page, tab)
+    await expect(panel.locator(figure), tab).toBeInViewport({ ratio: 0.99 })
+  }
 })

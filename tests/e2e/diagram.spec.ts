@@ -1,18 +1,16 @@
-// The space-time diagram: all of a run in one picture, moved by keys, wheel and fingers, lit by what is pointed at, and
-// the same in words for those who listen.
+// The space-time diagram: navigation by keyboard, wheel and touch, highlighting, export and its text alternative.
 
 import { readFileSync } from 'node:fs'
 import type { Page } from '@playwright/test'
 import { findings } from './axe.ts'
-import { expect, labState, moment, openLab, press, settled, test } from './page.ts'
+import { expect, inspect, labState, moment, node, openLab, press, settled, test } from './page.ts'
+import { openStory, seek } from './stories.ts'
 
-/** A run without an open question, its diagram, and all of it in view. */
+/** Opens the diagram, fitted to the whole run. */
 async function openDiagram(page: Page, hash = '#/raft/two-leaders'): Promise<void> {
-  await openLab(page, hash)
-  await page.evaluate(() => window.netsplit.lab.predict('skip'))
-  await page.evaluate(() => window.netsplit.seek('end'))
+  await openStory(page, hash, 'end')
   await press(page, 's')
-  await expect(picture(page)).toBeVisible()
+  await page.getByRole('button', { name: 'Fit', exact: true }).click()
   await settled(page)
 }
 
@@ -20,7 +18,7 @@ function picture(page: Page) {
   return page.getByRole('group', { name: /^Space-time diagram/ })
 }
 
-/** What is drawn, as a short number: another picture has another one. */
+/** A checksum of a canvas layer. */
 function drawing(page: Page, layer: 0 | 1 = 0): Promise<number> {
   return page.evaluate((n) => {
     const canvas = document.querySelectorAll<HTMLCanvasElement>('.diagram-canvas canvas')[n]!
@@ -37,7 +35,7 @@ async function redrawn(page: Page, act: () => Promise<void>, layer: 0 | 1 = 0): 
   await expect.poll(() => drawing(page, layer)).not.toBe(before)
 }
 
-/** Ink on a lane, somewhere between two thirds and the end of the picture. */
+/** Moves the pointer onto a lane, near the middle of the run. */
 async function pointAtLane(page: Page, id: string): Promise<{ x: number; y: number }> {
   const name = await page.getByRole('list', { name: 'Lanes' }).getByRole('button', { name: id }).boundingBox()
   const box = await picture(page).boundingBox()
@@ -47,18 +45,17 @@ async function pointAtLane(page: Page, id: string): Promise<{ x: number; y: numb
   return at
 }
 
-test('opens by key, takes the place of stage and lanes, and is closed by Escape', async ({ page }) => {
-  await openDiagram(page)
-  await expect(page.getByRole('region', { name: 'Cluster' })).toHaveCount(0)
-  await expect(page.getByRole('region', { name: 'Time', exact: true })).toHaveCount(0)
-  await expect(page.getByRole('group', { name: 'Transport' })).toBeVisible()
-  await page.keyboard.press('Escape')
+test('S opens it below the stage, and closes it again', { tag: '@main' }, async ({ page }) => {
+  await openLab(page, '#/raft/two-leaders')
+  const before = await moment(page)
+  await press(page, 's')
+  await expect(picture(page)).toBeInViewport()
+  await expect(node(page, 'n1')).toBeInViewport()
+  expect(await moment(page)).toEqual(before)
+  await press(page, 's')
   await expect(picture(page)).toHaveCount(0)
-  await expect(page.getByRole('region', { name: 'Cluster' })).toBeVisible()
-  await page.getByRole('button', { name: 'Diagram' }).click()
+  await page.getByRole('switch', { name: 'Inspect' }).check()
   await expect(picture(page)).toBeVisible()
-  await page.getByRole('button', { name: 'Close the diagram' }).click()
-  await expect(picture(page)).toHaveCount(0)
 })
 
 test('every lane is named, and pressing a name selects the node', async ({ page }) => {
@@ -102,9 +99,7 @@ test('the wheel zooms where the pointer is, with Shift it pans, and dragging pan
   await redrawn(page, () => page.getByRole('button', { name: 'Fit' }).click())
 })
 
-test('true time and one column an event, heartbeats, lanes and local events can be chosen', async ({
-  page,
-}) => {
+test('the axis, heartbeats, lanes and local events can be switched', async ({ page }) => {
   await openDiagram(page)
   await redrawn(page, () => page.getByRole('radio', { name: 'By event' }).click())
   await redrawn(page, () => page.getByRole('button', { name: 'Collapse runs of local events' }).click())
@@ -117,9 +112,9 @@ test('true time and one column an event, heartbeats, lanes and local events can 
   await expect(page.getByRole('button', { name: 'Show (2 left out)' })).toBeVisible()
 })
 
-test('pointing lights a past and a future and says what happened; a click moves the playhead there', async ({
-  page,
-}) => {
+test('hovering highlights an event’s causes and effects, a click seeks, and a double click asks why', {
+  tag: '@main',
+}, async ({ page }) => {
   await openDiagram(page)
   let at = { x: 0, y: 0 }
   await redrawn(
@@ -136,14 +131,12 @@ test('pointing lights a past and a future and says what happened; a click moves 
   await settled(page)
   const { frame } = await labState(page)
   expect(frame.now?.text).toBe(said)
-  await page.mouse.move(at.x, at.y - 300)
+  await page.mouse.move(at.x, at.y - 60)
   await page.mouse.dblclick(at.x, at.y)
   await expect(page.getByRole('heading', { name: 'Why', exact: true })).toBeVisible()
 })
 
-test('the list has every event at its place, lights the same cone, and Enter goes there', async ({
-  page,
-}) => {
+test('the list has every event, highlights the active one, and seeks on Enter', async ({ page }) => {
   await openDiagram(page)
   const { frame } = await labState(page)
   const list = page.getByRole('listbox', { name: /events of the diagram/ })
@@ -183,10 +176,9 @@ test('an open prediction hides what lies ahead, in the picture and in the list',
   await expect(list.getByRole('option').last()).toHaveAttribute('aria-setsize', String(frame.rows))
 })
 
-test('what is done to the run is in the picture at once, and undone', async ({ page }) => {
+test('a fault and its undo redraw the diagram', async ({ page }) => {
   await openDiagram(page)
-  await page.evaluate(() => window.netsplit.seek(1200))
-  await settled(page)
+  await seek(page, 1200)
   await redrawn(
     page,
     async () => void (await page.evaluate(() => window.netsplit.inject({ kind: 'crash', node: 'n4' }))),
@@ -239,15 +231,13 @@ test('the share dialog saves it too, whether or not it is open', async ({ page }
 
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true })
-  test('is all of the screen, and two fingers zoom', async ({ page }) => {
-    await openLab(page, '#/raft/two-leaders')
-    await page.evaluate(() => window.netsplit.lab.predict('skip'))
-    await page.getByRole('tab', { name: 'Time' }).click()
-    await page.getByRole('button', { name: 'Diagram' }).click()
-    await expect(picture(page)).toBeVisible()
+  test('has touch-sized tools, and two fingers zoom', async ({ page }) => {
+    await openStory(page, '#/raft/two-leaders')
+    await inspect(page, 'Messages')
+    await expect(picture(page)).toBeInViewport({ ratio: 0.9 })
     const box = await picture(page).boundingBox()
     if (box === null) throw new Error('the picture is not on the screen')
-    expect(box.height).toBeGreaterThan(500)
+    expect(box.height).toBeGreaterThan(180)
     for (const tool of await page
       .getByRole('toolbar', { name: 'Space-time diagram' })
       .getByRole('button')
@@ -260,8 +250,8 @@ test.describe('on a phone', () => {
     }
     const touch = await page.context().newCDPSession(page)
     const fingers = (apart: number) => [
-      { x: box.x + box.width / 2 - apart, y: box.y + 200, id: 1 },
-      { x: box.x + box.width / 2 + apart, y: box.y + 200, id: 2 },
+      { x: box.x + box.width / 2 - apart, y: box.y + box.height / 2, id: 1 },
+      { x: box.x + box.width / 2 + apart, y: box.y + box.height / 2, id: 2 },
     ]
     await redrawn(page, async () => {
       await touch.send('Input.dispatchTouchEvent', { type: 'touchStart', touchPoints: fingers(30) })
@@ -269,8 +259,6 @@ test.describe('on a phone', () => {
         await touch.send('Input.dispatchTouchEvent', { type: 'touchMove', touchPoints: fingers(apart) })
       await touch.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] })
     })
-    await page.keyboard.press('Escape')
-    await expect(picture(page)).toHaveCount(0)
   })
 })
 

@@ -1,16 +1,16 @@
-// An event log and its read models, by hand: a projector that stops leaves reads stale and writes as they were, until it follows again.
+// An event log and its read models.
 
-import { expect, labState, openLab, press, settled, test } from './page.ts'
+import { expect, labState, press, settled, test } from './page.ts'
+import { openStory, stage } from './stories.ts'
 
-test('while a projector stands, writes go on and reads are old; then it catches up', async ({ page }) => {
-  await openLab(page, '#/events/projector-stops')
-  await page.evaluate(() => window.netsplit.lab.predict('skip'))
-  await page.evaluate(() => window.netsplit.seek(430))
-  await settled(page)
+test('while a projector is stopped, writes succeed and reads are stale; then it catches up', async ({
+  page,
+}) => {
+  await openStory(page, '#/events/projector-stops', 430)
   const behind = async () =>
     (await labState(page)).frame.metrics.find(({ title }) => title === 'r1 lag (events)')
   expect((await behind())?.amount).toBe(1)
-  await expect(page.getByText('100, stale').first()).toBeVisible()
+  await expect(stage(page).getByText('100, stale').first()).toBeVisible()
 
   await press(page, 'End')
   await settled(page)
@@ -19,15 +19,14 @@ test('while a projector stands, writes go on and reads are old; then it catches 
   expect(frame.promises.every(({ broken }) => broken === null)).toBe(true)
 })
 
-test('the same crash loses an event if the offset is noted first, and does not if it goes with the work', async ({
+test('a crash loses an event if the offset is committed first, but not if it is committed with the result', async ({
   page,
 }) => {
   for (const [story, lost] of [
     ['offset-first', 1],
     ['one-record', 0],
   ] as const) {
-    await openLab(page, `#/events/${story}`)
-    await page.evaluate(() => window.netsplit.lab.predict('skip'))
+    await openStory(page, `#/events/${story}`)
     await press(page, 'End')
     await settled(page)
     const { frame } = await labState(page)

@@ -1,17 +1,13 @@
-// The history as the clients saw it: a verdict's evidence is read and followed to its event, and the ledger says what was
-// true.
+// The client history in the Clients tab: consistency verdicts, their evidence, and the list of operations.
 
-import { expect, labState, openLab, settled, test } from './page.ts'
+import { expect, inspect, labState, test } from './page.ts'
+import { openStory } from './stories.ts'
 
-test('a lost write: not linearizable, shown by three operations, each of which leads to its event', async ({
+test('a lost write breaks linearizability, and the evidence links to its events', { tag: '@main' }, async ({
   page,
 }) => {
-  await openLab(page, '#/replication/acked-and-lost')
-  await page.evaluate(() => window.netsplit.lab.predict('skip'))
-  await page.evaluate(() => window.netsplit.seek('end'))
-  await settled(page)
-  await page.getByRole('tab', { name: 'History' }).click()
-  const history = page.getByRole('tabpanel', { name: 'History' })
+  await openStory(page, '#/replication/acked-and-lost', 'end')
+  const history = await inspect(page, 'Clients')
   const verdict = history.getByRole('group').filter({ hasText: 'Linearizable' })
   await expect(verdict.getByRole('img', { name: 'broken' })).toBeVisible()
   await expect(verdict).toContainText('no order of these operations fits')
@@ -25,13 +21,9 @@ test('a lost write: not linearizable, shown by three operations, each of which l
   expect(frame.operations.find(({ client }) => client === 'c2')?.completedUs).toBe(frame.atUs)
 })
 
-test('every operation is in the ledger, and a click goes to when it was asked', async ({ page }) => {
-  await openLab(page, '#/quorum/two-operations')
-  await page.evaluate(() => window.netsplit.lab.predict('skip'))
-  await page.evaluate(() => window.netsplit.seek('end'))
-  await settled(page)
-  await page.getByRole('tab', { name: 'History' }).click()
-  const ledger = page.getByRole('tabpanel', { name: 'History' }).getByRole('table')
+test('every operation is listed, and a click seeks to its invocation', async ({ page }) => {
+  await openStory(page, '#/quorum/two-operations', 'end')
+  const ledger = (await inspect(page, 'Clients')).getByRole('table')
   const { frame } = await labState(page)
   await expect(ledger.getByRole('button', { name: /sending/ })).toHaveCount(frame.operations.length)
   await expect(ledger.locator('.truth-line')).toContainText('stale: the correct value was')

@@ -1,20 +1,17 @@
-// The impact of a fault, opened from its chip: what it touched, by name, each leading to its event; also for a healed one.
+// The impact of a fault, opened from its chip or from the palette.
 
 import type { Page } from '@playwright/test'
-import { expect, labState, node, openLab, press, settled, test } from './page.ts'
+import { expect, inspect, labState, node, press, settled, test } from './page.ts'
+import { openStory } from './stories.ts'
 
 const dialog = (page: Page) => page.getByRole('dialog', { name: /^What it affected/ })
 
 async function crashed(page: Page): Promise<void> {
-  await openLab(page, '#/raft/leader-dies')
-  await page.evaluate(async () => {
-    await window.netsplit.lab.predict('skip')
-    await window.netsplit.seek('end')
-  })
-  await settled(page)
+  await openStory(page, '#/raft/leader-dies', 'end')
+  await inspect(page, 'Faults and rules')
 }
 
-test('the chip opens it, by keyboard, and a line leads to the event that shows it', async ({ page }) => {
+test('the chip opens it by keyboard, and each line links to its event', async ({ page }) => {
   await crashed(page)
   await page.locator('.chip-title').focus()
   await page.keyboard.press('Enter')

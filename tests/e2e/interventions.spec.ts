@@ -1,13 +1,13 @@
-// The list of all that is done to a run, edited by mouse and by keyboard: each edit is a branch that undo takes back.
+// Editing the list of interventions by mouse and keyboard. Each edit is a branch that undo reverts.
 
 import type { Page } from '@playwright/test'
 import { findings } from './axe.ts'
-import { expect, labState, openLab, press, settled, test } from './page.ts'
+import { expect, inspect, labState, openLab, press, settled, test } from './page.ts'
 
-// Numbers are typed as they are printed, also where people write 1.000,5.
+// Numbers are typed as they are displayed, even in a locale that writes 1.000,5.
 test.use({ locale: 'de-DE' })
 
-/** Two crashes by hand on a scenario with plans of its own, and the list open. */
+/** Adds two crashes to a scenario with interventions of its own, and opens the list. */
 async function openList(page: Page) {
   await openLab(page, '#/raft/two-leaders')
   await page.evaluate(async () => {
@@ -17,14 +17,14 @@ async function openList(page: Page) {
     await window.netsplit.inject({ kind: 'crash', node: 'n5' })
     await window.netsplit.seek(1200)
   })
-  await page.getByRole('tab', { name: 'Rules' }).click()
+  await inspect(page, 'Faults and rules')
   const list = page.getByRole('grid', { name: 'Changes to this run' })
   await expect(list).toBeVisible()
   await settled(page)
   return list
 }
 
-/** "600 Crash n4", with a dash before what does not take place. */
+/** "600 Crash n4", with a leading dash if it is disabled. */
 async function mine(page: Page): Promise<readonly string[]> {
   const { run } = await labState(page)
   return run.interventions
@@ -47,7 +47,9 @@ test('lines are selected together, disabled, moved and enabled again, in a branc
   await settled(page)
   expect(await crashes(page)).toEqual([])
   await expect(list.getByRole('row', { name: 'Crash n4, 600 ms, disabled' })).toBeVisible()
-  await expect(page.getByRole('button', { name: 'Branch: Disable: 2 interventions, 3 of 3' })).toBeVisible()
+  const { branches } = await labState(page)
+  expect(branches).toHaveLength(3)
+  expect(branches[2]).toMatchObject({ name: 'Disable: 2 interventions', isCurrent: true })
   await bar.getByRole('button', { name: 'Later by 10 ms' }).click()
   await bar.getByRole('button', { name: 'Earlier by 1 ms' }).click()
   await settled(page)
@@ -75,7 +77,7 @@ test('by keyboard alone: nudge, reorder, delete', async ({ page }) => {
   expect(await mine(page)).toEqual(['620 Crash n5', '900 Crash n4'])
 })
 
-test('a time is typed, and one that cannot be is told', async ({ page }) => {
+test('a time can be typed, and an invalid one is explained', async ({ page }) => {
   const list = await openList(page)
   await list.getByRole('row', { name: /^Crash n5/ }).click()
   const field = page.getByRole('textbox', { name: 'Time of Crash n5, in ms' })

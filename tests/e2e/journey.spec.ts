@@ -1,10 +1,10 @@
-// Going on in a story plays the run up to the next sentence, and stops there by itself.
+// With animation on, Next plays the run up to the next step and stops there.
 
 import { expect, labState, openLab, test } from './page.ts'
 
 test.use({ contextOptions: { reducedMotion: 'no-preference' } })
 
-test('the one button plays on to the next sentence; pressed again it is there at once', async ({ page }) => {
+test('Next plays to the next step, and a second press jumps there', async ({ page }) => {
   await openLab(page, '#/replication/cap')
   const { run, frame } = await labState(page)
   const [, second, third] = run.beats.filter(({ row }) => row >= frame.row)

@@ -1,16 +1,18 @@
-// A system under load on the stage: its boxes are seen, and what can be done to a node can be done to them.
+// A system under load: its components take the same faults as nodes.
 
 import type { Page } from '@playwright/test'
 import { findings } from './axe.ts'
-import { expect, labState, openLab, press, settled, test } from './page.ts'
+import { expect, inspect, labState, openLab, press, settled, test } from './page.ts'
+import { openStory, stage } from './stories.ts'
 
 test('the database is found by keyboard and paused, and says so', async ({ page }) => {
   await openLab(page, '#/load/stays-down')
-  const stage = page.getByRole('region', { name: 'System' })
-  const users = stage.getByRole('button', { name: /^users, users/ })
-  const db = stage.getByRole('button', { name: /^db, store/ })
+  const users = stage(page).getByRole('button', { name: /^users, users/ })
+  const db = stage(page).getByRole('button', { name: /^db, store/ })
   await expect(db).toBeVisible()
-  await expect(stage.getByRole('button', { name: /^users calls db \d+ times per second/ })).toHaveCount(1)
+  await expect(stage(page).getByRole('button', { name: /^users calls db \d+ times per second/ })).toHaveCount(
+    1,
+  )
 
   await users.focus()
   await press(page, 'ArrowRight')
@@ -24,13 +26,12 @@ test('the database is found by keyboard and paused, and says so', async ({ page 
     ['users', 'up'],
     ['db', 'paused'],
   ])
-  await expect(stage.getByRole('button', { name: /^db, store, paused/ })).toBeVisible()
+  await expect(stage(page).getByRole('button', { name: /^db, store, paused/ })).toBeVisible()
 
-  // Slow enough for each request to be seen, and back.
-  await stage.getByRole('button', { name: 'Single requests' }).click()
-  await expect(page.getByRole('button', { name: '1 s shows 1 ms' })).toBeVisible()
-  await stage.getByRole('button', { name: 'Streams' }).click()
-  await expect(page.getByRole('button', { name: '1 s shows 100 ms' })).toBeVisible()
+  await inspect(page, 'Charts')
+  await page.getByRole('button', { name: /^Speed/ }).click()
+  await page.getByRole('menuitemcheckbox', { name: /single requests/ }).click()
+  await expect(page.getByRole('button', { name: 'Speed: 0.001×' })).toBeVisible()
   expect(await findings(page, { within: '.area-stage' })).toEqual([])
 })
 
@@ -52,9 +53,9 @@ const inTimeAtEnd = (page: Page) =>
   })
 
 test('the fault is healed and it stays down, until retries get a budget', async ({ page }) => {
-  await openLab(page, '#/load/stays-down')
-  await page.evaluate(() => window.netsplit.lab.predict('skip'))
+  await openStory(page, '#/load/stays-down')
   expect((await inTimeAtEnd(page)).here).toBe(0)
+  await inspect(page, 'Guarantees')
   await expect(page.getByText(/^Service recovers in time after a fault/).first()).toBeVisible()
 
   // Half a second after the heal, in a branch.

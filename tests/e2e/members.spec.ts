@@ -1,9 +1,9 @@
-// An operator's day with Raft, by hand: servers are replaced while clients work, and the leadership is handed over.
+// Raft membership changes under load: replacing a server, transferring leadership and a joint change.
 
 import type { Page } from '@playwright/test'
 import { ownLink } from '../../src/document/links/stockLink.ts'
 import { findings } from './axe.ts'
-import { expect, labState, node, openLab, settled, test } from './page.ts'
+import { expect, inspect, labState, node, openLab, settled, test } from './page.ts'
 
 const LINK = `${ownLink('raft', 'n*3 + n4(spare) + n5(spare) + c1')}&set=snapshotAfter:8&set=workloadEveryUs:60000`
 
@@ -22,11 +22,12 @@ test('a server is replaced under load, the new one takes over, and two change at
   await openLab(page, LINK)
   const { nodes } = (await labState(page)).frame.cluster
   const old = nodes.find(({ letter }) => letter === 'F')!.id
-  await expect(node(page, 'n4')).toHaveAccessibleName('n4, spare')
+  await expect(node(page, 'n4')).toHaveAccessibleName(/^n4, spare/)
 
   await choose(page, old, 'Replace with n4')
   await runUntil(page, 2_500)
   await expect(node(page, old)).toHaveAccessibleName(new RegExp(`^${old}, removed`))
+  await inspect(page, 'Logs')
   await expect(page.getByRole('row', { name: /^n4 snapshot to \d+/ })).toBeVisible()
 
   await choose(page, 'n4', 'Transfer leadership here')

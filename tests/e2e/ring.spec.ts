@@ -1,11 +1,11 @@
-// Who keeps what, as a ring, as bars and as a table: a node joins under traffic, its keys are counted beside the least
-// that had to move, and the same join by modulo stands in the same table.
+// The Placement tab: the ring, the ruler, loads, the table and the comparison of schemes.
 
 import type { Page } from '@playwright/test'
 import { angleOf, onCircle } from '../../src/ui/figures/ring/polar.ts'
 import { radiiIn } from '../../src/ui/figures/ring/ringGeometry.ts'
 import { findings } from './axe.ts'
-import { expect, labState, openLab, press, settled, test } from './page.ts'
+import { expect, inspect, labState, openLab, press, settled, test } from './page.ts'
+import { seek } from './stories.ts'
 
 const JOINS = '#/hashing/node-joins'
 
@@ -13,8 +13,7 @@ function ring(page: Page) {
   return page.getByRole('listbox', { name: /^Hash ring/ })
 }
 
-/** The number after a name in the table of the latest change: "25 of 127". */
-function told(page: Page, table: string, row: string, column = 0) {
+function cell(page: Page, table: string, row: string, column = 0) {
   return page
     .getByRole('table', { name: table })
     .getByRole('row', { name: new RegExp(`^${row}`) })
@@ -26,46 +25,47 @@ async function share(text: Promise<string | null>): Promise<number> {
   return Number.parseFloat((await text) ?? '')
 }
 
-/** The open question is left, and the join let happen. */
+/** Lets n6 join, skips the question and seeks to the end. */
 async function joined(page: Page): Promise<void> {
   await page.getByRole('button', { name: 'Let n6 join' }).click()
   await page.evaluate(() => window.netsplit.lab.predict('skip'))
-  await page.evaluate(() => window.netsplit.seek('end'))
-  await settled(page)
+  await seek(page, 'end')
 }
 
-test('a node joins under traffic: keys moved beside the least, and by modulo in a compared branch', async ({
-  page,
-}) => {
+test('a join moves close to the minimum of keys, and far more with modulo in a compared run', {
+  tag: '@main',
+}, async ({ page }) => {
   await openLab(page, JOINS)
+  await inspect(page, 'Placement')
   await expect(ring(page)).toBeVisible()
   await expect(page.getByText('keys on 5 nodes')).toBeVisible()
   await joined(page)
   await expect(page.getByText('of keys change owner when n6 joins')).toBeVisible()
   await page.getByRole('button', { name: 'Table', exact: true }).click()
-  const moved = await share(told(page, 'The latest change', 'share of keys reassigned').textContent())
-  const least = await share(told(page, 'The latest change', 'minimum to rebalance').textContent())
+  const moved = await share(cell(page, 'The latest change', 'share of keys reassigned').textContent())
+  const least = await share(cell(page, 'The latest change', 'minimum to rebalance').textContent())
   expect(least).toBeCloseTo(16.7, 1)
   expect(moved).toBeGreaterThan(5)
   expect(moved).toBeLessThan(33)
-  await expect(told(page, 'The latest change', 'bytes moved')).toHaveText('250 kB')
+  await expect(cell(page, 'The latest change', 'bytes moved')).toHaveText('250 kB')
   const every = 'All schemes, with the same keys and change'
-  expect(await share(told(page, every, 'Hash ring').textContent())).toBe(moved)
-  expect(await share(told(page, every, 'Modulo').textContent())).toBeGreaterThan(70)
+  expect(await share(cell(page, every, 'Hash ring').textContent())).toBe(moved)
+  expect(await share(cell(page, every, 'Modulo').textContent())).toBeGreaterThan(70)
   // The same join, placed by modulo in a run beside it.
-  await page.getByRole('button', { name: 'Finish' }).click()
+  await inspect(page, 'Branches')
   await page.getByRole('button', { name: 'Side by side' }).click()
-  await settled(page)
+  await inspect(page, 'Placement')
   const both = 'The latest change in both runs'
-  await expect(told(page, both, 'sharding scheme', 0)).toHaveText('Hash ring with virtual nodes')
-  await expect(told(page, both, 'sharding scheme', 1)).toHaveText('Modulo N')
-  expect(await share(told(page, both, 'share of keys reassigned', 0).textContent())).toBe(moved)
-  expect(await share(told(page, both, 'share of keys reassigned', 1).textContent())).toBeGreaterThan(70)
-  expect(await share(told(page, both, 'minimum to rebalance', 1).textContent())).toBe(least)
+  await expect(cell(page, both, 'sharding scheme', 0)).toHaveText('Hash ring with virtual nodes')
+  await expect(cell(page, both, 'sharding scheme', 1)).toHaveText('Modulo N')
+  expect(await share(cell(page, both, 'share of keys reassigned', 0).textContent())).toBe(moved)
+  expect(await share(cell(page, both, 'share of keys reassigned', 1).textContent())).toBeGreaterThan(70)
+  expect(await share(cell(page, both, 'minimum to rebalance', 1).textContent())).toBe(least)
 })
 
-test('keys walk along nodes, points and keys, and each is said in words', async ({ page }) => {
+test('the arrow keys move through nodes, virtual nodes and keys, and describe each', async ({ page }) => {
   await openLab(page, '#/hashing/same-host')
+  await inspect(page, 'Placement')
   await ring(page).focus()
   const line = ring(page).getByRole('option')
   await expect(line).toHaveText(/^n1: primary owner of \d+ keys; .*of the circle in 64 arcs/)
@@ -85,15 +85,16 @@ test('keys walk along nodes, points and keys, and each is said in words', async 
   await expect(line).toContainText(
     `${owners[0]} is its primary owner, with replicas on ${owners[1]} and ${owners[2]}`,
   )
-  // It is pinned, stays when the focus goes, and goes with a link.
+  // A pinned key stays when the focus leaves, and is part of the link.
   await press(page, 'Enter')
-  await page.getByRole('tab', { name: 'Story', exact: true }).focus()
+  await page.getByRole('tab', { name: 'Placement', exact: true }).focus()
   await expect(page.locator('.said').first()).toContainText(name)
-  await press(page, 'ArrowLeft')
+  expect(decodeURIComponent(await page.evaluate(() => window.netsplit.link()))).toContain(`key:${name}`)
 })
 
-test('pointing at a key shows who keeps it, and pressing a node of the ring selects it', async ({ page }) => {
+test('hovering over a key names its owner, and a click on an arc selects its node', async ({ page }) => {
   await openLab(page, JOINS)
+  await inspect(page, 'Placement')
   const box = (await ring(page).boundingBox())!
   const { frame } = await labState(page)
   const { keys, inner, outer } = radiiIn(box)
@@ -109,13 +110,9 @@ test('pointing at a key shows who keeps it, and pressing a node of the ring sele
   await expect(page.getByRole('toolbar', { name: /^Break n\d$/ })).toBeVisible()
 })
 
-test('what is on the stage goes with the link, one key goes to the next, and the cluster is one of them', async ({
-  page,
-}) => {
+test('a link names the view, and O cycles through the views', async ({ page }) => {
   await openLab(page, `${JOINS}?see=stage:schemes`)
   await expect(page.getByRole('region', { name: 'All schemes' })).toBeVisible()
-  await press(page, 'o')
-  await expect(page.getByRole('region', { name: 'Cluster' })).toBeVisible()
   await press(page, 'o')
   await expect(ring(page)).toBeVisible()
   await page.getByRole('button', { name: 'Loads', exact: true }).click()
@@ -124,13 +121,12 @@ test('what is on the stage goes with the link, one key goes to the next, and the
   await expect(page.getByRole('listbox', { name: /^Load per node/ })).toBeVisible()
 })
 
-test('all schemes place a million keys in a lab of their own, while the run goes on', async ({ page }) => {
+test('the schemes place a million keys in a second worker, while the run stays usable', async ({ page }) => {
   await openLab(page, `${JOINS}?see=stage:schemes`)
   await page.getByRole('combobox', { name: /^Keys/ }).selectOption('1000000')
-  // The page answers meanwhile.
   await page.getByRole('button', { name: 'Let n6 join' }).click()
   await page.evaluate(() => window.netsplit.lab.predict('skip'))
-  await page.evaluate(() => window.netsplit.seek('end'))
+  await seek(page, 'end')
   await expect(page.getByText(/^1,000,000 keys placed twice by each of 9 schemes/)).toBeVisible({
     timeout: 30_000,
   })
@@ -154,9 +150,7 @@ test('the ruler has every key twice, by hash and by key', async ({ page }) => {
 
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true })
-  test('what can be done to a node of a figure stands in a sheet: a spare one is let in', async ({
-    page,
-  }) => {
+  test('selecting a node opens its actions in a sheet, where a spare can join', async ({ page }) => {
     await openLab(page, '#/hashing/node-joins?see=stage:loads')
     const loads = page.getByRole('listbox', { name: /^Load per node/ })
     await loads.focus()
@@ -176,34 +170,35 @@ const LOOKS = [
     colorScheme: 'light',
     scenario: 'same-host',
     rules: undefined,
-    stages: ['Ring', 'Ruler', 'Loads', 'Table', 'Schemes'],
+    views: ['Ring', 'Ruler', 'Loads', 'Table', 'Schemes'],
   },
   {
     viewport: { width: 1280, height: 720 },
     colorScheme: 'dark',
     scenario: 'node-joins?t=900ms',
     rules: ['color-contrast'],
-    stages: ['Ring', 'Table', 'Schemes'],
+    views: ['Ring', 'Table', 'Schemes'],
   },
   {
     viewport: { width: 390, height: 844 },
     colorScheme: 'light',
     scenario: 'cache-dies',
     rules: ['target-size', 'color-contrast'],
-    stages: ['Ring', 'Schemes'],
+    views: ['Ring', 'Schemes'],
   },
 ] as const
 
-for (const { viewport, colorScheme, scenario, rules, stages } of LOOKS)
+for (const { viewport, colorScheme, scenario, rules, views } of LOOKS)
   test(`axe finds nothing in figures of a placement, ${viewport.width} wide and ${colorScheme}`, async ({
     page,
   }) => {
     await page.setViewportSize(viewport)
     await page.emulateMedia({ colorScheme })
     await openLab(page, `#/hashing/${scenario}`)
-    for (const stage of stages) {
-      await page.getByRole('button', { name: stage, exact: true }).click()
+    const panel = await inspect(page, 'Placement')
+    for (const view of views) {
+      await panel.getByRole('button', { name: view, exact: true }).click()
       await settled(page)
-      expect.soft(await findings(page, { rules, within: '.placement' }), stage).toEqual([])
+      expect.soft(await findings(page, { rules, within: '.placement' }), view).toEqual([])
     }
   })

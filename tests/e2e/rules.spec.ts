@@ -1,7 +1,7 @@
-// A rule left out: the run is marked as unsafe, the promise it breaks turns red where it breaks, playing stops there,
-// and one press leads back to it.
+// Leaving out a rule marks the run as unsafe. Playback stops where a guarantee breaks, and the guarantee links to that event.
 
-import { expect, labState, moment, openLab, press, settled, test } from './page.ts'
+import { expect, inspect, labState, moment, openLab, press, settled, test } from './page.ts'
+import { stage } from './stories.ts'
 
 const CASES = [
   {
@@ -19,22 +19,22 @@ const CASES = [
 ] as const
 
 for (const { scenario, rule, promise, invariant } of CASES) {
-  test(`${scenario}: “${rule}” breaks “${promise}”, where playing stops`, async ({ page }) => {
+  test(`${scenario}: “${rule}” breaks “${promise}”, where playback stops`, async ({ page }) => {
     await openLab(page, `#/${scenario}`)
-    await expect(page.locator('.stage').getByText('unsafe variant')).toHaveCount(0)
-    await page.getByRole('tab', { name: 'Rules' }).click()
+    await expect(stage(page).getByText('Unsafe variant')).toHaveCount(0)
+    await inspect(page, 'Faults and rules')
     await page.getByText(rule, { exact: true }).click()
     await settled(page)
-    await expect(page.locator('.stage').getByText('unsafe variant', { exact: true })).toBeVisible()
+    await expect(stage(page).getByText(`Unsafe variant: ${rule}`)).toBeVisible()
 
     const violation = (await labState(page)).run.landmarks.find(({ kind }) => kind === 'violation')
     if (violation === undefined) throw new Error('nothing breaks')
-    await page.getByRole('tab', { name: 'Story', exact: true }).click()
+    await inspect(page, 'Guarantees')
     await expect(page.locator('.promises .broken')).toHaveCount(0)
 
-    // Playing stops at the violation by itself. The story's question is not asked of a run of one's own.
+    // A changed run asks no question, so only the violation stops playback.
     await page.getByRole('button', { name: /^Speed/ }).click()
-    await page.getByRole('menuitemcheckbox', { name: '1 s shows 500 ms' }).click()
+    await page.getByRole('menuitemcheckbox', { name: '0.5×' }).click()
     await page.getByRole('button', { name: 'Play', exact: true }).click()
     await expect.poll(async () => (await moment(page)).row, { timeout: 15_000 }).toBe(violation.row)
     await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeVisible()
@@ -54,19 +54,16 @@ for (const { scenario, rule, promise, invariant } of CASES) {
 
     await press(page, 'End')
     expect((await moment(page)).row).toBeGreaterThan(violation.row)
-    // In a low window they are folded where there is much else to say.
-    const more = page.getByRole('button', { name: 'Show all', exact: true })
-    if (await more.isVisible()) await more.click()
     await broken.getByRole('button', { name: /^Go to the violation/ }).click()
     expect(await moment(page)).toEqual(there)
 
-    // A moment earlier it still held; with the rule kept again it holds to the end.
+    // It holds one event earlier, and to the end once the rule is restored.
     await press(page, 'p')
     await expect(broken).toHaveCount(0)
     await page.evaluate(() => window.netsplit.undo())
     await press(page, 'End')
     await expect(broken).toHaveCount(0)
     await expect(page.locator('.guarantees h3')).toHaveText(/\d+ hold|do not cover this/)
-    await expect(page.locator('.stage').getByText('unsafe variant')).toHaveCount(0)
+    await expect(stage(page).getByText('Unsafe variant')).toHaveCount(0)
   })
 }

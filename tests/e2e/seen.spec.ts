@@ -1,69 +1,67 @@
-// One node's view: what it knows is all that is on the page, a banner says so, and Escape or the key leads back.
+// Seeing as one node: the page shows only what that node knows, until Escape or Shift+V.
 
 import type { Page } from '@playwright/test'
-import { expect, labState, node, openLab, press, settled, test } from './page.ts'
+import { expect, inspect, labState, node, press, test } from './page.ts'
+import { openStory, seek } from './stories.ts'
 
-const bar = (page: Page) => page.getByRole('region', { name: 'The view of n1' })
+const knowledge = (page: Page, id = 'n1') => page.getByRole('region', { name: `What ${id} knows` })
 
 /** n1 is cut off with n2, and n4 leads the other side. */
 async function cutOff(page: Page): Promise<void> {
-  await openLab(page, '#/raft/two-leaders')
-  await page.evaluate(async () => {
-    await window.netsplit.lab.predict('skip')
-    await window.netsplit.seek(1300)
-  })
-  await settled(page)
+  await openStory(page, '#/raft/two-leaders', 1300)
 }
 
-test('a leader that is cut off still leads in its own eyes; everything shows the new one', async ({
-  page,
-}) => {
+test('a leader that is cut off does not know about the new leader', { tag: '@main' }, async ({ page }) => {
   await cutOff(page)
   await expect(node(page, 'n4')).toHaveAccessibleName(/leader, term 2/)
+  await inspect(page, 'Faults and rules')
+  await expect(page.locator('.stage [data-key^="wall"]')).toHaveCount(1)
   await node(page, 'n1').click()
   await press(page, 'Shift+v')
-  await expect(bar(page)).toContainText('n1’s view')
+  await expect(page.locator('.lesson-caption')).toHaveText('You see only what n1 knows.')
   await expect(node(page, 'n1')).toHaveAccessibleName(/leader, term 1/)
   await expect(node(page, 'n4')).toHaveAccessibleName(
     /follower, term 1, heard (9\d\d|1,\d\d\d) ms ago, as last heard/,
   )
   await expect(page.locator('.stage [data-key^="wall"]')).toHaveCount(0)
   await expect(page.locator('.chip')).toHaveCount(0)
-  const knows = page.getByRole('region', { name: 'What n1 knows' })
-  await expect(knows).toContainText('leader, term 1 (this node)')
-  await expect(knows.getByRole('button', { name: /heard .* ago/ }).first()).toBeVisible()
-  await expect(page.locator('.stage')).not.toContainText('term 2')
+  await expect(knowledge(page)).toContainText('leader, term 1 (this node)')
+  await expect(
+    knowledge(page)
+      .getByRole('button', { name: /heard .* ago/ })
+      .first(),
+  ).toBeVisible()
+  await expect(page.locator('.lab')).not.toContainText('term 2')
   await page.keyboard.press('Escape')
-  await expect(bar(page)).toBeHidden()
+  await expect(knowledge(page)).toBeHidden()
   await expect(node(page, 'n4')).toHaveAccessibleName(/leader, term 2/)
   await expect(page.locator('.chip')).toHaveCount(1)
 })
 
-test('it goes along while one steps and plays, and the key leads back as well', async ({ page }) => {
+test('the view follows the playhead, and Shift+V ends it', async ({ page }) => {
   await cutOff(page)
   await node(page, 'n1').click()
-  await page.getByRole('tab', { name: 'Node' }).click()
+  await inspect(page, 'Node state')
   await page.getByRole('button', { name: /^See as n1/ }).click()
-  await expect(bar(page)).toBeVisible()
-  await page.evaluate(() => window.netsplit.seek(3400))
-  await settled(page)
+  await expect(knowledge(page)).toBeVisible()
+  await seek(page, 3400)
   await expect(node(page, 'n1')).toHaveAccessibleName(/follower, term 2/)
   await expect(node(page, 'n4')).toHaveAccessibleName(/leader, term 2/)
   await press(page, 'ArrowLeft')
-  await expect(bar(page)).toBeVisible()
+  await expect(knowledge(page)).toBeVisible()
   await press(page, 'Shift+v')
-  await expect(bar(page)).toBeHidden()
+  await expect(knowledge(page)).toBeHidden()
   expect((await labState(page)).seen).toBeNull()
 })
 
-test('from the palette, of a client, with its own operations only', async ({ page }) => {
+test('a client’s view opens from the palette, and has only its own operations', async ({ page }) => {
   await cutOff(page)
   await page.keyboard.press('Control+k')
   await page.keyboard.type('see as c3')
   await page.keyboard.press('Enter')
-  await expect(page.getByRole('region', { name: 'The view of c3' })).toBeVisible()
+  await expect(knowledge(page, 'c3')).toBeVisible()
   const { seen } = await labState(page)
   expect(seen?.frame.operations.every(({ client }) => client === 'c3')).toBe(true)
   await page.getByRole('button', { name: 'See everything' }).click()
-  await expect(page.getByRole('region', { name: 'The view of c3' })).toBeHidden()
+  await expect(knowledge(page, 'c3')).toBeHidden()
 })

@@ -1,4 +1,4 @@
-// A browser that a person has set up in their own way: large type, and every page darkened.
+// Browser settings: a large default font and forced dark mode.
 
 import { installedChromium, PLAIN_WINDOW, SHELL } from './chromium.js'
 import { expect, openLab, test } from './page.ts'
@@ -15,17 +15,18 @@ test.use({
   viewport: { width: 1366, height: 657 },
 })
 
-test('what there is to press stays in the window', async ({ page }) => {
+test('the main controls stay in the window', async ({ page }) => {
   await openLab(page)
-  for (const name of ['Appearance', 'Keys', 'Kill the leader'])
+  for (const name of ['Share', 'More', 'Back', 'Kill the leader'])
     await expect(page.getByRole('button', { name, exact: true })).toBeInViewport({ ratio: 1 })
+  await expect(page.getByRole('switch', { name: 'Inspect' })).toBeInViewport({ ratio: 1 })
 })
 
-test('the page has its dark theme, as that is left alone', async ({ page }) => {
+test('the page uses its dark theme, which the browser does not alter', async ({ page }) => {
   await openLab(page)
   const theme = () => page.evaluate(() => document.documentElement.dataset.theme)
   expect(await theme()).toBe('dark')
-  await page.getByRole('button', { name: 'Appearance', exact: true }).click()
+  await page.getByRole('button', { name: 'More', exact: true }).click()
   await page.getByRole('menu').getByText('Light', { exact: true }).click()
   expect(await theme()).toBe('dark')
 })

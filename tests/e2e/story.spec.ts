@@ -1,114 +1,63 @@
-// Next alone tells the whole story, and what is pressed to tell it never moves. Every story by Page Down: steps.spec.ts.
+// Next alone tells a whole story, and the transport's buttons stay in place. steps.spec.ts covers every story.
 
-import type { Page } from '@playwright/test'
-import { expect, labState, moment, openLab, press, sentence, settled, test } from './page.ts'
+import type { Locator, Page } from '@playwright/test'
+import { expect, labState, moment, openLab, press, settled, test } from './page.ts'
 
-async function beatsOf(page: Page) {
-  return (await labState(page)).run.beats
-}
-
-// Stories are the same in every browser: here one that writes from right to left, with digits of its own.
+// Stories must not depend on the locale. This one writes right to left, with its own digits.
 test.use({ locale: 'ar-EG' })
 
-/** Where the buttons of the transport stand, to the hundredth of a pixel. */
-function places(page: Page) {
-  return page.getByRole('group', { name: 'Transport' }).evaluate((transport) =>
-    [...transport.querySelectorAll('button')].map((button) => {
-      const { x, y, width, height } = button.getBoundingClientRect()
-      return `${button.getAttribute('aria-label')} ${[x, y, width, height].map((n) => n.toFixed(2)).join(' ')}`
-    }),
-  )
+const next = (page: Page) => page.locator('.lesson-next')
+const back = (page: Page) => page.getByRole('button', { name: 'Back', exact: true })
+const caption = (page: Page) => page.locator('.lesson-caption').getByRole('status')
+
+async function listCaptions(page: Page): Promise<string[]> {
+  return (await labState(page)).run.beats.map(({ say }) => say)
 }
 
-/** Presses Next until the last beat; a prediction takes one press more. Gives the sentence of each beat on the way. */
-async function tellAll(page: Page, next: () => Promise<void>, atBeat = async () => {}): Promise<string[]> {
-  const beats = await beatsOf(page)
-  const told: string[] = []
-  let { beat } = await moment(page)
-  const hear = async () => {
-    told.push((await sentence(page).textContent()) ?? '')
-    await atBeat()
-  }
-  await hear()
-  for (let presses = 0; beat < beats.length && presses < 2 * beats.length; presses++) {
-    await next()
-    await settled(page)
-    const now = (await moment(page)).beat
-    if (now !== beat) await hear()
-    beat = now
-  }
-  return told
+async function findCenter(button: Locator): Promise<{ x: number; y: number }> {
+  const { x, y, width, height } = (await button.boundingBox())!
+  return { x: x + width / 2, y: y + height / 2 }
 }
 
-test('the first scenario is told to its end by the Next button, which stays where it is', async ({
-  page,
-}) => {
-  await openLab(page)
-  const before = await places(page)
-  expect(before.length).toBeGreaterThanOrEqual(8)
-  const next = page.getByRole('button', { name: 'Next step' })
-  const told = await tellAll(
-    page,
-    () => next.click(),
-    async () => expect(await places(page)).toEqual(before),
-  )
-  expect(told).toEqual((await beatsOf(page)).map(({ say }) => say))
-
-  const back = page.getByRole('button', { name: 'Previous step' })
-  for (let beat = told.length - 1; beat >= 1; beat--) {
-    await back.click()
-    expect((await moment(page)).beat).toBe(beat)
-    await expect(sentence(page)).toHaveText(told[beat - 1]!)
-    expect(await places(page)).toEqual(before)
-  }
-})
-
-test.describe('on a phone', () => {
-  test.use({ viewport: { width: 360, height: 740 }, hasTouch: true })
-  test('the transport stays where it is on every beat', async ({ page }) => {
-    await openLab(page)
-    const before = await places(page)
-    const next = page.getByRole('button', { name: 'Next step' })
-    const told = await tellAll(
+for (const [device, viewport, hasTouch] of [
+  ['a desktop', { width: 1280, height: 720 }, false],
+  ['a phone', { width: 360, height: 740 }, true],
+] as const)
+  test.describe(`on ${device}`, () => {
+    test.use({ viewport, hasTouch })
+    test('a pointer that never moves steps through the story, and back', { tag: '@main' }, async ({
       page,
-      () => next.tap(),
-      async () => expect(await places(page)).toEqual(before),
-    )
-    expect(told).toEqual((await beatsOf(page)).map(({ say }) => say))
+    }) => {
+      await openLab(page)
+      const captions = await listCaptions(page)
+      // The label of Next changes, and with it the width. Its left end stays.
+      const onNext = { ...(await findCenter(next(page))), x: (await next(page).boundingBox())!.x + 40 }
+      const onBack = await findCenter(back(page))
+      const pressAt = ({ x, y }: typeof onNext) =>
+        hasTouch ? page.touchscreen.tap(x, y) : page.mouse.click(x, y)
+      await expect(caption(page)).toHaveText(captions[0]!)
+      for (const text of captions.slice(1)) {
+        await pressAt(onNext)
+        await expect(caption(page)).toHaveText(text)
+      }
+      for (const text of captions.slice(0, -1).reverse()) {
+        await pressAt(onBack)
+        await expect(caption(page)).toHaveText(text)
+      }
+    })
   })
-})
 
-test('the first scenario is told by its one primary button alone', async ({ page }) => {
+test('presses in quick succession end where slow ones do', async ({ page }) => {
   await openLab(page)
-  const { length } = await beatsOf(page)
-  const told = await tellAll(page, async () => {
-    const go = page.locator('.primary:visible')
-    if (await go.isEnabled()) await go.click()
-    else await page.getByRole('button', { name: 'Skip' }).click()
-  })
-  expect(told).toHaveLength(length)
-})
-
-test('twenty presses in two seconds land where twenty slow ones do', async ({ page }) => {
-  await openLab(page)
-  const { length } = await beatsOf(page)
-  for (let n = 0; n < 20; n++) {
-    await page.keyboard.press('PageDown')
-    await page.waitForTimeout(90)
-  }
-  const fast = await moment(page)
-  expect(fast.beat).toBe(length)
-  expect(fast.atUs).toBe((await labState(page)).run.endUs)
+  const opening = await moment(page)
+  const { length } = await listCaptions(page)
+  for (let n = 1; n < length; n++) await press(page, 'PageDown')
+  const slow = await moment(page)
+  expect(slow.beat).toBe(length)
 
   await press(page, 'r')
-  for (let n = 0; n < 20; n++) await press(page, 'PageDown')
-  expect(await moment(page)).toEqual(fast)
-})
-
-test('five presses at once go five beats, the prediction taking one of them', async ({ page }) => {
-  await openLab(page)
-  const first = (await moment(page)).beat
-  for (let n = 0; n < 5; n++) await page.keyboard.press('PageDown')
+  expect(await moment(page)).toEqual(opening)
+  for (let n = 1; n < length; n++) await page.keyboard.press('PageDown')
   await settled(page)
-  expect((await moment(page)).beat).toBe(first + 4)
+  await expect.poll(() => moment(page)).toEqual(slow)
 })

@@ -1,9 +1,12 @@
-// Time both ways: whatever way a moment is reached, by steps, landmarks, the scrub bar or playing, it is the same one.
+// A moment is the same whether it is reached by events, key events, the timeline or playback.
 
 import type { Page } from '@playwright/test'
-import { expect, labState, type Moment, moment, openLab, press, settled, test } from './page.ts'
+import { expect, inspect, labState, type Moment, moment, openLab, press, test } from './page.ts'
+import { openStory } from './stories.ts'
 
-/** The moment as it is when it is sought afresh, on a page that has seen nothing else. */
+const STORY = '#/raft/leader-dies'
+
+/** Compares a moment with the result of seeking to it on a new page. */
 async function expectAsSoughtAfresh(page: Page, at: Moment): Promise<void> {
   const other = await page.context().newPage()
   await openLab(other)
@@ -36,7 +39,7 @@ async function expectThereAndBack(
   }
 }
 
-test('thirty events forward and back by key pass the same moments', async ({ page }) => {
+test('thirty events forward and back by key pass the same moments', { tag: '@main' }, async ({ page }) => {
   await openLab(page)
   await page.evaluate(() => window.netsplit.seek({ row: 60 }))
   await expectThereAndBack(
@@ -49,6 +52,7 @@ test('thirty events forward and back by key pass the same moments', async ({ pag
 
 test('eight events forward and back by button pass the same moments', async ({ page }) => {
   await openLab(page)
+  await inspect(page, 'Messages')
   await page.evaluate(() => window.netsplit.seek({ row: 20 }))
   await expectThereAndBack(
     page,
@@ -59,9 +63,7 @@ test('eight events forward and back by button pass the same moments', async ({ p
 })
 
 test('Shift and arrows go from landmark to landmark, each one of them, both ways', async ({ page }) => {
-  await openLab(page)
-  // The prediction would hold the future.
-  await page.evaluate(() => window.netsplit.lab.predict('skip'))
+  await openStory(page, STORY)
   await press(page, 'Home')
   expect((await moment(page)).row).toBe(-1)
   const { landmarks } = (await labState(page)).run
@@ -75,19 +77,15 @@ test('Shift and arrows go from landmark to landmark, each one of them, both ways
   expect(passed).toEqual(rows)
   await press(page, 'Shift+ArrowLeft')
   expect((await moment(page)).row).toBe(rows.at(-2))
-  await page.getByRole('button', { name: 'Next key event' }).click()
-  expect((await moment(page)).row).toBe(rows.at(-1))
 })
 
-test('a click on the scrub bar goes there, keys move along it, and each place is the one a fresh run has', async ({
-  page,
-}) => {
-  await openLab(page)
-  await page.evaluate(() => window.netsplit.lab.predict('skip'))
+test('clicks and keys on the timeline reach the same moments as a fresh run', async ({ page }) => {
+  await openStory(page, STORY)
+  await inspect(page, 'Messages')
   const bar = page.getByRole('slider', { name: 'Time' })
   const { endUs } = (await labState(page)).run
   const box = await bar.boundingBox()
-  if (box === null) throw new Error('the scrub bar is not on the screen')
+  if (box === null) throw new Error('the timeline is not on the screen')
 
   await bar.click({ position: { x: box.width * 0.7, y: box.height / 2 } })
   const clicked = await moment(page)
@@ -100,7 +98,7 @@ test('a click on the scrub bar goes there, keys move along it, and each place is
   await press(page, 'ArrowLeft')
   expect(await moment(page)).toEqual(clicked)
   await expectAsSoughtAfresh(page, after)
-  // The clicker's keys mean beats here too.
+  // A presenter's clicker still moves by steps.
   const { beats } = (await labState(page)).run
   await press(page, 'PageUp')
   expect((await moment(page)).row).toBe(beats.findLast(({ row }) => row < clicked.row)?.row)
@@ -110,11 +108,11 @@ test('a click on the scrub bar goes there, keys move along it, and each place is
   expect((await moment(page)).atUs).toBe(endUs)
 })
 
-test('dragging the scrub bar to and fro leaves the run as it was', async ({ page }) => {
-  await openLab(page)
-  await page.evaluate(() => window.netsplit.lab.predict('skip'))
+test('dragging the timeline to and fro leaves the run as it was', async ({ page }) => {
+  await openStory(page, STORY)
+  await inspect(page, 'Messages')
   const box = await page.getByRole('slider', { name: 'Time' }).boundingBox()
-  if (box === null) throw new Error('the scrub bar is not on the screen')
+  if (box === null) throw new Error('the timeline is not on the screen')
   const at = (share: number) => [box.x + box.width * share, box.y + box.height / 2] as const
   await page.mouse.move(...at(0.2))
   await page.mouse.down()
@@ -125,7 +123,7 @@ test('dragging the scrub bar to and fro leaves the run as it was', async ({ page
   await expectAsSoughtAfresh(page, dragged)
 })
 
-test('R starts over, and everything that was done is gone until it is undone', async ({ page }) => {
+test('R starts over, and undo restores the faults', async ({ page }) => {
   await openLab(page)
   const opening = await moment(page)
   await press(page, '4', 'x', 'n', 'n', 'n')
@@ -139,20 +137,14 @@ test('R starts over, and everything that was done is gone until it is undone', a
   expect(await moment(page)).toEqual(opening)
 })
 
-test('playing forward, at two rates, and backward comes by the moments that seeking finds', async ({
-  page,
-}) => {
-  await openLab(page)
-  // Far from both ends, where playing would stop by itself.
-  await page.evaluate(async () => {
-    await window.netsplit.lab.predict('skip')
-    await window.netsplit.seek(1000)
-  })
-  await settled(page)
+test('playing forward at two speeds, and backward, reaches the same moments as seeking', async ({ page }) => {
+  // Far from both ends, where playback would stop by itself.
+  await openStory(page, STORY, 1000)
+  await inspect(page, 'Messages')
   for (const [rate, key] of [
-    ['1 s shows 100 ms', 'Space'],
-    ['1 s shows 20 ms', 'Space'],
-    ['1 s shows 100 ms', 'j'],
+    ['0.1×', 'Space'],
+    ['0.02×', 'Space'],
+    ['0.1×', 'j'],
   ] as const) {
     await page.getByRole('button', { name: /^Speed/ }).click()
     await page.getByRole('menuitemcheckbox', { name: rate }).click()
@@ -161,7 +153,10 @@ test('playing forward, at two rates, and backward comes by the moments that seek
     await page.evaluate(() => (document.activeElement as HTMLElement | null)?.blur())
     await page.keyboard.press(key)
     await expect(page.getByRole('button', { name: 'Pause', exact: true })).toBeVisible()
-    await page.waitForTimeout(1200)
+    await page.waitForFunction(
+      (us) => Math.abs(window.netsplit.lab.getState().frame.atUs - us) > 10_000,
+      before.atUs,
+    )
     await page.keyboard.press('k')
     await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeVisible()
     const after = await moment(page)
@@ -171,7 +166,7 @@ test('playing forward, at two rates, and backward comes by the moments that seek
   }
 })
 
-test('a place that is typed is gone to, as a time or as an event', async ({ page }) => {
+test('G goes to a typed time or event', async ({ page }) => {
   await openLab(page)
   const goTo = async (typed: string) => {
     await page.keyboard.press('g')

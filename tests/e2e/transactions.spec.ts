@@ -1,22 +1,18 @@
-// One order, one death, two ways: as a saga it is done by half and nobody waits; under two-phase commit nothing is done by
-// half and everybody waits. Brought back, both end whole.
+// The same coordinator crash under a saga, which leaves an order half done, and under two-phase commit, which blocks.
 
 import type { Page } from '@playwright/test'
 import { findings } from './axe.ts'
-import { expect, labState, openLab, press, settled, test } from './page.ts'
+import { expect, inspect, labState, openLab, press, test } from './page.ts'
+import { openStory, seek } from './stories.ts'
 
 async function openBeside(page: Page): Promise<void> {
-  await openLab(page, '#/transactions/orchestrator-dies')
-  await page.evaluate(() => window.netsplit.lab.predict('skip'))
-  await page.evaluate(() => window.netsplit.seek('end'))
-  await settled(page)
-  await page.getByRole('button', { name: 'Finish' }).click()
+  await openStory(page, '#/transactions/orchestrator-dies', 'end')
+  await inspect(page, 'Branches')
   await page.getByRole('button', { name: /^Side by side with/ }).click()
-  await page.evaluate(() => window.netsplit.seek({ ms: 700 }))
-  await settled(page)
+  await seek(page, 700)
 }
 
-/** Milliseconds of a number in the table of consequences: here, and beside. */
+/** A metric of both runs, in milliseconds. */
 async function numbers(page: Page, title: string): Promise<readonly [here: number, there: number]> {
   const row = page.getByRole('row', { name: new RegExp(`^${title}`) })
   await expect(row).toBeVisible()
@@ -25,11 +21,16 @@ async function numbers(page: Page, title: string): Promise<readonly [here: numbe
   return [ms(here), ms(there)]
 }
 
+async function restartCoordinator(page: Page): Promise<void> {
+  const panel = await inspect(page, 'Faults and rules')
+  await panel.getByRole('button', { name: 'Heal: k1 crashed' }).click()
+}
+
 const STOCK = /^stock item=3\b/
 
-test('the same death under a saga and under two-phase commit: half done here, blocked there, whole in the end', async ({
-  page,
-}) => {
+test('a saga is half done where two-phase commit blocks, and completes after a restart', {
+  tag: '@main',
+}, async ({ page }) => {
   await openBeside(page)
   const [halfHere, halfThere] = await numbers(page, 'longest partly committed')
   const [doubtHere, doubtThere] = await numbers(page, 'rows × time in doubt')
@@ -38,44 +39,41 @@ test('the same death under a saga and under two-phase commit: half done here, bl
   expect(doubtHere).toBe(0)
   expect(doubtThere).toBeGreaterThan(1_000)
 
-  await page.getByRole('button', { name: 'Transactions', exact: true }).click()
-  const here = page.getByRole('region', { name: /^Here:/ })
-  const there = page.getByRole('region', { name: /^Beside it:/ })
+  const panel = await inspect(page, 'Transactions')
+  const here = panel.getByRole('region', { name: /^Here:/ })
+  const there = panel.getByRole('region', { name: /^Beside it:/ })
   await expect(here.getByRole('listitem').filter({ hasText: 'not started' })).toHaveCount(1)
   await expect(there.getByText('c2.1 waits for c1.1: item at stock')).toBeVisible()
   await expect(here.getByText('No transaction waits for a lock.')).toBeVisible()
 
-  // The dead one is brought back by hand, before the story does it; what is done here is done to the run on show.
-  await page.getByRole('button', { name: 'Heal: k1 crashed' }).click()
-  await page.evaluate(() => window.netsplit.seek('end'))
-  await settled(page)
+  // Restart the coordinator before the story does. This applies only to the open run.
+  await restartCoordinator(page)
+  await inspect(page, 'Transactions')
+  await seek(page, 'end')
   const { frame } = await labState(page)
   expect(frame.promises.every(({ broken }) => broken === null)).toBe(true)
   await expect(here.getByRole('row', { name: STOCK })).toBeVisible()
   await expect(here.getByRole('listitem').filter({ hasText: 'not started' })).toHaveCount(0)
 })
 
-test('two-phase commit alone: in doubt until the coordinator is brought back, and then all of it is over', async ({
-  page,
-}) => {
-  await openLab(page, '#/transactions/coordinator-dies')
-  await page.evaluate(() => window.netsplit.lab.predict('skip'))
-  await page.evaluate(() => window.netsplit.seek({ ms: 700 }))
-  await settled(page)
+test('two-phase commit stays in doubt until the coordinator restarts', async ({ page }) => {
+  await openStory(page, '#/transactions/coordinator-dies')
+  await seek(page, 700)
   await expect(page.getByRole('button', { name: /^stock, in doubt about c1\.1/ })).toBeVisible()
+  await inspect(page, 'Clients')
   await expect(page.getByRole('list', { name: 'What is held now' })).toContainText(
     'stock, c1.1: in doubt: keeps its locks',
   )
-  await page.getByRole('button', { name: 'Heal: k1 crashed' }).click()
-  await page.evaluate(() => window.netsplit.seek('end'))
-  await settled(page)
+  await restartCoordinator(page)
+  await inspect(page, 'Clients')
+  await seek(page, 'end')
   await expect(page.getByRole('list', { name: 'What is held now' })).toHaveCount(0)
   const { frame } = await labState(page)
   expect(frame.promises.every(({ broken }) => broken === null)).toBe(true)
   expect(frame.transactions!.holds.every(({ untilUs }) => untilUs !== null)).toBe(true)
 })
 
-test('how transactions stand is opened by a key, and axe finds nothing', async ({ page }) => {
+test('O opens the Transactions tab, and axe finds nothing', async ({ page }) => {
   await openLab(page, '#/transactions/bank-total')
   await press(page, 'o')
   await expect(page.getByRole('region', { name: 'Transaction status' })).toBeVisible()

@@ -1,7 +1,8 @@
-// Run until: by dialog, by a field in the node panel and from the palette; what is found is stood on and said.
+// Run until: from the dialog, from a field in Node state, and from the palette.
 
 import type { Page } from '@playwright/test'
-import { expect, labState, node, openLab, press, settled, test } from './page.ts'
+import { expect, inspect, labState, node, openLab, press, settled, test } from './page.ts'
+import { openStory, seek } from './stories.ts'
 
 const notice = (page: Page) => page.locator('.notice')
 const dialog = (page: Page) => page.getByRole('dialog', { name: 'Run until' })
@@ -15,13 +16,12 @@ async function find(page: Page, words: string): Promise<void> {
 }
 
 async function openStock(page: Page): Promise<void> {
-  await openLab(page, '#/raft/leader-dies')
-  await page.evaluate(() => window.netsplit.lab.predict('skip'))
-  await page.evaluate(() => window.netsplit.seek('opening'))
-  await settled(page)
+  await openStory(page, '#/raft/leader-dies', 'opening')
 }
 
-test('until a leader change: stands on the event and says how far it was', async ({ page }) => {
+test('until a leader change: stops on the event and reports the distance', { tag: '@main' }, async ({
+  page,
+}) => {
   await openStock(page)
   const { row } = (await labState(page)).frame
   await press(page, 'Shift+g')
@@ -61,7 +61,7 @@ test('until a field takes a value, by keyboard; a wrong field is named and nothi
 test('until a field changes, from the node panel', async ({ page }) => {
   await openStock(page)
   await node(page, 'n3').click()
-  await page.getByRole('tab', { name: 'Node' }).click()
+  await inspect(page, 'Node state')
   const termOf = async () =>
     ((await page.evaluate(() => window.netsplit.state('n3'))) as { disk: { currentTerm: number } }).disk
       .currentTerm
@@ -71,10 +71,9 @@ test('until a field changes, from the node panel', async ({ page }) => {
   expect(await termOf()).not.toBe(term)
 })
 
-test('from the palette, back as well as on, and nothing found leaves the playhead', async ({ page }) => {
+test('from the palette, backward and forward; a failed search leaves the playhead', async ({ page }) => {
   await openStock(page)
-  await page.evaluate(() => window.netsplit.seek('end'))
-  await settled(page)
+  await seek(page, 'end')
   await find(page, 'back to the last commit')
   await expect(notice(page)).toContainText(/events? back$/)
   const { row } = (await labState(page)).frame
@@ -91,7 +90,7 @@ test('Escape stops a long search', async ({ page }) => {
     await window.netsplit.seek(1000)
   })
   await node(page, 'n3').click()
-  await page.getByRole('tab', { name: 'Node' }).click()
+  await inspect(page, 'Node state')
   const { row } = (await labState(page)).frame
   await find(page, 'run until a client error')
   await expect(notice(page)).toContainText('Esc stops')
@@ -101,7 +100,7 @@ test('Escape stops a long search', async ({ page }) => {
   await expect(page.locator('.stage [aria-pressed="true"], .stage [data-selected]').first()).toBeVisible()
 })
 
-test('by hand from the console', async ({ page }) => {
+test('from the console', async ({ page }) => {
   await openStock(page)
   const found = await page.evaluate(() => window.netsplit.until('n2 disk.log.length changes'))
   expect(found.until).toContain('n2 disk.log.length changes, at')
@@ -112,12 +111,14 @@ test('by hand from the console', async ({ page }) => {
   expect(refused).toBe('Unknown node: n9; try n1, n2, n3, n4, n5, c1, c2.')
 })
 
-test('playing stops where a guarantee breaks, unless it is told not to', async ({ page }) => {
+test('playback stops where a guarantee breaks, unless that is turned off', async ({ page }) => {
   await openLab(page, '#/raft/leader-dies')
   await page.evaluate(async () => {
     await window.netsplit.lab.predict('skip')
     await window.netsplit.contrast()
   })
+  await inspect(page, 'Guarantees')
+  await page.getByRole('tab', { name: 'Guarantees' }).blur()
   const violation = (await labState(page)).run.landmarks.find(({ kind }) => kind === 'violation')!
   const playOver = async () => {
     await page.evaluate((us) => window.netsplit.seek(us / 1000 - 20), violation.atUs)
