@@ -157,6 +157,8 @@ export interface LayoutHints {
   /** Nodes that exchange messages. */
   readonly pairs: readonly (readonly [string, string])[]
   readonly partitions: readonly WallPicture['sides'][]
+  /** The pairs must not be drawn as links: they would show a candidate who talks to whom after the question. */
+  readonly isHidden?: boolean
 }
 
 export interface ClusterPicture {

@@ -20,7 +20,11 @@ export function beforeCurtain(state: LabState, curtain: Curtain, recording: Reco
     ...fault,
     effect: fault.effect.replace('on this run', 'yet'),
   }))
-  return { ...state, run, frame: { ...frame, rows: run.rows, faults }, compare: null }
+  const { hints } = frame.cluster
+  // A sandbox's hints do not depend on its run.
+  const cluster =
+    hints && !state.isSandbox ? { ...frame.cluster, hints: { ...hints, isHidden: true } } : frame.cluster
+  return { ...state, run, frame: { ...frame, rows: run.rows, faults, cluster }, compare: null }
 }
 
 export function chainBefore(curtain: Curtain, { lines, effect }: Chain): Chain {

@@ -105,7 +105,9 @@ function drawLinks(cluster: ClusterPicture, plan: StagePlan, place: Labeler): Li
   const walled = { ...cluster, walls: plan.walls.map(({ picture }) => picture) }
   const pairs = cluster.hints?.pairs ?? links.map(({ a, b }) => [a, b] as const)
   const talking = new Set(
-    pairs.length > MAX_IDLE_LINKS ? [] : pairs.flatMap(([a, b]) => [`${a} ${b}`, `${b} ${a}`]),
+    pairs.length > MAX_IDLE_LINKS || cluster.hints?.isHidden
+      ? []
+      : pairs.flatMap(([a, b]) => [`${a} ${b}`, `${b} ${a}`]),
   )
   const isEverywhere = findNetworkFault(cluster) !== null
   let labels = 0
