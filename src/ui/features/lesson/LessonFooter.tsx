@@ -52,8 +52,9 @@ export function LessonFooter({
   const ending = useLabPart((state) => findOwnEnding(state))
   const isOwnEnd = isLast && ending !== null && place === null
   const hasOptions = useLabPart(({ run }) => Boolean(run.predict?.options.length))
+  const isHeld = useLabPart(({ isHanded }) => isHanded) && isQuestion
   const label = useLabPart(({ press }) =>
-    isQuestion ? (hasOptions ? 'Skip' : 'Show what happens') : (press?.label ?? NEXT),
+    isQuestion && !isHeld ? (hasOptions ? 'Skip' : 'Show what happens') : (press?.label ?? NEXT),
   )
   const compareLabel = useLabPart(({ scenario }) => {
     const name = scenario.sides?.[1]
@@ -66,8 +67,8 @@ export function LessonFooter({
       onBack={() => moveInLesson(workspace, 'BACK')}
       onNext={() => (isOwnEnd ? ending.run(workspace) : moveInLesson(workspace, 'NEXT'))}
       canGoBack={!isFirst || Boolean(place?.at)}
-      canGoOn={!isLast || place?.nextTitle !== null}
-      isNextQuiet={isQuestion && hasOptions}
+      canGoOn={!isHeld && (!isLast || place?.nextTitle !== null)}
+      isNextQuiet={isHeld || (isQuestion && hasOptions)}
       nextRef={nextRef}
       followUps={isLast && ending === null && <Offer />}
       nextLabel={

@@ -17,8 +17,10 @@ export function LessonQuestion() {
     if (document.hasFocus()) heading.current?.focus({ preventScroll: true })
   }, [])
   if (run.predict === null) return null
-  const choose = (index: number) => {
-    void workspace.lab.predict(index)
+  const hasOptions = run.predict.options.length > 0
+  const choose = (choice: number | 'skip') => {
+    workspace.view.set({ notice: '' })
+    void workspace.lab.predict(choice)
     moveInLesson(workspace, 'NEXT')
   }
   return (
@@ -37,10 +39,22 @@ export function LessonQuestion() {
           {text}
         </button>
       ))}
-      {isHanded && run.predict.options.length > 0 && (
-        <button type="button" className="primary" disabled={picked === null} onClick={() => choose(picked!)}>
-          Lock in and continue
-        </button>
+      {isHanded && (
+        <p className="lesson-confirm">
+          {hasOptions && (
+            <button
+              type="button"
+              className="primary"
+              disabled={picked === null}
+              onClick={() => choose(picked!)}
+            >
+              Lock in and continue
+            </button>
+          )}
+          <button type="button" className={hasOptions ? 'btn' : 'primary'} onClick={() => choose('skip')}>
+            {hasOptions ? 'Skip' : 'Show what happens'}
+          </button>
+        </p>
       )}
     </section>
   )

@@ -60,12 +60,18 @@ async function recordExperiment({ lab }: Workspace): Promise<void> {
 
 let pending: Promise<unknown> = Promise.resolve()
 
-/** Moves are queued, because each depends on where the previous one ends. Next skips an open question. */
+/**
+ * Moves are queued, because each depends on where the previous one ends. Next skips an open question, except for a
+ * candidate, who cannot take that back.
+ */
 export function moveInLesson(workspace: Workspace, move: LessonMove): void {
   const { lab, view, player } = workspace
   const run = async () => {
     if (!player.getPlaying().isPlaying) await lab.settled()
-    if (move === 'NEXT' && isAsked(lab.getState())) await lab.predict('skip')
+    if (move === 'NEXT' && isAsked(lab.getState())) {
+      if (lab.getState().isHanded) return view.set({ notice: 'What do you expect? Answer to go on' })
+      await lab.predict('skip')
+    }
     if (move === 'NEXT') await recordExperiment(workspace)
     const effect = findLessonEffect(findLessonPosition(lab.getState(), view.get().summedUp), move)
     // Back from the first step leads to the previous story of a set list.

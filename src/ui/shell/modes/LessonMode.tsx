@@ -18,7 +18,7 @@ import { Tradeoff } from '../../features/lesson/Tradeoff.tsx'
 import { StageView } from '../../features/stage/StageView.tsx'
 import { FullTransport } from '../../features/transport/Transport.tsx'
 import { countStepsReached, findLessonPosition, listSteps } from '../../state/lesson.ts'
-import { isAsked } from '../../state/player.ts'
+import { isAsked, isCurtained } from '../../state/player.ts'
 import { useLabPart, useViewPart, useWorkspace } from '../../state/workspace.ts'
 import { Shell } from '../Shell.tsx'
 import '../../features/lesson/lesson.css'
@@ -102,7 +102,9 @@ const LessonHeader = memo(function LessonHeader({ isSummary, isPractice }: Heade
     const total = listSteps(state).length + 1
     const step = isSummary ? total : countStepsReached(state)
     const variant = isSummary ? 'Comparison' : (state.scenario.sides?.[1] ?? 'Variant')
-    return `${state.isContrast ? `${variant}, ` : ''}${step === 0 ? 'Start' : `${step} of ${total}`}`
+    // The steps after a candidate's open question are not known yet.
+    const place = isCurtained(state) ? `Step ${step}` : `${step} of ${total}`
+    return `${state.isContrast ? `${variant}, ` : ''}${step === 0 ? 'Start' : place}`
   })
   return (
     <Header section="Learn" title={<h1>{title}</h1>} progress={isPractice ? null : progress}>
