@@ -8,16 +8,19 @@ import { useStore } from '../../base/store.ts'
 import { PageBar } from '../../features/header/PageBar.tsx'
 import type { Cue } from '../../features/present/cue.ts'
 import { createFollower } from '../../features/present/follow.ts'
+import { KeyFigures } from '../../features/present/KeyFigures.tsx'
 import { HELLO_MS, listen, type Move, post } from '../../features/present/messages.ts'
 import { Options } from '../../features/present/Options.tsx'
 import { PastChart } from '../../features/present/PastChart.tsx'
 import { type ClickerKeys, PAGE_KEYS, useClicker } from '../../features/present/useClicker.ts'
+import { ClientStatus } from '../../features/sandbox/ClientStatus.tsx'
+import { useSandboxPicture } from '../../features/sandbox/useSandbox.ts'
 import { StageView, WATCH_ONLY } from '../../features/stage/StageView.tsx'
 import { Caption, StepTransport } from '../../features/transport/Transport.tsx'
 import { findCaption } from '../../state/lesson.ts'
 import { isQuestionLong } from '../../state/player.ts'
 import { findOpenTab } from '../../state/tabs.ts'
-import { type InspectTab, isChallenge, isStory } from '../../state/view.ts'
+import { type InspectTab, isChallenge } from '../../state/view.ts'
 import { useLabPart, useWorkspace, WorkspaceContext } from '../../state/workspace.ts'
 import { Shell } from '../Shell.tsx'
 import '../../features/sandbox/sandbox.css'
@@ -29,9 +32,6 @@ const Requirements = lazyView(
 
 const InspectPanel = lazyView(
   async () => (await import('../../features/inspect/InspectPanel.tsx')).InspectPanel,
-)
-const ClientStatus = lazyView(
-  async () => (await import('../../features/sandbox/ClientStatus.tsx')).ClientStatus,
 )
 
 /** The tabs of the speaker's drawer that show nothing of the future. */
@@ -83,7 +83,7 @@ interface Props {
 
 function Slide({ cue, onMove }: Props) {
   const title = useLabPart(({ scenario }) => scenario.title)
-  const hasSteps = useLabPart(isStory)
+  const hasSteps = useLabPart(({ isSandbox, isOwnStory }) => !isSandbox || isOwnStory)
   const hasRequirements = useLabPart(isChallenge)
   const hasChart = useLabPart(({ frame }) => frame.flow !== null)
   const hasQuestion = useLabPart(
@@ -94,7 +94,7 @@ function Slide({ cue, onMove }: Props) {
   return (
     <Shell
       mode="audience"
-      needsDetails={tab !== null}
+      needsDetails
       header={
         <PageBar
           section={null}
@@ -114,7 +114,7 @@ function Slide({ cue, onMove }: Props) {
         ) : hasQuestion ? (
           <Question cue={cue} onMove={onMove} />
         ) : (
-          !hasSteps && <ClientStatus figures={[]} />
+          !hasSteps && <Clients />
         )
       }
       drawer={
@@ -141,8 +141,13 @@ function Slide({ cue, onMove }: Props) {
     >
       <StageView handlers={WATCH_ONLY} />
       {hasChart && <PastChart />}
+      <KeyFigures />
     </Shell>
   )
+}
+
+function Clients() {
+  return <ClientStatus figures={useSandboxPicture()?.figures ?? []} />
 }
 
 /** Where the story asks it, and once more at the end, with the answer. */
