@@ -1,6 +1,7 @@
 // The status message that reports the result of the latest action.
 
-import { useViewPart } from '../state/workspace.ts'
+import { useEffect } from 'react'
+import { useViewPart, useWorkspace } from '../state/workspace.ts'
 
 export function Notice() {
   const notice = useViewPart((view) => view.notice)
@@ -9,4 +10,15 @@ export function Notice() {
       {notice}
     </output>
   )
+}
+
+/** Clears each notice once there has been time to read it. */
+export function useFadingNotice(): void {
+  const { view } = useWorkspace()
+  const notice = useViewPart((state) => state.notice)
+  useEffect(() => {
+    if (notice === '') return
+    const timer = setTimeout(() => view.set({ notice: '' }), 3000 + 40 * notice.length)
+    return () => clearTimeout(timer)
+  }, [view, notice])
 }

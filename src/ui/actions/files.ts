@@ -95,7 +95,8 @@ async function isProgress(text: string): Promise<boolean> {
 }
 
 /** Opens a saved run, or a scenario by its name, and shows it wherever one was. */
-export async function openText(workspace: Workspace, text: string): Promise<void> {
+export async function openText(from: Workspace, text: string): Promise<void> {
+  const workspace = from.parent ?? from
   await openLink(workspace, text)
   goToLab(await linkHere(workspace))
 }

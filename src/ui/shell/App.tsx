@@ -3,6 +3,7 @@
 import { useEffect, useRef } from 'react'
 import { I18nProvider } from 'react-aria-components'
 import { ThingMenu } from '../actions/Menus.tsx'
+import { useFadingNotice } from '../actions/Notice.tsx'
 import { useDroppedFiles } from '../actions/useDroppedFiles.ts'
 import { useKeys } from '../actions/useKeys.ts'
 import { useOffersKept } from '../actions/usePrefetchedOffers.ts'
@@ -17,13 +18,7 @@ import { homePage } from '../state/openLink.ts'
 import { usePlaying } from '../state/player.ts'
 import { speaking } from '../state/presentation/talk.ts'
 import { isWorthSaving, Keeper } from '../state/shelf/autosave.ts'
-import {
-  useLabPart,
-  useViewPart,
-  useWorkspace,
-  type Workspace,
-  WorkspaceContext,
-} from '../state/workspace.ts'
+import { useLabPart, useWorkspace, type Workspace, WorkspaceContext } from '../state/workspace.ts'
 import { LabPage } from './LabPage.tsx'
 import { Loading } from './Loading.tsx'
 import { Printed } from './Printed.tsx'
@@ -51,7 +46,7 @@ export function App({ workspace, home }: { workspace: Workspace; home: string })
   )
 }
 
-/** The audience's window, replays and incidents have none of the lab's keys, menus and dialogs. */
+/** The audience's window and incidents have none of the lab's keys, menus and dialogs. A replay has its own. */
 function Routed({ home }: { home: string }) {
   const route = useRoute(useWorkspace(), home)
   const title = useLabPart((state) => state.scenario.title)
@@ -113,7 +108,7 @@ function Kept({ isLab }: { isLab: boolean }) {
   useOffersKept()
   usePrefetch(workspace)
   useNoticeOfAside(workspace)
-  useNoticeThatFades(workspace)
+  useFadingNotice()
   return useLabPart(isWorthSaving) && <Keeper />
 }
 
@@ -139,13 +134,4 @@ function useNoticeOfAside({ view }: Workspace): void {
     const where = 'Find it in the branch menu, under “Rename, remove or compare…”'
     if (one !== undefined) view.set({ notice: `“${one.name}” was set aside to make room. ${where}` })
   }, [view, scenario, aside])
-}
-
-function useNoticeThatFades({ view }: Workspace): void {
-  const notice = useViewPart((state) => state.notice)
-  useEffect(() => {
-    if (notice === '') return
-    const timer = setTimeout(() => view.set({ notice: '' }), 3000 + 40 * notice.length)
-    return () => clearTimeout(timer)
-  }, [view, notice])
 }

@@ -24,6 +24,8 @@ export interface Workspace {
   readonly startSpare: () => SpareLab
   /** One worker for the tasks of `src/lab/search`. Use it through `startSearchPool`. */
   readonly startSearchWorker: () => WorkerWire
+  /** Only in a replay, which has a lab of its own: the page's workspace, where files are opened. */
+  readonly parent?: Workspace
 }
 
 export interface SpareLab {

@@ -3,8 +3,9 @@
 import { useEffect, useState } from 'react'
 import type { Result } from '../../../kit/util/result.ts'
 import type { Lab, LabState } from '../../../lab/lab.ts'
+import { createStore } from '../../base/store.ts'
+import { NO_OFFERS } from '../../state/offers.ts'
 import { createPlayer } from '../../state/player.ts'
-import { createView } from '../../state/view.ts'
 import { useWorkspace, type Workspace } from '../../state/workspace.ts'
 
 export interface Walkthrough {
@@ -18,13 +19,14 @@ const INCOMPLETE = 'The link is incomplete. Copy the whole address, or find the 
 const NEVER_STOPS = { get: () => false, subscribe: () => () => {} }
 
 /** Null while it loads, and without a link. */
-export function useWalkthrough(link: string | null): Result<Walkthrough> | null {
+export function useWalkthrough(link: string | null, view: Workspace['view']): Result<Walkthrough> | null {
   const page = useWorkspace()
   const [opened, setOpened] = useState<Result<Walkthrough> | null>(null)
   useEffect(() => {
     if (link === null) return
     const { lab, end } = page.startSpare()
-    const player = createPlayer(lab, () => {}, NEVER_STOPS)
+    const player = createPlayer(lab, (notice) => view.set({ notice }), NEVER_STOPS)
+    const workspace = { ...page, lab, player, view, offers: createStore(NO_OFFERS), parent: page }
     let isStale = false
     const show = (result: Result<Walkthrough>) => isStale || setOpened(result)
     const fail = (error: string) => show({ ok: false, error })
@@ -32,16 +34,14 @@ export function useWalkthrough(link: string | null): Result<Walkthrough> | null 
       const { stopped } = lab.getState()
       if (stopped !== null) fail(stopped)
     })
-    open(lab, { ...page, lab, player, view: createView() }, link).then(show, ({ message }: Error) =>
-      fail(message),
-    )
+    open(lab, workspace, link).then(show, ({ message }: Error) => fail(message))
     return () => {
       isStale = true
       unsubscribe()
       player.pause()
       end()
     }
-  }, [page, link])
+  }, [page, view, link])
   return opened
 }
 

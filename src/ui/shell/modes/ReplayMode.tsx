@@ -2,9 +2,12 @@
 
 import { ArrowLeft, FlaskConical } from 'lucide-react'
 import { useEffect, useState } from 'react'
+import { action } from '../../actions/action.ts'
 import { ThingMenu } from '../../actions/Menus.tsx'
-import { Notice } from '../../actions/Notice.tsx'
-import { belongsToWidget, keyName } from '../../base/keys.ts'
+import { useModeCommands } from '../../actions/modeCommands.ts'
+import { Notice, useFadingNotice } from '../../actions/Notice.tsx'
+import { useKeys } from '../../actions/useKeys.ts'
+import { useOffersKept } from '../../actions/usePrefetchedOffers.ts'
 import { Dialogs } from '../../features/dialogs/Dialogs.tsx'
 import { Header } from '../../features/header/Header.tsx'
 import { LessonWhy } from '../../features/lesson/LessonWhy.tsx'
@@ -15,7 +18,7 @@ import { Caption, StepTransport } from '../../features/transport/Transport.tsx'
 import { useNodeLabels } from '../../state/hooks/useNodeLabels.ts'
 import { goTo } from '../../state/hooks/useRoute.ts'
 import { hasCanvas } from '../../state/view.ts'
-import { useLabPart, type Workspace } from '../../state/workspace.ts'
+import { useLabPart, useWorkspace, type Workspace } from '../../state/workspace.ts'
 import { Shell } from '../Shell.tsx'
 
 interface Props {
@@ -53,7 +56,8 @@ export function ReplayMode({ walkthrough, origin, isSafer, onSwitch }: Props) {
     if (onSwitch !== null && isSafer === (direction === -1)) return onSwitch()
     if (mayLeave && direction === 1) leave()
   }
-  useArrowKeys((direction) => move(direction, false))
+  useReplayCommands((direction) => move(direction, false))
+  useSandboxOnChange()
   const exit = origin === null ? 'Open in sandbox' : `Back to ${origin}`
   const hasWhy =
     index > 0 && hasCause && row === steps[index]!.row && !(isLast && (isSafer || verdict === null))
@@ -98,31 +102,33 @@ export function ReplayMode({ walkthrough, origin, isSafer, onSwitch }: Props) {
     </StepTransport>
   )
   return (
-    <Shell
-      mode="lesson"
-      header={header}
-      transport={transport}
-      side={
-        isWhyOpen && (
-          <div className="lesson-panel">
-            <LessonWhy />
-          </div>
-        )
-      }
-    >
-      <StageView key={title} />
-      <div className="lesson-results" aria-live="polite">
-        {isLast && verdict !== null && (
-          <p className={isSafer ? 'result' : 'result lesson-harm'} data-good={isSafer}>
-            <ResultMark isGood={isSafer} />
-            <b>{withLabels(verdict)}</b>
-          </p>
-        )}
-      </div>
+    <>
+      <Shell
+        mode="lesson"
+        header={header}
+        transport={transport}
+        side={
+          isWhyOpen && (
+            <div className="lesson-panel">
+              <LessonWhy />
+            </div>
+          )
+        }
+      >
+        <StageView key={title} />
+        <div className="lesson-results" aria-live="polite">
+          {isLast && verdict !== null && (
+            <p className={isSafer ? 'result' : 'result lesson-harm'} data-good={isSafer}>
+              <ResultMark isGood={isSafer} />
+              <b>{withLabels(verdict)}</b>
+            </p>
+          )}
+        </div>
+      </Shell>
       <ThingMenu />
       <Dialogs />
       <Notice />
-    </Shell>
+    </>
   )
 }
 
@@ -138,18 +144,34 @@ async function openInSandbox({ lab, player }: Workspace): Promise<void> {
   goTo(link.slice(link.indexOf('#')))
 }
 
-const DIRECTIONS: Readonly<Record<string, 1 | -1>> = { ArrowRight: 1, PageDown: 1, ArrowLeft: -1, PageUp: -1 }
-
-function useArrowKeys(move: (direction: 1 | -1) => void): void {
+/** The captions and the verdict describe the run as it was found, so a changed run continues in the sandbox. */
+function useSandboxOnChange(): void {
+  const workspace = useWorkspace()
+  const isChanged = useLabPart(({ canUndo }) => canUndo)
   useEffect(() => {
-    const onKey = (event: KeyboardEvent) => {
-      const name = keyName(event)
-      const direction = DIRECTIONS[name]
-      if (direction === undefined || event.defaultPrevented || belongsToWidget(name, event.target)) return
-      event.preventDefault()
-      move(direction)
-    }
-    document.addEventListener('keydown', onKey)
-    return () => document.removeEventListener('keydown', onKey)
-  }, [move])
+    if (isChanged) void openInSandbox(workspace)
+  }, [workspace, isChanged])
+}
+
+/** These switch to another mode of the page's own workspace. */
+const UNAVAILABLE = {
+  'story.write': 'Edit the story',
+  'page.present': 'Present in two windows',
+  'cluster.edit': 'Edit the cluster',
+  'build.edit': 'Edit the design',
+}
+
+function useReplayCommands(move: (direction: 1 | -1) => void): void {
+  const make = (id: string, title: string, keys: readonly string[], direction: 1 | -1) =>
+    action({ id, title, keys, group: 'Playback', run: () => move(direction) })
+  useModeCommands(() => [
+    make('move.nextBeat', 'Next step', ['ArrowRight', 'PageDown'], 1),
+    make('move.previousBeat', 'Previous step', ['ArrowLeft', 'PageUp'], -1),
+    ...Object.entries(UNAVAILABLE).map(([id, title]) =>
+      action({ id, title, group: 'Build', why: 'open the replay in the sandbox first', run: () => {} }),
+    ),
+  ])
+  useKeys(useWorkspace())
+  useOffersKept()
+  useFadingNotice()
 }

@@ -6,7 +6,8 @@ import { Boundary } from '../../base/Boundary.tsx'
 import { PageBar } from '../../features/header/PageBar.tsx'
 import { useWalkthrough } from '../../features/replay/useWalkthrough.ts'
 import { parseReplay, recallOrigin } from '../../state/replay.ts'
-import { WorkspaceContext } from '../../state/workspace.ts'
+import { createView } from '../../state/view.ts'
+import { useWorkspace, WorkspaceContext } from '../../state/workspace.ts'
 import { Loading } from '../Loading.tsx'
 import { ReplayMode } from '../modes/ReplayMode.tsx'
 import '../../features/lesson/lesson.css'
@@ -16,7 +17,10 @@ export function ReplayPage({ query }: { readonly query: string }) {
   const links = parseReplay(query)
   const [origin, setOrigin] = useState<string | null>(null)
   const [isSafer, setSafer] = useState(false)
-  const [run, safer] = [useWalkthrough(links.run), useWalkthrough(links.safer)]
+  const { prefs } = useWorkspace()
+  // Both runs share one view, so that Inspect stays open from one to the other.
+  const [view] = useState(() => createView(prefs.get()))
+  const [run, safer] = [useWalkthrough(links.run, view), useWalkthrough(links.safer, view)]
   useEffect(() => setOrigin(recallOrigin()), [])
   const shown = isSafer ? safer : run
   if (shown === null) return <Loading text="Starting the replay…" />
