@@ -1,4 +1,4 @@
-// Whatever the address holds, there is a sentence that names the thing, the text as it came, and a page that works.
+// A bad address gives an error that names the problem, the original text, and a page that works.
 
 import type { Page } from '@playwright/test'
 import { tries } from '../effort.ts'
@@ -64,9 +64,9 @@ test('bad input is named and kept for copying, and a run that works stands behin
   }
 })
 
-test('a link that a person shortened by one letter is named too, and the next good link clears it', async ({
-  page,
-}) => {
+test('a link that a person shortened by one letter is named too, and the next good link clears it', {
+  tag: '@main',
+}, async ({ page }) => {
   await openLab(page)
   await press(page, '1', 'x', '2', 'z')
   const link = await page.evaluate(() => window.netsplit.link())
@@ -108,7 +108,7 @@ async function walk(hashes: readonly string[]): Promise<{ readonly bad: string[]
     else if (!(await answered)) bad.push(`not opened: ${hash}, at ${location.hash}`)
     const { status, frame } = lab.getState()
     const hasRun = status === 'ready' && frame.rows > 0
-    const nodes = document.querySelectorAll('.stage .thing[data-key^="node"]').length
+    const nodes = document.querySelectorAll('.stage [data-key^="node"]').length
     const says = document.querySelector('[role=status]')?.textContent ?? ''
     if (!hasRun || nodes < 3 || says === '' || document.body.textContent.includes('A fault of the page'))
       bad.push(hash)
@@ -137,7 +137,7 @@ test('mangled links leave a page with a run on it every time', async ({ page }) 
   await ready(page)
 })
 
-// In the shape that draws least: what is read, opened and shown of a link is the same in all.
+// A phone draws the least, and a link is parsed and opened the same way at every size.
 for (const seed of [1, 2])
   test.describe(`${MANGLED} mangled links, seed ${seed},`, () => {
     test.use({ viewport: { width: 390, height: 844 } })

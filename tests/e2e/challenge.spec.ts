@@ -73,9 +73,9 @@ test('the URL shortener is built by mouse, loses a write with async, and passes 
   await expect(status(page).getByRole('status')).toHaveText(/^(\d+) of \1 requirements met\s*$/, GRADING)
 })
 
-test('grading is canceled by keyboard, hints come one at a time, and answers only on request', async ({
-  page,
-}) => {
+test('grading is canceled by keyboard, hints come one at a time, and answers only on request', {
+  tag: '@main',
+}, async ({ page }) => {
   await openLab(page, stockLink(CHALLENGE))
   const start = await designOf(page)
   await button(page, 'Grade').press('Enter')
@@ -233,12 +233,13 @@ test('a candidate gets the canvas and the requirements, and the interviewer grad
 
 test('the audience follows the design, and sees its requirements but not the guide', async ({ page }) => {
   await openLab(page, stockLink(CHALLENGE))
-  await button(page, 'Page menu').click()
+  await button(page, 'More').click()
   const [audience] = await Promise.all([
     page.waitForEvent('popup'),
     page.getByText('Present in two windows').click(),
   ])
   await expect(audience.getByRole('region', { name: 'Requirements' })).toContainText('no lost writes')
+  await expect(button(page, 'Grade')).toBeVisible()
   await button(page, 'Add: Cache').click()
   await expect(audience.locator('.flow')).toContainText('cache')
   await button(page, 'Close').click()

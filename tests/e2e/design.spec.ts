@@ -17,7 +17,7 @@ async function open(page: Page, text = START): Promise<void> {
   await expect(component(page, 'users')).toBeVisible()
 }
 
-test('a design is built by mouse, runs, and is broken in the sandbox', async ({ page }) => {
+test('a design is built by mouse, runs, and is broken in the sandbox', { tag: '@main' }, async ({ page }) => {
   await open(page)
   await drag(
     page,
@@ -217,4 +217,24 @@ test('a replicated database loses writes in the sandbox, which labels a slice', 
   await button(page, 'Share').click()
   const [download] = await Promise.all([page.waitForEvent('download'), button(page, /SVG/).click()])
   expect(readFileSync(await download.path(), 'utf8')).toContain(label)
+})
+
+test('presenting a design keeps the canvas, in one window and in two', async ({ page }) => {
+  await open(page)
+  await press(page, 'm')
+  await expect(page.locator('html')).toHaveAttribute('data-presenting')
+  await component(page, 'api').click()
+  await button(page, 'Add: Cache').click()
+  await expect(component(page, 'cache')).toBeInViewport()
+
+  await button(page, 'More').click()
+  const [audience] = await Promise.all([
+    page.waitForEvent('popup'),
+    page.getByText('Present in two windows').click(),
+  ])
+  await expect(audience.locator('.flow')).toContainText('cache')
+  await button(page, 'Add: Queue').click()
+  await expect(page.getByRole('region', { name: 'Canvas' })).toContainText('queue')
+  await button(page, 'Stop presenting').click()
+  await expect(component(page, 'queue')).toBeInViewport()
 })

@@ -5,7 +5,7 @@ import { SYSTEMS } from '../../src/app/systems.ts'
 import { askIncident } from '../../src/lab/search/askSearch.ts'
 import { createLocalRunner } from '../../src/lab/search/local.ts'
 import { findings } from './axe.ts'
-import { expect, test } from './page.ts'
+import { expect, sentence, test } from './page.ts'
 
 async function answer(page: Page, node: string, title: string): Promise<void> {
   await page.getByRole('radio', { name: node, exact: true }).press('Space')
@@ -14,9 +14,9 @@ async function answer(page: Page, node: string, title: string): Promise<void> {
   await page.keyboard.press('Enter')
 }
 
-test('a seed gives the same puzzle as in Node, and the explanation comes only after an answer', async ({
-  page,
-}) => {
+test('a seed gives the same puzzle as in Node, and the explanation comes only after an answer', {
+  tag: '@main',
+}, async ({ page }) => {
   const { symptoms, components, solution } = await askIncident(createLocalRunner(SYSTEMS), 'leases', '2')
   const { choices } = components.find(({ node }) => node === solution.node)!
   const [right, wrong] = [true, false].map((is) => choices.find(({ id }) => (id === solution.choice) === is)!)
@@ -40,9 +40,9 @@ test('a seed gives the same puzzle as in Node, and the explanation comes only af
   expect(await findings(page)).toEqual([])
 
   await page.getByRole('button', { name: 'Watch the run' }).click()
-  await expect(page.getByRole('status')).toContainText('There is no fault')
+  await expect(sentence(page)).toContainText('There is no fault')
   await page.keyboard.press('ArrowRight')
-  await expect(page.getByRole('status')).toContainText(solution.text.split(' at ')[0]!)
+  await expect(sentence(page)).toContainText(solution.text.split(' at ')[0]!)
   await page.getByRole('button', { name: 'Back to the incident' }).click()
   await expect(explanation).toBeVisible()
 

@@ -20,7 +20,7 @@ async function saved(page: Page, button: string): Promise<readonly [name: string
   return [download.suggestedFilename(), await textOf(download)]
 }
 
-/** As a person does who drags it from the desktop. */
+/** Drops a file on the page, as if dragged from the desktop. */
 async function drop(page: Page, name: string, text: string): Promise<void> {
   const dataTransfer = await page.evaluateHandle(
     ([fileName, content]) => {
@@ -35,14 +35,14 @@ async function drop(page: Page, name: string, text: string): Promise<void> {
   await settled(page)
 }
 
-/** A run with something done to it by hand, a step after it was done. */
-async function brokenByHand(page: Page): Promise<void> {
+/** A run with faults and a write, a few events after the last of them. */
+async function openEditedRun(page: Page): Promise<void> {
   await openLab(page)
   await press(page, '2', 'x', '4', 'z', 'w', 'n', 'n', 'n')
 }
 
 test('the share dialog saves the run in seven formats, and its diagram in two', async ({ page }) => {
-  await brokenByHand(page)
+  await openEditedRun(page)
   const { run } = await labState(page)
   await press(page, 'y')
   const group = page.getByRole('dialog').getByRole('region', { name: 'Save as' })
@@ -90,7 +90,7 @@ test('the share dialog saves the run in seven formats, and its diagram in two', 
 })
 
 test('a saved run is opened from a file, at its moment, and another one in its place', async ({ page }) => {
-  await brokenByHand(page)
+  await openEditedRun(page)
   const here = await moment(page)
   await press(page, 'y')
   const [, text] = await saved(page, 'Run file')
@@ -116,15 +116,17 @@ test('a saved run is opened from a file, at its moment, and another one in its p
   await expect.poll(async () => (await labState(page)).scenario.id).toBe('raft/two-leaders')
 })
 
-test('a saved run dropped on the page is opened, also on the page of scenarios', async ({ page }) => {
-  await brokenByHand(page)
+test('a saved run dropped on the page is opened, also on the page of scenarios', { tag: '@main' }, async ({
+  page,
+}) => {
+  await openEditedRun(page)
   const here = await moment(page)
   const { text } = await page.evaluate(() => window.netsplit.export('run'))
   await page.goto('about:blank')
   await page.goto('./#/gallery')
   await expect(page.getByRole('heading', { level: 1 })).toBeVisible()
   await drop(page, 'run.json', text)
-  await expect(page.getByRole('group', { name: 'Transport' })).toBeVisible()
+  await expect(page.getByRole('region', { name: 'Stage' })).toBeVisible()
   expect(await moment(page)).toEqual(here)
 })
 
@@ -142,7 +144,7 @@ test('a broken file is told in a sentence, over a page that works', async ({ pag
 })
 
 test('a wrong file changes nothing of what was there, and says what it is', async ({ page }) => {
-  await brokenByHand(page)
+  await openEditedRun(page)
   await press(page, 'Escape')
   const seen = async () => [await moment(page), await page.evaluate(() => window.netsplit.link())]
   const before = await seen()
@@ -160,12 +162,12 @@ test('a wrong file changes nothing of what was there, and says what it is', asyn
   expect(await seen()).toEqual(before)
 })
 
-test('a link as a mail program has left it opens its run from the address', async ({ page }) => {
+test('a link that a mail client has mangled still opens its run', async ({ page }) => {
   await openLab(page, '#/Raft/Two-Leaders?seed=7&amp;t=2400ms&amp;see=tab:feed&amp;v=2.')
   const { scenario, seed, frame } = await labState(page)
   expect([scenario.id, seed, frame.atUs]).toEqual(['raft/two-leaders', '7', 2_400_000])
   await expect(page.getByRole('alert')).toHaveCount(0)
-  await expect(page.getByRole('tab', { name: 'Feed', selected: true })).toBeVisible()
+  await expect(page.getByRole('tab', { name: 'Events', selected: true })).toBeVisible()
 })
 
 test('what is no saved run at all is named, or too large to be read', async ({ page }) => {

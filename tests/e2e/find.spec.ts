@@ -3,7 +3,7 @@
 import type { Page } from '@playwright/test'
 import { ownLink, stockLink } from '../../src/document/links/stockLink.ts'
 import { findings } from './axe.ts'
-import { expect, labState, openLab, test } from './page.ts'
+import { expect, inspect, labState, moment, openLab, press, sentence, test } from './page.ts'
 
 const SEARCH = { timeout: 45_000 }
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true })
@@ -14,16 +14,16 @@ async function stepToEnd(page: Page, title: string): Promise<string> {
   await expect(page.getByRole('heading', { level: 1 })).toHaveText(title)
   const captions = []
   for (let step = 1; ; step++) {
-    await expect(page.locator('.lesson-progress')).toHaveText(new RegExp(`^${step} of`))
-    captions.push(await page.getByRole('status').textContent())
+    await expect(page.locator('.bar-progress')).toHaveText(new RegExp(`^${step} of`))
+    captions.push(await sentence(page).textContent())
     if ((await button(page, 'Next').count()) === 0) return captions.join(' ')
     await page.keyboard.press('Enter')
   }
 }
 
-test('by keyboard: async replication loses a write, the safer setting keeps it, and the own run is untouched', async ({
-  page,
-}) => {
+test('by keyboard: async replication loses a write, the safer setting keeps it, and the own run is untouched', {
+  tag: '@main',
+}, async ({ page }) => {
   await openLab(page, `${stockLink('replication/sandbox')}&set=acks:none`)
   await button(page, 'Pause').click()
   await page.evaluate(() => window.netsplit.lab.inject({ kind: 'crash', node: 'n3' }))
@@ -61,9 +61,47 @@ test('a rule switch is searched, and its replay survives a reload and opens in t
   await expect(button(page, 'Back to your run')).toBeVisible()
   await page.reload()
   expect(await stepToEnd(page, 'Broken guarantee')).toContain('One leader per term')
-  await expect(button(page, 'Back to your run')).toBeVisible()
+  await expect(button(page, 'Back to your run').first()).toBeVisible()
   await button(page, 'Open in sandbox').click()
   await expect(page.locator('.sandbox-outcome')).toContainText('Guarantee violated: One leader per term')
+})
+
+async function openReplay(page: Page): Promise<void> {
+  await openLab(page, `${stockLink('replication/sandbox-2')}&set=acks:none`)
+  await button(page, 'Find a failure').click()
+  await button(page, 'Watch it step by step').click(SEARCH)
+  await expect(page.locator('.bar-progress')).toHaveText(/^1 of/)
+}
+
+test('a replay has the shortcuts and Inspect, and a change to it continues in the sandbox', async ({
+  page,
+}) => {
+  await openReplay(page)
+  await inspect(page, 'Events')
+  const clock = button(page, 'Go to a time or an event').locator('span')
+  const event = await clock.getAttribute('title')
+  await page.keyboard.press('n')
+  await expect(clock).not.toHaveAttribute('title', event!)
+  await button(page, 'More').click()
+  await expect(page.getByRole('menu')).toContainText('Open a file')
+  await expect(page.getByRole('menu')).not.toContainText(/Present in two|Edit the/)
+  await page.keyboard.press('Escape')
+  await expect(page.getByRole('menu')).toHaveCount(0)
+
+  await press(page, '3', 'x')
+  await expect(page.getByRole('region', { name: 'What happened' })).toContainText('crashed n3')
+  expect((await moment(page)).faults).toContain('n3 crashed')
+})
+
+test('a file that is opened from a replay replaces it', async ({ page }) => {
+  await openLab(page, '#/raft/two-leaders')
+  const { text } = await page.evaluate(() => window.netsplit.export('run'))
+  await openReplay(page)
+  await button(page, 'Share').click()
+  const [chooser] = await Promise.all([page.waitForEvent('filechooser'), button(page, 'Open a file').click()])
+  await chooser.setFiles({ name: 'run.json', mimeType: 'application/json', buffer: Buffer.from(text) })
+  await expect(page).toHaveURL(/#\/raft\/two-leaders/)
+  expect((await labState(page)).scenario.id).toBe('raft/two-leaders')
 })
 
 test('a search can be cancelled, and closing the dialog ends its workers', async ({ page }) => {

@@ -1,8 +1,8 @@
 // The gallery: its contents lead to each system, by an address that can be shared, and stories are found by what people call them.
 
-import { expect, sentence, test } from './page.ts'
+import { expect, inspect, ready, sentence, test } from './page.ts'
 
-test('contents lead to a system, and the address says so', async ({ page }) => {
+test('contents lead to a system, and the address says so', { tag: '@main' }, async ({ page }) => {
   await page.goto('/#/gallery')
   await page.getByRole('navigation', { name: 'Topics' }).getByRole('link', { name: '2PC vs sagas' }).click()
   const heading = page.getByRole('heading', { name: '2PC vs sagas', exact: true })
@@ -36,7 +36,7 @@ test('a term is answered with what it means and the stories that show it', async
   await expect(meant.locator('a[href*="transactions/coordinator-dies"]')).toBeVisible()
 })
 
-test('a system that there is not shows the gallery from its top', async ({ page }) => {
+test('an unknown system shows the gallery from its top', async ({ page }) => {
   await page.goto('/#/gallery/nothing')
   await expect(page.getByRole('heading', { level: 1 })).toBeInViewport()
 })
@@ -45,7 +45,8 @@ test('a short run is found by its switch, and a switch leads to the run that it 
   await page.goto('/#/gallery')
   await page.getByRole('searchbox', { name: 'Search the lessons' }).fill('keepsLease')
   await page.locator('.group').getByRole('link').click()
-  await page.getByRole('tab', { name: 'Rules' }).click()
+  await ready(page)
+  await inspect(page, 'Faults and rules')
   await page.getByRole('link', { name: 'See it break: Never retries a snapshot' }).click()
   await expect(sentence(page)).toContainText('Never retries a snapshot')
 })

@@ -1,6 +1,6 @@
-// `window.netsplit`, the lab by hand from the console.
+// `window.netsplit`, the console API.
 
-import { expect, labState, openLab, test } from './page.ts'
+import { expect, inspect, labState, openLab, test } from './page.ts'
 
 test('load takes an id, a link or a saved run, and says what is wrong with anything else', async ({
   page,
@@ -52,6 +52,7 @@ test('step and seek go where they say, and a glance tells where one is', async (
 
 test('inject, undo and redo change the run, and the page shows it', async ({ page }) => {
   await openLab(page)
+  await inspect(page, 'Faults and rules')
   const before = await page.evaluate(() => window.netsplit.fingerprint())
   const broken = await page.evaluate(() => window.netsplit.inject({ kind: 'crash', node: 'n2' }))
   expect(broken.fingerprint).not.toBe(before)
@@ -62,7 +63,7 @@ test('inject, undo and redo change the run, and the page shows it', async ({ pag
   await expect(page.locator('.chip')).toHaveCount(1)
 })
 
-test('what cannot be taken rejects with a sentence that names it, and the run is as it was', async ({
+test('an invalid call rejects with an error that names the argument, and leaves the run unchanged', async ({
   page,
 }) => {
   await openLab(page)
@@ -121,7 +122,7 @@ test('what cannot be taken rejects with a sentence that names it, and the run is
   expect(later).toBe(before.row + 1)
 })
 
-test('what the console had refused is told on the page, until something is taken', async ({ page }) => {
+test('the page shows a rejected call until the next valid one', async ({ page }) => {
   await openLab(page)
   await page.evaluate(() => window.netsplit.inject({ kind: 'crash', node: 'n77' }).catch(() => null))
   await expect(page.getByRole('alert')).toContainText('n77')
@@ -160,22 +161,24 @@ test('link, fingerprint and scenarios agree with what is on the screen', async (
 
 test('every one of sixty events has a sentence of its own', async ({ page }) => {
   await openLab(page)
+  await page.evaluate(() => window.netsplit.lab.predict('skip').then(() => {}))
+  await inspect(page, 'Events')
   const heard = await page.evaluate(async () => {
     const drawn = () => new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done)))
-    const sentences: { event: number; says: string; shown: string; isBeat: boolean }[] = []
+    const sentences: { event: number; says: string; shown: string }[] = []
     for (let n = 0; n < 60; n++) {
       const { event, says } = await window.netsplit.step()
       await drawn()
-      const shown = document.querySelector('[role=status]')?.textContent ?? ''
-      sentences.push({ event, says, shown, isBeat: window.netsplit.lab.getState().say !== null })
+      const shown = document.querySelector('.event-says')?.textContent ?? ''
+      sentences.push({ event, says, shown })
     }
     return sentences
   })
   expect(heard.map(({ event }) => event)).toEqual(heard.map((_, n) => heard[0]!.event + n))
-  for (const { event, says, shown, isBeat } of heard) {
+  for (const { event, says, shown } of heard) {
     expect(shown.length, `event ${event}`).toBeGreaterThan(10)
     expect(shown).toMatch(/[.?…]$/)
     expect(shown).not.toMatch(/undefined|null|NaN|\[object|\{|\}/)
-    if (!isBeat) expect(shown).toContain(says)
+    expect(shown).toContain(says)
   }
 })

@@ -1,4 +1,4 @@
-// An interview from the board to the returned answer: by mouse, by keyboard alone, and on a phone with taps. Each click,
+// An interview from the cluster editor to the returned answer: by mouse, by keyboard alone, and on a phone with taps. Each click,
 // tap, key and typed text counts as an action.
 
 import type { Locator, Page } from '@playwright/test'
@@ -70,7 +70,7 @@ class Person {
   }
 }
 
-async function allThatCanBeRead(page: Page): Promise<string> {
+async function readEverything(page: Page): Promise<string> {
   const html = await page.locator('body').innerHTML()
   return [html, await page.title(), page.url(), await page.locator('body').ariaSnapshot()].join('\n')
 }
@@ -121,7 +121,7 @@ for (const way of ['mouse', 'keyboard', 'taps'] as const)
       const audience = await opening
       await expect(audience.getByRole('region', { name: 'Question' })).toContainText(QUESTION)
       await expect(page.getByRole('region', { name: 'Notes' })).toContainText('SECRET')
-      expect(await allThatCanBeRead(audience)).not.toMatch(HIDDEN)
+      expect(await readEverything(audience)).not.toMatch(HIDDEN)
       if (way === 'keyboard') await person.key(page, 'Shift+Q')
       else await person.use(page.getByRole('button', { name: 'Stop presenting' }))
       await expect.poll(() => audience.isClosed()).toBe(true)
@@ -131,21 +131,15 @@ for (const way of ['mouse', 'keyboard', 'taps'] as const)
       await candidate.goto(link)
       await ready(candidate)
       await expect(candidate.getByRole('heading', { name: QUESTION, level: 2 })).toBeVisible()
-      expect(await allThatCanBeRead(candidate)).not.toMatch(HIDDEN)
-      const option =
-        way === 'keyboard'
-          ? candidate.getByRole('radio').first()
-          : candidate.getByText('In Europe', { exact: true })
-      await person.use(option, 'Space')
-      for (const name of ['Lock in and continue', 'Finish', 'Send the answer back'])
+      expect(await readEverything(candidate)).not.toMatch(HIDDEN)
+      for (const name of ['In Europe', 'Lock in and continue', 'Finish', 'Send the answer back'])
         await person.use(candidate.getByRole('button', { name }))
       const field = candidate.getByRole('textbox', { name: 'With your answer' })
       await expect(field).toHaveValue(/#/)
       await page.goto(await field.inputValue())
       await candidate.context().close()
 
-      await expect(page.locator('.story-step')).toContainText('Answer given In Europe')
-      await expect(page.getByText('Answer given')).toBeVisible()
+      await expect(page.getByText('Answer given: In Europe')).toBeVisible()
       expect((await labState(page)).prediction).toMatchObject({ chosen: 0, answer: 1 })
       expect(problems).toEqual([])
       expect(person.actions).toBeLessThan(60)

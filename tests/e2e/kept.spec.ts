@@ -1,4 +1,4 @@
-// What a person did is never lost: not with the worker, not with a reload, and not at the limits of a run.
+// The user's changes survive the end of the worker, a reload, and the limits of a run.
 
 import type { Page } from '@playwright/test'
 import { expect, labState, openLab, press, ready, settled, test } from './page.ts'
@@ -131,8 +131,8 @@ test.describe('in a lab that holds few events', () => {
 
     const end = await page.evaluate(() => window.netsplit.seek(600_000))
     expect(end.trouble).toContain('The run ends here')
-    for (const key of ['ArrowRight', 'Space']) {
-      // What was said before goes by itself.
+    for (const key of ['n', 'Space']) {
+      // The previous notice fades by itself.
       await expect(page.locator('.notice')).toBeEmpty({ timeout: 15_000 })
       await press(page, key)
       await expect(page.locator('.notice')).toContainText('The run ends here')

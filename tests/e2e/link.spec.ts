@@ -1,10 +1,11 @@
-// Break it by hand in every way there is, copy the link, and open it somewhere else: the same moment of the same run.
+// A link restores the same moment of the same run in another browser, whatever was done to it.
 
 import type { Page } from '@playwright/test'
 import { SIMS } from '../../src/app/registry.ts'
 import { readRun } from '../../src/document/links/link.ts'
 import {
   expect,
+  inspect,
   labState,
   type Moment,
   moment,
@@ -23,7 +24,7 @@ import { randomLinks } from './randomLinks.ts'
 const chips = (page: Page) => page.locator('.chip-title > span:first-of-type').allTextContents()
 
 async function choose(page: Page, from: string, item: RegExp | string): Promise<void> {
-  await page.getByRole('button', { name: from }).click()
+  await page.getByRole('button', { name: from, exact: true }).click()
   await page.getByRole('menuitem', { name: item }).click()
 }
 
@@ -74,7 +75,6 @@ async function breakEverything(page: Page): Promise<void> {
 
   await press(page, 'w')
 
-  await page.getByRole('tab', { name: 'Rules' }).click()
   await fillNumber(page, 'Messages duplicated', '10')
   await settled(page)
   await page.getByText('Ignores idempotency keys').click()
@@ -85,10 +85,10 @@ async function breakEverything(page: Page): Promise<void> {
 async function undoAndRedo(page: Page, start: Moment, count: number): Promise<void> {
   const broken = await moment(page)
   expect(broken.fingerprint).not.toBe(start.fingerprint)
-  for (let undone = 0; undone < count; undone++) await page.getByRole('button', { name: 'Undo' }).click()
+  for (let undone = 0; undone < count; undone++) await choose(page, 'More', /^Undo/)
   expect(await moment(page)).toEqual(start)
-  await expect(page.getByRole('button', { name: 'Undo' })).toHaveCount(0)
-  for (let redone = 0; redone < count; redone++) await page.getByRole('button', { name: 'Redo' }).click()
+  expect((await labState(page)).canUndo).toBe(false)
+  for (let redone = 0; redone < count; redone++) await choose(page, 'More', /^Redo/)
   await settled(page)
   expect((await labState(page)).canRedo).toBe(false)
 }
@@ -99,6 +99,7 @@ test('a run broken by hand in every way is undone, done again, and restored from
 }) => {
   test.slow()
   await openLab(page)
+  await inspect(page, 'Faults and rules')
   const start = await moment(page)
   await breakEverything(page)
   await undoAndRedo(page, start, 9)
@@ -119,9 +120,9 @@ test('a run broken by hand in every way is undone, done again, and restored from
   const problems = watch(other)
   await openLab(other, link)
   expect(await moment(other)).toEqual(here)
-  expect(await chips(other)).toEqual(shown)
+  await expect.poll(() => chips(other)).toEqual(shown)
   expect((await labState(other)).trouble).toBeNull()
-  await expect(other.locator('.stage').getByText('unsafe variant', { exact: true })).toBeVisible()
+  await expect(other.getByText('Unsafe variant: Ignores idempotency keys')).toBeVisible()
   expect((await labState(other)).frame.settings.duplicateProbability).toBe(0.1)
 
   // The same run goes on the same, and the same link is written for it.
@@ -136,6 +137,7 @@ test('a run broken by hand in every way is undone, done again, and restored from
 
 test('chips are the faults in force; each is healed by its cross, and all at once', async ({ page }) => {
   await openLab(page)
+  await inspect(page, 'Faults and rules')
   await page.evaluate(async () => {
     await window.netsplit.inject({ kind: 'crash', node: 'n5' })
     await window.netsplit.inject({ kind: 'pause', node: 'n4' })
@@ -148,7 +150,7 @@ test('chips are the faults in force; each is healed by its cross, and all at onc
   await page.getByRole('button', { name: 'Heal all' }).click()
   await settled(page)
   expect((await moment(page)).faults).toEqual([])
-  await expect(page.getByText('No faults')).toBeVisible()
+  await expect(page.getByRole('region', { name: 'Faults', exact: true }).getByText(/^None/)).toBeVisible()
 })
 
 /** `npm run test:links` opens a thousand; the gate has no time for more than a sample. */
@@ -180,7 +182,9 @@ function withoutPacked(link: string): string {
   return link.replace(/&x=[\w-]+/, '')
 }
 
-test('the address follows the run, and opening it again gives the moment back', async ({ page }) => {
+test('the address follows the run, and opening it again gives the moment back', { tag: '@main' }, async ({
+  page,
+}) => {
   await openLab(page)
   await press(page, '3', 'x', 'n', 'n')
   const here = await moment(page)

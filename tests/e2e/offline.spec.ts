@@ -5,7 +5,7 @@ import { createServer, type Server } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import type { Page } from '@playwright/test'
 import { answer } from './host.ts'
-import { closeDialog, expect, openLab, ready, test, visitor, watch } from './page.ts'
+import { closeDialog, expect, inspect, openLab, ready, test, visitor, watch } from './page.ts'
 
 /** A host of the built page, until something else is put there. */
 function serve(): Promise<{ server: Server; put: (page: string) => void }> {
@@ -22,8 +22,9 @@ function serve(): Promise<{ server: Server; put: (page: string) => void }> {
 
 /** Opens what is loaded only when it is asked for, on the page and in its worker. */
 async function useAll(page: Page): Promise<void> {
-  for (const name of ['Feed', 'Node', 'Rules', 'History', 'Outline', 'Story'])
-    await page.getByRole('tab', { name, exact: true }).click()
+  await inspect(page, 'Messages')
+  for (const tab of await page.getByRole('tablist', { name: 'Inspect' }).getByRole('tab').all())
+    await tab.click()
   await page.getByRole('button', { name: 'Share' }).click()
   await expect(page.getByRole('dialog')).toBeVisible()
   await closeDialog(page)

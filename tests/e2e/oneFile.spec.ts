@@ -49,14 +49,14 @@ async function leaderDies(frame: Frame): Promise<void> {
   await frame.getByRole('switch', { name: 'Inspect' }).check()
   if (frame.parentFrame() !== null) await expect(frame.locator('.notice')).toContainText('stores nothing')
   await frame.getByRole('button', { name: 'Kill the leader' }).click()
-  await expect(frame.locator('.chip')).toContainText('n1 crashed')
+  await expect(frame.locator('.card[data-node=n1]')).toContainText('crashed')
   const end = await frame.evaluate(() => window.netsplit.seek('end'))
   expect(end.fingerprint).toBe(GOLDEN.find(({ id }) => id === end.scenario)!.fingerprint)
 }
 
 /** Links open inside the frame. */
 async function othersOpen(frame: Frame): Promise<void> {
-  await frame.getByRole('link', { name: 'Scenarios', exact: true }).click()
+  await frame.getByRole('link', { name: 'Learn', exact: true }).click()
   await frame.locator('a[href^="#/quorum/"]').first().click()
   await expect.poll(() => frame.evaluate(() => window.netsplit.lab.getState().scenario.id)).toMatch(/^quorum/)
 }

@@ -7,7 +7,7 @@ import { join } from 'node:path'
 import { promisify } from 'node:util'
 import type { Page } from '@playwright/test'
 import { GOLDEN } from './golden.ts'
-import { expect, ready, test } from './page.ts'
+import { expect, node, ready, test } from './page.ts'
 
 /** Runs in a shell, because npm and npx are batch files on Windows. */
 const run = (command: string, args: readonly string[], options: { cwd?: string } = {}) =>
@@ -56,7 +56,7 @@ async function killsTheLeader(page: Page): Promise<void> {
   await page.goto(new URL('#/raft/leader-dies', await opened()).href)
   await ready(page)
   await page.getByRole('button', { name: 'Kill the leader' }).click()
-  await expect(page.getByRole('button', { name: /^n1 crashed/ })).toBeVisible()
+  await expect(node(page, 'n1')).toContainText('crashed')
 }
 
 test('packed, it opens, runs, and is imported', async ({ page }) => {

@@ -8,15 +8,14 @@ const TASK = /Crash one server so that a new leader/
 test('a task is offered at the end of the story, solved by clicking, and left again', async ({ page }) => {
   await openLab(page)
   await page.getByRole('button', { name: 'Kill the leader' }).click()
-  await page.getByRole('radio', { name: 'It survives, and takes effect once' }).check({ force: true })
-  await page.getByRole('button', { name: 'Lock in and continue' }).click()
+  await page.getByRole('button', { name: 'It survives, and takes effect once' }).click()
   await settled(page)
-  await expect(page.getByRole('button', { name: 'Practice' })).toHaveCount(0)
-  await press(page, 'End')
+  const offer = page.getByRole('button', { name: 'Practice' })
+  await expect(offer).toHaveCount(0)
+  while (!(await page.locator('.tradeoff').isVisible())) await press(page, 'PageDown')
   const left = await moment(page)
 
-  await page.getByRole('button', { name: 'Finish' }).click()
-  await page.getByRole('button', { name: 'Practice' }).click()
+  await offer.click()
   await settled(page)
   const practice = page.getByRole('region', { name: TASK })
   await expect(practice).toContainText('No new leader has replied to c1 yet.')
@@ -51,7 +50,7 @@ test('a task is offered at the end of the story, solved by clicking, and left ag
   await expect(page.getByText('You predicted')).toBeVisible()
 })
 
-test('a task is solved by keyboard alone, with a setting', async ({ page }) => {
+test('a task is solved by keyboard alone, with a setting', { tag: '@main' }, async ({ page }) => {
   await page.setViewportSize({ width: 1366, height: 657 })
   await openLab(page, '#/replication/acked-and-lost')
   await page.evaluate(() => window.netsplit.lab.practise('keep-the-write'))

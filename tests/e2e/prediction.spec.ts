@@ -6,7 +6,7 @@ import { leaderDies } from '../../sims/raft/scenarios/leaderDies.ts'
 import { sim } from '../../sims/raft/sim.ts'
 import { predictionOf, sentencesOf } from '../../src/kit/story/narration.ts'
 import { told } from '../sims/running.ts'
-import { expect, labState, moment, openLab, press, settled, test } from './page.ts'
+import { expect, inspect, labState, moment, openLab, press, sentence, settled, test } from './page.ts'
 
 const { predict } = leaderDies
 if (predict === undefined) throw new Error('this scenario asks nothing')
@@ -23,12 +23,14 @@ async function openQuestion(page: Page): Promise<void> {
   await expect(page.getByRole('heading', { name: predict?.question ?? '' })).toBeVisible()
 }
 
-/** All that a person, or a screen reader, or the source of the page could read, in every tab of the reasons. */
+const option = (page: Page, index: number) => page.getByRole('button', { name: OPTIONS[index]!, exact: true })
+
+/** The title, the address, and the markup with each tab of Inspect open. */
 async function everythingShown(page: Page): Promise<string> {
   const texts = [await page.title(), page.url()]
-  for (const tab of ['Story', 'Feed', 'Node', 'Rules', 'History', 'Outline']) {
-    await page.getByRole('tab', { name: tab, exact: true }).click()
-    await settled(page)
+  await inspect(page, 'Messages')
+  for (const tab of await page.getByRole('tablist', { name: 'Inspect' }).getByRole('tab').allTextContents()) {
+    await inspect(page, tab)
     texts.push(await page.content())
   }
   return texts.join('\n')
@@ -36,14 +38,14 @@ async function everythingShown(page: Page): Promise<string> {
 
 test('until it is answered the future is nowhere in the page', async ({ page }) => {
   await openQuestion(page)
-  for (const option of OPTIONS) await expect(page.getByRole('radio', { name: option })).not.toBeChecked()
+  for (const index of OPTIONS.keys()) await expect(option(page, index)).toBeVisible()
   const { frame, prediction } = await labState(page)
   expect(prediction).toEqual({ chosen: null, skipped: false, feedback: null, answer: null })
 
   const text = await everythingShown(page)
   for (const feedback of FEEDBACK) expect(text).not.toContain(feedback)
-  for (const sentence of SENTENCES.slice(2)) expect(text).not.toContain(sentence)
-  expect(text).not.toContain('Right answer')
+  for (const caption of SENTENCES.slice(2)) expect(text).not.toContain(caption)
+  expect(text).not.toContain('The answer is')
   // Who leads after the crash is in the run, and not in the page.
   const leads = (
     await page.evaluate((row) => window.netsplit.lab.feed(row, row + 400), frame.row + 1)
@@ -51,7 +53,7 @@ test('until it is answered the future is nowhere in the page', async ({ page }) 
   expect(leads.length).toBeGreaterThan(0)
   for (const { text: line } of leads) expect(text).not.toContain(line)
 
-  await page.getByRole('tab', { name: 'Feed' }).click()
+  await inspect(page, 'Events')
   await expect(page.getByRole('listbox', { name: `${frame.row + 1} events` })).toBeVisible()
   await page.getByRole('searchbox', { name: 'Filter the feed' }).fill('leads')
   await settled(page)
@@ -71,11 +73,11 @@ test('End, and a search beyond it, come to the question first', async ({ page })
 test('until it is answered no way leads into the future', async ({ page }) => {
   await openQuestion(page)
   const asked = await moment(page)
-  const bar = page.getByRole('slider', { name: 'Time' })
-  const box = await bar.boundingBox()
+  const diagram = (await inspect(page, 'Messages')).locator('canvas').last()
+  const box = (await diagram.boundingBox())!
   const ways: Readonly<Record<string, () => Promise<void>>> = {
     'the end': () => press(page, 'End'),
-    'the scrub bar': () => bar.click({ position: { x: (box?.width ?? 0) * 0.9, y: 10 } }),
+    'the diagram': () => page.mouse.click(box.x + box.width * 0.9, box.y + box.height / 2),
     playing: () => page.getByRole('button', { name: 'Play', exact: true }).click(),
     'the key for playing': () => press(page, 'k'),
     'the next event, once': () => page.getByRole('button', { name: 'Next event' }).click(),
@@ -93,61 +95,51 @@ test('the way back is open, and coming again the question still stands', async (
   const asked = await moment(page)
   await press(page, 'PageUp')
   expect((await moment(page)).beat).toBe(asked.beat - 1)
-  await expect(page.getByRole('radio')).toHaveCount(0)
+  await expect(option(page, RIGHT)).toHaveCount(0)
   await press(page, 'PageDown')
   expect(await moment(page)).toEqual(asked)
-  await expect(page.getByRole('radio')).toHaveCount(OPTIONS.length)
+  await expect(option(page, RIGHT)).toBeVisible()
 })
 
-test('a wrong answer is told what the run shows, in words of its own', async ({ page }) => {
-  await openQuestion(page)
-  await expect(page.getByRole('button', { name: 'Lock in and continue' })).toBeDisabled()
-  await page.getByText(OPTIONS[WRONG]!, { exact: true }).click()
-  await page.getByRole('button', { name: 'Lock in and continue' }).click()
+/** Steps on to where the run decides the question. */
+async function stepToResult(page: Page) {
+  const result = page.locator('.prediction-result')
   await settled(page)
-  expect((await moment(page)).beat).toBe(3)
+  while (!(await result.isVisible())) await press(page, 'PageDown')
+  return result
+}
+
+test('a wrong answer gets its own feedback, and the right answer', { tag: '@main' }, async ({ page }) => {
+  await openQuestion(page)
+  await option(page, WRONG).click()
+  await expect.poll(async () => (await moment(page)).beat).toBe(3)
   expect((await labState(page)).prediction).toMatchObject({ chosen: WRONG, answer: RIGHT })
-  await expect(page.locator('.ask')).toContainText(`You predicted ${OPTIONS[WRONG]}`)
-
-  while ((await moment(page)).beat < SENTENCES.length) await press(page, 'PageDown')
-  // From the last step on to what the story teaches.
-  await press(page, 'PageDown')
-  const told = page.locator('.ask')
-  await expect(told).toContainText(`Right answer ${OPTIONS[RIGHT]}`)
-  await expect(told).toContainText(FEEDBACK[WRONG]!)
-  await expect(told).not.toContainText(FEEDBACK[RIGHT]!)
+  const result = await stepToResult(page)
+  await expect(result).toContainText(`You predicted “${OPTIONS[WRONG]}”`)
+  await expect(result).toContainText(`The answer is “${OPTIONS[RIGHT]}”`)
+  await expect(result).toContainText(FEEDBACK[WRONG]!)
+  await expect(result).not.toContainText(FEEDBACK[RIGHT]!)
 })
 
-test('a right answer is told so, and what the story teaches says why', async ({ page }) => {
+test('a right answer, given by keyboard, is confirmed, and the takeaway says why', async ({ page }) => {
   await openQuestion(page)
-  await page.getByText(OPTIONS[RIGHT]!, { exact: true }).click()
-  await page.getByRole('button', { name: 'Lock in and continue' }).click()
-  await settled(page)
+  await expect(page.getByRole('heading', { name: predict.question })).toBeFocused()
+  while (!(await option(page, RIGHT).evaluate((it) => it === document.activeElement)))
+    await press(page, 'Tab')
+  await press(page, 'Enter')
+  await expect(await stepToResult(page)).toContainText('Correct.')
   while ((await moment(page)).beat < SENTENCES.length) await press(page, 'PageDown')
-  // From the last step on to what the story teaches.
   await press(page, 'PageDown')
-  await expect(page.locator('.ask')).toContainText('Result Correct')
-  await expect(page.locator('.ask')).toContainText(
+  await expect(sentence(page)).toContainText(
     'An idempotency key ensures that the retry takes effect only once',
   )
 })
 
-test('it can be answered by keys alone', async ({ page }) => {
-  await openQuestion(page)
-  await page.getByRole('radio', { name: OPTIONS[0]! }).focus()
-  await page.keyboard.press('ArrowDown')
-  await expect(page.getByRole('radio', { name: OPTIONS[1]! })).toBeChecked()
-  await page.keyboard.press('Tab')
-  await page.keyboard.press('Enter')
-  await settled(page)
-  expect((await labState(page)).prediction?.chosen).toBe(1)
-})
-
 for (const [how, skip] of [
   ['its button', (page: Page) => page.getByRole('button', { name: 'Skip' }).click()],
-  ['stepping twice', (page: Page) => press(page, 'PageDown', 'PageDown')],
+  ['the key for the next step', (page: Page) => press(page, 'PageDown')],
 ] as const) {
-  test(`it is skipped by ${how}, and then nothing is told of what was not said`, async ({ page }) => {
+  test(`it is skipped by ${how}, and then no result is shown`, async ({ page }) => {
     await openQuestion(page)
     await skip(page)
     await settled(page)

@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs'
 import type { Page } from '@playwright/test'
 import { findings } from './axe.ts'
-import { expect, labState, moment, openLab, ready, test, watch } from './page.ts'
+import { expect, inspect, labState, moment, node, openLab, ready, test, watch } from './page.ts'
 
 const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name, exact: true })
 const region = (page: Page, name: string) => page.getByRole('region', { name, exact: true })
@@ -36,7 +36,7 @@ async function writeStory(page: Page): Promise<void> {
 
 async function composeSetList(page: Page): Promise<void> {
   await writeStory(page)
-  await page.getByRole('link', { name: 'Scenarios', exact: true }).click()
+  await page.getByRole('link', { name: 'Learn', exact: true }).click()
   await page.getByLabel('Story to add').selectOption('raft/leader-dies')
   await button(page, 'Add to the set list').click()
   await page.getByLabel('Story to add').selectOption({ label: 'Mine' })
@@ -44,9 +44,9 @@ async function composeSetList(page: Page): Promise<void> {
   await button(page, 'Move up: Mine').click()
 }
 
-test('a clicker leads two windows through a set list, and the audience is told nothing ahead', async ({
-  page,
-}) => {
+test('a clicker leads two windows through a set list, and the audience is told nothing ahead', {
+  tag: '@main',
+}, async ({ page }) => {
   await composeSetList(page)
   await page.evaluate(() => Object.assign(window, { open: () => null }) && null)
   await button(page, 'Present').click()
@@ -71,9 +71,9 @@ test('a clicker leads two windows through a set list, and the audience is told n
   await page.keyboard.press('PageDown')
   await expect(room.getByRole('status')).toHaveText('FUTURE sentence.')
   await page.evaluate(() => window.netsplit.lab.inject({ kind: 'crash', node: 'n2' }).then(() => {}))
-  await expect(room.getByRole('list', { name: 'Faults' })).toContainText('n2')
+  await expect(node(room, 'n2')).toContainText('crashed')
   await room.reload()
-  await expect(room.getByRole('list', { name: 'Faults' })).toContainText('n2')
+  await expect(node(room, 'n2')).toContainText('crashed')
   expect(await moment(room)).toEqual(await moment(page))
 
   await room.keyboard.press('PageDown')
@@ -92,6 +92,28 @@ test('a clicker leads two windows through a set list, and the audience is told n
   expect(problems).toEqual([])
 })
 
+test('the audience of a sandbox sees what clients see, the key figures and the time', async ({ page }) => {
+  await openLab(page, '#/replication/sandbox-2?dice=2&t=0ms')
+  await button(page, 'More').click()
+  const [room] = await Promise.all([
+    page.waitForEvent('popup'),
+    page.getByText('Present in two windows').click(),
+  ])
+  await page.evaluate(async () => {
+    const { seek, inject } = window.netsplit
+    await seek(2000)
+    await inject({ kind: 'crash', node: 'n1' })
+    await seek(4000)
+  })
+  await expect(region(room, 'Consequences')).toContainText(/1 acknowledged write lost.*p99.*time 4,000 ms/)
+  await expect(region(room, 'What clients see')).toHaveText(
+    (await region(page, 'What clients see').textContent())!,
+  )
+  await expect(button(room, 'Next')).toHaveCount(0)
+  expect(await findings(room)).toEqual([])
+  await button(page, 'Stop presenting').click()
+})
+
 test('the shelf keeps one entry for a story, and a candidate returns a set list as one link', async ({
   page,
 }) => {
@@ -102,7 +124,7 @@ test('the shelf keeps one entry for a story, and a candidate returns a set list 
   await entries.click()
   await ready(page)
   await page.evaluate(() => window.netsplit.lab.setSeed('another').then(() => {}))
-  await page.getByRole('link', { name: 'Scenarios', exact: true }).click()
+  await page.getByRole('link', { name: 'Learn', exact: true }).click()
   await expect(entries).toHaveAttribute('href', /seed=another/)
   await button(page, /^Remove: /).click()
   await page.keyboard.press('Enter')
@@ -155,6 +177,7 @@ test('a set list comes back into its editor, and the one that was there is kept'
 test('a candidate cannot try the schemes before answering', async ({ page }) => {
   await openLab(page, '#/hashing/node-joins?dice=2')
   await openLab(page, await page.evaluate(() => window.netsplit.lab.link({ for: 'audience' })))
+  await inspect(page, 'Placement')
   await button(page, 'Schemes').click()
   await expect(page.getByText('trying the schemes would give it away')).toBeVisible()
   await page.evaluate(() => window.netsplit.lab.predict(0).then(() => {}))
@@ -166,7 +189,7 @@ test('two tabs that edit one shelf entry keep both versions', async ({ page }) =
     tab.evaluate((text) => window.netsplit.lab.setSeed(text).then(() => {}), seed)
   const stored = (tab: Page) => tab.evaluate(() => localStorage.getItem('netsplit.shelf'))
   await writeStory(page)
-  await page.getByRole('link', { name: 'Scenarios', exact: true }).click()
+  await page.getByRole('link', { name: 'Learn', exact: true }).click()
   const entries = region(page, 'My runs').getByRole('link')
   await expect(entries).toHaveText(['Mine'])
   const other = await page.context().newPage()
@@ -183,7 +206,7 @@ test('two tabs that edit one shelf entry keep both versions', async ({ page }) =
   await setSeed(page, 'first2')
   await other.close()
 
-  await page.getByRole('link', { name: 'Scenarios', exact: true }).click()
+  await page.getByRole('link', { name: 'Learn', exact: true }).click()
   await expect(entries).toHaveText(['Mine', 'Mine (copy)'])
   await expect(entries.first()).toHaveAttribute('href', /seed=first2/)
   await expect(entries.last()).toHaveAttribute('href', /seed=second2/)

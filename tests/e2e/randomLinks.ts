@@ -9,7 +9,7 @@ import type { Scenario } from '../../src/kit/story/scenario.ts'
 import { createLocalLab } from '../../src/lab/remote/local.ts'
 import { dice } from './mangled.ts'
 
-const TABS = ['feed', 'node', 'rules', 'outline']
+const TABS = ['messages', 'events', 'node', 'rules']
 const SPANS = ['25ms', '100ms', '200ms', '1600ms', '12800ms']
 
 /** No two links in a row are of the same scenario, so that each begins a session of its own. */

@@ -1,5 +1,4 @@
-// The link is copied where there is no clipboard to write to, as on pages that came by plain http; and where nothing
-// may be copied it stands selected.
+// Copying a link without the Clipboard API, as over plain HTTP, and where copying is not allowed at all.
 
 import type { Page } from '@playwright/test'
 import { expect, openLab, test } from './page.ts'
@@ -25,7 +24,7 @@ test('a link is copied without a clipboard to write to', async ({ page }) => {
   await expect(other).toHaveValue(link)
 })
 
-test('where nothing may be copied the link stands selected', async ({ page }) => {
+test('where copying is not allowed, the link is selected', async ({ page }) => {
   await page.addInitScript(() => {
     document.execCommand = () => false
   })
