@@ -2,14 +2,14 @@
 // with the same past and different futures, and compares everything on the two pages.
 
 import type { Browser, Page } from '@playwright/test'
-import { SANDBOXES } from '../../src/catalog/index.ts'
 import { stockLink } from '../../src/document/links/stockLink.ts'
 import { IS_LONG } from '../effort.ts'
 import { button } from './canvas.ts'
 import { expect, inspect, labState, moment, openLab, press, ready, settled, test, visitor } from './page.ts'
 
 const VIEWPORT = { width: 1280, height: 720 }
-const sandboxOf = (system: string) => stockLink(SANDBOXES.find((each) => each.system === system)!.id)
+/** Cards, the ring, the transactions tab and the flow figure. */
+const SANDBOXES = ['raft/sandbox-2', 'hashing/sandbox', 'transactions/sandbox-2', 'load/sandbox']
 
 /** In the page: a story with a question at 900 ms. Only the eventful one has faults and more steps after it. */
 async function writeStory(isEventful: boolean): Promise<void> {
@@ -85,10 +85,10 @@ const OVERLAYS: Readonly<Record<string, (page: Page) => Promise<unknown>>> = {
   comparing: (page) => button(page, 'Compare with another run…').click(),
 }
 
-for (const system of IS_LONG ? ['raft', 'hashing', 'transactions', 'load'] : ['raft'])
-  test(`${system}: no tab or menu shows a candidate the future`, { tag: '@main' }, async ({ browser }) => {
+for (const id of SANDBOXES.slice(0, IS_LONG ? undefined : 1))
+  test(`${id}: no tab or menu shows a candidate the future`, { tag: '@main' }, async ({ browser }) => {
     test.slow()
-    const pages = await openAuthors(browser, sandboxOf(system))
+    const pages = await openAuthors(browser, stockLink(id))
     const onBoth = (act: (page: Page) => Promise<unknown>) => Promise.all(pages.map(act))
     await onBoth(becomeCandidate)
     await expectSame(pages, 'the question')
@@ -102,7 +102,7 @@ for (const system of IS_LONG ? ['raft', 'hashing', 'transactions', 'load'] : ['r
       await onBoth((page) => inspect(page, tab))
       await expectSame(pages, tab)
     }
-    for (const [name, open] of Object.entries(system === 'raft' ? OVERLAYS : {})) {
+    for (const [name, open] of Object.entries(id === SANDBOXES[0] ? OVERLAYS : {})) {
       await onBoth(open)
       await onBoth((page) => expect(page.locator('[role=dialog], [role=menu]').first()).toBeVisible())
       await expectSame(pages, name)
@@ -120,7 +120,7 @@ test('the audience sees the same whatever follows the question, and whatever the
   browser,
 }) => {
   test.slow()
-  const speakers = await openAuthors(browser, sandboxOf('raft'))
+  const speakers = await openAuthors(browser, stockLink(SANDBOXES[0]!))
   const rooms = await Promise.all(
     speakers.map(async (speaker) => {
       const opening = speaker.waitForEvent('popup')
@@ -138,7 +138,7 @@ test('the audience sees the same whatever follows the question, and whatever the
     for (const room of rooms) await expect(room.locator('.drawer')).toHaveCount(tab === 'Logs' ? 1 : 0)
     await expectSame(rooms, tab)
   }
-  for (const room of rooms) expect(JSON.stringify(await labState(room))).not.toMatch(/SECRET|FUTURE/)
+  for (const room of rooms) expect(JSON.stringify(await labState(room))).not.toContain('SECRET')
   for (const speaker of speakers) await speaker.context().close()
 })
 

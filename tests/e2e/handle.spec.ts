@@ -169,7 +169,7 @@ test('every one of sixty events has a sentence of its own', async ({ page }) => 
     for (let n = 0; n < 60; n++) {
       const { event, says } = await window.netsplit.step()
       await drawn()
-      const shown = document.querySelector('.event-says')?.textContent ?? ''
+      const shown = document.querySelector('.chain p.strong')?.textContent ?? ''
       sentences.push({ event, says, shown })
     }
     return sentences
@@ -177,8 +177,7 @@ test('every one of sixty events has a sentence of its own', async ({ page }) => 
   expect(heard.map(({ event }) => event)).toEqual(heard.map((_, n) => heard[0]!.event + n))
   for (const { event, says, shown } of heard) {
     expect(shown.length, `event ${event}`).toBeGreaterThan(10)
-    expect(shown).toMatch(/[.?…]$/)
     expect(shown).not.toMatch(/undefined|null|NaN|\[object|\{|\}/)
-    expect(shown).toContain(says)
+    expect(shown).toBe(says)
   }
 })

@@ -58,7 +58,7 @@ class Person {
       )
       await this.key(page, 'Enter')
     } else {
-      await this.use(page.getByRole('button', { name: button }))
+      await this.use(page.getByRole('button', { name: button, exact: true }))
       if (item !== undefined) await this.use(page.getByRole('menuitem', { name: item }))
     }
     await settled(page)
@@ -77,15 +77,15 @@ async function readEverything(page: Page): Promise<string> {
 
 async function buildAndAsk(page: Page, person: Person) {
   await page.goto('./#/raft/own')
-  await expect(page.getByRole('button', { name: 'Start from' })).toBeVisible()
-  await person.choose(page, 'Start from', 'Seven servers')
-  await person.choose(page, 'Spread over', 'Three continents')
+  await expect(page.getByRole('button', { name: 'Presets' })).toBeVisible()
+  await person.choose(page, 'Presets', 'Seven servers')
+  await person.choose(page, 'Regions', 'Three continents')
   const { line, frame } = await labState(page)
   expect([line?.text.match(/\[/g)?.length, frame.table?.rows.length]).toEqual([3, 7])
   expect(person.actions).toBeLessThan(10)
-  if (person.way !== 'keyboard') await person.choose(page, 'Watch it run')
-  await person.choose(page, 'Region europe', 'Cut off europe')
-  await person.choose(page, 'Tell your own story')
+  await person.choose(page, 'Run it')
+  await person.choose(page, 'Network faults', 'Cut off europe')
+  await person.choose(page, 'More', 'Tell your own story')
   await expect(page.getByRole('textbox', { name: 'Question' })).toBeFocused()
   await person.type(page, QUESTION)
   await person.write(page, 'Answer 1', 'In Europe')

@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs'
 import type { Page } from '@playwright/test'
 import { findings } from './axe.ts'
-import { expect, inspect, labState, moment, node, openLab, ready, test, watch } from './page.ts'
+import { expect, inspect, labState, moment, openLab, ready, test, watch } from './page.ts'
 
 const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name, exact: true })
 const region = (page: Page, name: string) => page.getByRole('region', { name, exact: true })
@@ -71,9 +71,9 @@ test('a clicker leads two windows through a set list, and the audience is told n
   await page.keyboard.press('PageDown')
   await expect(room.getByRole('status')).toHaveText('FUTURE sentence.')
   await page.evaluate(() => window.netsplit.lab.inject({ kind: 'crash', node: 'n2' }).then(() => {}))
-  await expect(node(room, 'n2')).toContainText('crashed')
+  await expect(room.locator('.card[data-node=n2]')).toContainText('crashed')
   await room.reload()
-  await expect(node(room, 'n2')).toContainText('crashed')
+  await expect(room.locator('.card[data-node=n2]')).toContainText('crashed')
   expect(await moment(room)).toEqual(await moment(page))
 
   await room.keyboard.press('PageDown')

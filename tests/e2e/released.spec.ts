@@ -76,11 +76,11 @@ test('released see= values open their nearest equivalent', { tag: '@main' }, asy
   for (const [id, see, tab, pressed] of LINKS) {
     await openLab(page, linkTo(id, see))
     await expect(openTab(page), see).toHaveText(tab === null ? [] : [tab])
-    if (pressed) await expect(page.locator('.drawer [aria-pressed=true]', { hasText: pressed })).toBeVisible()
+    if (pressed) await expect(page.locator('.drawer :is([aria-pressed=true], [aria-checked=true])', { hasText: pressed })).toBeVisible()
     expect(await page.locator('.notice').textContent(), see).toBe('')
   }
   await openLab(page, linkTo('raft/own', 'board:open'))
-  await expect(button(page, 'Start from')).toBeVisible()
+  await expect(button(page, 'Presets')).toBeVisible()
   await openLab(page, linkTo('load/own', 'view:sandbox'))
   await expect(button(page, 'Edit the design')).toBeVisible()
   await openLab(page, linkTo(RAFT, 'layout:presenting'))
