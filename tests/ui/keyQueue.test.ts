@@ -26,6 +26,7 @@ function slowDesk() {
   }
   const keys = createKeyQueue({
     isSettled: () => !isBusy,
+    isStepping: () => false,
     async settle() {
       while (isBusy) await new Promise((soon) => setTimeout(soon, 1))
       return NO_OFFERS

@@ -7,6 +7,8 @@ import type { Action } from './action.ts'
 export interface KeyDesk {
   /** Nothing is waited for: what is known is what there is. */
   readonly isSettled: () => boolean
+  /** A lesson step is queued but has not reached the lab, so even a move of the playhead would overtake it. */
+  readonly isStepping: () => boolean
   /** When all is answered, with what is offered then. */
   readonly settle: () => Promise<Offers>
   /** What a key means now, with these offers or those at hand; null if nothing. */
@@ -39,7 +41,8 @@ export function createKeyQueue(desk: KeyDesk): { readonly press: (name: string) 
       if (action === null) return false
       // The palette never waits, or the text typed after it would be read as shortcuts.
       if (action.id === 'page.palette') desk.run(action)
-      else if (waiting.length === 0 && (isAtOnce(action) || desk.isSettled())) desk.run(action)
+      else if (waiting.length === 0 && !desk.isStepping() && (isAtOnce(action) || desk.isSettled()))
+        desk.run(action)
       else if (waiting.push(name) === 1) void work()
       return true
     },

@@ -2,6 +2,7 @@
 
 import { useEffect } from 'react'
 import { belongsToWidget, isChord, isTyping, keyName } from '../base/keys.ts'
+import { finishMoves, hasPendingMoves } from '../state/moveQueue.ts'
 import type { Workspace } from '../state/workspace.ts'
 import type { Action } from './action.ts'
 import { createKeyQueue } from './keyQueue.ts'
@@ -14,7 +15,9 @@ export function useKeys(workspace: Workspace): void {
       isSettled: () =>
         isStopped(workspace) ||
         (!workspace.lab.isBusy() && workspace.offers.get().of === offersOf(workspace)),
+      isStepping: () => hasPendingMoves() && !isStopped(workspace),
       async settle() {
+        await finishMoves()
         await workspace.lab.settled()
         return askOffers(workspace)
       },

@@ -3,6 +3,7 @@
 import { findLessonEffect, type LessonEffect, type LessonMove } from '../../../lab/lessonFlow.ts'
 import { goTo } from '../../state/hooks/useRoute.ts'
 import { countStepsReached, findLessonPosition, listSteps } from '../../state/lesson.ts'
+import { queueMove } from '../../state/moveQueue.ts'
 import { isAsked } from '../../state/player.ts'
 import { running, turnTo } from '../../state/setList/position.ts'
 import type { Workspace } from '../../state/workspace.ts'
@@ -58,12 +59,7 @@ async function recordExperiment({ lab }: Workspace): Promise<void> {
   await lab.seek({ row: frame.row })
 }
 
-let pending: Promise<unknown> = Promise.resolve()
-
-/**
- * Moves are queued, because each depends on where the previous one ends. Next skips an open question, except for a
- * candidate, who cannot take that back.
- */
+/** Next skips an open question, except for a candidate, who cannot take that back. */
 export function moveInLesson(workspace: Workspace, move: LessonMove): void {
   const { lab, view, player } = workspace
   const run = async () => {
@@ -77,5 +73,5 @@ export function moveInLesson(workspace: Workspace, move: LessonMove): void {
     // Back from the first step leads to the previous story of a set list.
     return effect === null ? turnTo(-1) : EFFECTS[effect](workspace)
   }
-  pending = pending.then(run, run)
+  queueMove(run)
 }
