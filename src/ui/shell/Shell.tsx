@@ -51,9 +51,9 @@ export function Shell(props: Props) {
   return (
     <div className={`lab ${mode}`} data-inspecting={isInspecting || undefined}>
       {header}
-      <BusyBar />
       <Trouble />
       <main className="lab-main" data-has-side={Boolean(panel) || undefined}>
+        <BusyBar />
         <div className="lab-scene">{children}</div>
         {drawer ??
           (isInspecting && (

@@ -36,6 +36,7 @@ export const Drawer = memo(function Drawer({ transport }: Props) {
       data-tab={open}
       style={{ '--drawer': drawerPx ? `${drawerPx}px` : undefined } as CSSProperties}
     >
+      <h2 className="vh">Inspect</h2>
       <Splitter drawer={box} />
       <Tabs
         className="drawer-tabs"

@@ -7,7 +7,6 @@ import './transactions.css'
 export function TransactionsView() {
   return (
     <div className="transactions-place">
-      <h2 className="vh">Transactions</h2>
       <SideBySide>{({ transactions }) => transactions && <Transactions picture={transactions} />}</SideBySide>
     </div>
   )
