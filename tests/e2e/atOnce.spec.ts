@@ -9,20 +9,19 @@ test('the arrows step through the run after a click on a node, and after Escape 
 }) => {
   await openStory(page, '#/raft/leader-dies')
   await node(page, 'n3').click()
-  await page.keyboard.press('x')
-  await page.keyboard.press('ArrowRight')
-  await settled(page)
+  await press(page, 'x', 'ArrowRight')
   const { frame, run } = await labState(page)
   const { steps } = run.experiment!
+  const crash = steps.findIndex(({ say }) => say.startsWith('You crashed n3'))
   expect(await statusOf(page, 'n3')).toBe('crashed')
-  expect(frame.row).toBe(steps[1]!.row)
+  expect(frame.row).toBe(steps[crash + 1]!.row)
 
   await node(page, 'n2').focus()
   await press(page, 'ArrowLeft')
   expect((await labState(page)).frame.row).toBe(frame.row)
   await page.keyboard.press('Escape')
   await page.keyboard.press('ArrowLeft')
-  await expect.poll(async () => (await labState(page)).frame.row).toBe(steps[0]!.row)
+  await expect.poll(async () => (await labState(page)).frame.row).toBe(steps[crash]!.row)
 })
 
 /** Simulates the slowest machine: from here on no download, timer or animation frame completes. */

@@ -34,7 +34,8 @@ test('a server is replaced under load, the new one takes over, and two change at
   await runUntil(page, 2_600)
   await expect(node(page, 'n4')).toHaveAccessibleName(/^n4, leader, .*majority: 2 of n\d n\d n4/)
 
-  await choose(page, 'n5', 'Change several voters…')
+  await choose(page, 'n5', 'All actions…')
+  await page.getByRole('menuitem', { name: 'Change several voters…' }).click()
   const change = page.getByRole('button', { name: 'Change', exact: true })
   await expect(change).toBeDisabled()
   for (const name of [old, 'n5']) await page.getByRole('checkbox', { name }).press('Space')

@@ -15,7 +15,7 @@ test('a leader that is cut off does not know about the new leader', { tag: '@mai
   await cutOff(page)
   await expect(node(page, 'n4')).toHaveAccessibleName(/leader, term 2/)
   await inspect(page, 'Faults and rules')
-  await expect(page.locator('.stage [data-key^="wall"]')).toHaveCount(1)
+  await expect(page.locator('.stage .wall-edge')).toHaveCount(1)
   await node(page, 'n1').click()
   await press(page, 'Shift+v')
   await expect(page.locator('.lesson-caption')).toHaveText('You see only what n1 knows.')
@@ -23,7 +23,7 @@ test('a leader that is cut off does not know about the new leader', { tag: '@mai
   await expect(node(page, 'n4')).toHaveAccessibleName(
     /follower, term 1, heard (9\d\d|1,\d\d\d) ms ago, as last heard/,
   )
-  await expect(page.locator('.stage [data-key^="wall"]')).toHaveCount(0)
+  await expect(page.locator('.stage .wall-edge')).toHaveCount(0)
   await expect(page.locator('.chip')).toHaveCount(0)
   await expect(knowledge(page)).toContainText('leader, term 1 (this node)')
   await expect(

@@ -1,10 +1,11 @@
 // A moment is the same whether it is reached by events, key events, the timeline or playback.
 
 import type { Page } from '@playwright/test'
+import { stockLink } from '../../src/document/links/stockLink.ts'
 import { expect, inspect, labState, type Moment, moment, openLab, press, test } from './page.ts'
 import { openStory } from './stories.ts'
 
-const STORY = '#/raft/leader-dies'
+const STORY = stockLink('raft/leader-dies')
 
 /** Compares a moment with the result of seeking to it on a new page. */
 async function expectAsSoughtAfresh(page: Page, at: Moment): Promise<void> {

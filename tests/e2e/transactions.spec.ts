@@ -2,7 +2,7 @@
 
 import type { Page } from '@playwright/test'
 import { findings } from './axe.ts'
-import { expect, inspect, labState, openLab, press, test } from './page.ts'
+import { expect, inspect, labState, node, openLab, press, test } from './page.ts'
 import { openStory, seek } from './stories.ts'
 
 async function openBeside(page: Page): Promise<void> {
@@ -59,7 +59,7 @@ test('a saga is half done where two-phase commit blocks, and completes after a r
 test('two-phase commit stays in doubt until the coordinator restarts', async ({ page }) => {
   await openStory(page, '#/transactions/coordinator-dies')
   await seek(page, 700)
-  await expect(page.getByRole('button', { name: /^stock, in doubt about c1\.1/ })).toBeVisible()
+  await expect(node(page, 'stock')).toHaveAccessibleName(/^stock, in doubt, .*c1\.1 voted yes, locked/)
   await inspect(page, 'Clients')
   await expect(page.getByRole('list', { name: 'What is held now' })).toContainText(
     'stock, c1.1: in doubt: keeps its locks',
