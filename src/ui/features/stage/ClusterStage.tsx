@@ -10,7 +10,11 @@ import { useIsOverlaid } from './SideBySide.tsx'
 
 export function ClusterStage(props: FigureProps) {
   const { cluster, atUs } = props.frame
-  return props.handlers === null ? <Stage cluster={cluster} atUs={atUs} /> : <LiveCluster {...props} />
+  return props.handlers === null ? (
+    <Stage cluster={cluster} atUs={atUs} isStill />
+  ) : (
+    <LiveCluster {...props} />
+  )
 }
 
 function LiveCluster({ frame, handlers, selected }: FigureProps) {

@@ -20,22 +20,22 @@ import { Wires } from './Wires.tsx'
 import './stage.css'
 import './cards.css'
 
-/** Without `onSelect`, the stage is a still. */
+/** Without `onSelect`, nothing on the stage can be pressed. */
 export interface StageProps extends GestureHandlers {
   readonly cluster: ClusterPicture
   readonly atUs: number
   readonly selected?: Thing | null
+  readonly isStill?: boolean
   /** A wall was pressed. */
   readonly onHeal?: ((fault: string) => void) | undefined
 }
 
 /** Fills its parent. */
-export function Stage({ atUs, ...props }: StageProps) {
+export function Stage({ atUs, isStill = false, ...props }: StageProps) {
   const { cluster } = props
   const box = useRef<HTMLDivElement>(null)
   const size = useBox(box)
   const isLarge = useSizes().small > SIZES.small
-  const isStill = props.onSelect === undefined
   const plan = useMemo(
     () => (size.width * size.height === 0 ? null : planStage(cluster, size, { isLarge, isStill })),
     [cluster, size, isLarge, isStill],
@@ -54,7 +54,7 @@ interface DrawingProps extends Omit<StageProps, 'atUs'> {
 
 const Drawing = memo(function Drawing(props: DrawingProps) {
   const { cluster, plan, box, selected = null, onSelect, onHeal } = props
-  const scene = useMemo(() => buildScene(cluster, plan), [cluster, plan])
+  const scene = useMemo(() => buildScene(cluster, plan, selected), [cluster, plan, selected])
   const handlersByKey = useStageGestures(box, stopsOf(plan, scene), props)
   const handlersOf = onSelect ? (thing: Thing) => handlersByKey(thingKey(thing)) : null
   const { w: width, h: height } = plan.stage

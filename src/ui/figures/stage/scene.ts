@@ -6,6 +6,7 @@ import type {
   FlightPicture,
   LinkPicture,
 } from '../../../kit/pictures/picture.ts'
+import { isSame, type Thing } from '../../base/selectable.ts'
 import { type Box, boxAt, grown, type Point } from '../shared/geometry.ts'
 import { dataWidth, textWidth } from '../shared/textWidth.ts'
 import { arrowText, nameIn } from './ariaLabels.ts'
@@ -50,14 +51,14 @@ const MAX_IDLE_LINKS = 60
 const MAX_FAULT_LABELS = 6
 const MAX_ARROW_LABELS = 10
 
-export function buildScene(cluster: ClusterPicture, plan: StagePlan): Scene {
+export function buildScene(cluster: ClusterPicture, plan: StagePlan, selected: Thing | null = null): Scene {
   const isDrawn = ({ from, to }: Ends) => from !== to && plan.boxes.has(from) && plan.boxes.has(to)
   const arrows = (cluster.arrows ?? []).filter(isDrawn)
   const place = createLabeler(
     [...plan.boxes.values()].map((box) => grown(box, 2)),
     plan.stage,
   )
-  const links = drawLinks(cluster, plan, place)
+  const links = drawLinks(cluster, plan, place, selected)
   const routeOf = (ends: Ends, isDropped: boolean) => {
     const hasReply = arrows.some(({ from, to }) => from === ends.to && to === ends.from)
     const route = plan.route(ends.from, ends.to, hasReply ? ASIDE_PX : 0)
@@ -100,7 +101,18 @@ function findDrop(ends: Ends, route: Route, cluster: ClusterPicture, plan: Stage
   )
 }
 
-function drawLinks(cluster: ClusterPicture, plan: StagePlan, place: Labeler): LinkView[] {
+/** Most idle links are left out. Selecting a node shows all of its own, so that each can still be picked. */
+function isPicked({ a, b }: LinkPicture, selected: Thing | null): boolean {
+  if (selected?.kind === 'node') return selected.id === a || selected.id === b
+  return isSame({ kind: 'link', a, b }, selected)
+}
+
+function drawLinks(
+  cluster: ClusterPicture,
+  plan: StagePlan,
+  place: Labeler,
+  selected: Thing | null,
+): LinkView[] {
   const links = cluster.links.filter(({ a, b }) => plan.boxes.has(a) && plan.boxes.has(b))
   const walled = { ...cluster, walls: plan.walls.map(({ picture }) => picture) }
   const pairs = cluster.hints?.pairs ?? links.map(({ a, b }) => [a, b] as const)
@@ -115,7 +127,8 @@ function drawLinks(cluster: ClusterPicture, plan: StagePlan, place: Labeler): Li
     const { a, b } = link
     if (link.cut !== 'none' && isCut({ from: a, to: b }, walled)) return []
     const isFaulty = link.cut !== 'none' || (link.disturbed !== null && !isEverywhere)
-    if (!isFaulty && !(talking.has(`${a} ${b}`) && (plan.isStraight(a, b) || pairs.length < 12))) return []
+    const isUsual = talking.has(`${a} ${b}`) && (plan.isStraight(a, b) || pairs.length < 12)
+    if (!isFaulty && !isUsual && !isPicked(link, selected)) return []
     const route = plan.route(a, b)
     const text = isFaulty && labels++ < MAX_FAULT_LABELS ? describeFault(link, cluster) : null
     if (link.cut !== 'none') place.reserve(boxAt(pointAt(route, 0.5), 22, 22))
