@@ -34,7 +34,8 @@ const SPARED = {
     '-webkit-search-cancel-button',
   ],
   'how large a moment is on paper': ['page', 'size', 'zoom'],
-  'low panels scroll instead of folding': ['container', 'container-type'],
+  'the ring is not centered vertically': ['align-content: safe'],
+  'low panels scroll instead of folding': ['container'],
 }
 
 function built(ending: string): string {

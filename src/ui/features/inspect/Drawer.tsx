@@ -34,6 +34,7 @@ export const Drawer = memo(function Drawer({ transport }: Props) {
       className="drawer"
       aria-label="Inspect"
       data-tab={open}
+      data-has-timeline={transport !== 'full' || undefined}
       style={{ '--drawer': drawerPx ? `${drawerPx}px` : undefined } as CSSProperties}
     >
       <h2 className="vh">Inspect</h2>

@@ -8,6 +8,7 @@ import { formatDuration } from '../../base/format.ts'
 import { lazyView } from '../../base/lazy.ts'
 import { useShape } from '../../base/useShape.ts'
 import { FlowLegend } from '../../figures/flow/FlowLegend.tsx'
+import { hasNamedKeys } from '../../figures/ring/namedKeys.ts'
 import { Legend } from '../../figures/stage/Legend.tsx'
 import { findNetworkFault } from '../../figures/stage/scene.ts'
 import { useLabPart, useViewPart, useWorkspace } from '../../state/workspace.ts'
@@ -87,6 +88,8 @@ function useSelectingHandlers(): StageHandlers {
 
 function Footnotes() {
   const legend = useLabPart(({ sim, frame }) => (frame.flow || frame.database ? undefined : sim.legend))
+  // Cards that count their keys have no marks to explain.
+  const isCounted = useLabPart(({ frame }) => frame.ring !== null && !hasNamedKeys(frame.ring))
   const hasCache = useLabPart(({ frame }) => frame.flow?.boxes.some(({ shape }) => shape === 'cache'))
   const warnings = useLabPart((state) => listWarnings(state).join('. '))
   const distances = useLabPart(({ frame }) =>
@@ -98,7 +101,7 @@ function Footnotes() {
     <div className="stage-foot">
       {warnings !== '' && <p className="stage-warning">{warnings}</p>}
       {distances !== '' && <p className="soft">{`One-way latency: ${distances}`}</p>}
-      {legend && <Legend texts={legend} />}
+      {legend && <Legend texts={legend} hasSamples={!isCounted} />}
       {hasCache !== undefined && <FlowLegend hasCache={hasCache} />}
     </div>
   )

@@ -8,15 +8,9 @@ import { listKeyNotes } from './holdings.ts'
 import { KeyList } from './KeyList.tsx'
 import type { RingModel } from './model.ts'
 import { NodeBars } from './NodeBars.tsx'
+import { hasNamedKeys } from './namedKeys.ts'
 import { colorOf } from './nodeColor.ts'
-import {
-  arcPath,
-  hasNamedKeys,
-  isRebalance,
-  pointAt,
-  type QuietGeometry,
-  quietGeometry,
-} from './quietGeometry.ts'
+import { arcPath, isRebalance, pointAt, type QuietGeometry, quietGeometry } from './quietGeometry.ts'
 import { KeySample, RingKeys } from './RingKeys.tsx'
 import './quietRing.css'
 
@@ -37,9 +31,11 @@ export function QuietRing(props: QuietRingProps) {
       <span>{step}</span> <span>{result}</span>
     </p>
   )
+  const hasList = !hasNamedKeys(picture) || props.isSmall
+  const layout = arcs === null ? 'rule' : hasList ? 'circle and list' : 'circle'
   return (
     <figure className="quiet-ring">
-      <div className="quiet-ring-parts">
+      <div className="quiet-ring-parts" data-layout={layout}>
         {arcs === null ? (
           explanation
         ) : (

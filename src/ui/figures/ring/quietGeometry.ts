@@ -4,10 +4,9 @@ import type { ArcsPicture, RingPicture } from '../../../kit/pictures/picture.ts'
 import type { Point, Size } from '../shared/geometry.ts'
 import { dataWidth } from '../shared/textWidth.ts'
 import { CIRCLE } from './arcs.ts'
+import { hasNamedKeys } from './namedKeys.ts'
 import { angleOf, apart, onCircle } from './polar.ts'
 
-/** More keys than this are drawn as dots and counted, not named. */
-const MAX_NAMED_KEYS = 16
 const MAX_BADGES = 24
 const MIN_LABELED_PX = 180
 
@@ -26,10 +25,6 @@ export interface QuietGeometry {
   readonly dots: { readonly radius: number; readonly first: number; readonly step: number }
   readonly badgeRadius: number
   readonly badges: readonly Badge[]
-}
-
-export function hasNamedKeys({ keys }: RingPicture): boolean {
-  return keys.length <= MAX_NAMED_KEYS
 }
 
 /** Coordinates are relative to the center of the ring. */

@@ -3,7 +3,8 @@
 import type { ClusterPicture, RingPicture } from '../../../kit/pictures/picture.ts'
 import type { Size } from '../shared/geometry.ts'
 import { planStage } from '../stage/plan.ts'
-import { hasNamedKeys, isRebalance } from './quietGeometry.ts'
+import { hasNamedKeys } from './namedKeys.ts'
+import { isRebalance } from './quietGeometry.ts'
 
 /** `single` shows either the ring or the cards, with a switch. */
 export type RingLayout =

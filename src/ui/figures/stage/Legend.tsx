@@ -14,7 +14,13 @@ const SAMPLES: readonly (readonly [keyof LegendTexts, Omit<PartValue, 'text'>])[
   ['volatile', { isVolatile: true }],
 ]
 
-export const Legend = memo(function Legend({ texts }: { readonly texts: LegendTexts }) {
+interface Props {
+  readonly texts: LegendTexts
+  /** Shows a sample of each state that a value can have. */
+  readonly hasSamples?: boolean
+}
+
+export const Legend = memo(function Legend({ texts, hasSamples = true }: Props) {
   // A phone has room for one line. What scrolls must be reachable by keyboard.
   const scrolls = useShape() === 'phone'
   return (
@@ -23,7 +29,7 @@ export const Legend = memo(function Legend({ texts }: { readonly texts: LegendTe
       aria-label="Legend"
       tabIndex={scrolls ? 0 : undefined}
     >
-      {SAMPLES.filter(([key]) => texts[key] !== undefined).map(([key, marks]) => (
+      {SAMPLES.filter(([key]) => hasSamples && texts[key] !== undefined).map(([key, marks]) => (
         <li key={key}>
           <i className="card-value" {...marksOf(marks)} /> {texts[key]}
         </li>
