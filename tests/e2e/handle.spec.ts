@@ -176,7 +176,7 @@ test('every one of sixty events has a sentence of its own', async ({ page }) => 
   })
   expect(heard.map(({ event }) => event)).toEqual(heard.map((_, n) => heard[0]!.event + n))
   for (const { event, says, shown } of heard) {
-    expect(shown.length, `event ${event}`).toBeGreaterThan(10)
+    expect(shown, `event ${event}`).toMatch(/\w+ \w+/)
     expect(shown).not.toMatch(/undefined|null|NaN|\[object|\{|\}/)
     expect(shown).toBe(says)
   }

@@ -59,7 +59,7 @@ class Person {
       await this.key(page, 'Enter')
     } else {
       await this.use(page.getByRole('button', { name: button, exact: true }))
-      if (item !== undefined) await this.use(page.getByRole('menuitem', { name: item }))
+      if (item !== undefined) await this.use(page.locator('[role^=menuitem]', { hasText: item }))
     }
     await settled(page)
   }
@@ -132,7 +132,7 @@ for (const way of ['mouse', 'keyboard', 'taps'] as const)
       await ready(candidate)
       await expect(candidate.getByRole('heading', { name: QUESTION, level: 2 })).toBeVisible()
       expect(await readEverything(candidate)).not.toMatch(HIDDEN)
-      for (const name of ['In Europe', 'Lock in and continue', 'Finish', 'Send the answer back'])
+      for (const name of ['In Europe', 'Lock in and continue', 'Next', 'Send the answer back'])
         await person.use(candidate.getByRole('button', { name }))
       const field = candidate.getByRole('textbox', { name: 'With your answer' })
       await expect(field).toHaveValue(/#/)

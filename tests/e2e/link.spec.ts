@@ -25,7 +25,7 @@ const chips = (page: Page) => page.locator('.chip-title > span:first-of-type').a
 
 async function choose(page: Page, from: string, item: RegExp | string): Promise<void> {
   await page.getByRole('button', { name: from, exact: true }).click()
-  await page.getByRole('menuitem', { name: item }).click()
+  await page.locator('[role^=menuitem]', { hasText: item }).click()
 }
 
 async function onNode(page: Page, id: string, item: RegExp): Promise<void> {
@@ -61,6 +61,8 @@ async function breakEverything(page: Page): Promise<void> {
   await dialog.getByRole('button', { name: 'Lose them' }).click()
   await settled(page)
 
+  // This link is drawn only while one of its nodes is selected.
+  await press(page, '4')
   await page.locator('.stage [data-key="link n1 n4"]').focus()
   await press(page, 'Enter')
   await page.getByRole('button', { name: 'More for n1–n4' }).click()

@@ -1,7 +1,6 @@
-// Practising as a learner does: a task after the story's end, hints one at a time, deeds by mouse or key, and back to the
-// story, which is as it was left.
+// Practice: a task after a lesson's end, hints one at a time, faults by mouse or keyboard, and back to the story's end.
 
-import { expect, moment, node, openLab, press, settled, test } from './page.ts'
+import { expect, labState, moment, node, openLab, press, settled, test } from './page.ts'
 
 const TASK = /Crash one server so that a new leader/
 
@@ -12,8 +11,9 @@ test('a task is offered at the end of the story, solved by clicking, and left ag
   await settled(page)
   const offer = page.getByRole('button', { name: 'Practice' })
   await expect(offer).toHaveCount(0)
-  while (!(await page.locator('.tradeoff').isVisible())) await press(page, 'PageDown')
+  while (!(await page.getByText('Takeaway:').isVisible())) await press(page, 'PageDown')
   const left = await moment(page)
+  while (!(await page.locator('.tradeoff').isVisible())) await press(page, 'PageDown')
 
   await offer.click()
   await settled(page)
@@ -47,7 +47,7 @@ test('a task is offered at the end of the story, solved by clicking, and left ag
   await practice.getByRole('button', { name: 'Back to the story' }).click()
   await settled(page)
   expect(await moment(page)).toEqual(left)
-  await expect(page.getByText('You predicted')).toBeVisible()
+  expect((await labState(page)).prediction).toMatchObject({ chosen: 1 })
 })
 
 test('a task is solved by keyboard alone, with a setting', { tag: '@main' }, async ({ page }) => {

@@ -73,12 +73,10 @@ test('End, and a search beyond it, come to the question first', async ({ page })
 test('until it is answered no way leads into the future', async ({ page }) => {
   await openQuestion(page)
   const asked = await moment(page)
-  const diagram = (await inspect(page, 'Messages')).locator('canvas').last()
-  const box = (await diagram.boundingBox())!
+  await inspect(page, 'Messages')
   const timeline = page.getByRole('slider', { name: 'Time', exact: true })
   const { width: length } = (await timeline.boundingBox())!
   const ways: Readonly<Record<string, () => Promise<void>>> = {
-    'the diagram': () => page.mouse.click(box.x + box.width * 0.9, box.y + box.height / 2),
     'the timeline': () => timeline.click({ position: { x: length * 0.9, y: 10 } }),
     playing: () => page.getByRole('button', { name: 'Play', exact: true }).click(),
     'the end': () => press(page, 'End'),

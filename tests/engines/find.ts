@@ -6,7 +6,8 @@ export async function findFailure(driver: Driver): Promise<void> {
   await driver.ask(`void (location.hash = '#/isolation/sandbox?dice=2')`)
   await driver.click('.find-button')
   await driver.click('.find-actions button', 'Watch it step by step')
-  const progress = `document.querySelector('.replay .lesson-progress')?.textContent`
+  const progress = `document.querySelector('.bar-progress')?.textContent`
+  await driver.until(`location.hash.startsWith('#/replay') && /^1 of/.test(${progress})`)
   const steps = Number(String(await driver.until(progress)).split(' of ')[1])
   for (let step = 2; step <= steps; step++) {
     await driver.click('.lesson-next')

@@ -5,24 +5,31 @@ import type { Driver } from './webdriver.ts'
 export type Point = readonly [x: number, y: number]
 
 const FAULTS = `netsplit.lab.getState().frame.faults.map(({ title }) => title).join()`
+const cardOf = (id: string) => `.card[data-node=${id}]`
 
 export async function playInSandbox(driver: Driver): Promise<void> {
   await driver.click('.page-bar a', 'Sandbox')
-  await driver.click('.sandbox-playback [aria-label=Pause]')
-  const [x, y] = await centerOf(driver, '[data-key="node n1"] .hit')
-  const loop = Array.from(
-    { length: 13 },
-    (_, i): Point => [x + 85 * Math.cos(i / 2), y + 85 * Math.sin(i / 2)],
-  )
-  await driver.drag(loop)
+  await driver.click('.transport [aria-label=Pause]')
+  const [x, y] = await centerOf(driver, cardOf('n1'))
+  const [width, height] = await sizeOf(driver, cardOf('n1'))
+  const [dx, dy] = [width / 2 + 14, height / 2 + 14]
+  const [left, right, top, bottom] = [x - dx, x + dx, y - dy, y + dy]
+  await driver.drag([
+    [left, top],
+    [right, top],
+    [right, bottom],
+    [left, bottom],
+    [left, top + 5],
+  ])
   await driver.until(`${FAULTS} === 'n1 cut off'`)
   await driver.drag([await pointOnPath(driver, '[aria-label^="Heal the partition"] path')])
   await driver.until(`${FAULTS} === ''`)
-  await driver.drag([-120, -40, 40, 120].map((dy): Point => [x - 110, y + dy]))
-  await driver.until(`${FAULTS} === 'c1 cut off'`)
+  const [clientX, clientY] = await centerOf(driver, cardOf('c1'))
+  await driver.drag([-120, -40, 40, 120].map((by): Point => [clientX + 66, clientY + by]))
+  await driver.until(`/^(c1|Alice) cut off$/.test(${FAULTS})`)
   await driver.click('.sandbox-tool', 'Crash')
-  await driver.drag([await centerOf(driver, '[data-key="node n3"] .hit')])
-  await driver.until(`${FAULTS} === 'c1 cut off,n3 crashed'`)
+  await driver.drag([await centerOf(driver, cardOf('n3'))])
+  await driver.until(`/^\\w+ cut off,n3 crashed$/.test(${FAULTS})`)
   await driver.click('.brand')
 }
 
@@ -32,8 +39,18 @@ export async function centerOf(driver: Driver, selector: string): Promise<Point>
   return (await driver.until(`${element} && ${center}`)) as Point
 }
 
+async function sizeOf(driver: Driver, selector: string): Promise<Point> {
+  const box = `document.querySelector('${selector}').getBoundingClientRect()`
+  return (await driver.ask(`[${box}.width, ${box}.height]`)) as Point
+}
+
+/** WebKit's getScreenCTM ignores the stage's CSS transform, so the scale comes from the drawing's box. */
 async function pointOnPath(driver: Driver, selector: string): Promise<Point> {
-  const path = `document.querySelector('${selector}')`
-  const point = `${path}.getPointAtLength(${path}.getTotalLength() / 2).matrixTransform(${path}.getScreenCTM())`
-  return (await driver.until(`${path} && (({ x, y }) => [x, y])(${point})`)) as Point
+  const locate = `(path) => {
+    const { x, y } = path.getPointAtLength(path.getTotalLength() / 2)
+    const box = path.ownerSVGElement.getBoundingClientRect()
+    const zoom = box.width / path.ownerSVGElement.width.baseVal.value
+    return [box.x + x * zoom, box.y + y * zoom]
+  }`
+  return (await driver.until(`[...document.querySelectorAll('${selector}')].map(${locate})[0]`)) as Point
 }

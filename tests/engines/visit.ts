@@ -1,5 +1,5 @@
-// A visit by mouse, the same in every browser: the sandbox, the canvas, a lesson from the home page to its trade-off, a story in Inspect, a menu, a dialog, and a link that
-// is copied and opened.
+// The same visit by mouse in every browser: the sandbox, the canvas, a found failure, a lesson up to its trade-off, a
+// story with Inspect open, a menu, a dialog, and a link that is copied and opened.
 
 import { drawDesign } from './design.ts'
 import { findFailure } from './find.ts'
@@ -9,11 +9,10 @@ import type { Driver } from './webdriver.ts'
 const STATE = 'netsplit.lab.getState()'
 /** The lab has answered all that it was asked. */
 const SETTLED = `${STATE}.status === 'ready' && !netsplit.lab.isBusy()`
-const UNCHOSEN = `document.querySelector('.primary').disabled && document.querySelector('.option') !== null`
 const FAULTS = `${STATE}.frame.faults.length`
 const PLACE = `(({ scenario, frame }) => [scenario.id, frame.row, frame.fingerprint].join(' '))(${STATE})`
 
-/** Said where a size changed while sizes were told; they are told again with the next frame. */
+/** Harmless: a size changed during a ResizeObserver callback, and is reported with the next frame. */
 const REMARK = /^ResizeObserver loop/
 
 export async function visit(driver: Driver, url: string): Promise<void> {
@@ -28,8 +27,10 @@ export async function visit(driver: Driver, url: string): Promise<void> {
   await takeLesson(driver)
   await driver.click('.inspect-switch')
   await driver.ask(`void netsplit.load('raft/leader-dies')`)
-  await driver.until(`${STATE}.scenario.id === 'raft/leader-dies' && !!document.querySelector('.story-step')`)
-  await tellStory(driver)
+  await driver.until(
+    `${STATE}.scenario.id === 'raft/leader-dies' && !!document.querySelector('.diagram canvas')`,
+  )
+  await stepThroughStory(driver)
   await breakThings(driver)
   const link = await copyLink(driver)
   const place = await driver.ask(PLACE)
@@ -46,25 +47,23 @@ async function takeLesson(driver: Driver): Promise<void> {
   await driver.click('.home-topics a')
   for (let clicks = 0; clicks < MAX_LESSON_CLICKS; clicks++) {
     await driver.until(`!!document.querySelector('.lesson-next') && ${SETTLED}`)
-    if (await driver.ask(`!!document.querySelector('.lesson-footer[data-last]')`)) break
+    if (await driver.ask(`!!document.querySelector('.tradeoff')`)) break
     await driver.click('.lesson-next')
   }
-  await driver.until(`!!document.querySelector('.lesson table')`)
+  await driver.until(`!!document.querySelector('.tradeoff table')`)
 }
 
-/** By the one button that goes on; a prediction takes a choice first. */
-async function tellStory(driver: Driver): Promise<void> {
-  const beat = `${STATE}.beat`
+async function stepThroughStory(driver: Driver): Promise<void> {
   const last = Number(await driver.until(`${SETTLED} && ${STATE}.run.beats.length`))
-  for (let at = Number(await driver.ask(beat)); at < last; at = Number(await driver.ask(beat))) {
-    // Pressed again if the page moved under the pointer.
-    const isOpen = await driver.until(`document.querySelector('.primary') && ${SETTLED} && [${UNCHOSEN}]`)
-    await driver.click((isOpen as readonly boolean[])[0] ? '.option' : '.primary')
+  while (Number(await driver.until(`${SETTLED} && ${STATE}.beat`)) < last) {
+    const isAsked = await driver.ask(`!!document.querySelector('.lesson-question')`)
+    await driver.click(isAsked ? '.lesson-question .btn' : '.lesson-next')
   }
 }
 
 async function breakThings(driver: Driver): Promise<void> {
   const before = Number(await driver.ask(FAULTS))
+  await driver.click('[role=tab]', 'Faults and rules')
   await driver.click('button', 'Choose a fault')
   await driver.click('[role=menuitem]', 'Into halves')
   await driver.until(`${SETTLED} && ${FAULTS} > ${before}`)
