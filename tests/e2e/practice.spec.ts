@@ -1,22 +1,21 @@
-// Practising as a learner does: a task after the story's end, hints one at a time, deeds by mouse or key, and back to the
-// story, which is as it was left.
+// Practice: a task after a lesson's end, hints one at a time, faults by mouse or keyboard, and back to the story's end.
 
-import { expect, moment, node, openLab, press, settled, test } from './page.ts'
+import { expect, labState, moment, node, openLab, press, settled, test } from './page.ts'
 
 const TASK = /Crash one server so that a new leader/
 
 test('a task is offered at the end of the story, solved by clicking, and left again', async ({ page }) => {
   await openLab(page)
   await page.getByRole('button', { name: 'Kill the leader' }).click()
-  await page.getByRole('radio', { name: 'It survives, and takes effect once' }).check({ force: true })
-  await page.getByRole('button', { name: 'Lock in and continue' }).click()
+  await page.getByRole('button', { name: 'It survives, and takes effect once' }).click()
   await settled(page)
-  await expect(page.getByRole('button', { name: 'Practice' })).toHaveCount(0)
-  await press(page, 'End')
+  const offer = page.getByRole('button', { name: 'Practice' })
+  await expect(offer).toHaveCount(0)
+  while (!(await page.getByText('Takeaway:').isVisible())) await press(page, 'PageDown')
   const left = await moment(page)
+  while (!(await page.locator('.tradeoff').isVisible())) await press(page, 'PageDown')
 
-  await page.getByRole('button', { name: 'Finish' }).click()
-  await page.getByRole('button', { name: 'Practice' }).click()
+  await offer.click()
   await settled(page)
   const practice = page.getByRole('region', { name: TASK })
   await expect(practice).toContainText('No new leader has replied to c1 yet.')
@@ -48,10 +47,10 @@ test('a task is offered at the end of the story, solved by clicking, and left ag
   await practice.getByRole('button', { name: 'Back to the story' }).click()
   await settled(page)
   expect(await moment(page)).toEqual(left)
-  await expect(page.getByText('You predicted')).toBeVisible()
+  expect((await labState(page)).prediction).toMatchObject({ chosen: 1 })
 })
 
-test('a task is solved by keyboard alone, with a setting', async ({ page }) => {
+test('a task is solved by keyboard alone, with a setting', { tag: '@main' }, async ({ page }) => {
   await page.setViewportSize({ width: 1366, height: 657 })
   await openLab(page, '#/replication/acked-and-lost')
   await page.evaluate(() => window.netsplit.lab.practise('keep-the-write'))

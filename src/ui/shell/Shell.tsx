@@ -2,6 +2,7 @@
 // fills these places, and none has a layout of its own.
 
 import { type ReactNode, useEffect, useLayoutEffect } from 'react'
+import type { LabState } from '../../lab/lab.ts'
 import { useIsWriting } from '../actions/authoring.ts'
 import { Boundary } from '../base/Boundary.tsx'
 import { lazyView } from '../base/lazy.ts'
@@ -47,12 +48,13 @@ export function Shell(props: Props) {
       {tool}
     </>
   )
+  const figureKind = useLabPart(findFigureKind)
   usePresentingAttribute()
   return (
     <div className={`lab ${mode}`} data-inspecting={isInspecting || undefined}>
       {header}
       <Trouble />
-      <main className="lab-main" data-has-side={Boolean(panel) || undefined}>
+      <main className="lab-main" data-figure-kind={figureKind} data-has-side={Boolean(panel) || undefined}>
         <BusyBar />
         <div className="lab-scene">{children}</div>
         {drawer ??
@@ -72,6 +74,14 @@ export function Shell(props: Props) {
       <BriefFrames needsDetails={needsDetails} />
     </div>
   )
+}
+
+const CROWD_NODES = 18
+
+/** The figures that need more of a phone's height than others. */
+function findFigureKind({ frame: { database, flow, cluster } }: LabState): 'database' | 'crowd' | undefined {
+  if (database !== undefined) return 'database'
+  return flow === null && cluster.nodes.length >= CROWD_NODES ? 'crowd' : undefined
 }
 
 /** These take over the side panel in any mode but the audience's. */
