@@ -1,7 +1,7 @@
 // Input that follows other input immediately reaches its intended target.
 
 import type { Page } from '@playwright/test'
-import { closeDialog, expect, labState, node, openLab, press, settled, statusOf, test } from './page.ts'
+import { closeDialog, expect, labState, node, openLab, press, statusOf, test } from './page.ts'
 import { openStory } from './stories.ts'
 
 test('the arrows step through the run after a click on a node, and after Escape leaves the stage', async ({
