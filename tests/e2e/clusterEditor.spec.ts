@@ -4,7 +4,7 @@ import type { Page } from '@playwright/test'
 import { ownLink } from '../../src/document/links/stockLink.ts'
 import { findings } from './axe.ts'
 import { button, field } from './canvas.ts'
-import { expect, inspect, moment, node, openLab, press, settled, statusOf, test } from './page.ts'
+import { expect, inspect, moment, node, openLab, press, settled, test } from './page.ts'
 import { stageProblems } from './screens.ts'
 
 const lineOf = (page: Page) => field(page, 'The cluster in one line')
@@ -49,15 +49,14 @@ test('a cluster is spread over regions, and one is cut off, lost and brought bac
   await choose(page, 'Network faults', 'Cut off eu')
   await expect(page.getByRole('button', { name: /^Heal the partition/ })).toHaveCount(1)
   await choose(page, 'Network faults', 'Take down eu')
-  await expect.poll(() => statusOf(page, 'n2')).toBe('crashed')
+  await expect(node(page, 'n2')).toContainText('crashed')
   await choose(page, 'Network faults', 'Bring back eu')
   await expect.poll(async () => (await moment(page)).faults).toEqual([])
 })
 
 test('a cluster without servers says so and does not run', async ({ page }) => {
-  await openLab(page, ownLink('raft', 'n1 + c1'))
-  await expect(node(page, 'n1')).toBeVisible()
-  if (!(await lineOf(page).isVisible())) await press(page, 'Shift+e')
+  await openLab(page, `${ownLink('raft', 'n1 + c1')}&see=board:open`)
+  await expect(lineOf(page)).toBeVisible()
   await node(page, 'n1').click()
   await button(page, 'Remove n1').click()
   await expect(page.locator('#cluster-problem')).toContainText('at least 1 server')
@@ -88,12 +87,12 @@ test('keys, commands and the line edit it too', async ({ page }) => {
   await write(page, 'The cluster in one line', 'n*5')
   await press(page, 'Tab', 'Shift+e')
   await expect(page.getByRole('toolbar', { name: 'Tools' })).toBeVisible()
-  expect(await statusOf(page, 'n5')).toBe('up')
+  await expect(node(page, 'n5')).toContainText(/leader|follower/)
 })
 
 test('a system under load loses a region too', async ({ page }) => {
   await openLab(page, ownLink('load', 'eu[users + api] -40ms- us[db]; users -> api -> db'))
   await inspect(page, 'Faults and rules')
   await choose(page, 'Choose a fault', 'Take down us')
-  await expect.poll(() => statusOf(page, 'db')).toBe('crashed')
+  await expect.poll(async () => (await moment(page)).faults).toEqual(['db crashed'])
 })

@@ -104,7 +104,7 @@ test('crash, pause, isolate, write, read, heal and undo by keys, with the focus 
 test('a message is dropped by key, and the focus stays on the stage when it is gone', async ({ page }) => {
   await openLab(page)
   await tabToStage(page)
-  await page.locator('.stage [data-key^="message"]').first().focus()
+  await page.getByRole('button', { name: 'append x=7, n1 to n2' }).focus()
   const key = await focused(page)
   await press(page, 'Enter', 'd')
   const mine = (await labState(page)).run.interventions.filter(({ isPlanned }) => !isPlanned)

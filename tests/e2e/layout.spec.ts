@@ -122,7 +122,6 @@ test('presenting can be read from the back of a room', async ({ page }) => {
       share: (width * height) / (innerWidth * innerHeight),
     }
   })
-  console.log(sizes)
   expect(sizes.caption).toBeGreaterThanOrEqual(30)
   expect(sizes.values).toBeGreaterThanOrEqual(14)
   expect(sizes.names).toBeGreaterThanOrEqual(19)

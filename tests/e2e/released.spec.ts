@@ -76,7 +76,10 @@ test('released see= values open their nearest equivalent', { tag: '@main' }, asy
   for (const [id, see, tab, pressed] of LINKS) {
     await openLab(page, linkTo(id, see))
     await expect(openTab(page), see).toHaveText(tab === null ? [] : [tab])
-    if (pressed) await expect(page.locator('.drawer :is([aria-pressed=true], [aria-checked=true])', { hasText: pressed })).toBeVisible()
+    if (pressed)
+      await expect(
+        page.locator('.drawer :is([aria-pressed=true], [aria-checked=true])', { hasText: pressed }),
+      ).toBeVisible()
     expect(await page.locator('.notice').textContent(), see).toBe('')
   }
   await openLab(page, linkTo('raft/own', 'board:open'))

@@ -8,19 +8,21 @@ const TARGETS =
   'button, a[href], input, select, textarea, summary, [role=tab], [role=slider], [role=menuitem], [role=option], [role=radio], [role=switch]'
 
 /**
- * Visible controls that are smaller than `least`. Exempt are links inside a sentence and, on a touch screen, the row
- * names of the log table, whose nodes are on the stage at full size.
+ * Visible controls that are smaller than `least`. Exempt are links inside a sentence, and names that duplicate a card on
+ * the stage: those of the diagram's lanes and, on a touch screen, of the log table's rows.
  */
 function tooSmall(page: Page, least: number): Promise<string[]> {
   return page.evaluate(
     ([selector, px]) => {
       const isInSentence = (it: Element) =>
         it.matches('a') && getComputedStyle(it).display === 'inline' && it.closest('p') !== null
-      const isNameOfRow = (it: Element) => px > 24 && it.closest('th') !== null
+      const isNameOfRow = (it: Element) =>
+        it.closest(px > 24 ? 'th, .diagram-names' : '.diagram-names') !== null
       const isSeen = (it: Element) => {
         const { width, height } = it.getBoundingClientRect()
         // A visually hidden input is one pixel wide, and its label is the target.
-        return width > 1 && height > 1 && it.checkVisibility({ visibilityProperty: true })
+        const isHidden = it.closest('.diagram-list:not([data-shown])') !== null
+        return !isHidden && width > 1 && height > 1 && it.checkVisibility({ visibilityProperty: true })
       }
       const hitOf = (it: Element) => {
         const label = it.closest('label')
@@ -111,7 +113,7 @@ test.describe('on a touch screen', () => {
       await expect(page.getByRole('menu')).toHaveCount(0)
       return shown.join('\n')
     }
-    const key = await page.locator('.stage [data-key^="message"]').first().getAttribute('data-key')
+    const key = await page.getByRole('button', { name: 'append x=7, n1 to n2' }).getAttribute('data-key')
     for (const [target, faults] of [
       ['node n2', ['Crash', 'Pause', 'Cut off', 'lose the disk', 'Slow down', 'ignore fsync', 'clock']],
       ['link n1 n2', ['Cut both ways', 'n1 → n2', 'Lose messages', 'Duplicate', 'Reorder', 'Hold']],

@@ -117,8 +117,9 @@ export class Host {
     return { value: null, state: (await this.sessionNow()).state }
   }
 
+  /** An idle page asks for this in order to work offline, so it also fetches the chunk of the analysis tools. */
   private async gallery(): Promise<GallerySection[]> {
-    const sims = await this.registry.all()
+    const [sims] = await Promise.all([this.registry.all(), import('../charts/charts.ts').catch(() => {})])
     return sims.map((sim) => ({
       sim: simCard(sim),
       scenarios: sim.scenarios.filter(({ isRetired }) => isRetired !== true).map(scenarioCard),

@@ -36,7 +36,8 @@ export function actionsOn(
   if (target.kind === 'node') return nodeActions(workspace, target.id, items)
   if (target.kind === 'link') return linkActions(workspace, target)
   const flight = flightOf(workspace.lab.getState().frame, target.id)
-  return flight === null ? [] : messageActions(workspace, flight)
+  // The arrow of a message stays on the stage after it has arrived.
+  return flight === null ? [whyAction(workspace, target)] : messageActions(workspace, flight)
 }
 
 export function nodeActions(workspace: Workspace, id: string, items: readonly MenuItem[]): readonly Action[] {

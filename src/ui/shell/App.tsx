@@ -24,14 +24,16 @@ import { Loading } from './Loading.tsx'
 import { Printed } from './Printed.tsx'
 import { Trouble } from './Trouble.tsx'
 
-const Gallery = lazyView(async () => (await import('../features/gallery/Gallery.tsx')).Gallery)
-const Glossary = lazyView(async () => (await import('../features/glossary/Glossary.tsx')).Glossary)
-const AudiencePage = lazyView(async () => (await import('./pages/AudiencePage.tsx')).AudiencePage)
-const ReplayPage = lazyView(async () => (await import('./pages/ReplayPage.tsx')).ReplayPage)
+const Waiting = () => <Loading text="Loading the page…" />
+const Gallery = lazyView(async () => (await import('../features/gallery/Gallery.tsx')).Gallery, Waiting)
+const Glossary = lazyView(async () => (await import('../features/glossary/Glossary.tsx')).Glossary, Waiting)
+const AudiencePage = lazyView(async () => (await import('./pages/AudiencePage.tsx')).AudiencePage, Waiting)
+const ReplayPage = lazyView(async () => (await import('./pages/ReplayPage.tsx')).ReplayPage, Waiting)
 const DiagnosePage = lazyView(
   async () => (await import('../features/diagnose/DiagnosePage.tsx')).DiagnosePage,
+  Waiting,
 )
-const SetListPage = lazyView(async () => (await import('./pages/SetListPage.tsx')).SetListPage)
+const SetListPage = lazyView(async () => (await import('./pages/SetListPage.tsx')).SetListPage, Waiting)
 
 /** The page speaks English, so its widgets do too, whatever the browser speaks: words, digits, and which way arrows go. */
 export function App({ workspace, home }: { workspace: Workspace; home: string }) {

@@ -14,7 +14,11 @@ import { Trouble } from './Trouble.tsx'
 
 const Drawer = lazyView(
   async () => (await import('../features/inspect/Drawer.tsx')).Drawer,
-  () => <div className="drawer" aria-busy />,
+  () => (
+    <div className="drawer" aria-busy>
+      <progress className="stage-waiting" aria-label="Loading Inspect" />
+    </div>
+  ),
 )
 const StoryEditor = lazyView(async () => (await import('../features/author/StoryEditor.tsx')).StoryEditor)
 const Compared = lazyView(async () => (await import('../features/panels/Compared.tsx')).Compared)

@@ -52,11 +52,12 @@ export function remove(workspace: Workspace, name: string): void {
   workspace.view.set({ selection: null })
 }
 
-/** Null makes a new region. */
+/** Null makes a new region. The first one takes every node, because a node outside all regions cannot run. */
 export function moveToRegion(workspace: Workspace, id: string, name: string | null): void {
   const { cluster } = sketchOf(workspace.lab)
   const region = name ?? freeName(cluster, 'region')
-  edit(workspace, `Move ${id} to ${region}`, changed(cluster, [id], { region, place: null }))
+  const ids = cluster.regions.length === 0 ? idsIn(cluster, null) : [id]
+  edit(workspace, `Move ${id} to ${region}`, changed(cluster, ids, { region, place: null }))
 }
 
 function addNode(workspace: Workspace, kind: NodeKind): void {

@@ -81,6 +81,7 @@ function Loader({ system, seed }: Pick<Incident, 'system' | 'seed'>) {
     <main className="incident-message" aria-busy>
       <h1>Diagnose an incident</h1>
       <p role="status">Simulating the incident…</p>
+      <progress aria-label="Simulating" />
     </main>
   )
 }

@@ -1,6 +1,6 @@
 // The menu of themes, for pages without the workspace's menu.
 
-import { ChevronDown } from 'lucide-react'
+import { SunMoon } from 'lucide-react'
 import { lookActions } from '../../actions/appearance.ts'
 import { ActionsButton } from '../../actions/Menus.tsx'
 import { useWorkspace } from '../../state/workspace.ts'
@@ -9,7 +9,7 @@ export function AppearanceButton() {
   const workspace = useWorkspace()
   return (
     <ActionsButton label="Appearance" actions={() => lookActions(workspace)}>
-      Appearance <ChevronDown size={14} />
+      <SunMoon size={18} aria-hidden /> <span className="page-label">Appearance</span>
     </ActionsButton>
   )
 }

@@ -1,25 +1,37 @@
 // The top edge of the drawer, after the window splitter of the ARIA practices. Dragging, the arrows, Home and End
 // resize it. Enter or a double click restores its default height.
 
-import { type KeyboardEvent, type RefObject, useRef } from 'react'
+import { type KeyboardEvent, type RefObject, useEffect, useRef, useState } from 'react'
 import { useDrag } from '../../base/useDrag.ts'
-import { useBox } from '../../figures/shared/useBox.ts'
 import { useWorkspace } from '../../state/workspace.ts'
 
 const MIN_PX = 120
-/** As in shell.css. */
-const MAX_SHARE = 0.8
+/** The largest height, as in shell.css: this share of the window, less room for the header and the transport. */
+const MAX = { share: 0.8, lessPx: 200 }
 const STEP_PX = 24
+
+/** Not a layout effect, which would run before the parent's ref is set. */
+function useHeight(ref: RefObject<HTMLElement | null>): number {
+  const [height, setHeight] = useState(MIN_PX)
+  useEffect(() => {
+    const element = ref.current!
+    const observer = new ResizeObserver(() => setHeight(element.offsetHeight))
+    observer.observe(element)
+    return () => observer.disconnect()
+  }, [ref])
+  return height
+}
 
 export function Splitter({ drawer }: { readonly drawer: RefObject<HTMLElement | null> }) {
   const { prefs } = useWorkspace()
   const bar = useRef<HTMLDivElement>(null)
   const origin = useRef({ y: 0, height: 0 })
-  const { height } = useBox(drawer)
-  const maxPx = Math.round(Math.max(height, (drawer.current?.parentElement?.clientHeight ?? 0) * MAX_SHARE))
+  const height = useHeight(drawer)
+  const maxPx = Math.round(Math.max(height, innerHeight * MAX.share - MAX.lessPx))
   const resize = (px: number) => prefs.set({ drawerPx: Math.round(Math.max(MIN_PX, Math.min(maxPx, px))) })
   const onKeyDown = (event: KeyboardEvent) => {
-    const now = drawer.current!.clientHeight
+    // The stored height is ahead of the page while keys repeat.
+    const now = Math.min(maxPx, prefs.get().drawerPx ?? height)
     const wanted = { ArrowUp: now + STEP_PX, ArrowDown: now - STEP_PX, Home: MIN_PX, End: maxPx }[event.key]
     if (wanted !== undefined) resize(wanted)
     else if (event.key === 'Enter') prefs.set({ drawerPx: null })
@@ -29,7 +41,7 @@ export function Splitter({ drawer }: { readonly drawer: RefObject<HTMLElement | 
   useDrag(bar, {
     container: document.body,
     start({ y }) {
-      origin.current = { y, height: drawer.current!.clientHeight }
+      origin.current = { y, height: drawer.current!.offsetHeight }
     },
     move: ({ y }) => y !== origin.current.y && resize(origin.current.height + origin.current.y - y),
   })
