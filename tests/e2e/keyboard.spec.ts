@@ -103,10 +103,11 @@ test('crash, pause, isolate, write, read, heal and undo by keys, with the focus 
 
 test('a message is dropped by key, and the focus stays on the stage when it is gone', async ({ page }) => {
   await openLab(page)
-  await tabToStage(page)
   await page.getByRole('button', { name: 'append x=7, n1 to n2' }).focus()
   const key = await focused(page)
   await press(page, 'Enter', 'd')
+  await expect(page.locator('.notice')).toContainText('it has not left yet')
+  await press(page, 'n', 'd')
   const mine = (await labState(page)).run.interventions.filter(({ isPlanned }) => !isPlanned)
   expect(mine.map(({ do: command }) => command)).toMatchObject([{ kind: 'message', act: 'drop' }])
   expect(await focused(page)).toMatch(/^(node|link|message) /)

@@ -15,6 +15,8 @@ const button = (page: Page, name: string | RegExp) => page.getByRole('button', {
 const account = (page: Page) => page.getByRole('region', { name: 'What happened' })
 const figure = (page: Page, title: string) => page.locator('dl > div', { hasText: title }).locator('dd')
 const faults = async (page: Page) => (await moment(page)).faults
+const keysOn = async (page: Page, id: string) =>
+  (await node(page, id).locator('.card-queue .card-value').allTextContents()).sort()
 const paused = (system: string) => `${stockLink(`${system}/sandbox`)}&t=2000ms`
 
 /** Counts every press of the pointer, so that the limit is measured rather than assumed. */
@@ -48,7 +50,7 @@ async function centerOf(page: Page, id: string) {
 async function loopAround(page: Page, first: string, second = first) {
   const [a, b] = [await centerOf(page, first), await centerOf(page, second)]
   const tilt = Math.atan2(b.y - a.y, b.x - a.x)
-  const [long, short] = [Math.hypot(b.x - a.x, b.y - a.y) / 2 + a.radius + 12, a.radius + 12]
+  const [long, short] = [Math.hypot(b.x - a.x, b.y - a.y) / 2 + b.radius + 12, a.radius + 12]
   return Array.from({ length: 17 }, (_, i) => {
     const [u, v] = [long * Math.cos((i * Math.PI) / 8), short * Math.sin((i * Math.PI) / 8)]
     const [cos, sin] = [Math.cos(tilt), Math.sin(tilt)]
@@ -62,12 +64,17 @@ async function draw(page: Page, [first, ...rest]: { x: number; y: number }[]) {
   for (const { x, y } of rest) await page.mouse.move(x, y)
 }
 
+/** The middle of the part of a path that lies on the stage. A wall may reach beyond it. */
 function middleOf(page: Page, selector: string) {
   return page
     .locator(selector)
     .first()
     .evaluate((path: SVGGeometryElement) => {
-      const { x, y } = path.getPointAtLength(path.getTotalLength() / 2).matrixTransform(path.getScreenCTM()!)
+      const { left, right, top, bottom } = path.ownerSVGElement!.getBoundingClientRect()
+      const points = Array.from({ length: 41 }, (_, i) =>
+        path.getPointAtLength((path.getTotalLength() * i) / 40).matrixTransform(path.getScreenCTM()!),
+      ).filter(({ x, y }) => x > left && x < right && y > top && y < bottom)
+      const { x, y } = points[points.length >> 1]!
       return { x, y }
     })
 }
@@ -100,7 +107,7 @@ test('read stale data across a partition', async ({ page }) => {
   await expect(page.getByRole('group', { name: 'Read quorum (R)' }).locator('[data-selected]')).toHaveText(
     '1',
   )
-  await draw(page, await loopAround(page, 'n2', 'c2'))
+  await draw(page, await loopAround(page, 'n2', 'Bob'))
   await page.mouse.up()
   await expect(account(page)).toContainText(/stale/, PLAYING)
   await expect(figure(page, 'Stale reads')).toHaveText(/^[1-9]/)
@@ -110,13 +117,13 @@ test('read stale data across a partition', async ({ page }) => {
 test('add a ring node and see which keys move, then remove one', async ({ page }) => {
   const presses = await startAtHome(page, 'Consistent hashing')
   await button(page, 'Add a node').click()
-  await expect(page.locator('.key-owners ins')).toHaveText(['mango', 'kiwi', 'clove'], PLAYING)
+  await expect.poll(() => keysOn(page, 'D'), PLAYING).toEqual(['clove', 'kiwi', 'mango'])
   expect(await presses()).toBeLessThanOrEqual(MAX_ACTIONS)
   await expect(figure(page, 'Keys reassigned')).toHaveText('3', PLAYING)
   await expect.poll(async () => (await labState(page)).frame.ring?.isMoving, PLAYING).toBe(false)
   await node(page, 'A').click()
   await page.getByRole('menuitem', { name: 'Leave the cluster' }).click()
-  await expect(page.locator('.key-owners ins')).toHaveText(['cherry', 'cumin'], PLAYING)
+  await expect.poll(() => keysOn(page, 'D'), PLAYING).toEqual(['cherry', 'clove', 'cumin', 'kiwi', 'mango'])
 })
 
 test('block 2PC, then replay it as a saga', async ({ page }) => {
@@ -189,7 +196,7 @@ test('Escape cancels a stroke', async ({ page }) => {
 test('by keyboard: partition two nodes, step through the account, and heal', async ({ page }) => {
   await openLab(page, paused('raft'))
   await button(page, 'Select').focus()
-  for (const key of ['ArrowRight', 'ArrowRight', 'Enter', 'Tab', 'Enter', 'ArrowDown', 'Enter', 'Tab'])
+  for (const key of ['ArrowRight', 'ArrowRight', 'Enter', 'Tab', 'Enter', 'ArrowDown', 'Enter', 'Shift+Tab'])
     await page.keyboard.press(key)
   await expect(button(page, /^Cut off n1 and n\d$/)).toBeFocused()
   await page.keyboard.press('Enter')
@@ -208,7 +215,7 @@ test('by keyboard: partition two nodes, step through the account, and heal', asy
 test('a menu offers only what applies, and a running sandbox continues after it', async ({ page }) => {
   await openLab(page, stockLink('quorum/sandbox'))
   await node(page, 'n3').click()
-  await page.getByRole('menuitem', { name: 'Crash' }).click()
+  await page.getByRole('menuitem', { name: 'Crash', exact: true }).click()
   await expect(button(page, 'Pause')).toBeVisible()
   await node(page, 'n3').click()
   await expect(page.getByRole('menuitem')).toHaveText(['Restart', 'All actions…'])

@@ -103,6 +103,8 @@ test.describe('on a touch screen', () => {
 
   test('every fault can be reached by taps alone', async ({ page }) => {
     await openLab(page)
+    // The step's messages leave with the next event.
+    await press(page, 'n')
     const titles = async (target: string) => {
       await page.locator(`.stage [data-key="${target}"]`).dispatchEvent('click')
       const toolbar = page.getByRole('toolbar', { name: /^Break/ })

@@ -36,8 +36,19 @@ export function actionsOn(
   if (target.kind === 'node') return nodeActions(workspace, target.id, items)
   if (target.kind === 'link') return linkActions(workspace, target)
   const flight = flightOf(workspace.lab.getState().frame, target.id)
-  // The arrow of a message stays on the stage after it has arrived.
-  return flight === null ? [whyAction(workspace, target)] : messageActions(workspace, flight)
+  return flight === null ? arrowActions(workspace, target.id) : messageActions(workspace, flight)
+}
+
+/** A step draws its messages just before they leave, and after they have arrived. */
+function arrowActions(workspace: Workspace, id: number): readonly Action[] {
+  const arrow = workspace.lab.getState().frame.cluster.arrows?.find((each) => each.id === id)
+  if (arrow === undefined) return []
+  const why =
+    arrow.fate === 'flying' ? 'it has not left yet (N goes to the next event)' : 'it is no longer in flight'
+  return [
+    action({ id: `message.drop.${id}`, title: 'Drop', keys: ['d'], group: 'Break', why, run: () => {} }),
+    whyAction(workspace, { kind: 'message', id }),
+  ]
 }
 
 export function nodeActions(workspace: Workspace, id: string, items: readonly MenuItem[]): readonly Action[] {

@@ -52,7 +52,8 @@ export function DiagnosePage({ path }: { readonly path: string }) {
         </ActionsButton>
       </PageBar>
       {!address.ok && <Problem text={address.error} link="#/diagnose" />}
-      {system !== null && seed !== null && <Loader key={path} system={system} seed={seed} />}
+      {system !== null &&
+        (seed === null ? <Simulating /> : <Loader key={path} system={system} seed={seed} />)}
     </div>
   )
 }
@@ -76,7 +77,10 @@ function Loader({ system, seed }: Pick<Incident, 'system' | 'seed'>) {
     }
   }, [workspace, system, seed, isLoaded])
   if (error !== null) return <Problem text={error} link={incidentLink(system, nextSeed(seed))} />
-  if (isLoaded) return <Puzzle incident={incident} choice={choice} />
+  return isLoaded ? <Puzzle incident={incident} choice={choice} /> : <Simulating />
+}
+
+function Simulating() {
   return (
     <main className="incident-message" aria-busy>
       <h1>Diagnose an incident</h1>

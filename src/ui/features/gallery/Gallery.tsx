@@ -47,6 +47,7 @@ export function Gallery({ system }: { readonly system: string | null }) {
         <p role="status" className="vh">
           {found !== null && summarizeResults(found)}
         </p>
+        {catalogue.length === 0 && <progress aria-label="Loading the lessons" />}
         {catalogue.length > 0 &&
           (found === null ? (
             <Browse catalogue={catalogue} course={course} />

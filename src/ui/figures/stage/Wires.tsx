@@ -67,6 +67,16 @@ export function Wires({ plan, scene, selected, handlersOf, onHeal }: Props) {
           <Dot {...view} />
         </g>
       ))}
+      {onHeal &&
+        plan.walls.map((wall) => (
+          // biome-ignore lint/a11y/noStaticElementInteractions: the wall itself is the accessible control
+          <path
+            key={wall.picture.fault}
+            d={pathOfWall(wall)}
+            className="wall-target"
+            onClick={() => onHeal(wall.picture.fault)}
+          />
+        ))}
       <Labels scene={scene} />
     </>
   )
@@ -110,15 +120,14 @@ function Link({ link, route, cut }: LinkView) {
   )
 }
 
-function Wall({
-  wall: { picture, lines },
-  onHeal,
-}: {
-  readonly wall: WallView
-  readonly onHeal: Props['onHeal']
-}) {
+function pathOfWall({ lines }: WallView): string {
+  return lines.map((line) => `${pathOf(...line)}${line.length > 2 ? 'Z' : ''}`).join('')
+}
+
+function Wall({ wall, onHeal }: { readonly wall: WallView; readonly onHeal: Props['onHeal'] }) {
+  const { picture } = wall
   const hatch = useHatch()
-  const d = lines.map((line) => `${pathOf(...line)}${line.length > 2 ? 'Z' : ''}`).join('')
+  const d = pathOfWall(wall)
   const heal = () => onHeal?.(picture.fault)
   const onKeyDown = (event: KeyboardEvent) => {
     if (event.key !== 'Enter' && event.key !== ' ') return

@@ -38,10 +38,12 @@ export function routeOf(hash: string): Route {
 let written = ''
 /** The address that the page has acted on. Any other one is a navigation in progress, which must not be written over. */
 let handled = ''
+let isReturningToLab = false
 
 /** Shows the lab with the run that is open in it; `link` is that run's. */
 export function goToLab(link: string): void {
   written = link
+  isReturningToLab = true
   homePage.set({ isShown: false })
   goTo(link)
 }
@@ -74,7 +76,10 @@ export function useRoute(workspace: Workspace, home: string): Route {
     const onHash = () => {
       const next = routeOf(location.hash)
       const text = next.page === 'lab' ? next.text : null
-      if (page === 'lab' || page === 'set' || text === null || text === written) return setRoute(next)
+      // A link may name the last address of a run that has moved on since. Unlike Back, it brings no history state.
+      const isOpen = text === written && (isReturningToLab || keptHere() !== null)
+      isReturningToLab = false
+      if (page === 'lab' || page === 'set' || text === null || isOpen) return setRoute(next)
       // The page that led here stays until the run is there: no other one flashes up.
       written = text
       const here = location.hash
