@@ -7,11 +7,9 @@ import { onBuiltPage } from '../tests/bench/builtPage.ts'
 
 const SIZE = { width: 1200, height: 760 }
 const FRAME_MS = 200
-/** Each step records for a while, then presses a button. */
-const ACTIONS = [
-  { recordMs: 1500, press: 'Kill the leader' },
-  { recordMs: 17_000, press: null },
-]
+/** How long the first and the last picture stay. */
+const HOLD_MS = { first: 1600, last: 3000 }
+const MAX_STORY_MS = 40_000
 
 await onBuiltPage({ viewport: SIZE }, take)
 
@@ -20,17 +18,25 @@ async function take(page: Page, address: string): Promise<void> {
   await page.goto(address)
   await page.clock.runFor(1000)
   await waitUntilReady(page)
+  // An installed clock keeps running in real time until it is paused.
+  await page.clock.pauseAt((await page.evaluate(() => Date.now())) + 5000)
   const drawing = await page.context().browser()!.newPage()
   await startDrawing(drawing)
-  for (const { recordMs, press } of ACTIONS) {
-    for (let ms = 0; ms < recordMs; ms += FRAME_MS) {
+  const record = async (durationMs: number) => {
+    for (let ms = 0; ms < durationMs; ms += FRAME_MS) {
       await page.clock.runFor(FRAME_MS)
       await page.waitForFunction(() => !window.netsplit.lab.isBusy(), undefined, { polling: 5 })
       const picture = await page.screenshot({ type: 'png' })
       await drawing.evaluate((png) => draw(png), picture.toString('base64'))
     }
-    if (press !== null) await page.getByText(press, { exact: true }).first().click()
   }
+  await record(HOLD_MS.first)
+  await page.getByRole('button', { name: 'Kill the leader' }).click()
+  for (let ms = 0; !(await page.getByRole('button', { name: 'Start over' }).isVisible()); ms += FRAME_MS) {
+    if (ms > MAX_STORY_MS) throw new Error('The story on the home page did not end.')
+    await record(FRAME_MS)
+  }
+  await record(HOLD_MS.last)
   writeFileSync('docs/first-seconds.gif', Buffer.from(await drawing.evaluate(() => drawn()), 'base64'))
 }
 

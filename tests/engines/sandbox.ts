@@ -24,12 +24,13 @@ export async function playInSandbox(driver: Driver): Promise<void> {
   await driver.until(`${FAULTS} === 'n1 cut off'`)
   await driver.drag([await pointOnPath(driver, '[aria-label^="Heal the partition"] path')])
   await driver.until(`${FAULTS} === ''`)
-  const [clientX, clientY] = await centerOf(driver, cardOf('c1'))
+  // Alice stands at the left edge.
+  const [clientX, clientY] = await centerOf(driver, cardOf('Alice'))
   await driver.drag([-120, -40, 40, 120].map((by): Point => [clientX + 66, clientY + by]))
-  await driver.until(`/^(c1|Alice) cut off$/.test(${FAULTS})`)
+  await driver.until(`${FAULTS} === 'Alice cut off'`)
   await driver.click('.sandbox-tool', 'Crash')
   await driver.drag([await centerOf(driver, cardOf('n3'))])
-  await driver.until(`/^\\w+ cut off,n3 crashed$/.test(${FAULTS})`)
+  await driver.until(`${FAULTS} === 'Alice cut off,n3 crashed'`)
   await driver.click('.brand')
 }
 
