@@ -8,6 +8,8 @@ import { hasNamedKeys } from './namedKeys.ts'
 import { angleOf, apart, onCircle } from './polar.ts'
 
 const MAX_BADGES = 24
+/** The part of a badge's width that its name needs. */
+const MIN_BADGE_SHARE = 0.85
 const MIN_LABELED_PX = 180
 
 export interface Badge {
@@ -88,7 +90,9 @@ function placeBadges(
     tokens.length <= MAX_BADGES && tokens.length * (smallRadius + 1) < Math.PI * inside(smallRadius)
   const badgeRadius = allFit ? smallRadius : Math.max(11, nodeRadius * 0.8)
   const shown = allFit ? tokens : onePerNode(tokens, owners)
-  return { badgeRadius, badges: spread(shown, inside(badgeRadius), badgeRadius) }
+  // On a very small ring they would cover each other. The bars beside it name the colors too.
+  const isCrowded = shown.length * badgeRadius * MIN_BADGE_SHARE > Math.PI * inside(badgeRadius)
+  return { badgeRadius, badges: isCrowded ? [] : spread(shown, inside(badgeRadius), badgeRadius) }
 }
 
 type Token = Omit<Badge, 'center'>
