@@ -1,7 +1,8 @@
 // The run in columns, kept up with what the lab has: each part is drawn as it comes, and only what is new is asked for
 // when the run grows or is edited.
 
-import { useEffect, useState } from 'react'
+import { useEffect, useReducer, useState } from 'react'
+import { flushSync } from 'react-dom'
 import type { RunColumns } from '../../../lab/diagram/columns.ts'
 import { fillColumns, keptColumns } from '../runColumns.ts'
 import { useLab, useWorkspace } from '../workspace.ts'
@@ -16,7 +17,7 @@ export function useRunColumns(): ShownColumns {
   const { lab } = useWorkspace()
   const { run, scenario, prediction } = useLab()
   const columns = keptColumns(scenario)
-  const [, setVersion] = useState(0)
+  const [, rerender] = useReducer((count: number) => count + 1, 0)
   const [problem, setProblem] = useState<unknown>(null)
   // An answer lifts the horizon without changing the run.
   const isAnswered = prediction !== null && (prediction.chosen !== null || prediction.skipped)
@@ -24,8 +25,11 @@ export function useRunColumns(): ShownColumns {
   // Deliberate extra dependency: another run, or more of it, has other columns
   useEffect(() => {
     let isStale = false
+    let shown = columns.version
     fillColumns(lab, columns, ({ version }) => {
-      if (!isStale) setVersion(version)
+      // The columns change in place. A canvas that is drawn before the next render would index them with a stale model.
+      if (version !== shown) flushSync(rerender)
+      shown = version
       return !isStale
     }).catch(setProblem)
     return () => {
