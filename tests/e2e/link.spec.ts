@@ -46,6 +46,17 @@ async function breakEverything(page: Page): Promise<void> {
   await node(page, 'n5').click()
   await press(page, 'x')
 
+  // This link is drawn only while one of its nodes is selected.
+  await press(page, '4')
+  await page.locator('.stage [data-key="link n1 n4"]').focus()
+  await press(page, 'Enter')
+  await page.getByRole('button', { name: 'More for n1–n4' }).click()
+  await page.getByRole('menuitem', { name: /^Slow down/ }).click()
+  await fillNumber(page, 'At least', '30')
+  await fillNumber(page, 'At most', '60')
+  await dialog.getByRole('button', { name: 'Slow them down' }).click()
+  await settled(page)
+
   await onNode(page, 'n2', /^Cut off with others/)
   await dialog.getByText('n3', { exact: true }).click()
   await dialog.getByText('Nothing they send arrives').click()
@@ -59,17 +70,6 @@ async function breakEverything(page: Page): Promise<void> {
   await choose(page, 'Choose a fault', /^Lose messages everywhere/)
   await fillNumber(page, 'Share of messages', '5')
   await dialog.getByRole('button', { name: 'Lose them' }).click()
-  await settled(page)
-
-  // This link is drawn only while one of its nodes is selected.
-  await press(page, '4')
-  await page.locator('.stage [data-key="link n1 n4"]').focus()
-  await press(page, 'Enter')
-  await page.getByRole('button', { name: 'More for n1–n4' }).click()
-  await page.getByRole('menuitem', { name: /^Slow down/ }).click()
-  await fillNumber(page, 'At least', '30')
-  await fillNumber(page, 'At most', '60')
-  await dialog.getByRole('button', { name: 'Slow them down' }).click()
   await settled(page)
 
   await page.locator('.stage [data-key^="message"]').first().focus()
@@ -108,7 +108,7 @@ test('a run broken by hand in every way is undone, done again, and restored from
   const kinds = (await labState(page)).run.interventions
     .filter(({ isPlanned }) => !isPlanned)
     .map(({ do: { kind } }) => kind)
-  expect(kinds).toEqual(['crash', 'cut', 'cut', 'loss', 'latency', 'message', 'tell', 'set', 'rule'])
+  expect(kinds).toEqual(['crash', 'latency', 'cut', 'cut', 'loss', 'message', 'tell', 'set', 'rule'])
   await press(page, ...Array<string>(12).fill('n'))
 
   const here = await moment(page)
