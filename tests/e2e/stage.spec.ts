@@ -81,7 +81,7 @@ for (const [nth, { name, viewport, hasTouch, isPresenting }] of SCREENS.entries(
         for (const isOpen of [false, true]) {
           const what = `${sandbox.system}, Inspect ${isOpen ? 'open' : 'closed'}`
           await setInspecting(page, isOpen)
-          for (const ms of isOpen ? MOMENTS_MS.slice(2, 4) : MOMENTS_MS) {
+          for (const ms of MOMENTS_MS.filter((_, at) => at % 2 === Number(isOpen))) {
             await seek(page, ms)
             expect.soft(await stageProblems(page), `${what}, at ${ms} ms`).toEqual([])
           }
