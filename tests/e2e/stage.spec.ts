@@ -37,7 +37,10 @@ async function seek(page: Page, ms: number): Promise<void> {
 
 async function openWithFaults(page: Page, { link, faults }: (typeof SANDBOXES)[number]): Promise<void> {
   await openLab(page, link)
-  await page.evaluate((added) => window.netsplit.lab.setInterventions(added).then(() => {}), faults)
+  await page.evaluate(
+    (json) => window.netsplit.lab.setInterventions(JSON.parse(json)).then(() => {}),
+    JSON.stringify(faults),
+  )
   await expect(page.locator('.area-stage [data-key^=node]').first()).toBeVisible()
 }
 
