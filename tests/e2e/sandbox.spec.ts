@@ -140,6 +140,7 @@ test('block 2PC, then replay it as a saga', async ({ page }) => {
 
 test('every system is one click from home', async ({ page }) => {
   await page.goto('./')
+  await ready(page)
   await page.getByRole('link', { name: 'Sandbox', exact: true }).hover()
   await page.getByRole('link', { name: 'Distributed locks', exact: true }).click()
   await expect(button(page, 'System: Distributed locks')).toBeVisible()
