@@ -91,7 +91,6 @@ test('diagram gestures continue from a keyboard zoom and keep the time under the
   expect(rightMs).toBeGreaterThan(anchorMs + 10)
   await page.mouse.move(x, y)
   await page.mouse.wheel(0, -315)
-  // A tap right after the wheel may be ignored, so each check needs the playhead to move.
   await expect.poll(() => msAt(0)).toBeCloseTo(anchorMs, 0)
   await expect.poll(() => msAt(200)).toBeCloseTo(rightMs, 0)
   await swipe(diagram, 100, 0)

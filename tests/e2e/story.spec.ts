@@ -1,4 +1,4 @@
-// Next alone tells a whole story, and the transport's buttons stay in place. steps.spec.ts covers every story.
+// Next alone tells a whole story, and the transport's buttons stay in place. lessonScreens.spec.ts covers every story.
 
 import type { Locator, Page } from '@playwright/test'
 import { expect, labState, moment, openLab, press, settled, test } from './page.ts'
@@ -30,8 +30,9 @@ for (const [device, viewport, hasTouch] of [
     }) => {
       await openLab(page)
       const captions = await listCaptions(page)
-      // The label of Next changes, and with it the width. Its left end stays.
-      const onNext = { ...(await findCenter(next(page))), x: (await next(page).boundingBox())!.x + 40 }
+      // The label of Next changes, and with it the width. Its right end stays.
+      const { x, width } = (await next(page).boundingBox())!
+      const onNext = { ...(await findCenter(next(page))), x: x + width - 40 }
       const onBack = await findCenter(back(page))
       const pressAt = ({ x, y }: typeof onNext) =>
         hasTouch ? page.touchscreen.tap(x, y) : page.mouse.click(x, y)

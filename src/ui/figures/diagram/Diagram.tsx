@@ -148,8 +148,8 @@ export function Diagram(props: DiagramProps) {
 
   // The window is set from outside, or the run has grown or become another one.
   useLayoutEffect(() => {
-    viewport.take(span, { from: whole.from, to: whole.to })
-  }, [viewport, span, whole.from, whole.to])
+    viewport.take(span, { from: whole.from, to: whole.to }, mode)
+  }, [viewport, span, whole.from, whole.to, mode])
   // Deliberate extra dependency: what is drawn has changed
   useLayoutEffect(askBase, [askBase, measure, look, props.selected])
   useLayoutEffect(askOver, [askOver, measure, look, lit, props.chain, props.isFutureHidden])

@@ -3,15 +3,15 @@
 
 import { useEffect, useMemo, useRef } from 'react'
 import { held } from './moves.ts'
-import type { Span } from './scale.ts'
+import type { Mode, Span } from './scale.ts'
 
 export interface Viewport {
   readonly span: () => Span
   readonly whole: () => Span
   /** Shows another stretch now, and reports it at rest; `null` is all of it. */
   readonly move: (next: Span | null) => void
-  /** Takes a stretch from outside. */
-  readonly take: (next: Span | null, whole: Span) => void
+  /** Takes a span from outside. A gesture that is not yet reported wins, unless the axis has changed. */
+  readonly take: (next: Span | null, whole: Span, mode: Mode) => void
 }
 
 const REST_MS = 160
@@ -22,7 +22,14 @@ export function useViewport(
   onMove: () => void,
   onRest: (span: Span | null) => void,
 ): Viewport {
-  const state = useRef({ span: start, whole: startWhole, timer: 0, onMove, onRest })
+  const state = useRef({
+    span: start,
+    whole: startWhole,
+    mode: null as Mode | null,
+    timer: 0,
+    onMove,
+    onRest,
+  })
   state.current.onMove = onMove
   state.current.onRest = onRest
   useEffect(() => () => clearTimeout(state.current.timer), [])
@@ -35,13 +42,21 @@ export function useViewport(
         now.span = next
         now.onMove()
         clearTimeout(now.timer)
-        now.timer = window.setTimeout(() => now.onRest(now.span), REST_MS)
+        now.timer = window.setTimeout(() => {
+          now.timer = 0
+          now.onRest(now.span)
+        }, REST_MS)
       },
-      take(next, whole) {
+      take(next, whole, mode) {
         const now = state.current
-        clearTimeout(now.timer)
+        if (mode !== now.mode) {
+          clearTimeout(now.timer)
+          now.timer = 0
+        }
+        const span = now.timer === 0 ? next : now.span
+        now.mode = mode
         now.whole = whole
-        now.span = next === null ? null : held(next, whole)
+        now.span = span === null ? null : held(span, whole)
         now.onMove()
       },
     }),
