@@ -171,6 +171,19 @@ export const sim = defineSim<RaftSystem>({
   },
   narration: {
     words,
+    decisions: [
+      'truncated',
+      'steppedDown',
+      'localRead',
+      'leaseRead',
+      'elected',
+      'voteRefused',
+      'preVoteRefused',
+      'voteIgnored',
+      'candidate',
+      'duplicateSkipped',
+      'retries',
+    ],
     landmarks: {
       elected: 'election',
       candidate: 'election',

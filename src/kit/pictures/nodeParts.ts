@@ -35,6 +35,8 @@ export interface LogPart {
   readonly title: string
   /** At most `LOG_WINDOW` consecutive entries, the oldest first. */
   readonly entries: readonly LogEntryPicture[]
+  /** Set if it is too far behind the longest copy for their entries to line up. */
+  readonly shorterBy?: number
   /** Shown if there are no entries: "snapshot up to 12". Default: "empty". */
   readonly empty?: string
   /** Set by the lab, not by systems: entries that were removed or overwritten a moment ago. */
@@ -139,9 +141,10 @@ export function logPart(
   { first, last, longest = last }: LogRange,
   entryAt: (index: number) => Omit<LogEntryPicture, 'index'>,
 ): LogPart {
-  const end = Math.max(last, Math.min(longest, last + LOG_WINDOW / 2))
+  const isFarBehind = longest - last > LOG_WINDOW / 2
+  const end = isFarBehind ? last + 1 : Math.max(last, longest)
   const entries: LogEntryPicture[] = []
   for (let index = Math.max(first, end - LOG_WINDOW + 1); index <= last; index++)
     entries.push({ index, ...entryAt(index) })
-  return { kind: 'log', title, entries }
+  return { kind: 'log', title, entries, ...(isFarBehind && { shorterBy: longest - last }) }
 }

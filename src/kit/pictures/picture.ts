@@ -38,6 +38,14 @@ export function isReplyMark(mark: Mark): boolean {
   return mark === 'reply' || mark === 'granted' || mark === 'refusal'
 }
 
+/** What a node recently decided, and why. */
+export interface Decision {
+  readonly text: string
+  /** The position of its kind in the system's `decisions`: 0 is the most important. */
+  readonly rank: number
+  readonly atUs: number
+}
+
 export interface NodePicture {
   readonly id: string
   /** Shown in place of the id: "Alice". */
@@ -59,6 +67,10 @@ export interface NodePicture {
   readonly caption: string
   /** The last line of its card, in about 34 characters: what it waits for, or why it cannot proceed. */
   readonly detail: string | null
+  /** Beside its card, for as long as it holds: the rule behind an unusual state, in a sentence of up to 110 characters. */
+  readonly reason?: string
+  /** Beside its card, the oldest first. The lab takes them from the notes that the system lists in `decisions`. */
+  readonly decisions?: readonly Decision[]
   /** The detail tells of a broken promise. */
   readonly isBroken: boolean
   /** It runs, but is no member: drawn pale. */
@@ -74,7 +86,7 @@ export interface NodePicture {
 }
 
 /** A node as its system draws it. What all nodes have, the lab adds. */
-export type DrawnNode = Omit<NodePicture, 'id' | 'status' | 'badges' | 'unsyncedWrites'>
+export type DrawnNode = Omit<NodePicture, 'id' | 'status' | 'badges' | 'unsyncedWrites' | 'decisions'>
 
 export interface FlightPicture {
   /** Row of the message table: stable within a branch. */

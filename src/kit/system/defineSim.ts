@@ -27,6 +27,7 @@ const DEFAULTS = {
   chaosOrders: [],
   actions: [],
   landmarks: {},
+  decisions: [],
   alignable: null,
   leader: () => null,
   waits: [],

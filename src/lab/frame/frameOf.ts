@@ -7,6 +7,7 @@ import { type MeasuredOutcome, measureOutcome } from '../../kit/outcome/measure.
 import type {
   ClusterPicture,
   LanePicture,
+  NodePicture,
   OperationPicture,
   PromisePicture,
 } from '../../kit/pictures/picture.ts'
@@ -24,6 +25,7 @@ import { effectText, faultTitle } from '../words/titles.ts'
 import { arrowsOf, type Steps, windowStart, withFullCaptions } from './arrows.ts'
 import { clientStatusOf } from './clientStatus.ts'
 import { clusterOf, pictureView, type SimPicture, serversOf } from './clusterOf.ts'
+import { withDecisions } from './decisions.ts'
 import { groupStatusesOf } from './groupStatus.ts'
 import { inspectNodes } from './inspect.ts'
 import { layoutHintsOf, sandboxHintsOf } from './layoutHints.ts'
@@ -38,6 +40,7 @@ const MAX_OPERATIONS = 300
 const MAX_TRUTHS = 200
 const MAX_LANES = 600
 const MAX_CLOCK_ROWS = 500
+const WIPE_SHOWN_US = 15_000_000
 
 export interface FrameSource {
   readonly sim: Sim
@@ -108,11 +111,27 @@ function stageOf(
   const earlierRow = windowStart(narrated, world, steps)
   // Before the first event no node has started, so everything would count as changed.
   const earlier = earlierRow < 0 ? [] : recentPast.cardsAt(earlierRow)
+  const marked = nodes.map((node, i) => withWipe(markChanges(node, earlier[i]), source))
+  // A story's captions give its reasons, and one on the stage could give away the answer to its question.
+  const lastStepRow = Math.max(-1, ...steps.beats.map((beat) => beat.row), steps.predict?.row ?? -1)
   return {
-    nodes: nodes.map((node, i) => markChanges(node, earlier[i])),
+    nodes:
+      source.row > lastStepRow
+        ? withDecisions(marked, narrated, world, lastStepRow)
+        : marked.map(({ reason: _, ...node }) => node),
     arrows: withFullCaptions(arrowsOf(narrated, world, steps, wrong), narrated, recentPast),
     hints: source.isSandbox ? sandboxHintsOf(source) : layoutHintsOf(source),
   }
+}
+
+/** Restarting ends the fault, but the empty disk explains what happens next. */
+function withWipe(node: NodePicture, { chronicle, narrated, row, world }: FrameSource): NodePicture {
+  const sinceRow = narrated.trace.rowAt(world.nowUs - WIPE_SHOWN_US)
+  const isWiped = [...chronicle.interventionRows].some(([id, at]) => {
+    const command = at > sinceRow && at <= row ? narrated.interventionOf(id)?.intervention.do : undefined
+    return command?.kind === 'crash' && command.node === node.id && command.loseDisk === true
+  })
+  return isWiped ? { ...node, badges: [...node.badges, 'disk was wiped'] } : node
 }
 
 const NO_DETAILS = {

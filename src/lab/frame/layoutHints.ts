@@ -33,7 +33,8 @@ export function sandboxHintsOf(place: Place): LayoutHints {
       ...serverPairs.filter((pair) => kinds.has(kindOf(pair))),
       ...pairs.filter((pair) => pair.some((id) => !servers.includes(id))),
     ],
-    partitions,
+    // The first server usually leads, and is the likeliest to be cut off with a neighbor.
+    partitions: servers.length > 3 ? [...partitions, [servers.slice(0, 2), servers.slice(2)]] : partitions,
   }
 }
 

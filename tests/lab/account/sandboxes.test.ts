@@ -212,13 +212,7 @@ test.each([3000, 4100])('paxos: without a majority from %i ms, overdue requests 
 
 test('gossip: a member shows how many it lists as alive', () => {
   const { nodes } = play(open('gossip/sandbox'), '4000 cut n1,n2; 11000').state.frame.cluster
-  expect(nodes.slice(0, 5).map(({ value }) => value)).toEqual([
-    '2/5 up',
-    '2/5 up',
-    '3/5 up',
-    '3/5 up',
-    '3/5 up',
-  ])
+  expect(nodes.slice(0, 5).map(({ value }) => value)).toEqual(['2/5', '2/5', '3/5', '3/5', '3/5'])
 })
 
 test('paxos: a restarted acceptor says what it recovered or forgot', async () => {

@@ -38,8 +38,8 @@ const planFor = (cluster: ClusterPicture, size: Size) =>
   planStage(cluster, size, { isLarge: false, isStill: false })
 
 function checkNoOverlap(cluster: ClusterPicture, plan: StagePlan, name: string): void {
-  const { arrows, links, notes } = buildScene(cluster, plan)
-  const labels = [...notes, ...[...arrows, ...links].flatMap(({ label }) => label ?? [])]
+  const { arrows, links, notes, callouts } = buildScene(cluster, plan)
+  const labels = [...notes, ...callouts, ...[...arrows, ...links].flatMap(({ label }) => label ?? [])]
   const boxes = [...plan.boxes.values(), ...labels.map(({ box }) => box)]
   boxes.forEach((box, i) => {
     assert(outside(box, plan.stage) < 1, `${name}: box ${i} leaves the stage`)
@@ -91,7 +91,7 @@ describe.each([1, 2, 3, 4, 5, 6, 7, 8, 9])('%i servers and two clients', (server
           ids.filter((id) => !side.includes(id)),
         ),
       })
-      const { cluster } = (await lab.seek({ us: frame.atUs + 900_000 })).frame
+      const { cluster } = (await lab.seek({ us: frame.atUs + 1_400_000 })).frame
       for (const size of SIZES) {
         const plan = planFor(cluster, size)
         checkNoOverlap(cluster, plan, `${side} at ${size.width}×${size.height}`)

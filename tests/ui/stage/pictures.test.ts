@@ -34,6 +34,7 @@ test('entries that a new leader overwrites are drawn as pending, and then as dis
   const after = logOf((await lab.seek({ row })).frame, 'n1')
   expect(after.discarded?.[0]).toMatchObject({ index: 5, text: 'x=4' })
   expect(after.entries.map(({ index, text, isChanged }) => [index, text, isChanged])).toEqual([
+    [3, 'x=2', undefined],
     [4, 'x=3', undefined],
     [5, 'no-op', true],
   ])
@@ -86,4 +87,30 @@ test('only the client that is cut off is reported, and only until it is answered
   expect(await textAt(5_000_000)).toMatch(/^Alice has had no reply for 2\.\d s$/)
   await lab.inject({ kind: 'heal' })
   expect(await textAt(8_000_000)).toBe('Requests are succeeding')
+})
+
+test('a node shows the reason for its decision for a while, and not after it has crashed', async () => {
+  const { lab } = await open(LINKS.logRepair)
+  const lines = (await lab.account()).actions.flatMap(({ consequences }) => consequences)
+  const { row } = lines.find(({ text }) => text.startsWith('n1 discarded'))!
+  const reasons = (frame: Frame) =>
+    draw(frame).callouts.flatMap(({ node, lines }) => (node === 'n1' ? lines.map(({ text }) => text) : []))
+  const removal = expect.stringMatching(
+    /^n1’s entry 5 is from term 1, the leader’s from term \d, so n1 removes/,
+  )
+  expect(reasons((await lab.seek({ row: row - 1 })).frame)).not.toContainEqual(removal)
+  const { frame } = await lab.seek({ row })
+  expect(reasons(frame)).toContainEqual(removal)
+  expect(reasons((await lab.seek({ us: frame.atUs + 2_600_000 })).frame)).not.toContainEqual(removal)
+  expect(reasons((await lab.seek({ us: frame.atUs + 500_000 })).frame)).toContainEqual(removal)
+  await lab.inject({ kind: 'crash', node: 'n1', loseDisk: true })
+  const crashed = (await lab.seek({ us: frame.atUs + 600_000 })).frame
+  expect(reasons(crashed)).toEqual([])
+  expect(crashed.cluster.nodes.find(({ id }) => id === 'n1')!.badges).toEqual(['disk was wiped'])
+})
+
+test('a lesson leaves the reasons to its captions', async () => {
+  const { lab } = await open('raft/leader-dies')
+  for (const { row } of lab.getState().run.beats)
+    expect(draw((await lab.seek({ row })).frame).callouts).toEqual([])
 })

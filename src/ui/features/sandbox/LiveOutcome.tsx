@@ -73,5 +73,5 @@ function findOtherHarm({ frame }: LabState, figures: readonly OutcomeFigure[]): 
   const shown = ['errors', 'slow', 'overdue', 'stalls', ...figures.map(({ id }) => id)]
   const harm = frame.clients?.outcome.harms.find(({ kind }) => !shown.includes(kind))
   const violated = frame.promises.find(({ broken }) => broken !== null)
-  return violated ? `Guarantee violated: ${violated.title}` : (harm?.text ?? null)
+  return violated ? `Guarantee violated: “${violated.title}”` : (harm?.text ?? null)
 }

@@ -155,8 +155,9 @@ function ActionEntry({ action, seenRow, reachedRow }: Rows & { readonly action: 
       <ol>
         {action.consequences
           .filter(({ row }) => row <= seenRow)
-          .map((line) => (
-            <li key={`${line.row} ${line.text}`} data-tone={line.tone}>
+          .map((line, i, all) => (
+            // The text of a line counts requests up to the playhead, so it changes when "Why?" seeks.
+            <li key={`${line.row} ${i - all.findIndex(({ row }) => row === line.row)}`} data-tone={line.tone}>
               <Line
                 line={line}
                 time={`+${formatDuration(line.atUs - action.atUs)}`}

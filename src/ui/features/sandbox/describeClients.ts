@@ -18,7 +18,8 @@ export function describeClients({
   const stuck = clients.filter((client) => client.outage !== null)
   if (stuck.length > 0) return harmed(describeOutage(stuck, clients.length))
   const wrong = clients.find(({ wrongAnswer }) => wrongAnswer !== null)
-  if (wrong) return harmed(`${wrong.name} just got a wrong answer (${wrong.wrongAnswer})`)
+  const kind = wrong?.wrongAnswer === 'wrong' ? '' : ` (${wrong?.wrongAnswer})`
+  if (wrong) return harmed(`${wrong.name} just got a wrong answer${kind}`)
   const failed = clients.find(({ failure }) => failure !== null)
   if (failed) return harmed(`${failed.name}: ${failed.failure}`)
   if (flow?.hasStaleReads) return harmed('Requests succeed, but some reads are stale')

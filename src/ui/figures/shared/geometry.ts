@@ -95,10 +95,12 @@ export function outside(box: Box, frame: Box): number {
   return box.w * box.h - overlap(box, frame)
 }
 
+export function nearestIn({ x, y, w, h }: Box, point: Point): Point {
+  return { x: Math.max(x, Math.min(point.x, x + w)), y: Math.max(y, Math.min(point.y, y + h)) }
+}
+
 export function meetsCircle(box: Box, at: Point, radius: number): boolean {
-  const x = Math.max(box.x, Math.min(at.x, box.x + box.w))
-  const y = Math.max(box.y, Math.min(at.y, box.y + box.h))
-  return distance({ x, y }, at) < radius
+  return distance(nearestIn(box, at), at) < radius
 }
 
 /** Does the segment touch the box? Liang and Barsky's clipping. */

@@ -60,7 +60,7 @@ export function CompactPart({ part }: { readonly part: NodePart }) {
   return <Queue {...line} items={items} total={part.total} title={items.length === 0 ? part.title : ''} />
 }
 
-function Log({ title, entries, empty = 'empty' }: LogPart) {
+function Log({ title, entries, empty = 'empty', shorterBy }: LogPart) {
   return (
     <div className="card-log" data-part={title}>
       {entries.length === 0 && <span className="card-title">{`${title}: ${empty}`}</span>}
@@ -73,6 +73,9 @@ function Log({ title, entries, empty = 'empty' }: LogPart) {
           <span>{entry.text}</span>
         </span>
       ))}
+      {shorterBy !== undefined && entries.length > 0 && (
+        <small className="card-gap">{`shorter by ${shorterBy}`}</small>
+      )}
     </div>
   )
 }
@@ -144,12 +147,12 @@ export function Counter({ title, ...value }: CounterPart) {
 export function Timer({ title, span, idle = 'off' }: TimerPart) {
   const atUs = use(MomentContext)
   const leftUs = span === null ? 0 : Math.max(0, span.untilUs - atUs)
-  const elapsed = span === null ? 0 : 1 - leftUs / Math.max(1, span.untilUs - span.fromUs)
+  const share = span === null ? 0 : leftUs / Math.max(1, span.untilUs - span.fromUs)
   return (
     <span className="card-timer" data-part={title} data-idle={span === null || undefined}>
       <span className="card-title">{title}</span>
       <span className="card-bar">
-        <i style={{ transform: `scaleX(${Math.max(0, elapsed).toFixed(3)})` }} />
+        <i style={{ transform: `scaleX(${Math.min(1, share).toFixed(3)})` }} />
       </span>
       <span className="card-title">{span === null ? idle : formatDuration(leftUs)}</span>
     </span>

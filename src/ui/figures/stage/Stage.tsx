@@ -8,6 +8,7 @@ import { Hatched } from '../glyphs/Hatch.tsx'
 import { SIZES, useSizes } from '../shared/sizes.ts'
 import { useBox } from '../shared/useBox.ts'
 import { clusterWords, nodeWords } from './ariaLabels.ts'
+import { Callout } from './Callout.tsx'
 import { CardContents } from './Card.tsx'
 import { cardSize, isPlainClient } from './cardSize.ts'
 import { MomentContext } from './moment.ts'
@@ -79,6 +80,9 @@ const Drawing = memo(function Drawing(props: DrawingProps) {
           <Wires plan={plan} scene={scene} selected={selected} handlersOf={handlersOf} onHeal={onHeal} />
         </Hatched>
       </svg>
+      {scene.callouts.map((callout) => (
+        <Callout key={callout.node} {...callout} />
+      ))}
       {cluster.nodes.map((node) => (
         <Card
           key={node.id}

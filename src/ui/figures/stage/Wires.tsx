@@ -5,7 +5,7 @@ import { isReplyMark } from '../../../kit/pictures/picture.ts'
 import { isSame, type Thing } from '../../base/selectable.ts'
 import { useHatch } from '../glyphs/Hatch.tsx'
 import { LostMark, MessageMark } from '../glyphs/MessageMark.tsx'
-import { angleDeg, centre, type Point, pathOf, px } from '../shared/geometry.ts'
+import { angleDeg, centre, nearestIn, type Point, pathOf, px } from '../shared/geometry.ts'
 import { flightWords, linkWords } from './ariaLabels.ts'
 import type { Label } from './labels.ts'
 import { MomentContext, shareAt } from './moment.ts'
@@ -93,9 +93,10 @@ function Region({ name, outline, label }: RegionView) {
   )
 }
 
-function Link({ link, route, cut }: LinkView) {
+function Link({ link, route, cutShare }: LinkView) {
+  const { cut } = link
   const d = pathOf(...route)
-  const [from, to] = cut === 'back' ? [0.3, 0.2] : [0.7, 0.8]
+  const [from, to] = cut === 'back' ? [0.2, 0.1] : [0.8, 0.9]
   return (
     <>
       <path d={d} className="target-band" />
@@ -104,8 +105,8 @@ function Link({ link, route, cut }: LinkView) {
         className="link"
         data-fault={cut !== 'none' ? 'cut' : link.disturbed === null ? undefined : 'disturbed'}
       />
-      {cut !== 'none' && (
-        <g transform={translate(pointAt(route, 0.5))}>
+      {cutShare !== null && (
+        <g transform={translate(pointAt(route, cutShare))}>
           <LostMark radius={9} />
         </g>
       )}
@@ -201,9 +202,12 @@ function Dot({ flight, route, isBackground }: DotView) {
   )
 }
 
-function Labels({ scene: { links, arrows, notes } }: { readonly scene: Scene }) {
+function Labels({ scene: { links, arrows, notes, callouts } }: { readonly scene: Scene }) {
   return (
     <g className="stage-labels">
+      {callouts.map(({ node, stem }) => (
+        <path key={node} d={pathOf(...stem)} className="stem" />
+      ))}
       {[...notes, ...links.flatMap(({ label }) => label ?? [])].map((label, i) => (
         <g key={i} className="stage-note">
           <LabelBox {...label} />
@@ -221,10 +225,11 @@ function Labels({ scene: { links, arrows, notes } }: { readonly scene: Scene }) 
   )
 }
 
-function LabelBox({ text, box }: Label) {
+function LabelBox({ text, box, anchor }: Label) {
   const { x, y } = centre(box)
   return (
     <>
+      <path d={pathOf(anchor, nearestIn(box, anchor))} className="tie" />
       <rect x={px(box.x)} y={px(box.y)} width={box.w} height={box.h} rx={4} />
       <text x={px(x)} y={px(y)} dy=".35em" className="middle">
         {text}

@@ -18,7 +18,10 @@ export function nodeWords(node: NodePicture): string {
   const words = [node.id, node.label, node.caption]
   if (node.status !== 'up' && !node.caption.includes(node.status)) words.push(node.status)
   words.push(node.detail ?? '', node.isInDoubt ? 'in doubt' : '', node.isHearsay ? 'as last heard' : '')
-  return [...words, ...node.badges, ...(node.parts ?? []).map(partWords)].filter(Boolean).join(', ')
+  const reasons = [...(node.decisions ?? []).map(({ text }) => text), node.reason]
+  return [...words, ...node.badges, ...(node.parts ?? []).map(partWords), ...reasons]
+    .filter(Boolean)
+    .join(', ')
 }
 
 /** "log: 4 x=2 (committed), 5 x=3 (pending)". Timers change too often to be read out. */

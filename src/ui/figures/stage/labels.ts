@@ -1,15 +1,16 @@
-// Places labels along routes, one after the other, clear of the cards and of each other.
+// Places labels along routes, one after the other: clear of the cards and of each other, and where possible of other routes.
 
-import { type Box, boxAt, clampInto, grown, overlap } from '../shared/geometry.ts'
-import { pointAt, type Route } from './routes.ts'
+import { type Box, boxAt, clampInto, grown, overlap, type Point } from '../shared/geometry.ts'
+import { pointAt, type Route, touches } from './routes.ts'
 
 export interface Label {
   readonly text: string
   readonly box: Box
+  /** The point of its route that it belongs to. A label that stands beside the route is tied to it. */
+  readonly anchor: Point
 }
 
 export interface Labeler {
-  reserve(box: Box): void
   /** Without a free spot on the route, a required label moves beside it. Any other is left out. */
   along(
     route: Route,
@@ -21,7 +22,7 @@ export interface Labeler {
 }
 
 const SHARES = [0.5, 0.38, 0.62, 0.27, 0.73, 0.18, 0.82]
-/** In label heights and half label widths. */
+/** In half label widths and label heights. */
 const NEAR = [
   [0, 0],
   [0, -0.85],
@@ -37,25 +38,49 @@ const FAR = [-1.3, 1.3, -2.3, 2.3, -3.3, 3.3, -4.3, 4.3].flatMap((y) =>
 /** For a second label in a narrow gap between two cards. */
 const ASIDE = [-2.5, 2.5, -3.5, 3.5].map((x) => [x, 0] as const)
 
-export function createLabeler(cards: readonly Box[], stage: Box): Labeler {
+/** A label that lies on one of the `routes` other than its own would seem to belong to that one. */
+export function createLabeler(cards: readonly Box[], stage: Box, routes: readonly Route[]): Labeler {
   const taken = [...cards]
+  function* listFree(
+    route: Route,
+    text: string,
+    { w, h }: Pick<Box, 'w' | 'h'>,
+    offsets: Offsets,
+    shares: readonly number[],
+  ) {
+    for (const [dx, dy] of offsets)
+      for (const share of shares) {
+        const anchor = pointAt(route, share)
+        const box = clampInto(boxAt({ x: anchor.x + (dx * w) / 2, y: anchor.y + dy * h }, w, h), stage)
+        if (taken.every((other) => overlap(box, other) === 0)) yield { text, box, anchor }
+      }
+  }
   return {
-    reserve: (box) => void taken.push(box),
-    along(route, text, { w, h }, isRequired, shares = SHARES) {
-      // A label must not hide a short route.
-      const [from, to] = [route[0]!, route.at(-1)!]
-      const isShort = route.length > 8 && Math.abs(from.x - to.x) < w + 36 && Math.abs(from.y - to.y) < h + 24
-      const isUpright = Math.abs(from.y - to.y) > Math.abs(from.x - to.x)
-      const near = !isShort ? NEAR : isUpright ? [...BESIDE, ...NEAR.slice(1)] : NEAR.slice(1)
-      for (const [dx, dy] of isRequired ? [...near, ...FAR, ...ASIDE] : near)
-        for (const share of shares) {
-          const { x, y } = pointAt(route, share)
-          const box = clampInto(boxAt({ x: x + (dx * w) / 2, y: y + dy * h }, w, h), stage)
-          if (taken.some((other) => overlap(box, other) > 0)) continue
-          taken.push(grown(box, 1))
-          return { text, box }
-        }
-      return null
+    along(route, text, size, isRequired, shares = SHARES) {
+      const isClear = ({ box }: Label) => routes.every((other) => other === route || !touches(other, box))
+      const near = listNearOffsets(route, size)
+      const free = (offsets: Offsets) => listFree(route, text, size, offsets, shares)
+      const label = isRequired
+        ? (findIn(free([...near, ...FAR.slice(0, 6)]), isClear) ??
+          findIn(free([...near, ...FAR, ...ASIDE]), () => true))
+        : findIn(free(near), isClear)
+      if (label !== null) taken.push(grown(label.box, 1))
+      return label
     },
   }
+}
+
+type Offsets = readonly (readonly [number, number])[]
+
+/** A label must not hide a short route. */
+function listNearOffsets(route: Route, { w, h }: Pick<Box, 'w' | 'h'>): Offsets {
+  const [from, to] = [route[0]!, route.at(-1)!]
+  const [dx, dy] = [Math.abs(from.x - to.x), Math.abs(from.y - to.y)]
+  if (route.length <= 8 || dx >= w + 36 || dy >= h + 24) return NEAR
+  return dy > dx ? [...BESIDE, ...NEAR.slice(1)] : NEAR.slice(1)
+}
+
+function findIn(labels: Iterable<Label>, isWanted: (label: Label) => boolean): Label | null {
+  for (const label of labels) if (isWanted(label)) return label
+  return null
 }

@@ -1,7 +1,17 @@
 // The path of a link between two cards: straight if that is free, otherwise curved around the cards in between.
 
 import { least } from 'd3-array'
-import { along, type Box, centre, direction, grown, moved, normal, type Point } from '../shared/geometry.ts'
+import {
+  along,
+  type Box,
+  centre,
+  direction,
+  grown,
+  meetsBox,
+  moved,
+  normal,
+  type Point,
+} from '../shared/geometry.ts'
 import { segmentsOf } from './outlines.ts'
 
 /** Points from the edge of one card to the edge of the other. */
@@ -82,4 +92,12 @@ export function findCrossing(route: Route, lines: readonly (readonly Point[])[])
         return (i + before / (before - after)) / (route.length - 1)
     }
   return null
+}
+
+/** Checks every few points only: routes are smooth, and this runs for many boxes. */
+export function touches(route: Route, box: Box): boolean {
+  const step = route.length > 12 ? 4 : 1
+  for (let i = 0; i < route.length - 1; i += step)
+    if (meetsBox({ from: route[i]!, to: route[Math.min(i + step, route.length - 1)]! }, box)) return true
+  return false
 }

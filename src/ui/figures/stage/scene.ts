@@ -5,21 +5,25 @@ import type {
   ClusterPicture,
   FlightPicture,
   LinkPicture,
+  NodePicture,
 } from '../../../kit/pictures/picture.ts'
 import { isSame, type Thing } from '../../base/selectable.ts'
 import { type Box, boxAt, grown, type Point } from '../shared/geometry.ts'
 import { dataWidth, textWidth } from '../shared/textWidth.ts'
 import { arrowText, nameIn } from './ariaLabels.ts'
+import { type Callout, calloutsOf } from './callouts.ts'
 import { describeTags, TAG_OVERHANG_PX } from './cardSize.ts'
 import { createLabeler, type Label, type Labeler } from './labels.ts'
 import type { StagePlan } from './plan.ts'
-import { cutShort, findCrossing, pointAt, type Route } from './routes.ts'
+import { cutShort, findCrossing, pointAt, type Route, touches } from './routes.ts'
 
 export interface LinkView {
   readonly link: LinkPicture
   readonly route: Route
-  /** The cut that is drawn on this link. A cut that a wall shows is left out. */
-  readonly cut: LinkPicture['cut']
+  /** It has a fault that neither a wall nor the whole network shows. */
+  readonly isFaulty: boolean
+  /** Where the cross of its cut stands, from `a` to `b`. */
+  readonly cutShare: number | null
   readonly label: Label | null
 }
 
@@ -42,6 +46,7 @@ export interface Scene {
   readonly arrows: readonly ArrowView[]
   readonly dots: readonly DotView[]
   readonly notes: readonly Label[]
+  readonly callouts: readonly Callout[]
 }
 
 const ASIDE_PX = 8
@@ -51,44 +56,73 @@ const LABEL_HEIGHT_PX = 20
 const MAX_IDLE_LINKS = 60
 const MAX_FAULT_LABELS = 6
 const MAX_ARROW_LABELS = 10
+const CUT_SHARES = [0.5, 0.4, 0.6, 0.3, 0.7, 0.2, 0.8]
 
 export function buildScene(cluster: ClusterPicture, plan: StagePlan, selected: Thing | null = null): Scene {
   const isDrawn = ({ from, to }: Ends) => from !== to && plan.boxes.has(from) && plan.boxes.has(to)
-  const arrows = (cluster.arrows ?? []).filter(isDrawn)
-  const place = createLabeler(listCardBoxes(cluster, plan), plan.stage)
-  for (const { label } of plan.regions) place.reserve(label)
-  const links = drawLinks(cluster, plan, place, selected)
+  const pictured = (cluster.arrows ?? []).filter(isDrawn)
+  const links = withCutMarks(listLinks(cluster, plan, selected))
   const routeOf = (ends: Ends, isDropped: boolean) => {
-    const hasReply = arrows.some(({ from, to }) => from === ends.to && to === ends.from)
+    const hasReply = pictured.some(({ from, to }) => from === ends.to && to === ends.from)
     const route = plan.route(ends.from, ends.to, hasReply ? ASIDE_PX : 0)
-    return isDropped ? cutShort(route, findDrop(ends, route, cluster, plan)) : route
+    return isDropped ? cutShort(route, findDrop(ends, route, cluster, plan, links)) : route
   }
-  const views = arrows.map((arrow) => {
+  const arrows = pictured.map((arrow) => {
     const flight = cluster.flights.find(({ id }) => id === arrow.id)
     const isDropped =
       arrow.fate === 'lost' || (arrow.fate === 'flying' && flight?.lost != null && isCut(arrow, cluster))
     return { arrow, isDropped, route: routeOf(arrow, isDropped), label: null }
   })
   return {
-    links,
-    arrows: labelArrows(views, place),
-    notes: labelWalls(cluster, plan, place),
+    ...annotate(cluster, plan, links, arrows),
     dots: cluster.flights.filter(isDrawn).map((flight) => ({
       flight,
       route: routeOf(flight, flight.lost !== null),
-      isBackground: !arrows.some(({ id }) => id === flight.id),
+      isBackground: !pictured.some(({ id }) => id === flight.id),
     })),
   }
 }
 
+/** Callouts are the largest, so they are placed first. No label covers an arrowhead or a cross. */
+function annotate(
+  cluster: ClusterPicture,
+  plan: StagePlan,
+  links: readonly LinkView[],
+  arrows: readonly ArrowView[],
+): Omit<Scene, 'dots'> {
+  const cards = listCardBoxes(cluster, plan)
+  const faulty = links.filter(({ isFaulty }) => isFaulty)
+  const reserved = [
+    ...plan.regions.map(({ label }) => label),
+    ...links.flatMap(({ route, cutShare }) =>
+      cutShare === null ? [] : boxAt(pointAt(route, cutShare), 22, 22),
+    ),
+  ]
+  const callouts = calloutsOf(cluster, plan, cards, reserved)
+  const ends = arrows.map(({ route }) => boxAt(route.at(-1)!, 14, 14))
+  const place = createLabeler(
+    [...cards.values(), ...reserved, ...ends, ...callouts.map(({ box }) => box)],
+    plan.stage,
+    [...arrows, ...faulty].map(({ route }) => route),
+  )
+  const labelled = new Set(faulty.slice(0, MAX_FAULT_LABELS))
+  return {
+    links: links.map((view) => (labelled.has(view) ? labelFault(view, cluster, place) : view)),
+    arrows: labelArrows(arrows, place),
+    notes: labelWalls(cluster, plan, place),
+    callouts,
+  }
+}
+
 /** Each card, with the strip above it if it has tags there. */
-function listCardBoxes({ nodes }: ClusterPicture, { boxes, density }: StagePlan): Box[] {
-  return nodes.map((node) => {
+function listCardBoxes({ nodes }: ClusterPicture, { boxes, density }: StagePlan): Map<string, Box> {
+  const boxOf = (node: NodePicture) => {
     const box = grown(boxes.get(node.id)!, 2)
     const { faults, discarded } = describeTags(node)
     if (density === 'tiny' || faults + discarded === '') return box
     return { ...box, y: box.y - TAG_OVERHANG_PX, h: box.h + TAG_OVERHANG_PX }
-  })
+  }
+  return new Map(nodes.map((node) => [node.id, boxOf(node)]))
 }
 
 type Ends = Pick<ArrowPicture, 'from' | 'to'>
@@ -98,16 +132,20 @@ function isCut({ from, to }: Ends, { walls }: ClusterPicture): boolean {
 }
 
 /** At a wall, at the mark of a cut link, in front of a crashed node, or else on the way. */
-function findDrop(ends: Ends, route: Route, cluster: ClusterPicture, plan: StagePlan): number {
+function findDrop(
+  ends: Ends,
+  route: Route,
+  cluster: ClusterPicture,
+  plan: StagePlan,
+  links: readonly LinkView[],
+): number {
   if (!isCut(ends, cluster))
     return cluster.nodes.find(({ id }) => id === ends.to)?.status === 'crashed' ? 0.9 : 0.6
   const walls = plan.walls.filter(({ picture }) => isCut(ends, { ...cluster, walls: [picture] }))
-  return (
-    findCrossing(
-      route,
-      walls.flatMap(({ lines }) => lines),
-    ) ?? 0.5
-  )
+  const lines = walls.flatMap((wall) => wall.lines)
+  const view = links.find(({ link }) => [ends.from, ends.to].every((id) => id === link.a || id === link.b))
+  const share = view?.cutShare ?? 0.5
+  return findCrossing(route, lines) ?? (view?.link.a === ends.from ? share : 1 - share)
 }
 
 /** Most idle links are left out. Selecting a node shows all of its own, so that each can still be picked. */
@@ -116,12 +154,7 @@ function isPicked({ a, b }: LinkPicture, selected: Thing | null): boolean {
   return isSame({ kind: 'link', a, b }, selected)
 }
 
-function drawLinks(
-  cluster: ClusterPicture,
-  plan: StagePlan,
-  place: Labeler,
-  selected: Thing | null,
-): LinkView[] {
+function listLinks(cluster: ClusterPicture, plan: StagePlan, selected: Thing | null): LinkView[] {
   const links = cluster.links.filter(({ a, b }) => plan.boxes.has(a) && plan.boxes.has(b))
   const walled = { ...cluster, walls: plan.walls.map(({ picture }) => picture) }
   const pairs = cluster.hints?.pairs ?? links.map(({ a, b }) => [a, b] as const)
@@ -131,19 +164,32 @@ function drawLinks(
       : pairs.flatMap(([a, b]) => [`${a} ${b}`, `${b} ${a}`]),
   )
   const isEverywhere = findNetworkFault(cluster) !== null
-  let labels = 0
   return links.flatMap((link) => {
     const { a, b } = link
     if (link.cut !== 'none' && isCut({ from: a, to: b }, walled)) return []
     const isFaulty = link.cut !== 'none' || (link.disturbed !== null && !isEverywhere)
     const isUsual = talking.has(`${a} ${b}`) && (plan.isStraight(a, b) || pairs.length < 12)
     if (!isFaulty && !isUsual && !isPicked(link, selected)) return []
-    const route = plan.route(a, b)
-    const text = isFaulty && labels++ < MAX_FAULT_LABELS ? describeFault(link, cluster) : null
-    if (link.cut !== 'none') place.reserve(boxAt(pointAt(route, 0.5), 22, 22))
-    const label = text === null ? null : place.along(route, text, labelSize(textWidth(text, FONT_PX)), true)
-    return [{ link, route, cut: link.cut, label }]
+    return [{ link, route: plan.route(a, b), isFaulty, cutShare: null, label: null }]
   })
+}
+
+/** A cross where two links meet would seem to cut both. */
+function withCutMarks(links: readonly LinkView[]): LinkView[] {
+  const healthy = links.filter(({ link }) => link.cut === 'none').map(({ route }) => route)
+  return links.map((view) => {
+    if (view.link.cut === 'none') return view
+    const isClear = (share: number) =>
+      healthy.every((other) => !touches(other, boxAt(pointAt(view.route, share), 36, 36)))
+    return { ...view, cutShare: CUT_SHARES.find(isClear) ?? 0.5 }
+  })
+}
+
+function labelFault(view: LinkView, cluster: ClusterPicture, place: Labeler): LinkView {
+  const text = describeFault(view.link, cluster)
+  const shares =
+    view.cutShare === null ? undefined : [0, -0.12, 0.12, -0.24, 0.24].map((by) => view.cutShare! + by)
+  return { ...view, label: place.along(view.route, text, labelSize(textWidth(text, FONT_PX)), true, shares) }
 }
 
 /** A disturbance that every link has is stated once. */
@@ -166,7 +212,6 @@ function labelSize(textWidthPx: number): Pick<Box, 'w' | 'h'> {
 
 /** The first arrow of each caption always gets a label. Its copies get one where there is room. */
 function labelArrows(views: readonly ArrowView[], place: Labeler): ArrowView[] {
-  for (const { route, isDropped } of views) if (isDropped) place.reserve(boxAt(route.at(-1)!, 14, 14))
   const firsts = views.filter(
     (view, i) => views.findIndex(({ arrow }) => arrowText(arrow) === arrowText(view.arrow)) === i,
   )

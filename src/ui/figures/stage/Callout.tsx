@@ -1,0 +1,27 @@
+// A node's reasons, beside its card. Screen readers get them from the card's label.
+
+import { use } from 'react'
+import type { Callout as CalloutView } from './callouts.ts'
+import { MomentContext } from './moment.ts'
+
+export function Callout({ node, lines, box }: CalloutView) {
+  const nowUs = use(MomentContext)
+  return (
+    <div
+      className="stage-callout"
+      data-callout={node}
+      style={{ left: box.x, top: box.y, width: box.w, minHeight: box.h }}
+      aria-hidden
+    >
+      {lines.map(({ text, atUs }) => (
+        <p key={text}>
+          {text} {atUs !== null && <small>{describeAge(nowUs - atUs)}</small>}
+        </p>
+      ))}
+    </div>
+  )
+}
+
+function describeAge(ageUs: number): string {
+  return ageUs < 50_000 ? '(just now)' : `(${(ageUs / 1e6).toFixed(1)} s ago)`
+}

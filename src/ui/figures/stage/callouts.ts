@@ -1,0 +1,157 @@
+// The reasons beside the cards: which ones are shown, and where. They take only free room, so no card moves for them.
+
+import { least, sort, sum } from 'd3-array'
+import type { ClusterPicture, Decision, NodePicture } from '../../../kit/pictures/picture.ts'
+import {
+  type Box,
+  centre,
+  clampInto,
+  distance,
+  grown,
+  nearestIn,
+  overlap,
+  type Point,
+} from '../shared/geometry.ts'
+import { textWidth } from '../shared/textWidth.ts'
+import type { StagePlan } from './plan.ts'
+import { type Route, touches } from './routes.ts'
+
+export interface Callout {
+  readonly node: string
+  /** `atUs` is null for a reason that still holds. */
+  readonly lines: readonly (Pick<Decision, 'text'> & { readonly atUs: number | null })[]
+  readonly box: Box
+  /** From the card to the box. */
+  readonly stem: readonly [Point, Point]
+}
+
+interface Surroundings {
+  /** Each card, with its tags. */
+  readonly cards: ReadonlyMap<string, Box>
+  readonly stage: Box
+  readonly reserved: readonly Box[]
+  /** Links, which a callout covers only if it has to. Avoiding messages instead would make it jump with each one. */
+  readonly routes: readonly Route[]
+  readonly walls: readonly Route[]
+}
+
+const MAX_CALLOUTS = 4
+const MAX_LINES = 2
+const WIDTHS_PX = [250, 340, 180, 130]
+const GAPS_PX = [8, 34]
+/** These match stage.css. */
+const TEXT = { px: 12, lineHeightPx: 15, paddingXPx: 7, paddingYPx: 4, gapPx: 3 }
+/** The widest age, which follows the sentence of a decision. */
+const AGE = '(2.5 s ago)'
+const COST = { route: 30, wall: 15, gap: 1, width: 6, offset: 0.05 }
+
+/** Placing them takes a few milliseconds, and they change far less often than frames arrive. */
+const latest = new WeakMap<StagePlan, { readonly key: string; readonly callouts: Callout[] }>()
+
+export function calloutsOf(
+  { nodes, links }: ClusterPicture,
+  plan: StagePlan,
+  cards: Surroundings['cards'],
+  reserved: readonly Box[],
+): Callout[] {
+  if (plan.density === 'tiny' || !nodes.some(({ reason, decisions }) => reason || decisions)) return []
+  const key = JSON.stringify([nodes.map(listLines), [...cards.values()], reserved])
+  if (latest.get(plan)?.key !== key) {
+    const routes = links.flatMap(({ a, b }) => (cards.has(a) && cards.has(b) ? [plan.route(a, b)] : []))
+    const walls = plan.walls.flatMap(({ lines }) => lines)
+    latest.set(plan, {
+      key,
+      callouts: placeCallouts(nodes, { cards, stage: plan.stage, reserved, routes, walls }),
+    })
+  }
+  return latest.get(plan)!.callouts
+}
+
+function placeCallouts(nodes: readonly NodePicture[], around: Surroundings): Callout[] {
+  const taken = [...around.cards.values(), ...around.reserved]
+  const callouts: Callout[] = []
+  for (const node of byImportance(nodes)) {
+    if (callouts.length === MAX_CALLOUTS) break
+    const callout = place(node, listLines(node), taken, around)
+    if (callout === null) continue
+    callouts.push(callout)
+    taken.push(grown(callout.box, 3))
+  }
+  return callouts
+}
+
+function listLines({ reason, decisions = [] }: NodePicture): Callout['lines'] {
+  return [...decisions, ...(reason ? [{ text: reason, atUs: null }] : [])].slice(-MAX_LINES)
+}
+
+/** Standing reasons first, then decisions by rank. A node that only repeats others comes last. */
+function byImportance(nodes: readonly NodePicture[]): NodePicture[] {
+  const explained = sort(
+    nodes.filter(({ reason, decisions }) => reason || decisions),
+    ({ reason, decisions = [] }) => (reason ? -1 : Math.min(...decisions.map(({ rank }) => rank))),
+  )
+  const kindsOf = ({ reason, decisions = [] }: NodePicture) =>
+    [reason ?? [], decisions.map(({ rank }) => rank)].flat()
+  const isNew = (node: NodePicture, i: number) =>
+    kindsOf(node).some((kind) => explained.slice(0, i).every((other) => !kindsOf(other).includes(kind)))
+  return [...new Set([...explained.filter(isNew), ...explained])]
+}
+
+/** Without room for all its lines, a callout drops the oldest. */
+function place(
+  node: NodePicture,
+  lines: Callout['lines'],
+  taken: Box[],
+  around: Surroundings,
+): Callout | null {
+  if (lines.length === 0) return null
+  const card = around.cards.get(node.id)!
+  const free = listSpots(card, lines, around.stage).filter(({ box }) =>
+    taken.every((other) => overlap(box, other) === 0),
+  )
+  const covered = (routes: readonly Route[], box: Box) => sum(routes, (route) => Number(touches(route, box)))
+  const best = least(
+    free,
+    ({ box, cost }) =>
+      cost + COST.route * covered(around.routes, box) + COST.wall * covered(around.walls, box),
+  )
+  if (best === undefined) return place(node, lines.slice(1), taken, around)
+  const end = nearestIn(best.box, centre(card))
+  return { node: node.id, lines, box: best.box, stem: [nearestIn(grown(card, -4), end), end] }
+}
+
+function listSpots(card: Box, lines: Callout['lines'], stage: Box): { box: Box; cost: number }[] {
+  return WIDTHS_PX.flatMap((w, rank) => {
+    const h = heightOf(lines, w)
+    const xs = [card.x + (card.w - w) / 2, card.x, card.x + card.w - w, card.x + card.w - 40, card.x + 40 - w]
+    const ys = [card.y + (card.h - h) / 2, card.y, card.y + card.h - h, card.y + card.h - 24, card.y + 24 - h]
+    return GAPS_PX.flatMap((gap) =>
+      [
+        ...xs.flatMap((x) => [card.y - gap - h, card.y + card.h + gap].map((y) => ({ x, y }))),
+        ...ys.flatMap((y) => [card.x - gap - w, card.x + card.w + gap].map((x) => ({ x, y }))),
+      ].map((corner) => {
+        const box = clampInto({ ...corner, w, h }, stage)
+        return {
+          box,
+          cost: COST.width * rank + COST.gap * gap + COST.offset * distance(centre(box), centre(card)),
+        }
+      }),
+    )
+  })
+}
+
+function heightOf(lines: Callout['lines'], widthPx: number): number {
+  const rows = sum(lines, ({ text, atUs }) =>
+    countRows([...text.split(' '), ...(atUs === null ? [] : [AGE])], widthPx - 2 * TEXT.paddingXPx),
+  )
+  return rows * TEXT.lineHeightPx + (lines.length - 1) * TEXT.gapPx + 2 * TEXT.paddingYPx
+}
+
+function countRows(words: readonly string[], widthPx: number): number {
+  let [rows, usedPx] = [1, 0]
+  for (const word of words) {
+    if (usedPx > 0 && usedPx + textWidth(word, TEXT.px) > widthPx) [rows, usedPx] = [rows + 1, 0]
+    usedPx += textWidth(`${word} `, TEXT.px)
+  }
+  return rows
+}
