@@ -1,6 +1,6 @@
 // The reasons beside the cards: which ones are shown, and where. They take only free room, so no card moves for them.
 
-import { least, sort, sum } from 'd3-array'
+import { cross, least, range, sort, sum } from 'd3-array'
 import type { ClusterPicture, Decision, NodePicture } from '../../../kit/pictures/picture.ts'
 import {
   type Box,
@@ -21,8 +21,8 @@ export interface Callout {
   /** `atUs` is null for a reason that still holds. */
   readonly lines: readonly (Pick<Decision, 'text'> & { readonly atUs: number | null })[]
   readonly box: Box
-  /** From the card to the box. */
-  readonly stem: readonly [Point, Point]
+  /** From the card to the box. Empty if the box had to stand apart from it. */
+  readonly stem: readonly Point[]
 }
 
 interface Surroundings {
@@ -37,13 +37,16 @@ interface Surroundings {
 
 const MAX_CALLOUTS = 4
 const MAX_LINES = 2
+/** Only the most important callout may hide more. */
+const MAX_COVERED_LINKS = 3
 const WIDTHS_PX = [250, 340, 180, 130]
 const GAPS_PX = [8, 34]
+const GRID_PX = 50
 /** These match stage.css. */
 const TEXT = { px: 12, lineHeightPx: 15, paddingXPx: 7, paddingYPx: 4, gapPx: 3 }
 /** The widest age, which follows the sentence of a decision. */
 const AGE = '(2.5 s ago)'
-const COST = { route: 30, wall: 15, gap: 1, width: 6, offset: 0.05 }
+const COST = { route: 30, wall: 15, apart: 60, dropped: 90, width: 6, distance: 0.05 }
 
 /** Placing them takes a few milliseconds, and they change far less often than frames arrive. */
 const latest = new WeakMap<StagePlan, { readonly key: string; readonly callouts: Callout[] }>()
@@ -72,7 +75,7 @@ function placeCallouts(nodes: readonly NodePicture[], around: Surroundings): Cal
   const callouts: Callout[] = []
   for (const node of byImportance(nodes)) {
     if (callouts.length === MAX_CALLOUTS) break
-    const callout = place(node, listLines(node), taken, around)
+    const callout = place(node, taken, around, callouts.length === 0 ? Infinity : MAX_COVERED_LINKS)
     if (callout === null) continue
     callouts.push(callout)
     taken.push(grown(callout.box, 3))
@@ -97,30 +100,55 @@ function byImportance(nodes: readonly NodePicture[]): NodePicture[] {
   return [...new Set([...explained.filter(isNew), ...explained])]
 }
 
-/** Without room for all its lines, a callout drops the oldest. */
-function place(
-  node: NodePicture,
-  lines: Callout['lines'],
-  taken: Box[],
-  around: Surroundings,
-): Callout | null {
-  if (lines.length === 0) return null
-  const card = around.cards.get(node.id)!
-  const free = listSpots(card, lines, around.stage).filter(({ box }) =>
-    taken.every((other) => overlap(box, other) === 0),
-  )
-  const covered = (routes: readonly Route[], box: Box) => sum(routes, (route) => Number(touches(route, box)))
-  const best = least(
-    free,
-    ({ box, cost }) =>
-      cost + COST.route * covered(around.routes, box) + COST.wall * covered(around.walls, box),
-  )
-  if (best === undefined) return place(node, lines.slice(1), taken, around)
-  const end = nearestIn(best.box, centre(card))
-  return { node: node.id, lines, box: best.box, stem: [nearestIn(grown(card, -4), end), end] }
+interface Spot extends Omit<Callout, 'node'> {
+  readonly cost: number
 }
 
-function listSpots(card: Box, lines: Callout['lines'], stage: Box): { box: Box; cost: number }[] {
+/** To cover fewer links, a callout may stand apart from its card, or drop its older line. */
+function place(
+  node: NodePicture,
+  taken: readonly Box[],
+  around: Surroundings,
+  maxCovered: number,
+): Callout | null {
+  const { cards, stage, routes, walls } = around
+  const [card, all] = [cards.get(node.id)!, listLines(node)]
+  const spots = all
+    .map((_, dropped) => all.slice(dropped))
+    .flatMap((lines) => [
+      ...spotsBeside(card, lines, stage),
+      ...spotsApart(card, withName(lines, node), stage),
+    ])
+    .filter(({ box }) => taken.every((other) => overlap(box, other) === 0))
+  const covered = (lines: readonly Route[], box: Box) => sum(lines, (route) => Number(touches(route, box)))
+  const best = least(
+    spots,
+    ({ box, cost, lines }) =>
+      cost +
+      COST.route * covered(routes, box) +
+      COST.wall * covered(walls, box) -
+      COST.dropped * lines.length,
+  )
+  if (best === undefined || covered(routes, best.box) > maxCovered) return null
+  return { node: node.id, lines: best.lines, box: best.box, stem: best.stem }
+}
+
+function withName(lines: Callout['lines'], { id, label = id }: NodePicture): Callout['lines'] {
+  return lines.map((line) => (line.text.includes(label) ? line : { ...line, text: `${label}: ${line.text}` }))
+}
+
+function spotsApart(card: Box, lines: Callout['lines'], stage: Box): Spot[] {
+  return WIDTHS_PX.flatMap((w, rank) => {
+    const h = heightOf(lines, w)
+    const steps = (roomPx: number) => range(0, roomPx + GRID_PX, GRID_PX)
+    return cross(steps(stage.w - w), steps(stage.h - h), (x, y) => {
+      const box = clampInto({ x, y, w, h }, stage)
+      return { lines, box, stem: [], cost: COST.apart + spotCost(card, box, rank) }
+    })
+  })
+}
+
+function spotsBeside(card: Box, lines: Callout['lines'], stage: Box): Spot[] {
   return WIDTHS_PX.flatMap((w, rank) => {
     const h = heightOf(lines, w)
     const xs = [card.x + (card.w - w) / 2, card.x, card.x + card.w - w, card.x + card.w - 40, card.x + 40 - w]
@@ -131,13 +159,20 @@ function listSpots(card: Box, lines: Callout['lines'], stage: Box): { box: Box; 
         ...ys.flatMap((y) => [card.x - gap - w, card.x + card.w + gap].map((x) => ({ x, y }))),
       ].map((corner) => {
         const box = clampInto({ ...corner, w, h }, stage)
+        const end = nearestIn(box, centre(card))
         return {
+          lines,
           box,
-          cost: COST.width * rank + COST.gap * gap + COST.offset * distance(centre(box), centre(card)),
+          stem: [nearestIn(grown(card, -4), end), end],
+          cost: gap + spotCost(card, box, rank),
         }
       }),
     )
   })
+}
+
+function spotCost(card: Box, box: Box, widthRank: number): number {
+  return COST.width * widthRank + COST.distance * distance(centre(box), centre(card))
 }
 
 function heightOf(lines: Callout['lines'], widthPx: number): number {
