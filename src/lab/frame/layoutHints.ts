@@ -3,7 +3,7 @@
 
 import { produce } from 'immer'
 import { type Place, type RunDocument, specOfRun, stockDocument } from '../../document/document.ts'
-import type { LayoutHints } from '../../kit/pictures/picture.ts'
+import type { LayoutHints, WallPicture } from '../../kit/pictures/picture.ts'
 import type { Scenario } from '../../kit/story/scenario.ts'
 import { putContrast } from '../document/contrast.ts'
 import { Timeline } from '../timeline/timeline.ts'
@@ -27,15 +27,24 @@ export function sandboxHintsOf(place: Place): LayoutHints {
   const kindOf = (pair: readonly string[]) => String(pair.map((id) => processOf.get(id)).sort())
   const kinds = new Set(pairs.map(kindOf))
   const servers = scenario.topology.filter(({ process }) => sim.servers.includes(process)).map(({ id }) => id)
+  const clients = scenario.topology.map(({ id }) => id).filter((id) => !servers.includes(id))
+  const hasMinority = servers.length > 4 && new Set(servers.map((id) => processOf.get(id))).size === 1
   const serverPairs = servers.flatMap((a, i) => servers.slice(i + 1).map((b) => [a, b] as const))
   return {
     pairs: [
       ...serverPairs.filter((pair) => kinds.has(kindOf(pair))),
       ...pairs.filter((pair) => pair.some((id) => !servers.includes(id))),
     ],
-    // The first server usually leads, and is the likeliest to be cut off with a neighbor.
-    partitions: servers.length > 3 ? [...partitions, [servers.slice(0, 2), servers.slice(2)]] : partitions,
+    partitions: hasMinority ? [...partitions, usualPartition(servers, clients)] : partitions,
   }
+}
+
+/** The first server usually leads. The classic experiment cuts it off with one follower and one client. */
+function usualPartition(servers: readonly string[], clients: readonly string[]): WallPicture['sides'] {
+  return [
+    [...servers.slice(0, 2), ...clients.slice(0, 1)],
+    [...servers.slice(2), ...clients.slice(1)],
+  ]
 }
 
 function talkingPairs(place: Place): LayoutHints['pairs'] {

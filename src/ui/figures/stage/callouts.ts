@@ -104,7 +104,7 @@ interface Spot extends Omit<Callout, 'node'> {
   readonly cost: number
 }
 
-/** To cover fewer links, a callout may stand apart from its card, or drop its older line. */
+/** To cover fewer links, a server's callout may stand apart from its card, or drop its older line. */
 function place(
   node: NodePicture,
   taken: readonly Box[],
@@ -117,7 +117,7 @@ function place(
     .map((_, dropped) => all.slice(dropped))
     .flatMap((lines) => [
       ...spotsBeside(card, lines, stage),
-      ...spotsApart(card, withName(lines, node), stage),
+      ...(node.glyph === 'client' ? [] : spotsApart(card, withName(lines, node), stage)),
     ])
     .filter(({ box }) => taken.every((other) => overlap(box, other) === 0))
   const covered = (lines: readonly Route[], box: Box) => sum(lines, (route) => Number(touches(route, box)))

@@ -70,7 +70,7 @@ export function buildScene(cluster: ClusterPicture, plan: StagePlan, selected: T
   const arrows = pictured.map((arrow) => {
     const flight = cluster.flights.find(({ id }) => id === arrow.id)
     const isDropped =
-      arrow.fate === 'lost' || (arrow.fate === 'flying' && flight?.lost != null && isCut(arrow, cluster))
+      arrow.fate === 'lost' || (arrow.fate === 'flying' && flight?.lost !== null && isCut(arrow, cluster))
     return { arrow, isDropped, route: routeOf(arrow, isDropped), label: null }
   })
   return {
