@@ -8,8 +8,9 @@ import type { Level } from '../messages.ts'
 import { settingsIn } from '../settings.ts'
 import { needsOf, versionsAt } from '../state.ts'
 import type { NodeView, Report, WorldView } from '../system.ts'
-import { covers, hasAll, textOf, type Version } from '../versions.ts'
+import { type Conflicts, covers, hasAll, textOf, type Version } from '../versions.ts'
 import { checkLost } from './copies.ts'
+import { conflictsSince } from './knows.ts'
 import { oblige } from './liveness.ts'
 import { judgeRead } from './reads.ts'
 import { sideOf } from './sides.ts'
@@ -102,7 +103,7 @@ function countReplicas({ nodes }: WorldView): number {
 function onAnswered(truth: Truth, world: WorldView, answer: Answer, memo: ClientMemo, report: Report): void {
   const operation = world.history[answer.operation]!
   checkStrict(world, operation, answer, memo, report)
-  checkCopies(world, operation, answer, report)
+  checkCopies(truth, world, operation, answer, report)
   if (operation.f === 'write') return onAcknowledged(truth, world, operation, answer, report)
   const { versions, backing, stores } = answer
   judgeRead(truth, world, operation, answer, report)
@@ -138,20 +139,20 @@ function checkStrict(
 
 /** Copies only move forward, so whoever had it then has it now, or what took its place. */
 function checkCopies(
+  truth: Truth,
   world: WorldView,
-  { f, client, key }: Operation,
+  { f, client, key, invokedRow }: Operation,
   { versions, backing, stores }: Answer,
   report: Report,
 ): void {
   const need = backing.isSloppy ? 0 : f === 'write' ? backing.need : stores
   for (const version of versions) {
-    const holders = holdersOf(world, key, version).length
+    const holders = holdersOf(world, key, version, conflictsSince(truth, invokedRow)).length
     if (holders < need) report.violate('onCopies', client, `${key}=${textOf(version.value)}`, holders, need)
   }
 }
 
-function holdersOf({ nodes, settings }: WorldView, key: string, version: Version): NodeId[] {
-  const { conflicts } = settingsIn(settings)
+function holdersOf({ nodes }: WorldView, key: string, version: Version, conflicts: Conflicts): NodeId[] {
   const has = ({ process, disk }: NodeView) =>
     process === 'replica' && hasAll(versionsAt(disk, key), [version], conflicts)
   return nodes.filter(has).map(({ id }) => id)
@@ -175,7 +176,7 @@ function onAcknowledged(
     ackedUs: world.nowUs,
     copies: Math.max(put.copies, backing.copies),
     w: backing.isSloppy ? 0 : backing.need,
-    heldAt: Object.freeze(holdersOf(world, key, version)),
+    heldAt: Object.freeze(holdersOf(world, key, version, conflictsSince(truth, put.sinceRow))),
   })
   truth.puts[truth.puts.indexOf(put)] = acked
   truth.live = [...truth.live.filter((each) => each.key !== key || !covers(version, each.version)), acked]

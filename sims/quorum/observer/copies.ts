@@ -16,6 +16,7 @@ import {
   textOf,
   type Version,
 } from '../versions.ts'
+import { conflictsSince } from './knows.ts'
 import { isBefore, type Put, putOf, type ReplicaMemo, type Truth } from './truth.ts'
 
 export function watchReplica(
@@ -121,7 +122,7 @@ function versionsHeld({ nodes }: WorldView, key: string): readonly Version[] {
 function judgeLoss(truth: Truth, world: WorldView, put: Put, held: readonly Version[], report: Report): void {
   const winner = [...held].sort(inStampOrder).at(-1)
   const text = `${put.key}=${textOf(put.version.value)}`
-  if (winner !== undefined && conflictsIn(world) === 'lww')
+  if (winner !== undefined && conflictsSince(truth, put.sinceRow) === 'lww')
     return judgeWinner(truth, world, put, winner, text, report)
   markVanished(truth, world, put, text)
   report.violate('noLostWrite', text, winner === undefined ? 'nothing' : nameOf(winner), put.operation)

@@ -4,9 +4,14 @@
 import { type Conflicts, covers, inStampOrder, type Version } from '../versions.ts'
 import { isBefore, type Put, putOf, type Truth } from './truth.ts'
 
-export function knows(truth: Truth, versions: readonly Version[], put: Put, conflicts: Conflicts): boolean {
+/** What last write wins has discarded does not return when the setting changes, so older operations are judged by it. */
+export function conflictsSince({ lastLwwRow }: Truth, row: number): Conflicts {
+  return row <= lastLwwRow ? 'lww' : 'siblings'
+}
+
+export function knows(truth: Truth, versions: readonly Version[], put: Put): boolean {
   if (versions.some((version) => covers(version, put.version))) return true
-  if (conflicts !== 'lww') return false
+  if (conflictsSince(truth, put.sinceRow) !== 'lww') return false
   return versions.some((version) => inStampOrder(version, put.version) > 0 && !isOlder(truth, version, put))
 }
 

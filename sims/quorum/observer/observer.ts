@@ -2,6 +2,7 @@
 // check is sound: it compares what happened with what was seen, never with what is likely.
 
 import { noIncidents } from '../../../src/kit/index.ts'
+import { settingsIn } from '../settings.ts'
 import type { Observer } from '../system.ts'
 import { watchClient } from './clients.ts'
 import { watchReplica } from './copies.ts'
@@ -22,11 +23,13 @@ export const observer: Observer = {
     conflictingReads: noIncidents(),
     duties: [],
     nextLookUs: 0,
+    lastLwwRow: -1,
     wrong: [],
     sides: { larger: { asked: 0, answered: 0 }, smaller: { asked: 0, answered: 0 } },
   }),
 
   after(truth, world, node, report) {
+    if (settingsIn(world.settings).conflicts === 'lww') truth.lastLwwRow = world.row
     const view = world.nodes[node]!
     const memo = truth.replicas[node]
     const clientMemo = truth.clients[node]

@@ -4,8 +4,8 @@ import { markWrong, type Operation, recordIncident, type WrongAnswer } from '../
 import type { Answer } from '../client.ts'
 import { settingsIn } from '../settings.ts'
 import type { Report, WorldView } from '../system.ts'
-import { type Conflicts, inStampOrder, shown, textOf, type Version } from '../versions.ts'
-import { knows, knowsVersion } from './knows.ts'
+import { inStampOrder, shown, textOf, type Version } from '../versions.ts'
+import { conflictsSince, knows, knowsVersion } from './knows.ts'
 import { isBefore, type Put, putOf, type Shown, type Truth } from './truth.ts'
 
 export function judgeRead(
@@ -16,8 +16,8 @@ export function judgeRead(
   report: Report,
 ): void {
   const { conflicts } = settingsIn(world.settings)
-  const missed = missedBy(truth, operation, answer.versions, conflicts)
-  const passed = passedBy(truth, operation, answer.versions, conflicts)
+  const missed = missedBy(truth, operation, answer.versions)
+  const passed = passedBy(truth, world, operation, answer.versions)
   for (const put of missed)
     if (isPromised(truth, put, answer)) {
       const { key, invokedUs } = operation
@@ -56,29 +56,27 @@ function missedBy(
   truth: Truth,
   { key, invokedRow }: Operation,
   versions: readonly Version[],
-  conflicts: Conflicts,
 ): readonly Put[] {
   return truth.puts.filter(
     (put) =>
-      put.key === key &&
-      put.ackedRow >= 0 &&
-      put.ackedRow < invokedRow &&
-      !knows(truth, versions, put, conflicts),
+      put.key === key && put.ackedRow >= 0 && put.ackedRow < invokedRow && !knows(truth, versions, put),
   )
 }
 
 /** Reads that were over before it asked, and had been shown more. */
 function passedBy(
-  { shown: reads }: Truth,
+  truth: Truth,
+  { history }: WorldView,
   { key, invokedRow }: Operation,
   versions: readonly Version[],
-  conflicts: Conflicts,
 ): readonly Shown[] {
-  return reads.filter(
+  return truth.shown.filter(
     (read) =>
       read.key === key &&
       read.completedRow < invokedRow &&
-      !read.versions.every((version) => knowsVersion(versions, version, conflicts)),
+      !read.versions.every((version) =>
+        knowsVersion(versions, version, conflictsSince(truth, history[read.operation]!.invokedRow)),
+      ),
   )
 }
 

@@ -83,6 +83,8 @@ export interface Truth {
   conflictingReads: Incidents
   duties: Duty[]
   nextLookUs: number
+  /** The latest event at which last write wins was in effect; -1 for none. */
+  lastLwwRow: number
   wrong: WrongOperation[]
   sides: Record<Side, Tally>
 }
