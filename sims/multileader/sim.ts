@@ -99,7 +99,7 @@ export const sim = kit.defineSim<System>({
       caption: (m) => m.text,
     },
     Replicate: replication,
-    Repair: replication,
+    Repair: { ...replication, caption: (m) => (m.writes.length > 1 ? `repair ${m.text}` : m.text) },
     Digest: { mark: 'heartbeat', arrival: (_, from, to) => `${to} has no writes that ${from} is missing` },
   }),
   view: {
@@ -123,6 +123,19 @@ export const sim = kit.defineSim<System>({
   measurement: { keptNotes: ['accepts', 'applies'] },
   narration: {
     words,
+    decisions: [
+      'discards',
+      'breaksTie',
+      'conflict',
+      'unites',
+      'newActor',
+      'declines',
+      'gaveUp',
+      'gap',
+      'replays',
+      'repeated',
+      'retries',
+    ],
     landmarks: {
       accepts: 'commit',
       discards: 'change',

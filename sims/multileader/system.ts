@@ -46,9 +46,10 @@ export const notes = {
   'reads(value, client)': '{node} reads {value} for {client}',
   'declines(change, value)': '{node} declines “{change}”, because the balance is {value}',
   'forwards(change, home)': '{node} forwards “{change}” to the home region, {home}',
-  'repeated(client)': '{node} has already executed this request from {client}',
+  'repeated(client)': '{node} has already executed this request from {client}, so it does not apply it again',
   'duplicate(from)': '{node} already has the writes that {from} sent',
-  'gap(from)': '{node} cannot apply a write from {from}, because it is missing an earlier one',
+  'gap(from)':
+    '{node} cannot apply a write from {from}, because it is missing an earlier one, which anti-entropy will bring',
   'repairs(peer, count)': '{node} sends {peer} the writes that it is missing: {count}',
   'replays(count)': '{node} rebuilds its data from the {count:entries} in its log',
   'newActor(actor)': '{node} has lost its disk, so it counts its future writes under a new name, {actor}',

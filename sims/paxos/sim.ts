@@ -61,6 +61,21 @@ export const sim = kit.defineSim<System>({
   },
   narration: {
     words,
+    decisions: [
+      'adopts',
+      'promisesAndReports',
+      'preempted',
+      'declined',
+      'leaderTimedOut',
+      'elected',
+      'givesUp',
+      'abandons',
+      'recovered',
+      'resends',
+      'retries',
+      'backsOff',
+      'rejects',
+    ],
     landmarks: {
       learns: 'commit',
       elected: 'election',

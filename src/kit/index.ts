@@ -111,6 +111,7 @@ export {
   countWrongAnswers,
   markRecovered,
   markWrong,
+  recentWrongAnswers,
   type WrongOperation,
 } from './outcome/wrongAnswers.ts'
 export { majoritySize, proposalToAdopt } from './paxos/ballots.ts'

@@ -28,7 +28,8 @@ function dataOf(node: Parameters<Oracle>[0], { nodes, settings }: Parameters<Ora
     ])
     const own: readonly Version[] = node.disk.data[key] ?? []
     const isHome = preferenceList(ring, key, Number(settings.n)).includes(node.id)
-    if (own.length === 0) return isHome && everywhere.length > 0 ? [{ text: `${key}=–`, state: 'stale' }] : []
+    if (own.length === 0)
+      return isHome && everywhere.length > 0 ? [{ text: `no ${key}`, state: 'stale' }] : []
     return own.map((version) => ({
       text: `${key}=${version.value} v${version.stamp}`,
       state: everywhere.some((other) => isNewer(other, version, settings.conflicts === 'lww'))

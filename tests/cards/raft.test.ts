@@ -1,5 +1,6 @@
 // What a Raft server's card must show.
 
+import type { Truth } from '../../sims/raft/observer/truth.ts'
 import { sim } from '../../sims/raft/sim.ts'
 import type { Disk, Entry, Memory } from '../../sims/raft/state.ts'
 import { testCards } from './checkCards.ts'
@@ -8,11 +9,23 @@ import type { Oracle } from './oracle.ts'
 const NAMES: Readonly<Record<string, string>> = { noop: 'no-op', configure: 'config', register: 'session' }
 const textOf = ({ op, key, value }: Entry) => NAMES[op] ?? `${key}=${value}`
 
-const oracle: Oracle = (node) => {
+const isSameRequest = (a: Pick<Entry, 'clientId' | 'sequenceNum'>, b: Entry) =>
+  a.clientId === b.clientId && a.sequenceNum === b.sequenceNum
+
+function isLost({ acked, wrong }: Truth, entry: Entry): boolean {
+  const write = acked.find((each) => isSameRequest(each, entry))
+  return wrong.some(({ operation, word }) => word === 'lost' && operation === write?.operation)
+}
+
+const oracle: Oracle = (node, { truth }) => {
   if (node.process !== 'server') return {}
   const disk: Disk = node.disk
   const memory: Memory | null = node.memory
   const first = (disk.compacted?.index ?? 0) + 1
+  const isRetry = (entry: Entry, i: number) =>
+    entry.op === 'write' && disk.log.findIndex((each) => isSameRequest(each, entry)) < i
+  const stateAt = (i: number) =>
+    memory === null ? undefined : first + i <= memory.commitIndex ? 'committed' : 'pending'
   const x = memory?.machine.values.x
   return {
     term: disk.currentTerm,
@@ -20,8 +33,9 @@ const oracle: Oracle = (node) => {
       first,
       log: disk.log.map((entry, i) => ({
         text: textOf(entry),
-        tag: `t${entry.term}`,
-        state: memory === null ? undefined : first + i <= memory.commitIndex ? 'committed' : 'pending',
+        ...(!(isRetry(entry, i) && first + i > 9) && { tag: `t${entry.term}` }),
+        note: isRetry(entry, i) ? 'dup' : undefined,
+        state: isLost(truth, entry) ? 'lost' : stateAt(i),
         isVolatile: i >= (node.syncedLengths.log ?? 0),
       })),
     },

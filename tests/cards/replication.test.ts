@@ -13,11 +13,12 @@ type Write = Pick<Disk['log'][number], 'op' | 'key' | 'value' | 'clientId' | 'se
 
 const idOf = ({ clientId, sequenceNum }: Write) => `${clientId}#${sequenceNum}`
 const isGone = ({ writes }: Truth, id: string) => writes[id]?.isLost || writes[id]?.isDropped
-const siblingsOf = (value: unknown) => (value as { either?: unknown[] } | null)?.either ?? [value ?? '–']
+const siblingsOf = (value: unknown) => (value as { either?: unknown[] } | null)?.either ?? [value]
 
+/** A cell holds six characters. A restarted client writes long values, which are shown without their key. */
 function textOf({ op, key, value }: Write): string {
   const text = `${key}=${siblingsOf(value).join(' or ')}`
-  return op === 'resolve' && text.length > 6 ? 'merge' : text
+  return text.length <= 6 ? text : op === 'resolve' ? 'merge' : String(value)
 }
 
 /** A value is stale if a client was told of a later version that still counts. */
@@ -28,7 +29,9 @@ function appliedValues(disk: Disk, { machine }: Memory, truth: Truth): Value[] {
     const later = versions.slice(versions.findLastIndex(({ id }) => id === held?.id) + 1)
     const isStale = later.some(({ id }) => truth.writes[id]!.toldUs >= 0 && !truth.writes[id]!.isLost)
     const state = held && isGone(truth, held.id) ? 'lost' : isStale ? 'stale' : 'committed'
-    return held || isStale ? [{ text: `${key}=${siblingsOf(held?.value).join('|')}`, state }] : []
+    return held || isStale
+      ? [{ text: held ? `${key}=${siblingsOf(held.value).join('|')}` : `no ${key}`, state }]
+      : []
   })
 }
 
@@ -49,7 +52,9 @@ const replica: Oracle = (node, { truth, settings }) => {
       })),
     },
     applied: { items: memory === null ? [] : appliedValues(disk, memory, truth) },
-    ...(settings.whenCutOff === 'answer' && { 'local writes': { items: disk.alone.map(textOf) } }),
+    ...(settings.whenCutOff === 'answer' && {
+      'local writes': { items: disk.alone.map(({ key, value }) => `${key}=${value}`) },
+    }),
     lease: { dueUs: hasLease ? (node.timers.lease?.dueUs ?? null) : null },
   }
 }

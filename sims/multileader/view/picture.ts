@@ -6,6 +6,7 @@ import { optionsOf } from '../settings.ts'
 import type { ClientView, PictureView, RegionView } from '../system.ts'
 import { formatTask, formatValue, formatVector } from '../text.ts'
 import { countMissing, type Task, type Value, type Write, zeroVector } from '../writes.ts'
+import { explainClient, explainRegion } from './reasons.ts'
 import { drawRegion, hueOfActor } from './regionCard.ts'
 
 const MAX_COLUMNS = 12
@@ -15,9 +16,11 @@ export function picture(view: PictureView): ReturnType<kit.Sim['picture']> {
   const key = view.history.findLast(({ f }) => f !== 'read')?.key ?? defaultKey(view)
   const cluster = { settings: view.settings, regions: regions.map(({ id }) => id), key, observed: view }
   return {
-    nodes: view.nodes.map((node) =>
-      node.process === 'client' ? drawClient(node, view) : drawRegion(node, cluster),
-    ),
+    nodes: view.nodes.map((node) => {
+      const card = node.process === 'client' ? drawClient(node, view) : drawRegion(node, cluster)
+      const reason = node.process === 'client' ? explainClient(node, view) : explainRegion(node, view)
+      return reason === null ? card : { ...card, reason }
+    }),
     keys: view.isBrief ? [] : compareKeys(regions, view),
     table: view.isBrief ? null : drawLogs(regions, view),
     charts: [],
@@ -35,7 +38,8 @@ function drawClient({ memory }: ClientView, view: PictureView): kit.DrawnNode {
   const node = { ...kit.CLIENT, detail: operation < 0 ? null : `via ${region}` }
   if (task !== null) return { ...node, caption: kit.waiting(formatTask(task), operation, queue.length, view) }
   const label = (each: kit.Operation) => describeOperation(each).label
-  return { ...node, ...kit.told(operation, view, label, (each) => describeOperation(each).answer) }
+  const answer = (each: kit.Operation) => describeOperation(each).answer.replace(`${each.key}=`, '')
+  return { ...node, ...kit.told(operation, view, label, answer) }
 }
 
 export function describeOperation({ f, key, value, outcome, result }: kit.Operation) {

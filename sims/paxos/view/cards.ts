@@ -163,7 +163,7 @@ function describeProposer(
   if (phase === 'backoff') return `preempted by ballot #${memory.highestSeen}`
   if (phase === 'forwarded') return 'waits for the leader’s reply'
   if (phase === 'queued') return 'waits for its election'
-  const tally = `has ${replies.length}, needs ${quorum}`
+  const tally = `${replies.length}/${quorum} ${PHASES[phase].replies}`
   if (phase === 'accept')
     return value === preferred
       ? `has ${kit.counted(replies.length, 'accept')}, needs ${quorum}`

@@ -3,6 +3,7 @@
 import * as kit from '../../../src/kit/index.ts'
 import type { PictureView } from '../system.ts'
 import { acceptorCard, proposerCard } from './cards.ts'
+import { explainAcceptor, explainProposer } from './reasons.ts'
 
 type Node<P> = PictureView['nodes'][number] & { readonly process: P }
 
@@ -10,8 +11,10 @@ const MAX_COLUMNS = 24
 
 export function picture(view: PictureView): ReturnType<kit.Sim['picture']> {
   const nodes = view.nodes.map((node) => {
-    if (node.process === 'proposer') return proposerCard(node, view)
-    return node.process === 'acceptor' ? acceptorCard(node, view.truth) : drawClient(node, view)
+    if (node.process === 'client') return drawClient(node, view)
+    const card = node.process === 'proposer' ? proposerCard(node, view) : acceptorCard(node, view.truth)
+    const reason = node.process === 'proposer' ? explainProposer(node, view) : explainAcceptor(node, view)
+    return reason === null ? card : { ...card, reason }
   })
   return { nodes, table: registerTable(view), charts: [] }
 }

@@ -11,7 +11,7 @@ export const notes = {
   'givesUp(key)': '{node} has no retries left, so it gives up on {key}',
   'acknowledged(key, value)': '{node} gets an OK for {key}={value}',
   'declined(key, value, wanted)':
-    '{node} learns that {key} is already {value}, so its write of {wanted} is declined',
+    '{key} is already {value} and can be written only once, so {node}’s write of {wanted} is declined',
   'readsValue(key, value)': '{node} reads {key}={value}',
   'readsEmpty(key)': '{node} reads that {key} is empty',
 
@@ -23,7 +23,7 @@ export const notes = {
   'elected(ballot)': '{node} has a quorum of promises for ballot {ballot}, so it is the leader',
   'proposes(key, value, ballot)': '{node} proposes its own value, {key}={value}, in ballot {ballot}',
   'adopts(key, value, ballot, earlier)':
-    '{key}={value} from ballot {earlier} may be chosen, so {node} adopts it for ballot {ballot}',
+    '{key}={value} from ballot {earlier} may already be chosen, so {node} must propose it in ballot {ballot}, not a new value',
   'countsAccepted(acceptor, ballot)':
     '{node} hears that {acceptor} accepted ballot {ballot}, but has no quorum yet',
   'learns(key, value, ballot, count)':
@@ -34,7 +34,7 @@ export const notes = {
   'resends(ballot)': '{node} has no quorum for ballot {ballot} yet, so it resends its request',
   abandons: '{node} drops a request whose client has stopped waiting',
   'forwards(leader, key, value)': '{node} forwards {key}={value} to the leader, {leader}',
-  'leaderTimedOut(key)': '{node} has no reply about {key} from the leader, so it stops waiting',
+  'leaderTimedOut(key)': '{node} has no reply about {key} from the leader, so it takes over the write',
   'learnsFromLeader(leader, key, value)': '{node} learns from {leader} that {key}={value} is chosen',
   'joins(client, key)': '{node} is already working on {key}, so {client} waits for the result',
   'knows(key, value)': '{node} already knows that {key}={value} is chosen, so it replies at once',
@@ -95,7 +95,7 @@ export const messages = describeMessages<Message>(
     Promised: {
       mark: 'granted',
       label: 'Promise',
-      caption: (m) => (m.value === null ? `promise #${m.ballot}` : `promise (${valueText(m)})`),
+      caption: (m) => (m.value === null ? `promise #${m.ballot}` : `promise, has ${valueText(m)}`),
       details: (m) =>
         `${ballotText(m)} accepted=${m.key === ALL_KEYS ? m.accepted.length : (m.value ?? 'none')}`,
     },

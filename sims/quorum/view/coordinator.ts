@@ -14,7 +14,7 @@ export function shownRequest({ memory }: NodeView<'replica'>): Request | null {
   return memory?.requests.find(({ stage }) => stage !== 'done') ?? memory?.requests.at(-1) ?? null
 }
 
-function isCountingWrites({ kind, stage }: Request): boolean {
+export function isCountingWrites({ kind, stage }: Request): boolean {
   return kind === 'put' || stage === 'writing'
 }
 

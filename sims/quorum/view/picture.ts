@@ -1,12 +1,21 @@
 // The store as pictures: a card for each node, the clients, and a table of every copy of every key.
 
-import { CLIENT, type DrawnNode, told, waiting } from '../../../src/kit/index.ts'
+import {
+  CLIENT,
+  type DrawnNode,
+  type Operation,
+  recentWrongAnswers,
+  told,
+  waiting,
+} from '../../../src/kit/index.ts'
+import { REFUSED } from '../client.ts'
 import { answer, label } from '../operations.ts'
 import { settingsIn } from '../settings.ts'
 import type { PictureView } from '../system.ts'
 import { merged, NO_VERSIONS, textOf, type Version } from '../versions.ts'
 import { tableOf } from './copiesTable.ts'
 import { keysIn, keysShown } from './keysShown.ts'
+import { explainClient, explainReplica } from './reasons.ts'
 import { type Cluster, drawReplica, type Replica } from './replicaCard.ts'
 
 type Client = PictureView['nodes'][number] & { readonly process: 'client' }
@@ -19,9 +28,11 @@ export function picture(view: PictureView) {
   const keys = view.isBrief ? [] : keysShown(view, replicas, keysIn(replicas))
   const cluster = observeCluster(view, replicas)
   return {
-    nodes: view.nodes.map((node) =>
-      node.process === 'replica' ? drawReplica(node, cluster) : drawClient(node, view),
-    ),
+    nodes: view.nodes.map((node) => {
+      const card = node.process === 'replica' ? drawReplica(node, cluster) : drawClient(node, view)
+      const reason = node.process === 'replica' ? explainReplica(node, view) : explainClient(node, view)
+      return reason === null ? card : { ...card, reason }
+    }),
     table: view.isBrief ? null : tableOf(view, replicas, keys),
     charts: [],
     keys,
@@ -42,19 +53,22 @@ function observeCluster(view: PictureView, replicas: readonly Replica[]): Cluste
   return { settings, broken, nowUs, ring, newest, activeKey: history.at(-1)?.key, loss: findRecentLoss(view) }
 }
 
-function findRecentLoss({ truth, history, nowUs }: PictureView): Cluster['loss'] {
-  const isOld = ({ incident }: (typeof truth.wrong)[number]) => nowUs - incident.atUs > LOSS_SHOWN_US
-  const loss = truth.wrong.findLast((wrong) => wrong.word === 'lost' || isOld(wrong))
-  if (loss === undefined || isOld(loss)) return null
-  const operation = history[loss.operation]!
-  return { key: operation.key, text: `acknowledged ${label(operation)} was lost` }
+function findRecentLoss(view: PictureView): Cluster['loss'] {
+  const loss = recentWrongAnswers(view, LOSS_SHOWN_US).findLast(({ word }) => word === 'lost')
+  return loss ? { key: loss.request.key, text: `acknowledged ${label(loss.request)} was lost` } : null
+}
+
+/** A write that missed its quorum stays on the replicas that it reached. */
+function captionAnswer(operation: Operation): string {
+  if (operation.outcome !== 'unknown') return answer(operation)
+  return `${operation.result === REFUSED ? 'error' : 'no answer'}, may be stored`
 }
 
 function drawClient({ memory }: Client, view: PictureView): DrawnNode {
   if (memory === null) return CLIENT
   const { task, operation, finished, queue, coordinator } = memory
   const node = { ...CLIENT, detail: task === null && finished < 0 ? null : `via ${coordinator}` }
-  if (task === null) return { ...node, ...told(finished, view, label, answer) }
+  if (task === null) return { ...node, ...told(finished, view, label, captionAnswer) }
   const what = task.op === 'read' ? `read ${task.key}` : `${task.key}=${textOf(task.value)}`
   return { ...node, caption: waiting(what, operation, queue.length, view) }
 }

@@ -85,7 +85,7 @@ function copiesAt({ id, disk }: Replica, cluster: Cluster): Copy[] {
 
 /** One item per sibling. A version that only lacks a concurrent one is not stale. */
 function drawCopy({ key, versions, missing }: Copy, { settings, broken }: Cluster): PartValue[] {
-  if (versions.length === 0) return [{ text: `${key}=–`, state: 'stale' }]
+  if (versions.length === 0) return [{ text: `no ${key}`, state: 'stale' }]
   const { conflicts } = settingsIn(settings)
   const hasClockStamps = conflicts === 'lww' && broken.trustsClock === true
   return versions.map((version) => {

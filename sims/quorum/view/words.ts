@@ -76,7 +76,7 @@ const reasons = {
   exchange: 'anti-entropy, because its copy was older',
   'read(op, key)': 'read {key}',
   'write(op, key, value)': 'write {key}={value}',
-  fail: 'the read failed',
+  fail: 'the request failed',
   unknown: 'the write may or may not have taken effect',
 }
 

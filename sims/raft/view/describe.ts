@@ -128,7 +128,7 @@ export const { describe, look, arrival } = describeMessages<RaftMessage>(
 )
 
 function appendCaption({ entries }: AppendEntries): string {
-  return `append ${entryText(entries[0]!)}${entries.length > 1 ? ` +${entries.length - 1}` : ''}`
+  return `append ${entries.length > 1 ? `${entries.length} entries` : entryText(entries[0]!)}`
 }
 
 function rejection({ conflictIndex, conflictTerm, term }: AppendEntriesReply): string {

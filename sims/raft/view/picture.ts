@@ -3,6 +3,7 @@
 import {
   type CellPicture,
   CLIENT,
+  counted,
   type DrawnNode,
   hueOf,
   nodeNamed,
@@ -14,10 +15,12 @@ import {
 } from '../../../src/kit/index.ts'
 import { scalar } from '../apply.ts'
 import { compactedIndex, entriesFrom, entryAt, lastLogIndex, termAt } from '../log.ts'
+import type { AckedWrite } from '../observer/truth.ts'
 import type { Entry, Members } from '../state.ts'
 import type { NodeView, PictureView } from '../system.ts'
 import { entryText, label } from './entryText.ts'
 import { latestConfiguration, membersChange, membersText, serversIn } from './members.ts'
+import { explainClient, explainServer } from './reasons.ts'
 import { chartOf } from './roleChart.ts'
 import { server, type View } from './server.ts'
 
@@ -26,8 +29,18 @@ const MAX_COLUMNS = 40
 
 export function picture(view: PictureView) {
   const servers = serversIn(view.nodes)
+  const lost = lostWrites(view)
   return {
-    nodes: view.nodes.map((node) => (node.process === 'server' ? server(node, view) : client(node, view))),
+    nodes: view.nodes.map((node) => {
+      const card = node.process === 'server' ? server(node, view, lost) : client(node, view)
+      const reason = node.process === 'server' ? explainServer(node, view) : explainClient(node, view)
+      const isShowingLoss = lost.length > 0 && card.glyph === 'leader' && card.detail === null
+      return {
+        ...card,
+        ...(reason && { reason }),
+        ...(isShowingLoss && { detail: `${counted(lost.length, 'acked write')} lost`, isBroken: true }),
+      }
+    }),
     table: {
       ...logTable(view, servers),
       ...(membersChange(servers) && {
@@ -36,6 +49,11 @@ export function picture(view: PictureView) {
     },
     charts: [chartOf(servers, view.before, view.settings)],
   }
+}
+
+function lostWrites({ truth }: PictureView): AckedWrite[] {
+  const lost = new Set(truth.wrong.filter(({ word }) => word === 'lost').map(({ operation }) => operation))
+  return lost.size === 0 ? [] : truth.acked.filter(({ operation }) => lost.has(operation))
 }
 
 // Clients.

@@ -12,7 +12,8 @@ import {
 import { scalar } from '../apply.ts'
 import { compactedIndex, entryAt, lastLogIndex } from '../log.ts'
 import { isWrite, valueAtKey } from '../machine.ts'
-import type { Role } from '../state.ts'
+import type { AckedWrite } from '../observer/truth.ts'
+import type { Entry, Role } from '../state.ts'
 import { isRunning } from '../state.ts'
 import type { PictureView, ServerView } from '../system.ts'
 import { entryText } from './entryText.ts'
@@ -30,13 +31,16 @@ const ROLES: Readonly<Record<Role, { glyph: DrawnNode['glyph']; letter: string; 
 const LEARNER = { glyph: 'follower', letter: 'N', word: 'learner' } as const
 const BARE: DrawnNode = { ...PLAIN, glyph: 'follower', letter: 'F' }
 
-export function server(node: View, view: PictureView): DrawnNode {
+/** How far back the original of a retried request is looked for. */
+const MAX_RETRY_DISTANCE = 64
+
+export function server(node: View, view: PictureView, lost: readonly AckedWrite[] = []): DrawnNode {
   const applied = appliedValue(node)
   return {
     ...drawRole(node, view),
     headline: counterPart('term', node.disk.currentTerm),
     parts: [
-      drawLog(node, view),
+      drawLog(node, view, lost),
       counterPart('applied', applied),
       counterPart('voted for', node.disk.votedFor),
       timerPart('election', node.memory?.role === 'leader' ? null : node.timers.election),
@@ -46,20 +50,38 @@ export function server(node: View, view: PictureView): DrawnNode {
 }
 
 /** The commit index is in memory, so a crashed server's entries are neither committed nor pending. */
-function drawLog({ disk, memory, syncedLengths }: View, { nodes }: PictureView): NodePart {
+function drawLog(
+  { disk, memory, syncedLengths }: View,
+  { nodes }: PictureView,
+  lost: readonly AckedWrite[],
+): NodePart {
   const compacted = compactedIndex(disk)
   const longest = Math.max(...serversIn(nodes).map((each) => lastLogIndex(each.disk)))
   const log = logPart('log', { first: compacted + 1, last: lastLogIndex(disk), longest }, (index) => {
     const entry = entryAt(disk, index)!
+    const isRetry = isDuplicate(disk.log, index - compacted - 1)
     return {
       text: entryText(entry),
-      tag: `t${entry.term}`,
+      // Beside a longer index there is no room for both. The hue still shows the term.
+      ...(!(isRetry && index > 9) && { tag: `t${entry.term}` }),
       hue: hueOf(entry.term),
       ...(memory !== null && { state: index <= memory.commitIndex ? 'committed' : 'pending' }),
+      ...(lost.some((write) => isSameRequest(write, entry)) && { state: 'lost' }),
+      ...(isRetry && { note: 'dup' }),
       isVolatile: index > compacted + (syncedLengths.log ?? 0),
     }
   })
   return compacted > 0 ? { ...log, empty: `snapshot up to #${compacted}` } : log
+}
+
+function isDuplicate(log: readonly Entry[], offset: number): boolean {
+  const entry = log[offset]!
+  const earlier = log.slice(Math.max(0, offset - MAX_RETRY_DISTANCE), offset)
+  return isWrite(entry) && earlier.some((each) => isSameRequest(each, entry))
+}
+
+function isSameRequest(a: Pick<Entry, 'clientId' | 'sequenceNum'>, b: Entry): boolean {
+  return a.clientId === b.clientId && a.sequenceNum === b.sequenceNum
 }
 
 /** What a local read would return for x, or else for the last key written. */

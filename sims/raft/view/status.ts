@@ -18,12 +18,14 @@ import {
 
 /** A healthy leader is only a few heartbeat rounds ahead of its acknowledgements, even across regions. */
 const MAX_UNANSWERED_ROUNDS = 5
+/** An older entry has scrolled off the card, so the status line names it by its index. */
+const ENTRIES_ON_CARD = 4
 
 export function describeStatus(node: RunningServer, view: PictureView): string | null {
   const { memory } = node
   const halves = halvesOf(memory.configuration, view.broken)
   if (memory.role === 'candidate' || memory.role === 'preCandidate') return describeVotes(memory, halves)
-  if (isDiskFull(node)) return 'disk full'
+  if (isDiskFull(node)) return 'no disk space for new entries'
   if (memory.transfer !== null) return `hands over to ${memory.transfer.target}`
   if (isRemovedUnawares(node, view)) return 'does not know it was removed'
   const news = memory.role === 'leader' ? describeLeader(node, halves) : describeReceiving(memory)
@@ -43,6 +45,10 @@ export function describeReceiving({ incoming, commitIndex }: Memory): string | n
   return `receiving a snapshot: ${counted(incoming.data.length, 'key')}`
 }
 
+export function isResponding({ ackedRound, round }: Memory, follower: string): boolean {
+  return (ackedRound[follower] ?? 0) >= round - MAX_UNANSWERED_ROUNDS
+}
+
 function describeVotes({ role, votes }: Memory, halves: readonly Half[]): string {
   const kind = role === 'preCandidate' ? 'pre-vote' : 'vote'
   const count = ({ voters }: Half) => countOf(voters, (id) => votes[id] === true)
@@ -55,7 +61,7 @@ function describeVotes({ role, votes }: Memory, halves: readonly Half[]): string
 }
 
 function describeLeader({ id, disk, memory }: RunningServer, halves: readonly Half[]): string | null {
-  const { commitIndex, matchIndex, ackedRound, round, reads } = memory
+  const { commitIndex, matchIndex, ackedRound, reads } = memory
   /** Null if every majority has acknowledged. */
   const shortfall = (hasAcked: (server: string) => boolean) => {
     const acks = ({ voters }: Half) => countOf(voters, (server) => server === id || hasAcked(server))
@@ -68,11 +74,12 @@ function describeLeader({ id, disk, memory }: RunningServer, halves: readonly Ha
   const entry = index <= lastLogIndex(disk) ? entryAt(disk, index) : undefined
   if (entry !== undefined) {
     const missing = shortfall((server) => (matchIndex[server] ?? 0) >= index)
-    if (missing !== null) return `${entryText(entry)} acked by ${missing}`
+    const name = lastLogIndex(disk) - index < ENTRIES_ON_CARD ? entryText(entry) : `#${index}`
+    if (missing !== null) return `${name} acked by ${missing}`
     if (entry.term < disk.currentTerm) return `#${index} waits for an entry of term ${disk.currentTerm}`
   }
   const unconfirmed = reads[0] && shortfall((server) => (ackedRound[server] ?? 0) >= reads[0]!.round)
   if (unconfirmed) return `read confirmed by ${unconfirmed}`
-  const unheard = shortfall((server) => (ackedRound[server] ?? 0) >= round - MAX_UNANSWERED_ROUNDS)
+  const unheard = shortfall((server) => isResponding(memory, server))
   return unheard && `recent acks from ${unheard}`
 }

@@ -35,7 +35,7 @@ export const notes = {
   'steppedDown(why, term, from)': '{why:reason}, so {node} steps down',
   quorumMissed: 'No majority has answered {node} recently, but CheckQuorum is off, so it stays leader',
   'restarted(term, votedFor, count)':
-    '{node} starts from its disk: term {term}, vote for {votedFor:reason}, {count:entries}',
+    '{node} restarts from its disk: term {term}, vote for {votedFor:reason}, {count:entries}. A leader will send any that it missed',
   'tidied(index, count)':
     'The append-only rule is off, so {node} deletes {count:entries} not known to be committed, starting at entry {index}',
 
@@ -64,7 +64,7 @@ export const notes = {
 
   // Clients and servers
   'duplicateSkipped(index, client, sequenceNum)':
-    'Entry {index} repeats request {sequenceNum} of {client}. {node} has executed it before, so it has no effect',
+    'Entry {index} duplicates request {sequenceNum} of {client}, which {node} has executed, so it is not applied again',
   'duplicateRequest(client, sequenceNum, why)':
     '{node} has seen request {sequenceNum} of {client} before: {why:reason}',
   'redirected(client, leader, sequenceNum)': '{node} is not the leader, so it redirects {client} to {leader}',

@@ -210,6 +210,7 @@ function watchCharge(
   const isNew = isInCharge && (configuration.epoch > truth.chiefEpoch || isResuming)
   memo.isInCharge = isInCharge
   if (!isNew) return
+  if (truth.chief !== '' && truth.chief !== id) truth.promotedUs = world.nowUs
   truth.chief = id
   truth.chiefEpoch = configuration.epoch
   checkComplete(truth, world, replica, report)

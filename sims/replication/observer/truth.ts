@@ -73,6 +73,8 @@ export interface Truth {
   /** Who last took charge, and in which epoch. */
   chief: NodeId
   chiefEpoch: number
+  /** When it replaced another primary; -1 if it was the first. */
+  promotedUs: number
   /** By id. */
   writes: Record<string, Known>
   /** By key, in the order in which they took effect. */
@@ -106,6 +108,7 @@ export function freshTruth(): Omit<Truth, 'replicas' | 'clients'> {
   return {
     chief: '',
     chiefEpoch: 0,
+    promotedUs: -1,
     writes: {},
     versions: {},
     snapshot: {},

@@ -114,7 +114,7 @@ function requestCaption(m: Request): string {
 }
 
 function appendCaption({ entries }: Append): string {
-  return `replicate ${shortEntryText(entries[0]!)}${entries.length > 1 ? ` +${entries.length - 1}` : ''}`
+  return `replicate ${entries.length > 1 ? `${entries.length} writes` : shortEntryText(entries[0]!)}`
 }
 
 function ackCaption({ success, match, epoch }: Appended): string | null {

@@ -16,12 +16,12 @@ import type { Configuration } from '../messages.ts'
 import { settingsOf } from '../settings.ts'
 import type { PictureView } from '../system.ts'
 
-type Manager = PictureView['nodes'][number] & { readonly process: 'master' }
-type LiveManager = Manager & { readonly memory: MasterMemory }
+export type Manager = PictureView['nodes'][number] & { readonly process: 'master' }
+export type LiveManager = Manager & { readonly memory: MasterMemory }
 type Settings = Pick<PictureView, 'settings' | 'nowUs'>
 
 /** Network jitter alone does not delay a heartbeat by this many intervals. */
-const LATE_HEARTBEATS = 2
+const LATE_HEARTBEATS = 2.5
 
 export function drawManager(node: Manager, view: Settings): DrawnNode {
   const { disk, memory } = node
@@ -49,14 +49,18 @@ export function drawManager(node: Manager, view: Settings): DrawnNode {
   }
 }
 
-function silentIn({ memory, clock }: LiveManager, forUs: number): NodeId[] {
+export function silentIn({ memory, clock }: LiveManager, forUs: number): NodeId[] {
   return Object.keys(memory.heardUs).filter((id) => clock.monotonicUs - memory.heardUs[id]! > forUs)
+}
+
+export function lateAfterUs(view: Settings): number {
+  return LATE_HEARTBEATS * settingsOf(view).heartbeatUs
 }
 
 /** Every heartbeat of the primary restarts it. The manager acts at its first check after the deadline. */
 function drawTimer({ memory, clock }: Manager, current: Configuration | null, { nowUs }: Settings): NodePart {
   if (memory === null || current === null) return timerPart('failover', null)
-  if (memory.change !== null) return timerPart('failover', null, 'new epoch begun')
+  if (memory.change !== null) return timerPart('failover', null, 'fencing')
   const setUs = nowUs - clock.monotonicUs + memory.heardUs[current.members[0]!]!
   return timerPart('failover', { setUs, dueUs: setUs + cautious(current.leaseUs) })
 }
@@ -67,7 +71,7 @@ function describeStatus(node: LiveManager, current: Configuration | null, view: 
   if (memory.change !== null) return describeChange(node, memory.change, view)
   if (current === null) return null
   if (disk.pending !== null) return `waits until ${current.members[0]} is ready`
-  const late = silentIn(node, (LATE_HEARTBEATS + 0.5) * settingsOf(view).heartbeatUs)
+  const late = silentIn(node, lateAfterUs(view))
   return late.length === 0 ? 'renews leases on heartbeats' : `no heartbeat from ${nameSome(late)}`
 }
 

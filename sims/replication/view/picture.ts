@@ -8,6 +8,8 @@ import type { PictureView } from '../system.ts'
 import { keysShown } from './keysShown.ts'
 import { logTable } from './logTable.ts'
 import { drawManager } from './managerCard.ts'
+import { explainManager } from './managerReasons.ts'
+import { explainClient, explainReplica } from './reasons.ts'
 import { drawReplica } from './replicaCard.ts'
 import { chartOf } from './roleChart.ts'
 
@@ -17,13 +19,19 @@ export function picture(view: PictureView) {
   const replicas = replicasIn(view)
   return {
     nodes: view.nodes.map((node) => {
-      if (node.process === 'replica') return drawReplica(node, view, view)
-      return node.process === 'master' ? drawManager(node, view) : client(node, view)
+      if (node.process === 'replica')
+        return withReason(drawReplica(node, view, view), explainReplica(node, view))
+      if (node.process === 'master') return withReason(drawManager(node, view), explainManager(node, view))
+      return withReason(client(node, view), explainClient(node, view))
     }),
     table: view.isBrief ? null : logTable(view, replicas),
     charts: [chartOf(replicas, view.before)],
     keys: view.isBrief ? [] : keysShown(view, replicas),
   }
+}
+
+function withReason(card: DrawnNode, reason: string | null): DrawnNode {
+  return reason === null ? card : { ...card, reason }
 }
 
 function client({ memory }: View<'client'>, view: PictureView): DrawnNode {

@@ -22,7 +22,7 @@ import { type Place, placeIn } from '../views.ts'
 import { valueText } from './keysShown.ts'
 import { entryText, shortEntryText } from './logTable.ts'
 import { describeStatus, type Rules } from './replicaStatus.ts'
-import { describeLoss, isGone, isReplaced, judgeValue } from './verdicts.ts'
+import { countLosses, describeLoss, isGone, isReplaced, judgeValue } from './verdicts.ts'
 
 const MAX_LOCAL_WRITES = 4
 const MAX_ITEM_LENGTH = 20
@@ -56,7 +56,10 @@ export function drawReplica(node: Replica, rules: Rules, observed: PictureView |
     ],
     ...nodeValue(data[0] && { key: data[0].key, text: data[0].value }),
     detail,
-    isBroken: observed !== null && detail !== null && detail === describeLoss(node, observed),
+    isBroken:
+      observed !== null &&
+      detail !== null &&
+      [describeLoss(node, observed), countLosses(observed)].includes(detail),
   }
 }
 
@@ -77,7 +80,7 @@ function drawRole(
   const role = `${isOld ? 'old ' : ''}${place === 'backup' ? 'replica' : place}`
   const drawn = { letter: LETTERS[place], role }
   if (isLeaseExpired(node) && place !== 'spare')
-    return { ...drawn, glyph: 'candidate', caption: `${role}, cut off` }
+    return { ...drawn, glyph: 'candidate', caption: `${role}, no lease` }
   if (isFirst && !memory.isActive) return { ...drawn, glyph: 'candidate', caption: `${role}, not ready` }
   return { ...drawn, glyph: isFirst ? 'leader' : 'follower', caption: `${role}, epoch ${disk.epoch}` }
 }
@@ -119,7 +122,7 @@ function dataItems(node: Replica, observed: PictureView | null): DataItem[] {
     const { value, version } = seenAt(node as LiveReplica, key)
     const state = observed === null ? undefined : judgeValue(observed.truth, key, version)
     if (value === null && state === undefined) return []
-    const text = `${key}=${valueText(value)}`
+    const text = value === null ? `no ${key}` : `${key}=${valueText(value)}`
     const fitting = text.length > MAX_ITEM_LENGTH ? valueText(value) : text
     return [{ key, value: valueText(value), text: fitting, state: state ?? 'committed' }]
   })

@@ -9,7 +9,7 @@ import { settingsOf } from '../settings.ts'
 import { configurationOf, isFirst, membersAfter, readerOf } from '../state.ts'
 import type { PictureView } from '../system.ts'
 import { shortEntryText } from './logTable.ts'
-import { describeLag, describeLoss, describeSoleCopies, isReplaced } from './verdicts.ts'
+import { countLosses, describeLag, describeLoss, describeSoleCopies, isReplaced } from './verdicts.ts'
 
 export type Rules = Pick<PictureView, 'settings' | 'broken'>
 
@@ -30,6 +30,7 @@ export function describeStatus(node: Replica, rules: Rules, observed: PictureVie
       describeBlocked(live, configuration) ??
       loss ??
       describeConflict(live) ??
+      (observed && sole === null && !live.memory.isAsync ? countLosses(observed) : null) ??
       describePrimary(live, configuration, sole)
     )
   return (

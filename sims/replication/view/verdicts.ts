@@ -1,6 +1,6 @@
 // What the observer adds to a replica's card: which values are stale or lost, and what other replicas lack.
 
-import { counted } from '../../../src/kit/index.ts'
+import { ALL_COPIES_LOST, counted, recentWrongAnswers } from '../../../src/kit/index.ts'
 import { type Entry, idOf } from '../log.ts'
 import { isLost, latestTold, type Truth, versionNumber } from '../observer/truth.ts'
 import { chiefOf, type Replica, replicasIn } from '../replicas.ts'
@@ -44,18 +44,36 @@ export function describeSoleCopies(node: Replica, view: PictureView): string | n
 
 /** On the replica that holds a lost write, and on the primary that lacks it. */
 export function describeLoss(node: Replica, view: PictureView): string | null {
-  const { truth, nowUs } = view
+  const { truth } = view
   const held = node.disk.log.slice(-RECENT_ENTRIES).findLast((entry) => {
     const known = truth.writes[idOf(entry)]
     return known?.isLost && known.isAcknowledged
   })
   if (held !== undefined) return `acked ${shortEntryText(held)} is lost: not on ${truth.chief}`
   if (node.id !== truth.chief || node.memory === null) return null
-  const loss = truth.wrong.findLast(({ word }) => word === 'lost' || word === 'dropped')
-  if (loss === undefined || nowUs - loss.incident.atUs > LOSS_SHOWN_US) return null
-  return loss.word === 'lost'
-    ? `took over without acked ${loss.truth}`
-    : `last write wins dropped ${loss.truth}`
+  const losses = recentLosses(view)
+  const latest = losses.at(-1)
+  if (latest === undefined) return null
+  if (latest.word === 'dropped') return `last write wins dropped ${latest.truth}`
+  const writes = losses.length > 1 ? `${losses.length} acked writes` : `acked ${latest.truth}`
+  return latest.incident.explanation === ALL_COPIES_LOST
+    ? `${writes} on no disk now`
+    : `took over without ${writes}`
+}
+
+/** The acknowledged writes that were recently lost in the same way as the latest one. */
+export function recentLosses(view: PictureView): ReturnType<typeof recentWrongAnswers> {
+  const losses = recentWrongAnswers(view, LOSS_SHOWN_US).filter(({ word }) => word !== 'stale')
+  const latest = losses.at(-1)
+  return losses.filter(
+    ({ word, incident }) => word === latest!.word && incident.explanation === latest!.incident.explanation,
+  )
+}
+
+/** Stays on the primary's card for the rest of the run. */
+export function countLosses({ truth }: PictureView): string | null {
+  const { length } = truth.wrong.filter(({ word }) => word !== 'stale')
+  return length === 0 ? null : `${counted(length, 'acked write')} lost so far`
 }
 
 export function describeLag({ disk }: Replica, view: PictureView): string | null {

@@ -74,16 +74,16 @@ export const notes = {
   'readWaits(client, key, seen, applied)':
     '{client} has seen entry {seen}, and {node} has applied only {applied}, so the read of {key} waits',
   'readOn(client, key)': '{node} has caught up with {client}’s session token and serves its read of {key}',
-  'readAlone(client, key)': '{node} is partitioned but stays available, so {client} may get a stale {key}',
-  'refused(client)': '{node} is partitioned and may have missed writes, so it rejects {client}’s request',
+  'readAlone(client, key)': '{node} has no lease but stays available, so {client} may get a stale {key}',
+  'refused(client)': '{node} has no lease and may have missed writes, so it rejects {client}’s request',
   'notReady(client)': '{node} knows of no active primary, so it rejects {client}’s request',
   'pointedOn(client, hint)': '{node} redirects {client} to {hint}',
 
   // Alone, and back
   'takenAlone(client, key, value)':
-    '{node} is partitioned but stays available: it accepts {key}={value} from {client} without replicating it',
+    '{node} has no lease but stays available: it accepts {key}={value} from {client} without replicating it',
   'handedIn(replica, key, value, policy)':
-    '{replica} was cut off and hands over {key}={value}. The other side has not written {key}, so there is no conflict',
+    '{replica} is back and hands over its latest local write, {key}={value}. Nobody else wrote {key}, so {node} appends it',
   'conflict(replica, key, value, policy)':
     '{replica} and the other side both wrote {key} during the partition. {policy:reason}: {key} is {value}',
   'handedOver(primary, upTo)': '{primary} has all the writes that {node} accepted while it was cut off',
@@ -170,7 +170,7 @@ export const reasons = {
   wipeDone: 'everything is deleted',
   snapshotDone: 'the backup is taken',
   restoreDone: 'the backup is restored',
-  cutOff: 'is partitioned and rejected the request',
+  cutOff: 'has no lease and rejected the request',
   notReady: 'refused',
   'noAnswer(previous)': 'no answer from {previous}',
   refused: 'the last attempt was rejected',

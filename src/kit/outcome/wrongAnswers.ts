@@ -1,7 +1,7 @@
 // The list of wrong answers that a key-value store's observer keeps: stale reads, and acknowledgements of writes that
 // were then lost. The client lane marks them and the outcome counts them.
 
-import type { WorldView } from '../../engine/observer.ts'
+import type { Operation, WorldView } from '../../engine/observer.ts'
 import type { WrongAnswer } from '../pictures/picture.ts'
 import { type EventRef, type Findings, incidentsAt, type OutcomeView } from './findings.ts'
 
@@ -31,6 +31,15 @@ export function markWrong(
 /** A write that looked lost has survived, for example in a message that was still in flight. */
 export function markRecovered(answers: WrongAnswers, isRecovered: (operation: number) => boolean): void {
   answers.wrong = answers.wrong.filter(({ word, operation }) => word !== 'lost' || !isRecovered(operation))
+}
+
+/** The answers that were found wrong within the last `withinUs`, the oldest first, each with its request. */
+export function recentWrongAnswers(
+  { truth: { wrong }, history, nowUs }: Pick<OutcomeView<WrongAnswers>, 'truth' | 'history' | 'nowUs'>,
+  withinUs: number,
+): (WrongOperation & { readonly request: Operation })[] {
+  const first = wrong.findLastIndex(({ incident }) => nowUs - incident.atUs > withinUs) + 1
+  return wrong.slice(first).map((each) => ({ request: history[each.operation]!, ...each }))
 }
 
 export function countWrongAnswers({

@@ -258,8 +258,11 @@ export interface SimNarration<S extends SystemTypes = AnySystem> {
   readonly words: Words
   /** Notes worth stopping at. */
   readonly landmarks: KeyedBy<NoteCode<S>, 'election' | 'commit' | 'change' | 'client error'>
-  /** Notes that the stage shows beside their node for a while: unusual decisions with their reasons, the most important first. */
-  readonly decisions: readonly NoteCode<S>[]
+  /**
+   * Notes that the stage shows beside their node for a while: unusual decisions with their reasons, the most important first.
+   * "stored:repair" matches only the `stored` notes that have the parameter "repair".
+   */
+  readonly decisions: readonly (NoteCode<S> | `${NoteCode<S>}:${string}`)[]
   /** Fetched when somebody first asks. */
   readonly whyNot: () => Promise<WhyNot>
   /** Its words for "What happened", loaded on first use. Without them, `landmarks` and the outcome are used. */

@@ -21,7 +21,7 @@ export function withDecisions(
   const found = findLatest(narrated, world, sinceRow)
   return nodes.map((node, i) => {
     const own = found.filter((each) => each.node === i)
-    const kept = own.sort((a, b) => a.rank - b.rank).slice(0, MAX_PER_NODE)
+    const kept = own.sort((a, b) => a.rank - b.rank).slice(0, MAX_PER_NODE - (node.reason ? 1 : 0))
     const decisions = kept
       .sort((a, b) => a.note - b.note)
       .map(({ note, rank, atUs }) => ({
@@ -52,13 +52,23 @@ function findLatest(
     const done = trace.kind(row) === 'intervention' ? interventionOf(trace.label(row)) : null
     if (done?.intervention.do.kind === 'crash') crashed.add(trace.node(row))
     for (let note = trace.notesFrom(row + 1) - 1; note >= trace.notesFrom(row); note--) {
-      const [rank, node] = [sim.decisions.indexOf(trace.noteCodeAt(note)), trace.noteNodeAt(note)]
+      const [rank, node] = [rankOf({ sim, trace }, note), trace.noteNodeAt(note)]
       if (rank < 0 || crashed.has(node) || found.some((each) => each.node === node && each.rank === rank))
         continue
       found.push({ node, note, rank, atUs: trace.atUs(row) })
     }
   }
   return found
+}
+
+/** -1 for a note that is not a decision. */
+function rankOf({ sim, trace }: Pick<Narrated, 'sim' | 'trace'>, note: number): number {
+  const code = trace.noteCodeAt(note)
+  return sim.decisions.findIndex(
+    (kind) =>
+      kind.startsWith(code) &&
+      (kind === code || trace.noteAtIndex(note).params.some((param) => kind === `${code}:${param}`)),
+  )
 }
 
 /** An id that is part of a longer name, such as the transaction c1.2, stays. */

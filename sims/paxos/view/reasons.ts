@@ -1,0 +1,57 @@
+// The rule behind a lasting unusual state, shown beside the node's card.
+
+import * as kit from '../../../src/kit/index.ts'
+import { quorumSize } from '../proposer.ts'
+import { settingsOf } from '../settings.ts'
+import { ALL_KEYS, type PictureView, type System } from '../system.ts'
+
+export function explainAcceptor(
+  { id, up }: kit.NodeOf<System, 'acceptor'>,
+  view: PictureView,
+): string | null {
+  const forgotten = view.truth.forgotten[id] ?? []
+  if (up && forgotten.length > 0 && view.truth.hasLostState)
+    return `${id} lost records from its disk, so it can break a promise or hide a chosen value`
+  const acceptors = kit.nodesRunning(view.nodes, 'acceptor')
+  const stopped = acceptors.filter((each) => !each.up || each.paused)
+  if (stopped[0]?.id !== id) return null
+  const running = acceptors.length - stopped.length
+  const quorum = quorumSize(acceptors.length, view.broken)
+  const rule = `Choosing a value takes ${quorum} of ${acceptors.length} acceptors`
+  return running >= quorum
+    ? `${rule}, so Paxos does not need ${kit.listNodes(stopped.map((each) => each.id))}`
+    : `${rule}, and ${running === 0 ? 'none' : `only ${running}`} can reply`
+}
+
+export function explainProposer(
+  { id, memory, paused }: kit.NodeOf<System, 'proposer'>,
+  view: PictureView,
+): string | null {
+  if (memory === null || paused) return null
+  const attempts = Object.values(memory.attempts)
+  const adopted = attempts.findLast(
+    ({ phase, value, preferred }) => phase === 'accept' && value !== preferred,
+  )
+  if (adopted !== undefined && memory.term === null)
+    return `${id} wanted ${adopted.preferred}, but a promise in phase 1 reported that an acceptor already has ${adopted.key}=${adopted.value}`
+  if (settingsOf(view).backoffUs === 0 && attempts.some(({ rejections }) => rejections > 1))
+    return `Without backoff, ${id} retries at once with a higher ballot, which preempts its rival in turn`
+  return explainConflict(memory.lastChosenKey, view) ?? explainUnreachable(id, view)
+}
+
+function explainConflict(key: string | null, { truth }: PictureView): string | null {
+  const chosen = truth.registers[key ?? ALL_KEYS]?.chosen ?? []
+  if (chosen.length < 2) return null
+  return `${key} was chosen twice, as ${kit.listed(chosen.map(String))}: the later ballot did not adopt the earlier value`
+}
+
+function explainUnreachable(id: kit.NodeId, view: PictureView): string | null {
+  const acceptors = kit.nodesRunning(view.nodes, 'acceptor')
+  const reachable = acceptors.filter((each) => !kit.isApart(view, id, each.id))
+  if (reachable.length === acceptors.length) return null
+  const quorum = quorumSize(acceptors.length, view.broken)
+  const reach = `${id} can reach ${reachable.length} of ${acceptors.length} acceptors`
+  return reachable.length >= quorum
+    ? `${reach}, and needs only ${quorum}`
+    : `${reach}, but each phase needs replies from ${quorum}`
+}
