@@ -44,7 +44,7 @@ const isSaga = ({ protocol }: { readonly protocol?: unknown }): boolean =>
 function describeGuarantee({ protocol, place }: Settings): string {
   if (isSaga({ protocol })) return 'Every saga completes or is compensated. Readers can see partial results.'
   if (protocol === 'threePhase')
-    return 'A coordinator crash blocks no one, but a partition can split a transaction into commit and abort.'
+    return 'A coordinator crash blocks no participant, but a partition can split a transaction into commit and abort.'
   return protocol === 'paxosCommit' || place === 'replicated'
     ? 'All participants commit or all abort. Deciding needs a majority, not one coordinator.'
     : 'All participants commit or all abort. After voting yes, they block until they learn the decision.'

@@ -24,6 +24,7 @@ import { paidTopology } from './scenarios/paid.ts'
 import { settings } from './settings.ts'
 import { siteNamed } from './site.ts'
 import type { TransactionsSystem } from './system.ts'
+import { decisions } from './view/decisions.ts'
 import { arrival, describe, look } from './view/describe.ts'
 import { metrics } from './view/metrics.ts'
 import { answer, label, picture } from './view/picture.ts'
@@ -174,6 +175,7 @@ export const sim = defineSim<TransactionsSystem>({
   },
   narration: {
     words,
+    decisions,
     landmarks: {
       decides: 'commit',
       clusterDecides: 'commit',

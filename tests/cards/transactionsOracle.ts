@@ -84,8 +84,13 @@ function rows(node: Node, { settings }: View): Card {
       { text, state: next || holder ? 'pending' : undefined, isVolatile: !next && isUnsynced(node, by) },
     ]
   })
-  const title =
-    keys.length === 0 ? 'rows' : isBanking ? 'accounts ($)' : isStock(keys[0]!) ? 'inventory' : 'cards ($)'
+  const title = isBanking
+    ? 'accounts ($)'
+    : keys.length === 0
+      ? 'rows'
+      : isStock(keys[0]!)
+        ? 'inventory'
+        : 'cards ($)'
   return { [title]: table(shown, []) }
 }
 
@@ -270,7 +275,8 @@ function votes(node: Node, tx: string | undefined): Rows {
     const vote =
       open.votes[site]?.replace('read', 'read-only') ??
       (outcome === 'commit' ? 'yes' : phase === 'votes' ? 'no vote yet' : 'unknown')
-    const owesAck = (phase === 'tells' && tell.includes(site)) || (phase === 'precommits' && vote === 'yes')
+    if (phase === 'precommits' && vote === 'yes') return [site, `pre-commit ${acks[site] ? 'acked' : 'sent'}`]
+    const owesAck = phase === 'tells' && tell.includes(site)
     return [site, owesAck ? `${vote}, ${acks[site] ? 'acked' : 'no ack yet'}` : vote]
   })
 }

@@ -14,7 +14,7 @@ import { writersOf } from '../phases/transaction.ts'
 import type { Acceptance, Transaction } from '../state.ts'
 import { hueOfName } from './hue.ts'
 import { failureText } from './names.ts'
-import { deadlinePart, nodeName, nodeNames, type Site } from './siteState.ts'
+import { deadlinePart, hueAt, nodeName, nodeNames, type Site } from './siteState.ts'
 
 const MAX_VOTE_LINES = 3
 
@@ -103,7 +103,7 @@ function drawDecision(site: Site, tx: string): PartValue {
   return {
     text: `${tx}: ${kind}`,
     state: kind === 'commit' ? 'committed' : 'stale',
-    hue: hueOfName(tx),
+    hue: hueAt(site, tx),
     isVolatile: found.isVolatile,
   }
 }
@@ -125,7 +125,7 @@ function votesPart(site: Site): NodePart {
   const rows =
     tx === undefined
       ? []
-      : listVotes(site, tx).map((row) => ({ ...row, key: nodeName(site, row.key), hue: hueOfName(tx) }))
+      : listVotes(site, tx).map((row) => ({ ...row, key: nodeName(site, row.key), hue: hueAt(site, tx) }))
   const title = rows.length === 0 ? 'votes in memory' : `votes on ${tx}`
   return tablePart(title, Math.min(MAX_VOTE_LINES, site.participants), rows)
 }
@@ -155,8 +155,9 @@ function drawVote({ phase, worked, votes, acks, outcome, tell }: Transaction, ke
   if (phase === 'works')
     return worked[key] ? { key, text: 'executed' } : { key, text: 'no reply yet', state: 'pending' }
   const text = vote === 'read' ? 'read-only' : (vote ?? (phase === 'votes' ? 'no vote yet' : 'unknown'))
-  const needsAck = phase === 'precommits' ? vote === 'yes' : phase === 'tells' && tell.includes(key)
-  if (needsAck)
+  if (phase === 'precommits' && vote === 'yes')
+    return acks[key] ? { key, text: 'pre-commit acked' } : { key, text: 'pre-commit sent', state: 'pending' }
+  if (phase === 'tells' && tell.includes(key))
     return acks[key]
       ? { key, text: `${text}, acked` }
       : { key, text: `${text}, no ack yet`, state: 'pending' }
@@ -209,7 +210,7 @@ function describeDisk(site: Site, tx: string | undefined): string | null {
   if (tx !== undefined && isForgotten(site, tx) && kind === undefined)
     return `no decision on ${tx} is on disk`
   if (findOpen(site) === undefined) return null
-  return kind === 'begin' ? `crashed before it decided ${tx}` : `must resend ${kind} after restart`
+  return kind === 'begin' ? `crashed before it decided ${tx}` : `resends ${kind} ${tx} on restart`
 }
 
 function describeOpen(site: Site, open: Transaction): string {

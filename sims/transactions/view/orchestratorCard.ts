@@ -5,9 +5,8 @@ import type { Part } from '../messages.ts'
 import { writersOf } from '../phases/transaction.ts'
 import { retryAfterUs } from '../saga/saga.ts'
 import type { LogRecord, Saga, SagaRecord } from '../state.ts'
-import { hueOfName } from './hue.ts'
 import { failureText, opText } from './names.ts'
-import { deadlinePart, nodeName, type Site } from './siteState.ts'
+import { deadlinePart, hueAt, nodeName, type Site } from './siteState.ts'
 
 interface Progress extends Pick<Saga, 'tx' | 'parts' | 'direction' | 'why'> {
   /** The step or compensation in progress. It is past either end once the saga has finished. */
@@ -18,7 +17,6 @@ interface Progress extends Pick<Saga, 'tx' | 'parts' | 'direction' | 'why'> {
 
 /** A deposit has three steps, however few participants there are. */
 const STEP_LINES = { least: 3, most: 4 }
-const REMEMBERED_SAGAS = 3
 
 export function orchestratorParts(site: Site): NodePart[] {
   const { settings, participants } = site
@@ -81,7 +79,7 @@ function findRecord({ node }: Site, tx: string, kind: SagaRecord['kind']): SagaR
 
 function drawStep(site: Site, progress: Progress, { ops }: Part, i: number): RowPicture {
   const [text, state] = stepState(site, progress, i)
-  return { key: `${i + 1} ${opText(ops[0]!)}`, text, ...(state && { state, hue: hueOfName(progress.tx) }) }
+  return { key: `${i + 1} ${opText(ops[0]!)}`, text, ...(state && { state, hue: hueAt(site, progress.tx) }) }
 }
 
 function stepState(
@@ -99,6 +97,10 @@ function stepState(
   return i === lastToUndo + 1 && !hasTimedOut ? ['refused', 'stale'] : ['not started']
 }
 
+export function isUndoingTimeout(site: Site, { tx, direction, why, step }: Saga): boolean {
+  return direction === 'back' && why === 'noStep' && step === findRecord(site, tx, 'turned')?.step
+}
+
 export function describeOrchestrator(site: Site): string | null {
   const open = findOpen(site)
   if (open === undefined) return describeFinished(site)
@@ -106,19 +108,12 @@ export function describeOrchestrator(site: Site): string | null {
   if (!site.isUp) return `resumes ${tx} after a restart`
   const name = nodeName(site, parts[step]!.site)
   const attempt = attempts > 1 ? `, try ${attempts}` : ''
-  if (direction === 'back' && open.why === 'noStep' && step === findRecord(site, tx, 'turned')?.step)
-    return `${name} timed out: undoes it${attempt}`
+  if (isUndoingTimeout(site, open)) return `${name} timed out: undoes it${attempt}`
   return direction === 'back' ? `${name} must compensate${attempt}` : `waits for ${name}${attempt}`
 }
 
-/** A compensation is over in a moment, so it is still mentioned after the next sagas have completed. */
 function describeFinished({ recent }: Site): string | null {
-  const ended = recent
-    .flatMap(({ record }) => (record.role === 'saga' && record.kind === 'ended' ? [record] : []))
-    .slice(0, REMEMBERED_SAGAS)
-  const [last] = ended
-  if (last === undefined) return null
-  if (last.outcome === 'abort') return `${last.tx} failed: ${failureText(last.why)}`
-  const failed = ended.find(({ outcome }) => outcome === 'abort')
-  return `${last.tx} completed${failed ? `; ${failed.tx} was undone` : ''}`
+  const last = recent.find(({ record }) => record.role === 'saga' && record.kind === 'ended')?.record
+  if (last?.role !== 'saga') return null
+  return last.outcome === 'abort' ? `${last.tx} failed: ${failureText(last.why)}` : `${last.tx} completed`
 }

@@ -6,7 +6,7 @@ import { blockersOf } from '../site/locks.ts'
 import { keysOf } from '../site/rows.ts'
 import { isSagaIn, type Task } from '../state.ts'
 import { decisionPart, describeCoordinator } from './coordinatorCard.ts'
-import { hueOfName } from './hue.ts'
+import { hueOfFinished, hueOfName } from './hue.ts'
 import { rowName } from './names.ts'
 import { describeOrchestrator } from './orchestratorCard.ts'
 import { changeText, mainValue, rowLines, rowsPart } from './rowsPart.ts'
@@ -21,7 +21,14 @@ export function participantCard(site: Site): DrawnNode {
   )
   const isSaga = isSagaIn(site.settings)
   const isInDoubt = tasks.some(({ phase, effects }) => phase === 'prepared' && effects.length > 0)
-  const role = isInDoubt ? 'in doubt' : isSaga ? 'service' : 'participant'
+  const hasTakenOver = tasks.some(({ standings }) => standings !== null)
+  const role = hasTakenOver
+    ? 'acting coordinator'
+    : isInDoubt
+      ? 'in doubt'
+      : isSaga
+        ? 'service'
+        : 'participant'
   const duplicate = findDuplicate(site)
   const waiting = tasks[0] ? describeTask(site, tasks[0]) : describeOtherWork(site)
   return {
@@ -73,7 +80,7 @@ function listOutcomes(site: Site, count: number): RowPicture[] {
       key: tx,
       text,
       state: kind === 'commit' ? 'committed' : 'stale',
-      hue: hueOfName(tx),
+      hue: hueOfFinished(tx, site.requests),
       isVolatile,
     })
   })
@@ -128,7 +135,6 @@ function findDuplicate({ recent, state }: Site): string | null {
 }
 
 function describeIdle(site: Site): string | null {
-  if (Object.keys(site.node.disk.rows).length === 0) return 'its data was lost with its disk'
   if (isSagaIn(site.settings)) return describeCompensation(site)
   const last = site.recent.find(({ record }) => record.role === 'participant')?.record
   if (last?.role !== 'participant' || last.kind !== 'abort') return null

@@ -9,14 +9,16 @@ import {
   waiting,
 } from '../../../src/kit/index.ts'
 import { isParted } from '../observer/truth.ts'
-import { isProvider, isSite, type LogRecord, type Memory, settingsOf } from '../state.ts'
+import { isProvider, isSagaIn, isSite, type LogRecord, type Memory, settingsOf } from '../state.ts'
 import type { PictureView } from '../system.ts'
 import { serverCard } from './cards.ts'
+import { explainDamage } from './damage.ts'
 import { hueOfName } from './hue.ts'
 import { rowName } from './names.ts'
 import { providerRow } from './providerPicture.ts'
+import { explainClientWait, explainWait } from './reasons.ts'
 import { chartsOf } from './rolePicture.ts'
-import type { Context } from './siteState.ts'
+import { type Context, readSite } from './siteState.ts'
 import { transactionsOf } from './transactionsPicture.ts'
 
 type Node<P = string> = PictureView['nodes'][number] & { readonly process: P }
@@ -28,17 +30,34 @@ export const MAX_RECENT_REQUESTS = 12
 const RECENT_VERDICTS = 3
 
 export function picture(view: PictureView) {
-  const context = contextOf(view)
   return {
-    nodes: view.nodes.map((node) =>
-      node.process === 'client'
-        ? clientPicture(node, view)
-        : { ...serverCard(node, context), ...splitVerdict(node, view) },
-    ),
+    nodes: drawNodes(view),
     table: logTable(view),
     charts: chartsOf(view),
     transactions: view.isBrief ? null : transactionsOf(view),
   }
+}
+
+function drawNodes(view: PictureView): DrawnNode[] {
+  const context = contextOf(view)
+  const sites = view.nodes.filter(isSite).map((node) => readSite(node, context))
+  const damage = explainDamage(view, sites)
+  const explain = (node: Node, { isBroken }: DrawnNode): string | undefined => {
+    if (node.process !== 'client') {
+      const site = sites.find((each) => each.node === node)
+      return (site && explainWait(site)) ?? damage.get(node.id)
+    }
+    if (node.memory?.wish) return explainClientWait(node.id, node.memory, sites, view)
+    return isBroken && isSagaIn(context.settings) && damage.size === 0 ? NO_ISOLATION : undefined
+  }
+  return view.nodes.map((node) => {
+    const card =
+      node.process === 'client'
+        ? clientPicture(node, view)
+        : { ...serverCard(node, context), ...splitVerdict(node, view) }
+    const reason = explain(node, card)
+    return reason === undefined ? card : { ...card, reason }
+  })
 }
 
 function contextOf(view: PictureView): Context {
@@ -77,15 +96,18 @@ function splitVerdict({ id }: Node, { truth }: PictureView): Partial<DrawnNode> 
 
 // Clients.
 
+const NO_ISOLATION =
+  'Sagas have no isolation: an audit reads one account at a time, and can see half of a transfer'
+
 function clientPicture({ memory }: Node<'client'>, view: PictureView): DrawnNode {
   if (memory === null) return CLIENT
   const { wish, request, operation, finished } = memory
   const shown = view.history[wish === null ? (finished?.operation ?? -1) : operation]
   if (shown === undefined) return { ...CLIENT, caption: 'client' }
   const isBroken = view.truth.wrong.some((wrong) => wrong.operation === shown.id)
-  if (wish === null)
-    return { ...CLIENT, caption: `${label(shown)}: ${answer(shown)}`, role: answer(shown), isBroken }
-  return { ...CLIENT, hue: hueOfName(request), caption: waiting(label(shown), operation, 0, view) }
+  if (wish !== null)
+    return { ...CLIENT, hue: hueOfName(request), caption: waiting(label(shown), operation, 0, view) }
+  return { ...CLIENT, caption: `${label(shown)}: ${answer(shown)}`, role: answer(shown), isBroken }
 }
 
 interface Asked {

@@ -13,7 +13,7 @@ export function rowLines({ settings: { workload, workloadKeys }, participants }:
 export function rowsPart(site: Site): NodePart {
   const keys = listKeys(site)
   const rows = keys.map((key) => drawRow(site, key))
-  return tablePart(titleOf(keys[0]), rowLines(site), rows)
+  return tablePart(titleOf(site, keys[0]), rowLines(site), rows)
 }
 
 /** "$90", "item=4" */
@@ -24,8 +24,8 @@ export function mainValue(site: Site): string {
   return isInventory(key) ? `${key}=${value}` : `$${value}`
 }
 
-function titleOf(key: string | undefined): string {
-  if (key === undefined) return 'rows'
+function titleOf({ isBanking }: Site, key: string | undefined): string {
+  if (key === undefined) return isBanking ? 'accounts ($)' : 'rows'
   return isAccount(key) ? 'accounts ($)' : isInventory(key) ? 'inventory' : 'cards ($)'
 }
 

@@ -7,12 +7,11 @@ import { blockersOf } from '../site/locks.ts'
 import { keysOf } from '../site/rows.ts'
 import { isUndo, opsOf } from '../site/step.ts'
 import type { Outgoing, PendingStep, StepRecord } from '../state.ts'
-import { hueOfName } from './hue.ts'
+import { hueOfFinished, hueOfName } from './hue.ts'
 import { changeText, rowLines } from './rowsPart.ts'
 import { nodeName, type Site } from './siteState.ts'
 
 const MAX_PROCESSED_EVENTS = 2
-const REMEMBERED_STEPS = 6
 
 export function serviceParts(site: Site): NodePart[] {
   const lines = 3 - rowLines(site)
@@ -75,7 +74,8 @@ function listRecords(site: Site, count: number): Processed[] {
     const change = changeText(site, age)
     const stands = kind !== 'refused' && site.state.steps[name] === kind
     const text = recordText(site, record, change)
-    const row = { key, text, state: stands ? 'committed' : 'stale', hue: hueOfName(tx), isVolatile } as const
+    const hue = hueOfFinished(tx, site.requests)
+    const row = { key, text, state: stands ? 'committed' : 'stale', hue, isVolatile } as const
     listed.push({ record, row, change })
   })
   return listed
@@ -104,7 +104,12 @@ function listEvents(site: Site, lines: number): RowPicture[] {
     if (rows.length >= lines || record.role !== 'step' || record.emits === null) continue
     const key = eventText(record.emits)
     if (rows.every((row) => row.key !== key))
-      rows.push({ key, text: 'sent, acked', state: 'committed', hue: hueOfName(record.tx) })
+      rows.push({
+        key,
+        text: 'sent, acked',
+        state: 'committed',
+        hue: hueOfFinished(record.tx, site.requests),
+      })
   }
   return rows
 }
@@ -136,9 +141,9 @@ export function describeService(site: Site): string | null {
   return outgoing.dueUs < 0 ? 'commits the change with its event' : `resends until ${to} acks`
 }
 
-/** A compensation is over in a moment, so it is still mentioned after the next few steps. */
+/** Only while the compensation is the latest record. */
 export function describeCompensation(site: Site): string | null {
-  const undone = listRecords(site, REMEMBERED_STEPS).find(({ record }) => record.kind === 'undone')
+  const undone = listRecords(site, 1).find(({ record }) => record.kind === 'undone')
   if (undone === undefined) return null
   const { record, change } = undone
   return record.effects.length === 0

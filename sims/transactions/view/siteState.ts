@@ -1,10 +1,11 @@
 // What the cards of participants and coordinators are drawn from: a site's memory, or its disk while it is down.
 
-import { type NodeId, type NodePart, timerPart } from '../../../src/kit/index.ts'
+import { type Hue, type NodeId, type NodePart, timerPart } from '../../../src/kit/index.ts'
 import { recover } from '../recovery.ts'
 import type { TransactionSettings } from '../settings.ts'
 import type { Disk, Effect, LogRecord, Memory, ParticipantRecord } from '../state.ts'
 import type { PictureView, SiteView } from '../system.ts'
+import { hueOfFinished, hueOfName } from './hue.ts'
 
 export type SiteNode = PictureView['nodes'][number] & SiteView
 
@@ -61,6 +62,11 @@ function replay(disk: Disk): Memory {
 export function committedEffects(record: LogRecord): readonly Effect[] {
   const isCommit = record.role === 'participant' && record.kind === 'commit'
   return isCommit || record.role === 'step' ? record.effects : []
+}
+
+/** The hue of a transaction on its coordinator's card. */
+export function hueAt({ state, requests }: Site, tx: string): Hue {
+  return tx in state.deals || tx in state.sagas ? hueOfName(tx) : hueOfFinished(tx, requests)
 }
 
 /** A lesson that relabels its nodes puts the labels into their plans. */

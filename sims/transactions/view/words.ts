@@ -7,12 +7,12 @@ import { words as raftWords } from '../raft.ts'
 export const notes = {
   'logs(kind, tx, mode)': '{node} writes “{kind} {tx}” to its log{mode:reason}',
   'recovers(inDoubt, open)':
-    '{node} recovers from its log: {inDoubt:transactions} in doubt, and {open} more whose outcome it must send',
+    '{node} recovers from its log: {inDoubt:transactions} in doubt, and {open} unfinished that it resumes',
 
   // Work
   'begins(tx, sites, client)': '{client} requests {tx}, and {node} sends its operations to {sites:nodes}',
   'orderAgain(from, request, status)':
-    '{from} retries {request}, and {node} has seen that request before: {status:reason}',
+    '{node} recognizes the ID of request {request} and does not run it again: {status:reason}',
   'findsNothing(from, request)':
     '{from} retries {request}: {node} finds no record of that key, because it is saved only at the end',
   'nameTaken(from, request)':
@@ -60,12 +60,14 @@ export const notes = {
   'onlyRead(tx)': '{tx} is read-only everywhere, so phase 2 is skipped',
   'tells(tx, site, outcome)': '{node} tells {site} to {outcome} {tx}',
   'tellsAgain(tx, sites)':
-    '{sites:nodes} have not acknowledged the outcome of {tx}, so {node} tells them again',
+    'The decision on {tx} is final, so {node} resends it to {sites:nodes} whose ack is missing',
   'commits(tx, from)':
     '{from} says that {tx} is committed: {node} applies its changes and releases its locks',
   'aborts(tx, from)': '{from} says that {tx} is aborted: {node} rolls back and releases its locks',
-  'cannotCommit(tx, from)': '{from} says that {tx} is committed, but {node} no longer has its changes',
-  'knowsAlready(tx, outcome)': '{node} already knows the outcome of {tx}: {outcome}',
+  'cannotCommit(tx, from)':
+    '{from} says that {tx} is committed, but {node} no longer has its changes, so it records an abort',
+  'knowsAlready(tx, outcome)':
+    '{node} has already logged “{outcome} {tx}”, so hearing the outcome again changes nothing',
   'heardAck(from, tx, left)':
     '{from} acknowledges the outcome of {tx}. Acknowledgments still missing: {left}',
   'forgets(tx, outcome)': '{node} can forget {tx} now: no participant still needs its outcome',
@@ -99,22 +101,24 @@ export const notes = {
   'heardUnsure(from, tx, kind?)': '{from} is in doubt about {tx} as well',
   'abortsForPeer(from, tx)':
     '{from} asks about {tx}. {node} has not voted yet and now never will, so all can abort',
-  'notMine(from, tx, kind)': '{node} ignores a late “{kind}” message from {from} about {tx}',
+  'notMine(from, tx, kind)': '{node} ignores a late or duplicate {kind:reason} from {from} about {tx}',
 
   // Three-phase commit
   'tellsItWillCommit(tx, sites)':
     'All participants voted yes on {tx}: {node} sends {sites:nodes} a pre-commit before any of them commits',
   'preCommits(tx, from)': '{node} gets the pre-commit of {tx} from {from}: all have voted yes',
-  'takesLead(tx)': '{node} times out on {tx}, takes over, and asks the other participants for their state',
+  'takesLead(tx)':
+    '{node} times out waiting for the coordinator, takes over {tx}, and asks its peers for their state',
   'tellsStanding(from, tx, status)': '{from} asks {node} for its state of {tx}: {status:reason}',
   'heardStanding(from, tx, status)': '{from} reports its state of {tx}: {status:reason}',
   'finishesAlone(tx, outcome)':
-    'The remaining participants finish {tx} without the coordinator. {node} decides: {outcome}',
+    '{node} decides to {outcome} {tx}. The 3PC rule: commit only if it, or a peer that answered, got the pre-commit',
   'learns(tx, outcome, from)':
     '{from} tells {node} the outcome of {tx}, decided while it was down: {outcome}',
   'allWereDown(tx, sites)':
     'All {sites:nodes} of {tx} were down, so none of them can have committed: {node} aborts it',
-  'asksSites(tx, sites)': '{node} began {tx} and does not know its outcome, so it asks {sites:nodes}',
+  'asksSites(tx, sites)':
+    'The participants may have finished {tx} while {node} was down, so it asks {sites:nodes} for the outcome',
 
   // Paxos Commit
   'keepsVote(from, tx, left)':
@@ -158,10 +162,11 @@ export const notes = {
   'asksUndo(tx, site, step, attempt)':
     '{node} asks {site} to compensate step {step} of {tx} (attempt {attempt})',
   'does(name, rows)': '{node} commits step {name} on {rows:rows}. It is visible even if a later step fails',
-  'undoes(name, rows)': '{node} compensates {name}: its effect is reversed',
+  'undoes(name, rows)':
+    '{node} compensates step {name}: it was already committed, so a new transaction reverses it',
   'stepWaits(name, key, other)': '{node} cannot begin {name} yet: {other} has locked {key}',
   'stepAgain(from, name, status)':
-    '{from} retries {name}, and {node} has seen that request before: {status:reason}',
+    '{node} recognizes the ID of step {name} and does not apply it again: {status:reason}',
   'rowIsHeld(name, key, other)': '{node} cannot run step {name} now: {other} holds a semantic lock on {key}',
   'refusesStep(name, why)': '{node} cannot run step {name}: {why:reason}',
   'undoFails(name)': 'The compensation of {name} fails at {node} this time',
@@ -171,7 +176,7 @@ export const notes = {
   'turnsBack(tx, step)': '{tx} has failed: {node} compensates step {step}, and then the steps before it',
   'triesLater(tx, step, waitUs)': 'Step {step} of {tx} has failed, so {node} retries it after {waitUs:ms}',
   'noAnswer(tx, step, attempt)':
-    'Step {step} of {tx} gets no response. It may have been done, so it is compensated with the others',
+    'Step {step} of {tx} is out of retries with no response. It may have run, so it is compensated too',
   'endsSaga(tx, outcome)': 'Saga {tx} ends: {outcome:reason}',
   'emits(name, to)': '{node} sends the event “{name}” from its outbox to {to}',
   'takenUp(from, name)': '{from} has received the event “{name}”',
@@ -216,7 +221,7 @@ export const notes = {
   'declines(key, amount, card)':
     '{node} declines to charge {card} {amount}, and records that under the key {key}',
   'keyKnown(from, key, status)':
-    '{from} retries {key}, and {node} has seen that idempotency key: {status:reason}',
+    '{node} recognizes the idempotency key {key} and does not repeat the operation: {status:reason}',
   'givesBack(key, amount, card)': '{node} refunds {amount} to {card}, and records it under the key {key}',
   'cancelsAhead(key)': '{node} has charged nothing under {key}, and records that it never will',
   'looksUp(from, key, status)': '{from} asks for the status of {key}: {status:reason}',
@@ -226,14 +231,14 @@ export const notes = {
   'queued(length)': '{node} queues the request until its previous one completes',
   stillBusy: '{node} is still waiting for a response, so it sends no new request',
   'retries(request, coordinator)':
-    'No response for {request}, so {node} retries at {coordinator} with the same idempotency key',
+    'No response from {coordinator}, so {node} times out and resends {request} with the same idempotency key',
   'isDone(request)': '{node} learns that {request} committed',
   'isTold(request, total)': '{node} gets the sum of all accounts: {total}',
   'isRefused(request, why)': '{node} is told that {request} was aborted: {why:reason}',
   'isDuplicate(request)': '{node} is told that {request} already exists, but not whether it succeeded',
   'gaveUp(request, attempt)':
     '{node} gives up on {request} after trying {attempt:times}. Its outcome is unknown',
-  'answerIgnored(from, request)': '{node} ignores a late response to {request}',
+  'answerIgnored(from, request)': '{node} ignores a late or duplicate response to {request}',
   'orderUnknown(name)': '{node} does not support the command “{name}”',
 }
 
@@ -252,13 +257,13 @@ export const reasons = {
   commit: 'it committed',
   abort: 'it was rolled back',
   tooFew: 'the stock or balance is insufficient',
-  unknownHere: 'it has no record of it',
+  unknownHere: 'the uncommitted work was lost or already rolled back',
   changed: 'another transaction has changed a row since it was read',
   locked: 'another transaction has locked a row',
   stillWaits: 'it is still waiting for a lock',
   lockTimeout: 'a row was locked for too long',
   deadlock: 'it was the youngest transaction in a deadlock',
-  tooSlow: 'the work took too long',
+  tooSlow: 'a participant did not reply before the timeout',
   pre: 'it has the pre-commit',
   uncertain: 'it is in doubt',
   recovered: 'it was down, and is in doubt',
@@ -270,8 +275,12 @@ export const reasons = {
   unwilling: 'the participant refuses',
   undoFailed: 'it could not be undone yet',
   noStep: 'a step got no response',
-  noVote: 'a vote was missing',
+  noVote: 'a vote did not arrive in time',
   restarted: 'the coordinator restarted',
+  worked: 'reply',
+  answer: 'reply',
+  standing: 'state report',
+  unsure: 'state report',
   everybody: 'every node that may know',
   order: 'an order',
   transfer: 'a transfer',

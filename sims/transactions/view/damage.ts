@@ -1,0 +1,150 @@
+// Lasting damage and its cause. No node knows about it, so these reasons come from the observer.
+
+import { listNodes, type NodeId } from '../../../src/kit/index.ts'
+import { isHalfDone } from '../observer/sagas.ts'
+import { type Fate, isParted, type Truth } from '../observer/truth.ts'
+import { isAccount } from '../requests.ts'
+import type { PictureView } from '../system.ts'
+import { nodeName, type Site } from './siteState.ts'
+
+/** How long a saga that was started over after a wipe is explained. */
+const RESTART_SHOWN_US = 6_000_000
+
+export function explainDamage(view: PictureView, sites: readonly Site[]): Map<NodeId, string> {
+  const { truth, nowUs } = view
+  const orphans = listOrphans(sites, truth)
+  const reasons = new Map<NodeId, string>()
+  const participants = sites.filter(({ node }) => node.process === 'participant')
+  const split = truth.parted > 0 ? truth.names.map((tx) => truth.fates[tx]!).findLast(isParted) : undefined
+  for (const site of sites) {
+    const reason =
+      site.node.process === 'participant'
+        ? (explainSplit(site, split) ?? explainWipe(site))
+        : (explainRerun(site, truth, nowUs) ?? explainOrphan(site, sites, orphans))
+    if (reason !== undefined) reasons.set(site.node.id, reason)
+  }
+  const total = describeTotal(participants, truth, orphans)
+  const free = participants.find(({ node }) => !reasons.has(node.id))
+  if (total !== undefined && free !== undefined) {
+    const cause = describeCause(participants, view, split, orphans)
+    reasons.set(free.node.id, cause === undefined ? total : `${total}: ${cause}`)
+  }
+  return reasons
+}
+
+/** Why this participant aborted what others committed, while the abort is among its recent records. */
+function explainSplit(site: Site, split: Fate | undefined): string | undefined {
+  const abort = site.recent.find(({ record }) => record.tx === split?.tx && record.kind === 'abort')?.record
+  if (abort?.role !== 'participant') return undefined
+  const [self, { tx }] = [nodeName(site, site.node.id), abort]
+  if (abort.writers.length === 0)
+    return `${self} voted yes on ${tx}, but then lost the prepared changes. With nothing to commit, it aborted`
+  if (site.settings.protocol === 'threePhase')
+    return `${self} aborted ${tx}: under 3PC, participants that time out without a pre-commit assume that nobody committed`
+  const { protocol, place } = site.settings
+  const isPresumed = protocol === 'twoPhase' && place !== 'replicated' && abort.presumption !== 'commit'
+  return isPresumed && !Object.values(site.broken).includes(true)
+    ? `${self} aborted ${tx} because ${nodeName(site, abort.coordinator)} had lost its commit record, and no record means abort`
+    : undefined
+}
+
+function isWiped({ node }: Site): boolean {
+  return Object.keys(node.disk.rows).length === 0
+}
+
+function explainWipe(site: Site): string | undefined {
+  return isWiped(site)
+    ? `${nodeName(site, site.node.id)}’s disk had the only copy of its rows, so they all started again from 0`
+    : undefined
+}
+
+function explainRerun(site: Site, truth: Truth, nowUs: number): string | undefined {
+  if (site.settings.protocol !== 'orchestrated') return undefined
+  const self = nodeName(site, site.node.id)
+  const begun = truth.logged.filter(({ node, kind }) => node === site.node.id && kind === 'begun')
+  const repeated = begun
+    .filter(
+      ({ tx, atUs }, i) => nowUs - atUs < RESTART_SHOWN_US && begun.findIndex((each) => each.tx === tx) < i,
+    )
+    .map(({ tx }) => tx)
+  return repeated.length > 0 && !site.broken.noStepKey
+    ? `${self}’s disk lost ${listNodes(repeated)}. A client’s retry reruns a saga under the same ID, and services skip finished steps`
+    : undefined
+}
+
+/** Half-done sagas that no orchestrator knows of any more. */
+function listOrphans(sites: readonly Site[], { sagaNames, sagas }: Truth): string[] {
+  if (sites[0]!.settings.protocol !== 'orchestrated') return []
+  return sagaNames.filter((tx) => isHalfDone(sagas[tx]!) && sites.every(({ state }) => !(tx in state.sagas)))
+}
+
+function explainOrphan(site: Site, sites: readonly Site[], orphans: readonly string[]): string | undefined {
+  return orphans.length > 0 && site === sites.find(({ node }) => node.process === 'coordinator')
+    ? `Saga ${orphans[0]} is half done, and its log is lost. Nothing finishes or compensates it unless its client retries`
+    : undefined
+}
+
+function sumAccounts(values: readonly (readonly [string, number])[]): number {
+  return values.reduce((sum, [key, value]) => sum + (isAccount(key) ? value : 0), 0)
+}
+
+function describeTotal(
+  participants: readonly Site[],
+  truth: Truth,
+  orphans: readonly string[],
+): string | undefined {
+  const rows = participants.flatMap(({ state }) => Object.entries(state.rows))
+  // As on the cards, accounts that no client uses are left out.
+  const { workloadKeys } = participants[0]!.settings
+  const isInUse = (key: string) =>
+    Number(key.slice(1)) <= workloadKeys || rows.some(([each, { by }]) => each === key && by !== '')
+  const total = sumAccounts(rows.filter(([key]) => isInUse(key)).map(([key, { value }]) => [key, value]))
+  const initial = sumAccounts(Object.entries(truth.initial).filter(([key]) => isInUse(key)))
+  if (total === initial || !participants[0]!.isBanking) return undefined
+  if (total + sumUnsettled(participants, truth, orphans) === initial) return undefined
+  return `The accounts add up to $${total} instead of $${initial}`
+}
+
+function describeCause(
+  participants: readonly Site[],
+  { faults, truth }: PictureView,
+  split: Fate | undefined,
+  orphans: readonly string[],
+): string | undefined {
+  const names = (isOne: (id: NodeId, site: Site) => boolean) =>
+    listNodes(
+      participants.filter((site) => isOne(site.node.id, site)).map((site) => nodeName(site, site.node.id)),
+    )
+  if (participants.some(isWiped))
+    return `the balances at ${names((_, site) => isWiped(site))} were wiped, and count from $0 again`
+  const hasLied = (id: NodeId) =>
+    faults.some(({ command }) => command.kind === 'lyingDisk' && command.node === id) &&
+    truth.ledger.changes.some(({ site, record }) => site === id && record === null)
+  if (participants.some(({ node }) => hasLied(node.id)))
+    return `${names(hasLied)} acknowledged commits that never reached the disk, and lost them in a crash`
+  if (split === undefined) return orphans[0] && `saga ${orphans[0]} is half done`
+  const at = (outcome: string) => names((id) => split.ended[id] === outcome)
+  return `${split.tx} committed at ${at('commit')} but aborted at ${at('abort')}`
+}
+
+/** By how much the total changes if half-applied commits finish and open sagas are compensated. */
+function sumUnsettled(
+  participants: readonly Site[],
+  { fates, sagas }: Truth,
+  orphans: readonly string[],
+): number {
+  const commits = participants.flatMap(({ state }) =>
+    Object.values(state.tasks)
+      .filter(({ tx }) => Object.values(fates[tx]?.ended ?? {}).includes('commit'))
+      .flatMap(({ effects }) => effects)
+      .map(({ key, value }) => [key, value - (state.rows[key]?.value ?? 0)] as const),
+  )
+  const compensations = Object.values(sagas)
+    .filter((saga) => isHalfDone(saga) && !orphans.includes(saga.tx))
+    .flatMap(({ parts, net }) =>
+      parts.flatMap(({ ops }, i) =>
+        ops.map(({ key, add }) => [key, -add * (net[`s${i + 1}`] ?? 0)] as const),
+      ),
+    )
+  return sumAccounts([...commits, ...compensations])
+}

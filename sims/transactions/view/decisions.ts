@@ -1,0 +1,67 @@
+// The notes that the stage shows beside a card, the most important first.
+
+import type { CodeOf } from '../../../src/kit/index.ts'
+import type { notes } from './words.ts'
+
+export const decisions: readonly CodeOf<keyof typeof notes>[] = [
+  // Outcomes that the coordinator did not decide
+  'cannotCommit',
+  'abortsAlone',
+  'finishesAlone',
+  'allWereDown',
+  'presumes',
+  'abortsForPeer',
+  'takesLead',
+  'takesOver',
+  'proposesNo',
+  'proposesYes',
+  'proposesAbort',
+  'clusterSays',
+  'learns',
+  'hearsOutcome',
+  'recovers',
+  'recoversCharges',
+
+  // Aborts and compensations
+  'takesForFailed',
+  'takesForNever',
+  'tombstone',
+  'noAnswer',
+  'endsCircle',
+  'votesNo',
+  'rowChanged',
+  'rowLocked',
+  'heardNo',
+  'cancels',
+  'lockTimeout',
+  'givesUp',
+  'refusesStep',
+  'turnsBack',
+  'undoes',
+  'undoFails',
+  'refundsUnknown',
+  'cancelsAhead',
+
+  // Retries and duplicates
+  'findsNothing',
+  'nameTaken',
+  'keyKnown',
+  'stepAgain',
+  'orderAgain',
+  'workAgain',
+  'gaveUp',
+  'isRefused',
+  'retries',
+  'outcomeUnknown',
+  'holdUnknown',
+  'reconciles',
+  'tellsPeer',
+  'tellsInquirer',
+  'tellsAgain',
+  'asksSites',
+  'proposesAgain',
+  'outbids',
+  'knowsAlready',
+  'notMine',
+  'answerIgnored',
+]

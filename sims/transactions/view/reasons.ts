@@ -1,0 +1,101 @@
+// The rule that applies to a node while it waits for longer than a healthy run would make it.
+
+import type { ClientMemory } from '../client.ts'
+import { majorityOf } from '../paxosCommit/acceptorGroup.ts'
+import type { Saga, Task, Transaction } from '../state.ts'
+import type { PictureView } from '../system.ts'
+import { isUndoingTimeout } from './orchestratorCard.ts'
+import { nodeName, nodeNames, type Site } from './siteState.ts'
+
+/** A reply counts as late after this many times the longest one-way delay. */
+const LATE_AFTER_DELAYS = 5
+
+export function explainWait(site: Site): string | undefined {
+  const { tasks, deals, sagas } = site.state
+  return [
+    ...Object.values(tasks).map((task) => explainDoubt(site, task)),
+    ...Object.values(deals).map((transaction) => explainCoordinator(site, transaction)),
+    ...Object.values(sagas).map((saga) => explainSaga(site, saga)),
+  ].find(Boolean)
+}
+
+/** `sinceUs` is on the site's own clock. */
+function isLate({ node, settings }: Site, sinceUs: number): boolean {
+  return node.clock.monotonicUs - sinceUs > LATE_AFTER_DELAYS * (settings.latencyMaxUs + settings.diskSyncUs)
+}
+
+function explainDoubt(site: Site, task: Task): string | undefined {
+  const { tx, phase, asked, isRecovered, isPre, doubtUs, council } = task
+  if (!site.isUp || phase !== 'prepared') return undefined
+  const [self, coordinator] = [nodeName(site, site.node.id), nodeName(site, task.coordinator)]
+  if (site.settings.protocol !== 'threePhase') {
+    if (asked === 0 && !isRecovered) return undefined
+    const source = council === undefined ? 'it learns the decision' : `${majorityOf(council)} acceptors agree`
+    return `${self} voted yes on ${tx}, so it may neither commit nor abort alone. It is blocked until ${source}`
+  }
+  if (isRecovered)
+    return `${self} was down and may have missed the outcome of ${tx}, so it only asks and never decides alone`
+  if (!isLate(site, doubtUs)) return undefined
+  return isPre
+    ? `${self} has the pre-commit of ${tx}, so all voted yes. It may commit without ${coordinator} after a timeout`
+    : `${self} has no pre-commit of ${tx}. After a timeout it aborts, unless it reaches a peer that has one`
+}
+
+function explainCoordinator(site: Site, transaction: Transaction): string | undefined {
+  const { tx, phase, parts, votes, acks, outcome, dueUs, sinceUs, council } = transaction
+  if (!site.isUp) return undefined
+  const { protocol, voteTimeoutUs } = site.settings
+  const self = nodeName(site, site.node.id)
+  const silent = (replies: object) =>
+    nodeNames(
+      site,
+      parts.map((part) => part.site).filter((id) => !(id in replies)),
+    )
+  if (phase === 'tells' && transaction.client === null && council === undefined)
+    return `${self}’s log has “${outcome} ${tx}” but no record that it was acknowledged, so ${self} resends it`
+  if (phase === 'tells' && protocol === 'threePhase' && outcome === 'commit')
+    return site.node.clock.monotonicUs - sinceUs > voteTimeoutUs
+      ? `All voted yes on ${tx}, so ${self} commits it whether or not they acknowledge: 3PC takes silence for a crash`
+      : undefined
+  if (!isLate(site, dueUs - voteTimeoutUs) || council !== undefined) return undefined
+  if (phase === 'votes')
+    return `A commit needs a yes from every participant. ${self} aborts ${tx} if ${silent(votes)} cannot vote before the timeout`
+  return phase === 'precommits'
+    ? `3PC takes silence for a crash: at the timeout, ${self} commits ${tx} even without an ack from ${silent(acks)}`
+    : undefined
+}
+
+function explainSaga(site: Site, saga: Saga): string | undefined {
+  const { tx, parts, step, direction, sinceUs } = saga
+  const { settings } = site
+  const [self, service] = [nodeName(site, site.node.id), nodeName(site, parts[step]!.site)]
+  if (!site.isUp)
+    return `Only ${self}’s log knows how far ${tx} got. Its finished steps stay visible until ${self} restarts and resumes it`
+  // Shorter waits, as for a lock, are routine.
+  if (site.node.clock.monotonicUs - sinceUs <= settings.lockTimeoutUs) return undefined
+  if (direction === 'back')
+    return step > 0 && isUndoingTimeout(site, saga)
+      ? `A step that timed out may have run, so ${self} must undo it first. Earlier steps stay until ${service} confirms`
+      : `A compensation cannot be skipped: ${self} retries it, with backoff, until ${service} confirms it`
+  return settings.pivot === 'none'
+    ? `${self} tries step ${step + 1} of ${tx} at ${service} up to ${settings.stepRetries + 1} times, then compensates. Earlier steps stay visible meanwhile`
+    : undefined
+}
+
+/** Why a client has no answer although its transaction may be over. */
+export function explainClientWait(
+  id: string,
+  { request, coordinator }: ClientMemory,
+  sites: readonly Site[],
+  { inFlight }: PictureView,
+): string | undefined {
+  const site = sites.find(({ node }) => node.id === coordinator)!
+  const name = nodeName(site, coordinator)
+  if (!site.isUp) return `Only ${name} answers this client, so it learns no outcome while ${name} is down`
+  const { requests, deals, pending } = site.state
+  const known = requests[request]
+  if (known?.outcome == null || known.tx in deals || pending > 0) return undefined
+  return inFlight.some(({ to }) => to === id)
+    ? undefined
+    : `${request} is over, but no reply is on its way. ${name} reports the outcome when the client retries`
+}

@@ -1,0 +1,126 @@
+// What the stage says about why a transaction ends as it does.
+
+import { expect, test } from 'vitest'
+import { sim } from '../../../sims/transactions/sim.ts'
+import type { Command } from '../../../src/engine/intervention.ts'
+import type { NodePicture } from '../../../src/kit/pictures/picture.ts'
+import { createLocalLab } from '../../../src/lab/remote/local.ts'
+
+const lab = createLocalLab([sim])
+const PROTOCOLS = ['twoPhase', 'threePhase', 'orchestrated']
+const OVERDRAW: Command = {
+  kind: 'tell',
+  node: 'c1',
+  order: { name: 'transfer', from: 'a2', to: 'a1', amount: 500 },
+}
+
+async function run(protocol: string, ...commands: [ms: number, Command][]): Promise<void> {
+  await lab.open(`#/transactions/sandbox-2?dice=2&set=protocol:${protocol}`)
+  for (const [ms, command] of commands) {
+    await lab.seek({ us: ms * 1000 })
+    await lab.inject(command)
+  }
+}
+
+async function cardsAt(ms: number): Promise<readonly NodePicture[]> {
+  return (await lab.seek({ us: ms * 1000 })).frame.cluster.nodes
+}
+
+async function calloutAt(ms: number, id: string): Promise<string[]> {
+  const { decisions = [], reason } = (await cardsAt(ms)).find((node) => node.id === id)!
+  return [...decisions.map(({ text }) => text), ...(reason ? [reason] : [])]
+}
+
+// Later, the random transfers overdraw an account or deadlock, and those aborts are explained.
+test.each(PROTOCOLS)('a healthy %s sandbox has no callouts', async (protocol) => {
+  await run(protocol)
+  for (let ms = 200; ms < 15_000; ms += 37)
+    expect(
+      (await cardsAt(ms)).filter(({ reason, decisions }) => reason || decisions),
+      `at ${ms} ms`,
+    ).toEqual([])
+})
+
+test.each(PROTOCOLS)('under %s, transactions on the banks’ cards never share a hue', async (protocol) => {
+  await run(protocol)
+  let mostShown = 0
+  for (let ms = 200; ms < 30_000; ms += 170) {
+    const rows = (await cardsAt(ms))
+      .filter(({ glyph }) => glyph === 'participant')
+      .flatMap(({ parts }) => (parts![1]!.kind === 'table' ? parts![1]!.rows : []))
+    const hues = new Map(rows.filter(({ hue }) => hue).map(({ key, hue }) => [key.split(' ')[0], hue]))
+    expect(new Set(hues.values()).size, `at ${ms} ms`).toBe(hues.size)
+    mostShown = Math.max(mostShown, hues.size)
+  }
+  expect(mostShown).toBeGreaterThan(1)
+})
+
+test('a partition under 3PC shows each timeout rule, and the wrong total stays', async () => {
+  const links = ['k1', 'BankA'].flatMap((id): [string, string][] => [
+    [id, 'BankB'],
+    ['BankB', id],
+  ])
+  await run('threePhase', [3_010, { kind: 'cut', name: 'BankB cut off', links }], [5_900, { kind: 'heal' }])
+  expect(await calloutAt(3_400, 'k1')).toEqual([
+    '3PC takes silence for a crash: at the timeout, k1 commits c1.2 even without an ack from BankB',
+  ])
+  expect(await calloutAt(3_400, 'BankB')).toEqual([
+    'BankB has no pre-commit of c1.2. After a timeout it aborts, unless it reaches a peer that has one',
+  ])
+  expect(await calloutAt(4_500, 'BankB')).toContain(
+    'BankB decides to abort c1.2. The 3PC rule: commit only if it, or a peer that answered, got the pre-commit',
+  )
+  expect(await calloutAt(14_000, 'BankA')).toContain(
+    'The accounts add up to $219 instead of $200: c1.2 committed at BankA but aborted at BankB',
+  )
+})
+
+test('a wiped orchestrator forgets a saga until its client retries', async () => {
+  await run(
+    'orchestrated',
+    [2_200, OVERDRAW],
+    [2_280, { kind: 'crash', node: 'k1', loseDisk: true }],
+    [2_900, { kind: 'restart', node: 'k1' }],
+  )
+  expect(await calloutAt(4_000, 'k1')).toEqual([
+    'Saga c1.2 is half done, and its log is lost. Nothing finishes or compensates it unless its client retries',
+  ])
+  expect(await calloutAt(4_000, 'BankA')).toEqual([
+    'The accounts add up to $700 instead of $200: saga c1.2 is half done',
+  ])
+  expect(await calloutAt(7_500, 'k1')).toEqual([
+    'k1’s disk lost c1.2. A client’s retry reruns a saga under the same ID, and services skip finished steps',
+  ])
+  expect(await calloutAt(7_500, 'BankA')).toEqual([])
+})
+
+test('a saga that resumes after a crash answers its client only on a retry', async () => {
+  await run(
+    'orchestrated',
+    [2_200, OVERDRAW],
+    [2_280, { kind: 'crash', node: 'k1' }],
+    [2_900, { kind: 'restart', node: 'k1' }],
+  )
+  expect(await calloutAt(3_400, 'c1')).toEqual([
+    'c1.2 is over, but no reply is on its way. k1 reports the outcome when the client retries',
+  ])
+})
+
+test('a disk that ignores fsync is named as the cause of a wrong total', async () => {
+  await run(
+    'twoPhase',
+    [500, { kind: 'lyingDisk', node: 'BankA' }],
+    [3_500, { kind: 'crash', node: 'BankA' }],
+    [3_800, { kind: 'restart', node: 'BankA' }],
+  )
+  expect(await calloutAt(5_000, 'BankA')).toContain(
+    'The accounts add up to $212 instead of $200: BankA acknowledged commits that never reached the disk, and lost them in a crash',
+  )
+})
+
+test('a duplicated step is recognized', async () => {
+  await run('orchestrated', [2_200, { kind: 'duplicate', links: 'all', probability: 1 }], [2_200, OVERDRAW])
+  expect(await calloutAt(2_300, 'BankA')).toEqual([
+    'BankA recognizes the ID of step c1.2/1 and does not apply it again: it was done',
+  ])
+})
