@@ -11,7 +11,7 @@ import {
   incidentsAt,
   type OutcomeView,
 } from '../../src/kit/index.ts'
-import { countLostKeys } from './observer/lostKeys.ts'
+import { listLostKeys } from './observer/lostKeys.ts'
 import type { Truth } from './observer/truth.ts'
 import { halfDone } from './pairs.ts'
 import type { HashingSystem } from './system.ts'
@@ -27,7 +27,7 @@ export function outcome(view: OutcomeView<Truth, HashingSystem>): Findings {
 /** Includes keys that were stored before the run began. */
 function lostKeys({ truth, nodes }: OutcomeView<Truth, HashingSystem>): Detail {
   const first = truth.firstKeyLoss
-  const count = first === null ? 0 : countLostKeys(nodes, truth.layout!)
+  const count = first === null ? 0 : listLostKeys(nodes, truth.layout!).length
   const incidents = { count, first, explanation: ALL_COPIES_LOST }
   return harmfulDetail('keysLost', 'keys lost', incidents, `${counted(count, 'key')} lost`)
 }

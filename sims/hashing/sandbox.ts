@@ -46,7 +46,7 @@ export const sandbox: Sandbox<HashingSystem> = {
       : [countControl('Replicas', 'Replicas', 'copies', 3)]),
   ],
   figures: [
-    { id: 'keysMoved', title: 'Keys reassigned' },
+    { id: 'keysMoved', title: 'Owner changes' },
     { id: 'lostWrites', title: 'Lost writes' },
   ],
 }

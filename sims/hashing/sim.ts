@@ -20,6 +20,7 @@ import { FIRST } from './state.ts'
 import { store } from './store.ts'
 import type { HashingSystem } from './system.ts'
 import { latestMap } from './view/copies.ts'
+import { decisions } from './view/decisions.ts'
 import { arrival, describe, look } from './view/describe.ts'
 import { metrics } from './view/metrics.ts'
 import { answer, label, picture } from './view/picture.ts'
@@ -89,6 +90,7 @@ export const sim = defineSim<HashingSystem>({
   },
   narration: {
     words,
+    decisions,
     landmarks: { announces: 'election', settles: 'commit', gaveUp: 'client error' },
     account: () => import('./account.ts').then(({ account }) => account),
     whyNot: () => import('./view/whyNot.ts').then(({ whyNot }) => whyNot),

@@ -24,7 +24,7 @@ function heldItem(id: string, key: string, rec: Rec, { now, was }: View, { truth
   const isStale = isOlder(rec, truth.acked[key]?.rec) || !owners.includes(id)
   return {
     text: heir ? `${key}→${heir}` : key,
-    state: isStale ? 'stale' : owners[0] === id ? 'committed' : undefined,
+    state: isStale ? 'stale' : owners[0] === id && !isLeaving ? 'committed' : undefined,
   }
 }
 
@@ -44,7 +44,8 @@ function storeCard(id: string, disk: Disk, view: PictureView): ReturnType<Oracle
   const onDisk = absent.length === 0 ? held.length : `${held.length} of ${held.length + absent.length}`
   if (view.nodes.some(({ plan }) => plan.keys))
     return { 'on disk': onDisk, keys: { items: [...held, ...absent] } }
-  const replicas = held.filter((item) => typeof item === 'object' && item.state === undefined).length
+  const stays = Object.keys(disk.data).map((key) => ownersOf(map!.now, key).includes(id))
+  const replicas = held.filter((item, i) => stays[i] && typeof item === 'object' && !item.state).length
   return { 'on disk': onDisk, map: disk.view?.epoch ?? null, 'as replica': replicas }
 }
 

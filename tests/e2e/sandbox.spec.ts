@@ -119,7 +119,7 @@ test('add a ring node and see which keys move, then remove one', async ({ page }
   await button(page, 'Add a node').click()
   await expect.poll(() => keysOn(page, 'D'), PLAYING).toEqual(['clove', 'kiwi', 'mango'])
   expect(await presses()).toBeLessThanOrEqual(MAX_ACTIONS)
-  await expect(figure(page, 'Keys reassigned')).toHaveText('3', PLAYING)
+  await expect(figure(page, 'Owner changes')).toHaveText('3', PLAYING)
   await expect.poll(async () => (await labState(page)).frame.ring?.isMoving, PLAYING).toBe(false)
   await node(page, 'A').click()
   await page.getByRole('menuitem', { name: 'Leave the cluster' }).click()

@@ -3,7 +3,7 @@
 import { keysOf, type Layout } from '../layout.ts'
 import type { NodeView } from '../system.ts'
 
-export function countLostKeys(nodes: readonly NodeView[], layout: Layout): number {
+export function listLostKeys(nodes: readonly NodeView[], layout: Layout): string[] {
   const stores = nodes.filter((node) => node.process === 'store')
-  return keysOf(layout).filter((key) => stores.every(({ disk }) => !(key in disk.data))).length
+  return keysOf(layout).filter((key) => stores.every(({ disk }) => !(key in disk.data)))
 }

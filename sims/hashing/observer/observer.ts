@@ -9,13 +9,13 @@ import {
   type Operation,
 } from '../../../src/kit/index.ts'
 import type { Finished, Task } from '../clientState.ts'
-import { isOverlapping, keysOf, knowsPlaces, type View } from '../layout.ts'
+import { isMember, isOverlapping, keysOf, knowsPlaces, type View } from '../layout.ts'
 import { murmur3 } from '../placement/hash.ts'
 import { whyNotFresh } from '../promiseLimits.ts'
 import { type Rec, settingsOf } from '../state.ts'
 import type { NodeView, Observer, Report, WorldView } from '../system.ts'
 import { checkLayout } from './layoutChecks.ts'
-import { countLostKeys } from './lostKeys.ts'
+import { listLostKeys } from './lostKeys.ts'
 import {
   type Acked,
   type Asked,
@@ -28,7 +28,9 @@ import {
 
 export const observer: Observer = {
   start: (nodes) => ({
-    nodes: nodes.map(({ process }) => (process === 'store' ? { up: false, born: 0, epoch: 0 } : null)),
+    nodes: nodes.map(({ process }) =>
+      process === 'store' ? { up: false, born: 0, epoch: 0, isMember: false } : null,
+    ),
     clients: nodes.map(({ process }) =>
       process === 'client' ? { operation: -1, finished: -1, floor: null, isOtherName: false } : null,
     ),
@@ -49,6 +51,8 @@ export const observer: Observer = {
     ideal: 0,
     totalMoved: 0,
     firstKeyLoss: null,
+    everLost: {},
+    rejoinUs: {},
     wrong: [],
   }),
 
@@ -120,15 +124,24 @@ function watchNode(
   if (view.up === memo.up && disk.born === memo.born && epoch === memo.epoch) return
   if (memo.born > 0 && disk.born !== memo.born) truth.wipes++
   if (epoch !== memo.epoch) watchView(truth, world, disk.view, view.id, report)
+  watchMembership(truth, world.nowUs, view, memo)
   memo.up = view.up
   memo.born = disk.born
   memo.epoch = epoch
   // Copies go only with a node's power, its disk, or a view that says they are others' now.
   checkAllKept(truth, world, report)
-  const mayHaveLostKeys =
-    truth.firstKeyLoss === null && truth.layout !== null && (truth.wipes > 0 || epoch > 1)
-  if (mayHaveLostKeys && countLostKeys(world.nodes, truth.layout!) > 0)
-    truth.firstKeyLoss = { row: world.row, atUs: world.nowUs }
+  if (truth.layout === null || (truth.wipes === 0 && epoch <= 1)) return
+  for (const key of listLostKeys(world.nodes, truth.layout)) {
+    truth.everLost[key] = true
+    truth.firstKeyLoss ??= { row: world.row, atUs: world.nowUs }
+  }
+}
+
+/** A member that finds itself removed without having left asks for its place back. */
+function watchMembership(truth: Truth, nowUs: number, { id, disk }: NodeView<'store'>, memo: NodeMemo): void {
+  const isIn = disk.view !== null && isMember(disk.view.now, id)
+  if (memo.isMember && !isIn && disk.view !== null && !disk.hasLeft) truth.rejoinUs[id] = nowUs
+  memo.isMember = isIn
 }
 
 /** One view an epoch: then all who go by it agree on every key. */

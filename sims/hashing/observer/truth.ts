@@ -21,6 +21,7 @@ export interface NodeMemo {
   up: boolean
   born: number
   epoch: number
+  isMember: boolean
 }
 
 /** What a node counts in its memory, and forgets in a crash. */
@@ -80,5 +81,9 @@ export interface Truth {
   /** Keys that changed owner, summed over all changes. */
   totalMoved: number
   firstKeyLoss: EventRef | null
+  /** Keys that once had no copy left, even if a client has written them since. */
+  everLost: Record<string, true>
+  /** When each node last asked to rejoin after being removed. */
+  rejoinUs: Record<string, number>
   wrong: WrongOperation[]
 }

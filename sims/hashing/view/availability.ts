@@ -30,7 +30,7 @@ export function findOutage(view: PictureView, map: View): Outage | null {
   return { keys: new Set(keys), reason: `${cause}${describeQuorum(map)}` }
 }
 
-function quorumOf(layout: Layout): number {
+export function quorumOf(layout: Layout): number {
   return Math.max(needed(layout.reads, copiesIn(layout)), needed(layout.writes, copiesIn(layout)))
 }
 

@@ -2,7 +2,7 @@
 
 import { count, harm, type Metric, share } from '../../../src/kit/index.ts'
 import { keysOf, type Layout, movesOfLayouts, ownersOf, type View } from '../layout.ts'
-import { countLostKeys } from '../observer/lostKeys.ts'
+import { listLostKeys } from '../observer/lostKeys.ts'
 import { totalOf } from '../observer/observer.ts'
 import { servedLately } from '../pace.ts'
 import { type Evenness, evenness, heirsShare, leastMoved } from '../placement/measure.ts'
@@ -111,7 +111,7 @@ export function lossMetrics({ nodes }: PictureView, { now, was }: View): readonl
   const layout = was ?? now
   const has = (id: string, key: string) => key in (stores.find((node) => node.id === id)?.disk.data ?? {})
   const keys = keysOf(layout)
-  const lost = countLostKeys(nodes, layout)
+  const lost = listLostKeys(nodes, layout).length
   if (layout.copies === 1) return [harm('keys lost', lost)]
   const few = keys.filter((key) => {
     const owners = ownersOf(layout, key)

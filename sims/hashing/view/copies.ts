@@ -6,7 +6,16 @@ import { type Disk, isNewer, type Rec } from '../state.ts'
 import type { NodeView, PictureView } from '../system.ts'
 
 /** Ordered by how much each needs attention. A `leftover` is on a disk whose map assigns it to other nodes. */
-export const COPY_STATES = ['lost', 'missing', 'incoming', 'stale', 'primary', 'replica', 'leftover'] as const
+export const COPY_STATES = [
+  'lost',
+  'missing',
+  'incoming',
+  'stale',
+  'outgoing',
+  'primary',
+  'replica',
+  'leftover',
+] as const
 export type CopyState = (typeof COPY_STATES)[number]
 
 export interface Copy {
@@ -64,7 +73,7 @@ export function listCopies(id: NodeId, { view, data }: Disk, verdicts: Verdicts)
 function describeHeld(id: NodeId, key: string, rec: Rec, { now, was }: View, { acked }: Verdicts): Copy {
   const isLeaving = was !== null && !ownersOf(now, key).includes(id)
   const rank = ownersOf(isLeaving ? was : now, key).indexOf(id)
-  const role = rank === 0 ? 'primary' : rank > 0 ? 'replica' : 'leftover'
+  const role = rank < 0 ? 'leftover' : isLeaving ? 'outgoing' : rank === 0 ? 'primary' : 'replica'
   const to = isLeaving ? ownersOnlyIn(now, was, key)[0] : undefined
   const state = isNewer(acked[key]?.rec ?? null, rec) ? 'stale' : role
   return { key, state, ...(to !== undefined && { to }) }

@@ -3,18 +3,27 @@
 import { hueOf, type KnownNode, PLAIN } from '../../../src/kit/index.ts'
 import type { Knowing, OwnPast } from '../system.ts'
 import { NO_VERDICTS } from './copies.ts'
-import { countKeyLines, drawCache, drawDatabase, drawDirectory, isKeeper, label } from './picture.ts'
+import {
+  countKeyLines,
+  drawCache,
+  drawDatabase,
+  drawDirectory,
+  isKeeper,
+  label,
+  untilRetry,
+} from './picture.ts'
 import { describeClientStatus } from './status.ts'
 import { drawStore } from './storeCard.ts'
 
 export const knowing: Knowing = { self }
 
-function self({ self: node, nodes, settings }: OwnPast): KnownNode {
+function self({ self: node, nodes, settings, nowUs }: OwnPast): KnownNode {
   const hue = hueOf(nodes.filter(isKeeper).findIndex(({ id }) => id === node.id) + 1)
   switch (node.process) {
     case 'store': {
       const keyLines = countKeyLines(node.disk.view?.now.keys, settings)
-      return drawStore(node, { hue, keyLines, verdicts: NO_VERDICTS, latestEpoch: 0, queued: 0 })
+      const unknown = { verdicts: NO_VERDICTS, latestEpoch: 0, queued: 0, isAwaited: false }
+      return drawStore(node, { hue, keyLines, retryInUs: untilRetry(node, nowUs), ...unknown })
     }
     case 'cache':
       return drawCache(node, hue)

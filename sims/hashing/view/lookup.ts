@@ -8,9 +8,17 @@ import type { PictureView } from '../system.ts'
 
 const MAX_LISTED_RANGES = 6
 
-export function describeRule({ scheme, members, tokens, deal }: Layout): readonly [string, string] {
-  if (scheme === 'modulo')
-    return [`hash(key) mod ${members.length}`, members.map(({ id }, i) => `${i}→${id}`).join(', ')]
+export function describeRule(
+  { scheme, members, tokens, deal }: Layout,
+  before: Layout | null,
+): readonly [string, string] {
+  if (scheme === 'modulo') {
+    const was = before?.scheme === scheme ? before.members.length : members.length
+    return [
+      `hash(key) mod ${members.length}${was === members.length ? '' : ` (was mod ${was})`}`,
+      members.map(({ id }, i) => `${i}→${id}`).join(', '),
+    ]
+  }
   if (scheme === 'ring')
     return ['Hash ring', tokens === 1 ? 'One position per node' : `${tokens} virtual nodes each`]
   if (deal?.starts !== undefined && deal.starts.length <= MAX_LISTED_RANGES)

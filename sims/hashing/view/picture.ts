@@ -23,6 +23,7 @@ import { partOf } from '../placement/bounded.ts'
 import { settingsOf } from '../state.ts'
 import type { NodeView, PictureView } from '../system.ts'
 import { latestMap, verdictsOf } from './copies.ts'
+import { explain } from './reasons.ts'
 import { describeClientStatus, describeDirectoryStatus, describeQueue } from './status.ts'
 import { drawStore, shortKeyCount } from './storeCard.ts'
 
@@ -63,15 +64,29 @@ function drawNodes(view: PictureView): DrawnNode[] {
   const verdicts = verdictsOf(view)
   const latestEpoch = latestMap(view.nodes)?.epoch ?? 0
   const keyLines = countKeyLines(namedKeys(nodesRunning(view.nodes, 'directory')[0]?.plan), view.settings)
-  return view.nodes.map((node) => {
+  const reasons = explain(view, verdicts)
+  const draw = (node: Node): DrawnNode => {
     if (node.process === 'client') return drawClient(node, view, latestEpoch)
     if (node.process === 'directory') return drawDirectory(node)
     const queued = countQueued(view, node.id)
     if (node.process === 'database') return drawDatabase(node, queued)
     const hue = hueOfNode(view, node.id)
     if (node.process === 'cache') return drawCache(node, hue)
-    return drawStore(node, { hue, keyLines, verdicts, latestEpoch, queued })
+    const [retryInUs, isAwaited] = [untilRetry(node, view.nowUs), isReportAwaited(view, node.id)]
+    return drawStore(node, { hue, keyLines, verdicts, latestEpoch, queued, retryInUs, isAwaited })
+  }
+  return view.nodes.map((node) => {
+    const reason = reasons.get(node.id)
+    return { ...draw(node), ...(reason && { reason }) }
   })
+}
+
+export function untilRetry({ timers }: Node, nowUs: number): number {
+  return Math.max(0, (timers.pull?.dueUs ?? 0) - nowUs)
+}
+
+function isReportAwaited({ nodes }: PictureView, id: NodeId): boolean {
+  return nodesRunning(nodes, 'directory').some(({ disk, memory }) => memory?.ready[id] !== disk.view?.epoch)
 }
 
 /** Messages that have arrived and wait to be handled. */
@@ -149,7 +164,7 @@ export function answer({ f, outcome, result }: Pick<Operation, 'f' | 'outcome' |
   if (outcome === 'unknown') return 'gave up, unknown'
   if (outcome === 'fail') return 'failed'
   if (f === 'write' || f === 'both') return 'OK'
-  return result === null ? 'nothing' : String(result)
+  return result === null ? 'not found' : String(result)
 }
 
 function tableOf(view: PictureView): TablePicture | null {

@@ -24,8 +24,9 @@ type Keeper = NodeView<'store' | 'cache'>
 export function ringOf(all: PictureView, view: View | null): RingPicture | null {
   if (view === null) return null
   const keepers = all.nodes.filter(isKeeper)
+  const before = beforeOf(all, view)
   const laid = laidOut(
-    beforeOf(all, view),
+    before,
     view.now,
     keepers.map(({ id }) => id),
   )
@@ -33,7 +34,7 @@ export function ringOf(all: PictureView, view: View | null): RingPicture | null 
   return {
     ...laid,
     ...describeLookup(all, view.now),
-    rule: describeRule(view.now),
+    rule: describeRule(view.now, before),
     isMoving: view.was !== null,
     nodes: keepers.map((node, i) => nodePicture(all, node, i, view.now, laid)),
     keys: locateKeys(all, keepers, outage, laid),
@@ -59,7 +60,8 @@ function locateKeys(
   return keys.map((key) => {
     const held = contents.flatMap((records, i) => (key.key in records ? [i] : []))
     const fault = isLost(key.key) ? 'lost' : outage?.keys.has(key.key) ? 'unavailable' : null
-    return { ...key, held, ...(fault !== null && { fault }) }
+    const isRewritten = held.length > 0 && all.truth.everLost[key.key]
+    return { ...key, held, ...(fault !== null && { fault }), ...(isRewritten && { isRewritten }) }
   })
 }
 

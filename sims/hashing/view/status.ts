@@ -4,7 +4,7 @@ import { counted, listNodes, type NodeId } from '../../../src/kit/index.ts'
 import type { ClientMemory } from '../clientState.ts'
 import { allOwners, isMember, type View } from '../layout.ts'
 import { targetOf } from '../routing.ts'
-import { type Disk, isNewer, type Memory } from '../state.ts'
+import { type Disk, isNewer, type Memory, type Pull } from '../state.ts'
 import type { NodeView } from '../system.ts'
 import type { Copy, CopyState, Verdicts } from './copies.ts'
 
@@ -16,17 +16,22 @@ export interface Surroundings {
   /** Messages that have arrived and wait to be handled. */
   readonly queued: number
   readonly verdicts: Verdicts
+  /** Until its timer repeats a request for keys, or its report to the directory. */
+  readonly retryInUs: number
+  /** The directory still waits for its report. */
+  readonly isAwaited: boolean
 }
 
 export function describeStoreStatus(
   { id, disk, memory }: NodeView<'store'>,
   copies: readonly Copy[],
-  { latestEpoch, queued, verdicts }: Surroundings,
+  { latestEpoch, queued, retryInUs, isAwaited }: Surroundings,
 ): string | null {
-  if (memory === null) return describeCrashed(disk, copies, verdicts)
+  if (memory === null) return describeCrashed(disk, copies)
   if (disk.view === null) return 'waits for a cluster map'
   return (
-    describeTransfer(disk, memory) ??
+    describeTransfer(disk, memory, retryInUs) ??
+    describeReport(memory, isAwaited, retryInUs) ??
     describeAbsentKeys(copies) ??
     describeQueue(queued) ??
     describeWish(id, disk.view, disk.hasLeft) ??
@@ -41,22 +46,35 @@ function count(copies: readonly Copy[], state: CopyState): number {
   return copies.filter((copy) => copy.state === state).length
 }
 
-function describeCrashed({ view, data }: Disk, copies: readonly Copy[], verdicts: Verdicts): string | null {
+function describeCrashed({ data }: Disk, copies: readonly Copy[]): string | null {
   const [held, lost, incoming] = [Object.keys(data).length, count(copies, 'lost'), count(copies, 'incoming')]
-  if (view === null && verdicts.mapForWiped !== null)
-    return lost > 0 ? `disk wiped, ${counted(lost, 'key')} lost` : 'disk wiped'
+  if (lost > 0) return describeAbsentKeys(copies)
   if (held > 0) return `${counted(held, 'key')} on disk, unreachable`
   return incoming > 0 ? `down before ${counted(incoming, 'key')} arrived` : null
 }
 
-function describeTransfer({ data }: Disk, { pull }: Memory): string | null {
+export function listSilentSources({ sources }: Pull): NodeId[] {
+  return Object.keys(sources).filter((id) => sources[id]!.items === null)
+}
+
+function describeTransfer({ data }: Disk, { pull }: Memory, retryInUs: number): string | null {
   if (pull === null || pull.isReady) return null
-  const sources = Object.entries(pull.sources)
-  const senders = sources.flatMap(([id, { items }]) =>
+  const senders = Object.entries(pull.sources).flatMap(([id, { items }]) =>
     items?.some((item) => isNewer(item, data[item.key] ?? null)) ? [id] : [],
   )
-  if (senders.length > 0) return `waits for keys from ${listFew(senders)}`
-  return `waits for ${listFew(sources.flatMap(([id, { items }]) => (items === null ? [id] : [])))} to list keys`
+  const awaited = listFew(senders.length > 0 ? senders : listSilentSources(pull))
+  if (pull.silences > 0) return `asks ${awaited} again in ${formatSeconds(retryInUs)}`
+  return senders.length > 0 ? `waits for keys from ${awaited}` : `waits for ${awaited} to list keys`
+}
+
+function describeReport({ pull }: Memory, isAwaited: boolean, retryInUs: number): string | null {
+  return isAwaited && pull?.isReady && pull.silences > 0
+    ? `resends “ready” in ${formatSeconds(retryInUs)}`
+    : null
+}
+
+function formatSeconds(us: number): string {
+  return `${(Math.ceil(us / 100_000) / 10).toFixed(1)} s`
 }
 
 function describeAbsentKeys(copies: readonly Copy[]): string | null {
@@ -109,9 +127,10 @@ export function describeDirectoryStatus({ disk: { view }, memory }: NodeView<'di
 export function describeClientStatus(memory: ClientMemory, latestEpoch: number): string | null {
   if (memory.view === null) return 'no cluster map'
   const { epoch } = memory.view
-  return (
-    [describeTarget(memory), epoch < latestEpoch && `old map ${epoch}`].filter(Boolean).join(', ') || null
-  )
+  const problems = [describeTarget(memory), epoch < latestEpoch && `old map ${epoch}`].filter(Boolean)
+  if (problems.length > 0) return problems.join(', ')
+  // Otherwise a write would be captioned above arrows that say "read".
+  return memory.task?.f === 'write' && memory.task.step === 'get' ? 'reads version first' : null
 }
 
 /** Only for a request that is held up. Otherwise the arrows say whom the client asks. */

@@ -28,6 +28,7 @@ const MARKS: Readonly<Record<CopyState, Pick<PartValue, 'state'>>> = {
   missing: { state: 'pending' },
   incoming: { state: 'pending' },
   stale: { state: 'stale' },
+  outgoing: {},
   primary: { state: 'committed' },
   replica: {},
   leftover: { state: 'stale' },
@@ -36,7 +37,7 @@ const MARKS: Readonly<Record<CopyState, Pick<PartValue, 'state'>>> = {
 export function drawStore(node: NodeView<'store'>, context: StoreContext): DrawnNode {
   const copies = listCopies(node.id, node.disk, context.verdicts)
   const held = Object.keys(node.disk.data).length
-  const role = describeRole(node)
+  const role = describeRole(node, context.latestEpoch)
   const isSpare = role === 'spare' && copies.length === 0
   return {
     ...PLAIN,
@@ -82,16 +83,16 @@ function drawKeys(
   return { headline: onDisk, parts: [queuePart('keys', keyLines, items)] }
 }
 
-function describeRole({ id, disk: { view, hasLeft } }: NodeView<'store'>): string {
+function describeRole({ id, disk: { view, hasLeft } }: NodeView<'store'>, latestEpoch: number): string {
   if (view === null) return 'shard'
   const [isIn, wasIn] = [isMember(view.now, id), isMember(view.was ?? view.now, id)]
-  if (isIn && wasIn) return hasLeft ? 'leaving' : describeMember(view.now, id)
-  if (wasIn) return 'leaving'
+  if (isIn && wasIn) return hasLeft ? 'leaving' : describeMember(view.now, id, view.epoch < latestEpoch)
+  if (wasIn) return hasLeft ? 'leaving' : 'removed'
   return isIn || !hasLeft ? 'joining' : 'spare'
 }
 
 /** Whatever most decides which keys the member gets. */
-function describeMember(layout: Layout, id: NodeId): string {
+function describeMember(layout: Layout, id: NodeId, isOutdated: boolean): string {
   const index = layout.members.findIndex((member) => member.id === id)
   const { weight, domain, shard } = layout.members[index]!
   if (shard !== undefined) return `shard ${shard}`
@@ -100,5 +101,8 @@ function describeMember(layout: Layout, id: NodeId): string {
   // Failure domains matter only to replicas. A full path is "zone/rack/host", with a bare name for the zone.
   if (widest !== id && layout.copies > 1) return host === undefined ? widest! : `zone ${widest}`
   const placement = placementOf(layout)
-  return isRing(placement) ? `${percent(ringShares(placement)[index]!) || '<1'}% of ring` : 'shard'
+  // A share from an outdated map would not add up with the others.
+  return isRing(placement) && !isOutdated
+    ? `${percent(ringShares(placement)[index]!) || '<1'}% of ring`
+    : 'shard'
 }

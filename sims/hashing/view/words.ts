@@ -12,20 +12,23 @@ export const notes = {
     'Cluster map {epoch} is complete: {members:nodes}, placement by {scheme:reason}. All nodes have their keys',
   'tellsAgain(count, epoch)':
     '{count:nodes} or clients have not confirmed cluster map {epoch}, so {node} sends it again',
-  'letsIn(member)': '{member} asks to join, so {node} makes a new cluster map with it',
+  'letsIn(member)':
+    '{member} asks to join, and {node} admits any known node, so it makes a new cluster map with {member}',
   'letsGo(member, why)': '{member} {why:reason}, so {node} makes a new cluster map without it',
   'keepsIn(member, copies)':
-    '{member} cannot leave: a key has {copies} replicas, and there would be fewer nodes than that',
+    '{member} cannot leave: each key needs {copies:replicas}, and too few nodes would remain',
   'heardReady(member, epoch, left)':
     '{member} has received its keys for cluster map {epoch}. Nodes still rebalancing: {left}',
   'replans(scheme)':
     'The settings have changed, so {node} makes a new cluster map, with placement by {scheme:reason}',
-  'weighs(member, weight)': '{member}’s weight is set to {weight}',
+  'weighs(member, weight)':
+    '{member}’s weight is set to {weight}. A node’s share of the keys follows its weight',
   'splits(key, owner)': 'The range is split at {key}, and its second half goes to {owner}',
   'assigns(part, owner)': 'Partition {part} is manually assigned to {owner}',
   'looksUp(part, owner, client)': '{client} asks which node has partition {part}: {owner}',
   'noSuchPart(part, client)': '{client} asks for partition {part}, which does not exist in this cluster map',
-  'recovers(from, epoch)': '{node} has lost its cluster map, and learns map {epoch} from {from}',
+  'recovers(from, epoch)':
+    '{node} lost its cluster map, so it asked the nodes for theirs and adopts map {epoch} from {from}',
 
   // Views
   'adopts(epoch, members, scheme)':
@@ -34,7 +37,7 @@ export const notes = {
     '{node} uses cluster map {epoch}: {members:nodes}, placement by {scheme:reason}. Keys are still moving',
   'loaded(count)': '{node} starts with its {count:keys}',
   'dropped(count)': 'All nodes have their keys, so {node} deletes {count:keys} that it no longer owns',
-  'restarted(epoch, count)': '{node} starts from its disk: cluster map {epoch}, {count:keys}',
+  'restarted(epoch, count)': '{node} recovers from its disk: cluster map {epoch}, {count:keys}',
   emptyDisk: '{node} starts with an empty disk',
   'wishes(wants)': '{node} asks the directory to let it {wants:reason}',
   'refusesEpoch(from, oldEpoch, epoch)':
@@ -67,7 +70,8 @@ export const notes = {
   'storedCopy(key, value, from)':
     '{node} stores {key}={value} for {from}, and confirms it when it is on disk',
   'hasNewer(key, value, from)': '{node} already has a newer value than {key}={value} of {from}, and keeps it',
-  'mends(key, owner)': '{owner} has an outdated {key}, so {node} sends it the newest value: read repair',
+  'mends(key, owner)':
+    'Read repair: a read found {owner}’s copy of {key} outdated or missing, so {node} updates it',
   'counts(count, query, key)': '{node} counts {count} posts for the query {key}',
 
   // Moving
@@ -81,9 +85,11 @@ export const notes = {
   'asksAgain(left)': 'The transfer has stalled, so {node} retries. Key lists still missing: {left}',
 
   // Hints
-  'leavesHint(owner, key)': '{owner} did not confirm {key}, so {node} keeps the write as a hint',
+  'leavesHint(owner, key)':
+    '{owner} has not confirmed {key} in time, so {node} keeps the write as a hint to deliver later',
   'bringsHint(owner, key)': 'Hinted handoff: {node} sends {owner} the write of {key} that it has kept',
-  'hintHome(owner, left)': '{owner} has stored the hinted write of {node}. Hints left: {left}',
+  'hintHome(owner, left)':
+    'Hinted handoff: {owner} has stored a write that {node} kept for it. Hints left: {left}',
 
   // Clients
   'writes(key, value)': '{node} writes {key}={value}',
@@ -111,10 +117,10 @@ export const notes = {
   'located(part, owner)': '{owner} has partition {part}, so {node} asks it',
   'retries(key, attempts)':
     'The request for {key} times out, so {node} retries, on another replica if there is one',
-  'gaveUp(op, key, why)': '{node} gives up: {why:reason}',
+  'gaveUp(op, key, why)': '{node} is out of retries and gives up: {why:reason}',
   'queued(op, key, count)': '{node} queues its request for {key} behind the one in flight',
   stillBusy: '{node} has a request in flight, so it does not send another',
-  'answerIgnored(from, request)': '{node} ignores an outdated reply from {from}',
+  'answerIgnored(from, request)': '{node} ignores a late or duplicate reply from {from}',
   'orderUnknown(order)': '{node} cannot run the command “{order}”',
   'notForMe(from, message)': '{node} does not expect a {message} from {from}',
 
@@ -139,7 +145,7 @@ export const reasons = {
   null: 'nothing',
   in: 'join',
   out: 'leave',
-  wish: 'asks to leave',
+  wish: 'asked to leave or was removed by hand',
   silent: 'has not answered for a while',
   'fail(op, key)': 'the read of {key} failed',
   'unknown(op, key)': 'the write of {key} may or may not have taken effect',

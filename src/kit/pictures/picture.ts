@@ -321,6 +321,8 @@ export interface RingKeyPicture {
   readonly held: readonly number[]
   /** `lost`: no disk has it. `unavailable`: no client can reach a quorum of its replicas. */
   readonly fault?: 'lost' | 'unavailable'
+  /** Its data was lost, and it exists only because a client has written it since. */
+  readonly isRewritten?: true
 }
 
 /** A key on its way from one node's disk to another's. */

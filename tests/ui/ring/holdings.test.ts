@@ -53,13 +53,13 @@ test('keys that never arrived are still on their old owner, in transit', async (
   expect(cardOf(frame, 'D')).toEqual({
     headline: '0 of 3',
     keys: ['mango←B pending', 'kiwi←B pending', 'clove←B pending'],
-    detail: 'waits for B to list keys',
+    detail: expect.stringMatching(/^asks B again in \d\.\d s$/),
   })
   expect(cardOf(frame, 'dir').detail).toBe('rebalancing: waits for B and D')
   expect(dotsOf(frame, 'mango')).toEqual(['B', '(D)'])
-  expect(notesOf(frame)).toContain('3 keys in transit from B to D')
+  expect(notesOf(frame)).toContain('3 keys still to copy from B to D')
   expect(keysWith(frame, 'unavailable')).toEqual(['mango', 'kiwi', 'clove', 'kale'])
-  expect(describeHeadline(ringModel(frame.ring!)).title).toBe('3 of 12 keys are moving')
+  expect(describeHeadline(ringModel(frame.ring!)).title).toBe('3 of 12 keys must move')
 })
 
 test('the keys of a wiped disk are marked lost until they are written again', async () => {
@@ -71,6 +71,7 @@ test('the keys of a wiped disk are marked lost until they are written again', as
   }
   const later = await frameAt(WIPE, 9_000)
   expect(keysWith(later, 'lost')).toEqual(['banana', 'wheat', 'leek'])
+  expect(notesOf(later)).toContain('mint, grape, oat: old value lost, written anew by a client')
   expect(cardOf(later, 'C')).toMatchObject({ headline: '3 of 6', detail: '3 keys lost: no copy is left' })
 })
 
@@ -90,6 +91,14 @@ test.each([
     expect(notesOf(frame).filter((note) => note.includes('unavailable'))).toEqual(notes)
   },
 )
+
+test('with replicas, the headline counts primaries and the note counts replicas', async () => {
+  await frameAt('#/hashing/sandbox?dice=2&set=copies:3', 2_000)
+  await lab.inject({ kind: 'tell', node: 'D', order: { name: 'join' } })
+  const { frame } = await lab.seek({ us: 2_100_000 })
+  expect(describeHeadline(ringModel(frame.ring!)).title).toBe('3 of 12 keys change primary')
+  expect(notesOf(frame)).toContain('11 replicas still to copy to D')
+})
 
 test('keys are not called lost while the initial data is loading', async () => {
   await lab.open('#/hashing/sandbox')

@@ -3,7 +3,7 @@
 import { type CSSProperties, useMemo, useRef, useState } from 'react'
 import { describeHeadline } from '../../figures/ring/holdings.ts'
 import { type RingModel, ringModel } from '../../figures/ring/model.ts'
-import { hasNamedKeys } from '../../figures/ring/namedKeys.ts'
+import { hasNamedKeys, listsReplicas } from '../../figures/ring/namedKeys.ts'
 import { QuietRing } from '../../figures/ring/QuietRing.tsx'
 import { chooseRingLayout, withoutIdleSpares } from '../../figures/ring/stageLayout.ts'
 import { SIZES, useSizes } from '../../figures/shared/sizes.ts'
@@ -48,6 +48,7 @@ function RingAndCards({ model, ...props }: FigureProps & { readonly model: RingM
       ref={box}
       className="ring-stage"
       data-counted={!hasNamedKeys(model.picture) || undefined}
+      data-listed={listsReplicas(model.picture) || undefined}
       data-arrangement={layout.kind}
       style={{ '--ring': 'ringPx' in layout ? `${layout.ringPx}px` : undefined } as CSSProperties}
     >

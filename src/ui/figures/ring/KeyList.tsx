@@ -2,6 +2,7 @@
 
 import type { RingKeyPicture, RingPicture } from '../../../kit/pictures/picture.ts'
 import { listDots } from './holdings.ts'
+import { listsReplicas } from './namedKeys.ts'
 import { colorOf } from './nodeColor.ts'
 import { isRebalance } from './quietGeometry.ts'
 
@@ -13,10 +14,11 @@ function findFormerOwner({ owners, ownersBefore: [before], held }: RingKeyPictur
 
 export function KeyList({ picture }: { readonly picture: RingPicture }) {
   const { keys, nodes, lookup } = picture
+  const isDense = listsReplicas(picture)
   return (
-    <ul className="key-list" aria-label="Where each key is">
+    <ul className="key-list" data-dense={isDense || undefined} aria-label="Where each key is">
       {keys.map((key, i) => {
-        const before = isRebalance(picture) ? findFormerOwner(key) : undefined
+        const before = isRebalance(picture) && !isDense ? findFormerOwner(key) : undefined
         const dots = listDots(key).filter(({ node }) => node !== before)
         return (
           <li key={key.key} data-fault={key.fault} data-lit={i === lookup?.key || undefined}>

@@ -9,7 +9,7 @@ import { listKeyNotes } from './holdings.ts'
 import { KeyList } from './KeyList.tsx'
 import type { RingModel } from './model.ts'
 import { NodeBars } from './NodeBars.tsx'
-import { hasNamedKeys } from './namedKeys.ts'
+import { hasNamedKeys, hasReplicas, listsReplicas } from './namedKeys.ts'
 import { colorOf } from './nodeColor.ts'
 import { arcPath, isRebalance, pointAt, type QuietGeometry, quietGeometry } from './quietGeometry.ts'
 import { KeySample, RingKeys } from './RingKeys.tsx'
@@ -32,7 +32,7 @@ export function QuietRing(props: QuietRingProps) {
       <span>{step}</span> <span>{result}</span>
     </p>
   )
-  const hasList = !hasNamedKeys(picture) || props.isSmall
+  const hasList = !hasNamedKeys(picture) || props.isSmall || listsReplicas(picture)
   const layout = arcs === null ? 'rule' : hasList ? 'circle and list' : 'circle'
   return (
     <figure className="quiet-ring">
@@ -46,7 +46,7 @@ export function QuietRing(props: QuietRingProps) {
           </div>
         )}
         {hasNamedKeys(picture) ? (
-          (arcs === null || props.isSmall) && <KeyList picture={picture} />
+          (arcs === null || hasList) && <KeyList picture={picture} />
         ) : (
           <NodeBars picture={picture} />
         )}
@@ -64,8 +64,7 @@ export function QuietRing(props: QuietRingProps) {
 
 /** Replicas and virtual nodes both stand inside the ring, and leave little room for text. */
 function isCrowded(picture: RingPicture, arcs: ArcsPicture): boolean {
-  const { keys, nodes } = picture
-  return hasNamedKeys(picture) && keys[0]!.owners.length > 1 && arcs.until.length > nodes.length
+  return hasNamedKeys(picture) && hasReplicas(picture) && arcs.until.length > picture.nodes.length
 }
 
 interface CircleProps extends QuietRingProps {

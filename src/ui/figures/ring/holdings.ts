@@ -3,6 +3,7 @@
 import type { RingKeyPicture, RingPicture } from '../../../kit/pictures/picture.ts'
 import { counted } from '../../../kit/system/words.ts'
 import type { RingModel } from './model.ts'
+import { hasReplicas } from './namedKeys.ts'
 import { isRebalance } from './quietGeometry.ts'
 
 export interface KeyDot {
@@ -16,6 +17,8 @@ export function listDots({ owners, held }: RingKeyPicture): KeyDot[] {
   const holders = new Set([...owners.filter((node) => held.includes(node)), ...held])
   return [...new Set([...holders, ...owners])].map((node) => ({ node, isHeld: holders.has(node) }))
 }
+
+const MAX_NAMED = 4
 
 export interface KeyNote {
   readonly mark: 'copy' | 'down' | 'absent' | 'unavailable' | 'lost'
@@ -35,12 +38,27 @@ export function listKeyNotes(picture: RingPicture): KeyNote[] {
   const hasDownCopy = keys.some(({ held }) => held.some((node) => !nodes[node]!.isUp))
   return [
     ...note('lost', countFaults('lost'), 'lost'),
+    ...describeRewritten(picture),
     ...note('unavailable', countFaults('unavailable'), `unavailable ${outageReason}`),
-    ...note('absent', moving.length, `in transit${describeRoute(picture, moving)}`),
+    ...describeMoving(picture, moving),
     ...note('absent', absent.length - moving.length, keyBytes === null ? 'not cached' : 'missing a copy'),
     ...(hasDownCopy ? [{ mark: 'down', text: 'copy on a crashed node' } as const] : []),
     { mark: 'copy', text: 'one dot per copy, colored by its node' },
   ]
+}
+
+function describeRewritten({ keys }: RingPicture): KeyNote[] {
+  const names = keys.filter(({ isRewritten }) => isRewritten).map(({ key }) => key)
+  if (names.length === 0) return []
+  const subject = names.length <= MAX_NAMED ? names.join(', ') : counted(names.length, 'key')
+  return [{ mark: 'lost', text: `${subject}: old value lost, written anew by a client` }]
+}
+
+/** The headline counts keys whose primary changes. With replicas, this counts another unit and says so. */
+function describeMoving(picture: RingPicture, moving: readonly RingKeyPicture[]): KeyNote[] {
+  const copies = moving.flatMap((key) => listTargets(picture, key)).length
+  const text = `${counted(copies, hasReplicas(picture) ? 'replica' : 'key')} still to copy`
+  return copies === 0 ? [] : [{ mark: 'absent', text: text + describeRoute(picture, moving) }]
 }
 
 /** New owners that are still to receive the key. */
@@ -69,11 +87,15 @@ export function describeHeadline({ picture, totals }: RingModel): {
   readonly note: string
 } {
   const { keys, moved } = totals
-  if (isRebalance(picture))
+  if (isRebalance(picture)) {
+    const [owner, pending, done] = hasReplicas(picture)
+      ? ['primary', 'change primary', 'changed primary']
+      : ['owner', 'must move', 'moved']
     return {
-      title: `${moved} of ${keys} keys ${picture.isMoving ? 'are moving' : 'moved'}`,
-      note: `${picture.change}. The other ${keys - moved} keep their owner.`,
+      title: `${moved} of ${keys} keys ${picture.isMoving ? pending : done}`,
+      note: `Latest change: ${picture.change}. The other ${keys - moved} keep their ${owner}.`,
     }
+  }
   const members = picture.nodes.filter(({ isMember }) => isMember).length
   const remaining = keys - picture.keys.filter(({ fault }) => fault === 'lost').length
   return {

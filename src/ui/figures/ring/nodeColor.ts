@@ -1,8 +1,7 @@
 // The color of a node on the ring and its bars, as data attributes for quietRing.css.
 
 import type { RingPicture } from '../../../kit/pictures/picture.ts'
-
-const HUES = 4
+import { HUES } from './namedKeys.ts'
 
 /** Hues repeat, so later nodes get another shade. A crashed node has no hue. */
 export function colorOf({ nodes }: RingPicture, index: number) {

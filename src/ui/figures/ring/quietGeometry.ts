@@ -4,7 +4,7 @@ import type { ArcsPicture, RingPicture } from '../../../kit/pictures/picture.ts'
 import type { Point, Size } from '../shared/geometry.ts'
 import { dataWidth } from '../shared/textWidth.ts'
 import { CIRCLE } from './arcs.ts'
-import { hasNamedKeys } from './namedKeys.ts'
+import { hasNamedKeys, listsReplicas } from './namedKeys.ts'
 import { angleOf, apart, onCircle } from './polar.ts'
 
 const MAX_BADGES = 24
@@ -54,7 +54,8 @@ export function quietGeometry(
   const { keys } = picture
   const side = Math.min(width, height)
   const isNamed = hasNamedKeys(picture)
-  const labelPx = !isNamed || side < MIN_LABELED_PX ? 0 : side < 440 ? 12 : 15
+  const minLabeledPx = MIN_LABELED_PX * (listsReplicas(picture) ? 2 : 1)
+  const labelPx = !isNamed || side < minLabeledPx ? 0 : side < 440 ? 12 : 15
   const nodeRadius = Math.max(12, Math.min(30, side / 19))
   const dotRadius = Math.round(isNamed ? 6 + side / 70 : 3 + side / 190) / 2
   const stepPx = 2 * dotRadius + 1

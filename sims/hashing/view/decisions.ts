@@ -1,0 +1,40 @@
+// The notes that the stage shows beside a card, the most important first.
+
+import type { CodeOf } from '../../../src/kit/index.ts'
+import type { notes } from './words.ts'
+
+export const decisions: readonly CodeOf<keyof typeof notes>[] = [
+  // Membership
+  'keepsIn',
+  'letsGo',
+  'letsIn',
+  'recovers',
+  'replans',
+  'weighs',
+  'splits',
+  'assigns',
+
+  // Wrong or missing answers
+  'missed',
+  'answeredAlone',
+  'foundNothing',
+  'wentRound',
+  'gaveUp',
+
+  // Recovery
+  'mends',
+  'hintHome',
+  'leavesHint',
+  'restarted',
+  'startsEmpty',
+
+  // Retries and outdated maps
+  'retries',
+  'waitsForKey',
+  'forwards',
+  'refusesEpoch',
+  'parks',
+  'viewIsOld',
+  'savedBefore',
+  'answerIgnored',
+]

@@ -1,0 +1,94 @@
+// What the stage says about why a sharded store behaves as it does.
+
+import { expect, test } from 'vitest'
+import { sim } from '../../../sims/hashing/sim.ts'
+import type { Command } from '../../../src/engine/intervention.ts'
+import type { NodePicture } from '../../../src/kit/pictures/picture.ts'
+import { createLocalLab } from '../../../src/lab/remote/local.ts'
+
+const lab = createLocalLab([sim])
+
+async function run(settings: string, ...commands: [ms: number, Command][]): Promise<void> {
+  await lab.open(`#/hashing/sandbox?dice=2${settings}`)
+  for (const [ms, command] of commands) {
+    await lab.seek({ us: ms * 1000 })
+    await lab.inject(command)
+  }
+}
+
+async function cardsAt(ms: number): Promise<Record<string, NodePicture>> {
+  const { frame } = await lab.seek({ us: ms * 1000 })
+  return Object.fromEntries(frame.cluster.nodes.map((node) => [node.id, node]))
+}
+
+test.each(['', '&set=copies:2', '&set=copies:3&set=tokens:64', '&set=scheme:modulo'])(
+  'a healthy sandbox has no callouts (%s)',
+  async (settings) => {
+    await run(settings)
+    for (let ms = 500; ms < 15_000; ms += 130)
+      expect(Object.values(await cardsAt(ms)).filter(({ reason, decisions }) => reason || decisions)).toEqual(
+        [],
+      )
+  },
+)
+
+test('a joining node counts down to the retry that ends its wait', async () => {
+  await run(
+    '',
+    [2_400, { kind: 'tell', node: 'D', order: { name: 'join' } }],
+    [2_500, { kind: 'crash', node: 'B' }],
+    [6_900, { kind: 'restart', node: 'B' }],
+  )
+  const { D } = await cardsAt(9_400)
+  expect(D!.reason).toBe(
+    'D cannot finish without the key list of every old member. It asks again only on a timer, with exponential backoff',
+  )
+  const retryMs = 9_400 + 1000 * Number(/^asks B again in (.+) s$/.exec(D!.detail!)![1])
+  expect((await cardsAt(retryMs - 150)).D!.detail).toMatch(/^asks B again/)
+  expect((await cardsAt(retryMs + 500)).D!.headline!.text).toBe('3')
+})
+
+test('a removed node shows no share of the ring, and says why it comes back', async () => {
+  const links = ['A', 'B', 'dir', 'c1'].flatMap((id): [string, string][] => [
+    [id, 'C'],
+    ['C', id],
+  ])
+  await run(
+    '&set=tokens:6',
+    [3_400, { kind: 'cut', name: 'C cut off', links }],
+    [4_400, { kind: 'tell', node: 'dir', order: { name: 'remove', node: 'C' } }],
+    [5_900, { kind: 'heal' }],
+  )
+  const { A, B, C } = await cardsAt(5_800)
+  expect([A!.role, B!.role, C!.role]).toEqual(['44% of ring', '56% of ring', 'shard'])
+  expect(C!.reason).toBe('Map 2 removes C, but C has not received it and still serves its keys by map 1')
+  expect((await cardsAt(9_400)).C!.reason).toBe(
+    'C was removed but never told to leave, so it asked to rejoin as soon as it saw a map without itself',
+  )
+})
+
+test('a node that leaves when told to is not said to rejoin', async () => {
+  await run('', [2_000, { kind: 'tell', node: 'C', order: { name: 'leave' } }])
+  expect((await cardsAt(3_000)).C!.reason).toBeUndefined()
+})
+
+test('a crashed replica states the quorum, and a wiped one how its copies return', async () => {
+  await run(
+    '&set=copies:3',
+    [2_000, { kind: 'crash', node: 'B', loseDisk: true }],
+    [3_000, { kind: 'restart', node: 'B' }],
+  )
+  expect((await cardsAt(2_500)).B!.reason).toBe(
+    'A request needs 2 of 3 replicas, so it can succeed without the one on B',
+  )
+  expect((await cardsAt(4_000)).B!.reason).toBe(
+    'B does not refill a wiped disk. A copy returns only when its key is read (read repair) or written',
+  )
+})
+
+test('the directory says why it refuses to let a node leave', async () => {
+  await run('&set=copies:3', [2_000, { kind: 'tell', node: 'C', order: { name: 'leave' } }])
+  expect((await cardsAt(3_000)).dir!.decisions!.map(({ text }) => text)).toEqual([
+    'C cannot leave: each key needs 3 replicas, and too few nodes would remain',
+  ])
+})
