@@ -80,6 +80,19 @@ export const sim = defineSim<EventsSystem>({
   },
   narration: {
     words,
+    decisions: [
+      'passesOver',
+      'drops',
+      'goesBack',
+      'starts',
+      'writerStarts',
+      'rebuilt',
+      'repeated',
+      'oldCopy',
+      'gaveUp',
+      'retries',
+      'follows',
+    ],
     landmarks: {
       appends: 'commit',
       gaveUp: 'client error',

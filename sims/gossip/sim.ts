@@ -93,6 +93,19 @@ export const sim = kit.defineSim<System>({
   },
   narration: {
     words,
+    decisions: [
+      'refutes',
+      'declaresDead',
+      'confirmsDead',
+      'suspects',
+      'restarts',
+      'ackedIndirectly',
+      'givesUp',
+      'retries',
+      'hears',
+      'asksHelpers',
+      'noAck',
+    ],
     landmarks: {
       suspects: 'change',
       declaresDead: 'change',

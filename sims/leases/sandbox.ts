@@ -32,7 +32,7 @@ export const sandbox: Sandbox<LeasesSystem> = {
       : 'No update is lost, even if two workers believe that they hold the lock.',
   controls: () => [STORAGE, LEASE],
   figures: [
-    { id: 'lostWrites', title: 'Lost writes' },
+    { id: 'lostWrites', title: 'Jobs with lost updates' },
     { id: 'doubleHoldersMs', title: 'Two holders for' },
   ],
   triggers: [

@@ -33,7 +33,7 @@ const oracle: Oracle = (node, { nodes, nowUs, settings }) => {
       })),
     },
     probing: firstOf(awaited),
-    'news of': firstOf(Object.keys(transmissions)),
+    'updates to send': node.up ? Object.keys(transmissions).length : null,
     suspicion: { dueUs: deadlines.length > 0 ? Math.min(...deadlines) : null },
   }
 }

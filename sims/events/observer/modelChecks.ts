@@ -18,6 +18,7 @@ export function watchModel(
   const { disk } = view
   const { memory } = view
   watchShown(memo, world, view.id, disk, report)
+  if (disk.model.upTo === 0) memo.hasOrphans = false
   watchRebuild(memo, world, disk)
   watchSettings(memo, world, disk.model)
   checkFold(memo, world, view.id, disk.model, report)
@@ -89,11 +90,13 @@ export function logIn({ nodes }: Pick<WorldView, 'nodes'>): readonly Event[] {
 }
 
 /** The log is shorter than it was: nobody may show what is not in it any more. */
-export function checkNoneAhead(world: WorldView, length: number, report: Report): void {
+export function checkNoneAhead({ models }: Truth, world: WorldView, length: number, report: Report): void {
   for (const { id, process, disk } of world.nodes) {
     if (process !== 'projector') continue
     const { model } = disk
-    if (model.upTo > length) report.violate('isFold', id, model.upTo)
+    if (model.upTo <= length) continue
+    models[id]!.hasOrphans = true
+    report.violate('isFold', id, model.upTo)
   }
 }
 

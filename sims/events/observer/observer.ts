@@ -17,6 +17,7 @@ export const observer: Observer = {
     balances: NOTHING,
     commands: {},
     told: [],
+    lostAfterAck: 0,
     shownUpTo: 0,
     models: Object.fromEntries(
       nodes.filter((node) => node.process === 'projector').map(({ id }) => [id, freshModel()]),
@@ -57,7 +58,8 @@ function startOver(truth: Truth, world: WorldView, disk: WriterDisk, report: Rep
   const { length } = disk.log
   const told = truth.told.findIndex((us, i) => i >= length && us >= 0)
   if (told >= 0) report.violate('noLostWrite', told + 1)
-  checkNoneAhead(world, length, report)
+  truth.lostAfterAck += truth.told.slice(length).filter((us) => us >= 0).length
+  checkNoneAhead(truth, world, length, report)
   if (truth.shownUpTo > length) report.violate('shownStays', 'The writer', truth.shownUpTo, length)
   truth.shownUpTo = Math.min(truth.shownUpTo, length)
   const kept = truth.told.slice(0, length)

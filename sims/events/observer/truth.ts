@@ -20,6 +20,8 @@ export interface ModelMemo {
   sawBefore: boolean
   sawAfter: boolean
   sawBlind: boolean
+  /** It contains events that the log has since lost. */
+  hasOrphans: boolean
   /** Since when readers are shown this model and no other, and how many events the latest of them was shown. */
   shownSinceUs: number
   shownUpTo: number
@@ -51,6 +53,8 @@ export interface Truth {
   commands: Record<string, number>
   /** By place in the log, from 0: when its client was told of the event; -1 if it was not. */
   told: number[]
+  /** Acknowledged events that the writer's disk lost. */
+  lostAfterAck: number
   /** How many events the writer has shown a reader. */
   shownUpTo: number
   models: Record<NodeId, ModelMemo>
@@ -73,6 +77,7 @@ export function freshModel(): ModelMemo {
     sawBefore: false,
     sawAfter: false,
     sawBlind: false,
+    hasOrphans: false,
     shownSinceUs: 0,
     shownUpTo: 0,
     movedUs: 0,

@@ -7,13 +7,17 @@ import { drawProjector, drawWriter } from './cards.ts'
 import { keysShown } from './keysShown.ts'
 import { durableLength, projectorsIn } from './lag.ts'
 import { logTable } from './logTable.ts'
+import { explainProjector, explainWriter } from './reasons.ts'
 import { chartOf } from './roleChart.ts'
 
 export function picture(view: PictureView) {
   const source = { log: logIn(view), dropped: view.truth.ledger.dropped, durable: durableLength(view) }
   const nodes = view.nodes.map((node) => {
-    if (node.process === 'writer') return drawWriter(node)
-    return node.process === 'client' ? drawClient(node, view) : drawProjector(node, source)
+    if (node.process === 'client') return drawClient(node, view)
+    const isWriter = node.process === 'writer'
+    const card = isWriter ? drawWriter(node) : drawProjector(node, source)
+    const reason = isWriter ? explainWriter(node, view) : explainProjector(node, view, source.durable)
+    return reason === null ? card : { ...card, reason }
   })
   if (view.isBrief) return { nodes, table: null, charts: [] }
   return {

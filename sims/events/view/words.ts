@@ -13,12 +13,12 @@ import type { EventsSystem } from '../system.ts'
 export const notes = {
   // The writer
   'writerStarts(count, snapshot, end)':
-    '{node} starts: it rebuilds its state from the snapshot at event {snapshot} and {count:events} after it. The log has {end}',
+    '{node} rebuilds its state from disk: the snapshot at event {snapshot}, and {count:events} after it',
   'appends(offset, event, client)': '{node} validates {client}’s command and appends event {offset}: {event}',
   'refuses(offset, amount, client, balance)':
     '{client} asks to withdraw {amount}, but the account has only {balance}, so {node} appends a rejection as event {offset}',
   'repeated(client, offset)':
-    '{client} retries, and {node} finds the idempotency key in its log, at event {offset}. It returns the stored result',
+    '{node} finds the idempotency key of {client}’s command at event {offset}, so it only repeats the stored result',
   'oldCopy(client, request, latest)':
     '{node} ignores request {request} of {client}: it is an old copy, and {client} is already at request {latest}',
   'snapshots(offset)': '{node} takes a snapshot of its state at event {offset}',
@@ -31,7 +31,7 @@ export const notes = {
 
   // Projectors
   'starts(offset, upTo)':
-    '{node} starts after offset {offset}, which is on its disk. Its read model has events up to {upTo}',
+    '{node} starts from its disk, with events up to {upTo} applied, and fetches those after offset {offset}',
   'takes(count, upTo, end)': '{node} gets {count:events}, up to event {upTo} of {end}',
   'commits(offset, commit)': '{node} commits offset {offset}, {commit:reason}',
   'applies(count, upTo, why)': '{node} applies {count:events}, up to event {upTo}, and {why:reason}',
@@ -60,7 +60,7 @@ export const notes = {
   'withdraws(key, server, amount)': '{node} asks {server} to take {amount} from {key}',
   'reads(key, server, amount)': '{node} asks {server} for {key}',
   'retries(previous, server, request)':
-    'No response from {previous}, so {node} retries at {server} with the same idempotency key {request}',
+    'No response from {previous}, so {node} retries at {server} with the same idempotency key',
   'gaveUp(op, attempts)': '{node} gives up after trying {attempts:times}: {op:reason}',
   'isDone(key, offset)': '{node} is told that its request on {key} is done: event {offset}',
   'isRefused(key, offset)': '{node} is told that its request on {key} was rejected: event {offset}',

@@ -36,7 +36,7 @@ export function drawMember(node: Node<'member'>, scene: Scene): kit.DrawnNode {
     parts: [
       kit.queuePart('peers', 2, peers.map(drawEntry)),
       kit.counterPart('probing', summarize(memory?.awaited ?? [])),
-      kit.counterPart('news of', summarize(Object.keys(memory?.transmissions ?? {}))),
+      kit.counterPart('updates to send', memory && Object.keys(memory.transmissions).length),
       kit.timerPart('suspicion', suspicion),
     ],
   } as const

@@ -13,18 +13,19 @@ export const notes = {
   'asksHelpers(member, count)': '{node} has no ack from {member} yet, so it asks {count:nodes} to probe it',
   'pingsFor(from, member)': '{node} pings {member} on behalf of {from}',
   'relays(member, observer)': '{node} relays the ack from {member} to {observer}',
-  'ackedIndirectly(member, from)': '{node} gets an ack for {member} by way of {from}',
+  'ackedIndirectly(member, from)':
+    '{node} gets {member}’s ack through the helper {from}, so the probe succeeds',
   'ignoresReply(from)': '{node} no longer needs this reply from {from}',
   'suspects(member, incarnation)':
     '{node} got no ack from {member} in a whole period, so it suspects {member}',
   'declaresDead(member)': '{node} got no ack from {member} in a whole period, so it declares {member} dead',
   'stillSilent(member, status)': '{node} got no ack from {member}, which it already lists as {status}',
   'confirmsDead(member)':
-    '{node} has heard no refutation within the suspicion timeout, so it declares {member} dead',
+    '{node} heard no refutation within the suspicion timeout, so it declares {member} dead',
   'hears(from, member, status, incarnation)':
-    'After a message from {from}, {node} lists {member} as {status} at incarnation {incarnation}',
+    'Gossip from {from} makes {node} list {member} as {status} at incarnation {incarnation}',
   'refutes(status, incarnation)':
-    '{node} hears that it is listed as {status}, and announces that it is alive at incarnation {incarnation}',
+    '{node} hears that it is listed as {status}, and refutes that with incarnation {incarnation}: a higher incarnation wins',
   'syncs(member)': '{node} sends its whole membership list to {member}',
   restarts: '{node} restarts, and assumes that everyone is alive until it hears otherwise',
   'lists(from, count)': '{node} tells {from} about {count:nodes} that it believes to be up',
@@ -58,7 +59,7 @@ export const STATUS_HUES: Readonly<Record<Status, Hue>> = { alive: 1, suspect: 4
 const MAX_NAMES = 5
 
 export function nameAll(ids: readonly string[], maxNames = MAX_NAMES): string {
-  return ids.length > maxNames ? `${ids.length} nodes` : ids.join(' ')
+  return ids.length > maxNames ? `${ids.length} nodes` : ids.join(', ')
 }
 
 const isBackground = ({ isNotable, news }: Probe) => !isNotable && news === null

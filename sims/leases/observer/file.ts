@@ -10,6 +10,8 @@ export function watchFile(truth: Truth, world: WorldView, node: NodeView<'storag
   const { log } = disk
   if (log.length < truth.toldVersion) {
     report.violate('noLostWrite', node.id, log.length, truth.toldVersion)
+    // A worker's last acknowledgement can be for a version from before an earlier loss.
+    truth.lostByDisk += Math.max(0, Math.min(truth.toldVersion, truth.written) - log.length)
     truth.toldVersion = log.length
   }
   if (disk.token < truth.toldToken) {
@@ -32,8 +34,10 @@ function onEntry(truth: Truth, world: WorldView, log: readonly Entry[], at: numb
   const { storage } = settingsOf(world)
   if (storage === 'tokens' && before !== undefined && entry.token < before.token)
     report.violate('noStaleWrite', entry.worker, entry.token, before.worker, before.token)
-  for (const lost of log.slice(entry.base, at))
-    if (!isSameWrite(lost, entry)) onLost(truth, world, lost, entry, report)
+  const overwritten = log.slice(entry.base, at).filter((each) => !isSameWrite(each, entry))
+  for (const lost of overwritten) onLost(truth, world, lost, entry, report)
+  const { worker, token, value } = entry
+  if (overwritten.length > 0) truth.lastOverwrite = { worker, token, value, count: overwritten.length }
 }
 
 export function isSameWrite(a: Entry, b: Entry): boolean {

@@ -45,7 +45,10 @@ function over(truth: Truth, nowUs: number, clockUs: number): void {
 function onGrant(truth: Truth, world: WorldView, node: NodeView<'lock'>, said: Said, report: Report): void {
   const { worker, token } = said
   over(truth, world.nowUs, said.atUs)
-  if (token <= truth.newestToken) report.violate('tokensGrow', worker, token, truth.newestToken)
+  if (token <= truth.newestToken) {
+    report.violate('tokensGrow', worker, token, truth.newestToken)
+    truth.reissuedToken = token
+  }
   judge(truth, said, report)
   truth.newestToken = Math.max(truth.newestToken, token)
   truth.grantedUs = world.nowUs

@@ -2,6 +2,7 @@
 // believed it at once, and what that cost.
 
 import type { NodeId } from '../../../src/kit/index.ts'
+import type { Entry } from '../storage.ts'
 import type { Phase } from '../worker.ts'
 import type { Ledger } from './ledger.ts'
 
@@ -65,6 +66,8 @@ export interface Truth {
   /** Of what the lock server said, how much was looked at; -1 while it is down. */
   heard: number
   newestToken: number
+  /** The latest token that was granted a second time; 0 for none. */
+  reissuedToken: number
   /** The latest token that expired since the server started. Its grant may still be waiting for the disk. */
   expiredToken: number
   /** When the lock was last given to anybody. */
@@ -81,6 +84,10 @@ export interface Truth {
   refused: number
   /** Overwritten writes, whether or not their job was acknowledged. */
   lost: number
+  /** The latest write that overwrote newer ones, and how many. */
+  lastOverwrite: (Pick<Entry, 'worker' | 'token' | 'value'> & { readonly count: number }) | null
+  /** Acknowledged writes that the storage's disk lost. */
+  lostByDisk: number
   /** Version of the file when a worker was last told that its write is done. */
   toldVersion: number
   /** The newest token under which the storage has answered a worker. */

@@ -7,7 +7,7 @@ export const notes = {
   'grants(worker, token, ttlUs)':
     'The lock is free: {node} grants it to {worker} for {ttlUs:ms}, with token {token}',
   'grantsAgain(worker, token)':
-    '{worker} retries and already holds the lock: {node} repeats token {token}, and restarts its lease',
+    '{node} gets {worker}’s request again, so it repeats token {token} and restarts the lease',
   'isHeld(worker, holder, token, leftUs)':
     '{worker} requests the lock, but {holder} holds it with token {token} for another {leftUs:ms}',
   'isClosed(worker, leftUs, why)':
@@ -16,7 +16,7 @@ export const notes = {
   'renewsNot(worker, token)':
     '{worker} asks to renew token {token}, but that lease has expired, so {node} refuses',
   'runsOut(worker, token)':
-    '{worker}’s lease with token {token} expires on {node}’s clock, without a release',
+    '{worker}’s lease with token {token} expires on {node}’s clock, with no renewal or release',
   'isLetGo(worker, token)': '{worker} releases the lock with token {token}, so the lock is free',
   'wasFree(worker, token)': '{worker} releases token {token}, whose lease is already over',
   'notYours(worker, token, heldToken, holder)':
@@ -29,16 +29,16 @@ export const notes = {
     '{worker} shows token {token}, the last one granted, so {node} knows again who holds the lock',
   'startsFree(token)':
     '{node} has restarted, has forgotten who holds token {token}, and grants the lock to the next that asks',
-  'opens(why)': '{node} has waited long enough, and can grant the lock again',
+  'opens(why)': '{node} has waited out the previous lease, so it can grant the lock again',
 
   // The storage
   'storageStarts(value, token)':
-    '{node} has restarted: the file holds {value}, and the newest token it knows is {token}',
+    '{node} restarts from its disk: the file holds {value}, and the newest token it knows is {token}',
   'reads(worker, value, token)': '{worker} reads {value} from the file, with token {token}',
   'stores(worker, value, token, version)':
     '{worker} writes {value} with token {token}, based on version {version}, and {node} accepts it',
   'isDoneAlready(worker, client, job, write)':
-    '{worker} retries write {write} of job {job} of {client}, which is already done: {node} returns the stored result',
+    '{node} has already applied write {write} of {client}’s job {job}, so it only acknowledges {worker}’s duplicate',
   'refusesRead(worker, token, newest)':
     '{worker} reads with token {token}, but {node} has seen the newer token {newest}, so it rejects the read',
   'refusesToken(worker, token, newest)':
@@ -49,8 +49,9 @@ export const notes = {
   // Workers
   workerStarts: '{node} restarts, and has forgotten its jobs and its lock',
   'takesJob(client, count)': '{node} gets a job of {client}: add {count} to the file, under the lock',
-  'jobDone(client, job)': '{client} retries job {job}, which is already done',
-  'jobKnown(client, job)': '{client} retries job {job}, which is already in the queue of {node}',
+  'jobDone(client, job)':
+    '{node} has already finished {client}’s job {job}, so it does not run the duplicate',
+  'jobKnown(client, job)': '{node} already has {client}’s job {job}, so it ignores the duplicate',
   asks: '{node} requests the lock, and retries until it gets it',
   'isToldHeld(holder)': '{node} does not get the lock, because {holder} holds it. It will retry',
   isToldClosed: '{node} does not get the lock, because the lock server grants none now. It will retry',

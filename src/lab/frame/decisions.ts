@@ -18,7 +18,7 @@ export function withDecisions(
   sinceRow: number,
 ): NodePicture[] {
   const { sim, trace } = narrated
-  const found = findLatest(narrated, world, sinceRow)
+  const found = sim.decisions.length === 0 ? [] : findLatest(narrated, world, sinceRow)
   return nodes.map((node, i) => {
     const own = found.filter((each) => each.node === i)
     const kept = own.sort((a, b) => a.rank - b.rank).slice(0, MAX_PER_NODE)
@@ -47,7 +47,9 @@ function findLatest(
 ): Found[] {
   const found: Found[] = []
   const crashed = new Set<number>()
-  const lastRow = Math.max(sinceRow, trace.rowAt(nowUs - DECISION_US), rows - MAX_SCANNED_ROWS)
+  // Time 0 is left out: a node's first start has the same note as a recovery, but is routine.
+  const fromUs = Math.max(0, nowUs - DECISION_US)
+  const lastRow = Math.max(sinceRow, trace.rowAt(fromUs), rows - MAX_SCANNED_ROWS)
   for (let row = rows - 1; row > lastRow; row--) {
     const done = trace.kind(row) === 'intervention' ? interventionOf(trace.label(row)) : null
     if (done?.intervention.do.kind === 'crash') crashed.add(trace.node(row))

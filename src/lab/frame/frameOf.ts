@@ -72,7 +72,10 @@ export function frameOf(source: FrameSource): Frame {
   const picture = sim.picture(source.brief === null ? view : { ...view, isBrief: true })
   const wrong = sim.wrong(world.truth, world.violations)
   const bare = withLabels(clusterOf(narrated, world, view, picture), source.scenario)
-  const cluster = picture.flow ? bare : { ...bare, ...stageOf(source, bare, wrong) }
+  const cluster = {
+    ...bare,
+    ...(picture.flow ? { nodes: withReasons(bare.nodes, source) } : stageOf(source, bare, wrong)),
+  }
   const map = mapOf(source.scenario, cluster.nodes)
   return {
     row,
@@ -111,17 +114,25 @@ function stageOf(
   const earlierRow = windowStart(narrated, world, steps)
   // Before the first event no node has started, so everything would count as changed.
   const earlier = earlierRow < 0 ? [] : recentPast.cardsAt(earlierRow)
-  const marked = nodes.map((node, i) => withWipe(markChanges(node, earlier[i]), source))
-  // A story's captions give its reasons, and one on the stage could give away the answer to its question.
-  const lastStepRow = Math.max(-1, ...steps.beats.map((beat) => beat.row), steps.predict?.row ?? -1)
+  const marked = nodes.map((node, i) => markChanges(node, earlier[i]))
   return {
-    nodes:
-      source.row > lastStepRow
-        ? withDecisions(marked, narrated, world, lastStepRow)
-        : marked.map(({ reason: _, ...node }) => node),
+    nodes: withReasons(marked, source),
     arrows: withFullCaptions(arrowsOf(narrated, world, steps, wrong), narrated, recentPast),
     hints: source.isSandbox ? sandboxHintsOf(source) : layoutHintsOf(source),
   }
+}
+
+function withReasons(bare: readonly NodePicture[], source: FrameSource): NodePicture[] {
+  const { narrated, world, steps } = source
+  const nodes = bare.map((node) => withWipe(node, source))
+  // A story's captions give its reasons, and one on the stage could give away the answer to its question.
+  // A sandbox's only step follows its first successful write, which a fault can put off for the whole run.
+  const isUntold = source.isSandbox && steps.beats.length <= 1
+  const stepRows = isUntold ? [] : steps.beats.map((beat) => beat.row)
+  const lastStepRow = Math.max(-1, ...stepRows, steps.predict?.row ?? -1)
+  return source.row > lastStepRow
+    ? withDecisions(nodes, narrated, world, lastStepRow)
+    : nodes.map(({ reason: _, ...node }) => node)
 }
 
 /** Restarting ends the fault, but the empty disk explains what happens next. */

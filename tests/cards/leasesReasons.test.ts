@@ -1,0 +1,58 @@
+// The reasons on the stage of the distributed lock.
+
+import { expect, test } from 'vitest'
+import { crash, expectNoReasons, reasonsAfter, restart, wipe } from './experiment.ts'
+
+const LINK = '#/leases/sandbox?dice=2&v=3'
+/** Without fencing, w2 is paused just before its write and resumed after its lease. */
+const OVERWRITE =
+  '#/leases/sandbox?dice=2&set=storage:nothing&x=zLY07DsIwFASvYr16kfwjIVQ5AQ0FheUCIoe4wJYSSyks350XQTuzmnXO0SvMeQ2PNZYwamVkZweCNqrr5QUKGrRr8nC0aII594O0FhLmxz1qg2PNpc8zJsJJsZUHq7SFUmJ6b3StrR2N-x7LtIiSxS2LOaSJLfH6f8w55f0X&v=3'
+
+test.each(['', '&set=storage:nothing', '&set=ttlUs:500000', '&set=ttlUs:5000000'])(
+  'a healthy sandbox has no reasons%s',
+  (settings) => expectNoReasons(LINK + settings),
+)
+
+test('a reset token counter is explained until it has caught up', async () => {
+  const steps = [
+    [5_700, wipe('lock')],
+    [6_000, restart('lock')],
+  ] as const
+  expect(await reasonsAfter(LINK, steps, 6_400)).toEqual(
+    expect.arrayContaining([
+      'lock’s disk lost the token counter, which had reached 6, so old tokens are issued again, one per grant',
+      'w2 reads with token 1, but file has seen the newer token 6, so it rejects the read',
+    ]),
+  )
+  expect(await reasonsAfter(LINK, steps, 7_500)).toContain(
+    'lock’s reset counter has climbed back to 6, so its tokens pass the fencing check again',
+  )
+  expect(await reasonsAfter(LINK, steps, 20_000)).toEqual([])
+})
+
+test('a holder that waits for the storage says why it blocks the others', async () => {
+  expect(await reasonsAfter(LINK, [[3_000, crash('file')]], 5_000)).toContain(
+    'w1 keeps renewing its lease while it waits for file, which blocks other workers',
+  )
+})
+
+test('writes that the storage lost stay explained, and are counted once', async () => {
+  expect(
+    await reasonsAfter(
+      LINK,
+      [
+        [5_000, wipe('file')],
+        [5_500, restart('file')],
+      ],
+      20_000,
+    ),
+  ).toEqual([
+    'file’s disk lost 10 acknowledged writes, with no replica. Workers go on from the value they last read',
+  ])
+})
+
+test('an overwrite by a stale holder stays explained', async () => {
+  expect(await reasonsAfter(OVERWRITE, [], 15_000)).toEqual([
+    'file accepted w2’s write of 4 (token 2), based on an old read. It overwrote 5 newer updates',
+  ])
+})
