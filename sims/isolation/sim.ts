@@ -76,6 +76,7 @@ export const sim = defineSim<System>({
   },
   narration: {
     words,
+    decisions: ['recovered', 'duplicate', 'retransmits', 'lateReply'],
     landmarks: { committed: 'commit', blocked: 'change', recovered: 'change', failed: 'client error' },
     whyNot: () => import('./view/whyNot.ts').then(({ whyNot }) => whyNot),
     account: () => import('./account.ts').then(({ account }) => account),

@@ -9,6 +9,7 @@ import {
   type Observer,
   recordIncident,
 } from '../../../src/kit/index.ts'
+import { statementOf } from '../client.ts'
 import { covers, formatRows, isWrite, LEVEL_NAMES, type Level, type Row, withRow } from '../sql.ts'
 import type { Effect } from '../store/mvcc.ts'
 import { type Disk, listCommitted } from '../store/wal.ts'
@@ -24,12 +25,20 @@ import {
   type Write,
 } from './anomalies.ts'
 import { explainAnomaly, listEvents } from './explain.ts'
+import { explainAbort, explainSnapshotRead } from './remarks.ts'
 
 const MIN_WINDOW = 8
 const MAX_APPLIED = 24
+const MAX_REMARKS = 24
 const LEVELS: readonly Level[] = ['read-committed', 'snapshot', 'serializable']
 const WEAKER_PARTICIPANT =
   'One of the transactions ran at a weaker level, or reinserted a concurrently deleted key.'
+const UNCHECKED: Readonly<Record<Level, string | null>> = {
+  'read-committed':
+    'Read committed allows it: each statement takes a new snapshot, and reads are never rechecked.',
+  snapshot: 'Snapshot isolation allows it: only writes to the same row conflict.',
+  serializable: null,
+}
 
 interface Open {
   readonly xid: number
@@ -61,14 +70,18 @@ export interface Truth {
   trimAtLength: number
   readonly anomalies: Record<AnomalyKind, Incidents>
   /** Commits that a crash took back. */
-  readonly lost: (EventRef & Commit)[]
+  readonly lost: (EventRef & Commit & { readonly isOnLostDisk: boolean })[]
   /** The COMMIT statements that completed an anomaly. */
   readonly wrong: {
     readonly operation: number
     readonly word: string
     readonly truth: string
     readonly explanation: string
+    /** What allowed it; null if it violates its isolation level. */
+    readonly cause: string | null
   }[]
+  /** Why the latest unusual statements have their results. */
+  readonly remarks: { readonly operation: number; readonly text: string }[]
   endedLockWaitUs: number
   /** Operation ids of the latest reads, writes and commits, in the order in which they took effect. */
   readonly applied: number[]
@@ -94,6 +107,7 @@ export const observer: Observer<Truth, System> = {
       },
       lost: [],
       wrong: [],
+      remarks: [],
       endedLockWaitUs: 0,
       applied: [],
     }
@@ -129,6 +143,9 @@ function onEffect(truth: Truth, effect: Effect, world: WorldView, report: Report
   }
   const open = truth.open.find((each) => each.xid === xid)!
   open.start ??= { asOf: truth.commits.length, table: truth.table }
+  const text = explainEffect(truth, open, effect, world)
+  if (text !== null) truth.remarks.push(Object.freeze({ operation: effect.request, text }))
+  if (truth.remarks.length > MAX_REMARKS) truth.remarks.shift()
   stopWaiting(truth, open, world)
   if (effect.kind === 'executed' || effect.kind === 'committed') truth.applied.push(effect.request)
   if (truth.applied.length > MAX_APPLIED) truth.applied.shift()
@@ -140,6 +157,30 @@ function onEffect(truth: Truth, effect: Effect, world: WorldView, report: Report
     truth.open.push(open)
   }
   if (effect.kind === 'committed') onCommit(truth, open, world, report)
+}
+
+/** Null for a routine effect. */
+function explainEffect(truth: Truth, open: Open, effect: Effect, { history }: WorldView): string | null {
+  const { xid, waiting, level, start } = open
+  const listCommits = () => truth.window.filter(({ position }) => position > start!.asOf)
+  if (effect.kind === 'executed') {
+    if (waiting !== null)
+      return `T${xid} waited for T${waiting.holder}’s row lock, then used the latest committed version.`
+    const isSnapshotRead = effect.statement.verb === 'select' && level !== 'read-committed'
+    return isSnapshotRead && start!.asOf < truth.commits.length
+      ? explainSnapshotRead(open, effect.statement, listCommits())
+      : null
+  }
+  if (effect.kind !== 'aborted' || effect.error === null) return null
+  if (effect.error === 'connectionLost')
+    return `${effect.session} then went silent or reconnected, so the database rolled T${xid} back and released its locks.`
+  const others = truth.open.filter((each) => each !== open)
+  return explainAbort(effect.error, {
+    victim: open,
+    statement: statementOf(history[effect.request]!),
+    committed: [...listCommits(), ...others.filter(({ commit }) => commit !== null)],
+    open: others,
+  })
 }
 
 function stopWaiting(truth: Truth, open: Open, { nowUs }: WorldView): void {
@@ -250,14 +291,16 @@ function onAnomaly(
   const breaksSnapshot = weakest !== 'read-committed' && kind !== 'write skew'
   if (breaksSnapshot) report.violate('snapshotIsolation', xid, kind, other)
   if (weakest === 'serializable') report.violate('serializable', xid, kind, other)
-  const cause = weakest === level ? `At ${LEVEL_NAMES[level]}, this is allowed.` : WEAKER_PARTICIPANT
-  recordIncident(truth.anomalies[kind], world, breaksSnapshot || weakest === 'serializable' ? null : cause)
+  const allowance = weakest === level ? `At ${LEVEL_NAMES[level]}, this is allowed.` : WEAKER_PARTICIPANT
+  const cause = breaksSnapshot || weakest === 'serializable' ? null : allowance
+  recordIncident(truth.anomalies[kind], world, cause)
   truth.wrong.push(
     Object.freeze({
       operation: commit!.operation,
       word: kind,
       truth: `missed a write of T${other}`,
       explanation,
+      cause: cause !== null && weakest === level ? UNCHECKED[level] : cause,
     }),
   )
   const { client } = world.history[commit!.operation]!
@@ -272,7 +315,8 @@ function onCrash(truth: Truth, { checkpoint, wal }: Readonly<Disk>, world: World
     if (open.commit !== null && truth.commits.length < surviving) onCommit(truth, open, world, report)
   }
   for (const commit of truth.commits.splice(surviving)) {
-    truth.lost.push(Object.freeze({ row: world.row, atUs: world.nowUs, ...commit }))
+    const isOnLostDisk = commit.isSynchronous || (checkpoint.rows.length === 0 && wal.length === 0)
+    truth.lost.push(Object.freeze({ row: world.row, atUs: world.nowUs, isOnLostDisk, ...commit }))
     if (commit.isSynchronous) report.violate('durability', commit.xid)
   }
   // A replacement disk lacks the initial rows too.

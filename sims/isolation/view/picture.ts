@@ -18,6 +18,7 @@ import { formatReply, formatRows, formatStatement, LEVEL_NAMES } from '../sql.ts
 import { findTransaction, isVisible, type Store, takeSnapshot, type VersionedRow } from '../store/mvcc.ts'
 import { listCommitted } from '../store/wal.ts'
 import type { NodeView, PictureView } from '../system.ts'
+import { explainDamage, explainStatement, explainWait } from './reasons.ts'
 
 const MAX_STATEMENTS = 24
 /** Automatic transactions pile up versions behind an old snapshot. By hand, all are shown. */
@@ -62,7 +63,12 @@ export function picture(view: PictureView): ReturnType<Sim['picture']> {
         .map((row) => drawRow(row, store, maxUnseen)) ?? null,
     wal: showsLog || server.memory?.bootUs !== 0 ? drawWal(server) : null,
   }
-  return { nodes: view.nodes.map((node) => drawNode(node, database)), table: null, charts: [], database }
+  const reason = explainDamage(view)
+  const nodes = view.nodes.map((node) => ({
+    ...drawNode(node, database),
+    ...(node === server && reason !== null && { reason }),
+  }))
+  return { nodes, table: null, charts: [], database }
 }
 
 /**
@@ -113,23 +119,30 @@ function drawStatement(operation: Operation, view: PictureView): StatementPictur
   const { label, answer } = describeOperation(operation)
   const session = view.nodes.find((node) => node.id === client) as NodeView<'client'>
   const xid = replyOf(operation)?.xid ?? (abandonedUs === undefined ? session.memory!.query!.xid : 0)
-  const draw = (state: StatementPicture['state'], reply: string) => ({
+  const draw = (
+    state: StatementPicture['state'],
+    reply: string,
+    reason = explainStatement(operation, view),
+  ) => ({
     id,
     node: client,
     hue: hueOf(xid),
     sql: label,
     state,
     reply,
+    ...(reason !== null && { reason }),
   })
   if (abandonedUs !== undefined) return draw('failed', 'client crashed')
   if (outcome === 'pending') {
     const holder = findBlocker(findDatabase(view).memory?.store, operation)
-    return holder === undefined ? draw('running', '…') : draw('blocked', `waiting for T${holder}`)
+    return holder === undefined
+      ? draw('running', '…')
+      : draw('blocked', `waiting for T${holder}`, explainWait(holder, operation.key, view))
   }
   if (outcome !== 'ok') return draw('failed', answer)
   if (view.truth.lost.some((lost) => lost.operation === id)) return draw('anomaly', 'OK, but lost')
   const anomaly = view.truth.wrong.findLast((wrong) => wrong.operation === id)
-  return anomaly === undefined ? draw('done', answer) : draw('anomaly', anomaly.word)
+  return anomaly === undefined ? draw('done', answer) : draw('anomaly', `OK, but ${anomaly.word}`)
 }
 
 function drawRow(

@@ -18,6 +18,8 @@ export interface StatementPicture {
   /** Empty if there is nothing to report. */
   readonly reply: string
   readonly state: 'running' | 'blocked' | 'done' | 'failed' | 'anomaly'
+  /** Why it has an unusual result, in full sentences. */
+  readonly reason?: string
 }
 
 export interface VersionPicture {

@@ -37,12 +37,25 @@ export function Database(props: DatabaseProps) {
           <div className="database-storage" tabIndex={0}>
             <Versions {...props} />
             {picture.wal !== null && !isCompact && <Wal {...picture.wal} />}
+            {!isCompact && <Reasons {...props} />}
           </div>
         </div>
       </div>
       {!isCompact && <Legend hasWal={picture.wal !== null} />}
     </figure>
   )
+}
+
+function Reasons({ cluster: { nodes } }: DatabaseProps) {
+  const texts = nodes.flatMap(({ decisions = [], reason }) => [
+    ...decisions.map(({ text }) => `${text}.`),
+    ...(reason ? [reason] : []),
+  ])
+  return texts.map((text) => (
+    <p key={text} className="database-reason">
+      {text}
+    </p>
+  ))
 }
 
 function Legend({ hasWal }: { readonly hasWal: boolean }) {
@@ -124,7 +137,7 @@ function Sessions(props: DatabaseProps) {
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a scrolling region must be reachable by keyboard */}
       <div className="database-statements" tabIndex={0}>
         <ol aria-label="Statements, oldest first" translate="no">
-          {statements.map(({ id, node, hue, sql, reply, state }) => (
+          {statements.map(({ id, node, hue, sql, reply, state, reason }) => (
             <li
               key={id}
               style={{ '--column': sessions.findIndex((each) => each.node === node) } as CSSProperties}
@@ -133,6 +146,7 @@ function Sessions(props: DatabaseProps) {
                 <span className="vh">{`${nameOf(props.cluster, node)}: `}</span>
                 <code>{sql}</code> <samp>{reply}</samp>
               </p>
+              {reason !== undefined && <small className="database-reason">{reason}</small>}
             </li>
           ))}
         </ol>
@@ -231,7 +245,9 @@ function Wal({ checkpoint, hidden, records }: WalPicture) {
       ))}
       <div>
         <dt>Data file</dt>
-        <dd translate="no">{checkpoint}</dd>
+        <dd>
+          <span translate="no">{checkpoint}</span> <i>as of the last checkpoint</i>
+        </dd>
       </div>
     </dl>
   )
