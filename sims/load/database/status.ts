@@ -54,6 +54,32 @@ export function findLeader(nodes: readonly NodeView[], box: string, shard = 0): 
   return leader?.id ?? null
 }
 
+/** The part of the failover manager's state that pictures read. A hosted protocol's state is not among this system's types. */
+interface ManagerState {
+  readonly disk: { readonly base: { readonly members: readonly NodeId[] } | null }
+  readonly memory: {
+    readonly change: { readonly why: string; readonly fenced: Readonly<Record<NodeId, unknown>> } | null
+  } | null
+}
+
+/** `inSync` has the primary first, and is null until the manager has a configuration. */
+export function managerOf(nodes: readonly NodeView[], { manager }: ShardPlan) {
+  const node = nodes.find(({ id }) => id === manager) as Server | undefined
+  if (node === undefined) return null
+  const state = { disk: node.disk, memory: node.memory?.protocol ?? null } as unknown as ManagerState
+  return {
+    inSync: state.disk.base?.members ?? null,
+    change: state.memory?.change ?? null,
+    state: state as never,
+  }
+}
+
+/** The servers that the failover manager has dropped from the configuration. */
+export function listOutOfSync(nodes: readonly NodeView[], plan: ShardPlan): readonly NodeId[] {
+  const inSync = managerOf(nodes, plan)?.inSync ?? plan.members
+  return plan.members.filter((id) => !inSync.includes(id))
+}
+
 export function leaderTitle({ protocol }: ShardPlan): string {
   return protocol === 'raft' ? 'leader' : 'primary'
 }

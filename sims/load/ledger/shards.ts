@@ -20,12 +20,24 @@ export interface ShardRecord {
   term: number
   isLeading: boolean
   failovers: number
+  /** Of the latest failover: the node index of the leader that was replaced (-1 before the first), and when. */
+  previous: number
+  sinceUs: number
   /** By key: the highest version that took effect. */
   readonly newest: Record<string, number>
 }
 
 export function freshShard(): ShardRecord {
-  return { proposals: [], leader: -1, term: 0, isLeading: false, failovers: 0, newest: {} }
+  return {
+    proposals: [],
+    leader: -1,
+    term: 0,
+    isLeading: false,
+    failovers: 0,
+    previous: -1,
+    sinceUs: 0,
+    newest: {},
+  }
 }
 
 /** After an event on one of the shard's servers. */
@@ -46,7 +58,11 @@ export function watchShard(
   const term = protocol.log?.leaderTerm(state, node.id) ?? 0
   if (term > record.term || (term > 0 && term === record.term && !record.isLeading)) {
     if (record.leader >= 0) add(survey(world, shard, [node.id], true))
-    if (record.leader >= 0 && record.leader !== index) record.failovers++
+    if (record.leader >= 0 && record.leader !== index) {
+      record.failovers++
+      record.previous = record.leader
+      record.sinceUs = world.nowUs
+    }
     Object.assign(record, { leader: index, term })
   }
   if (record.leader === index) record.isLeading = term > 0

@@ -1,12 +1,19 @@
 // Replicated databases in the flow picture: the role and lag of each server, and what is wrong.
 
-import { counted, type FlowDatabase, milliseconds, type ReplicaPicture } from '../../../src/kit/index.ts'
+import {
+  canTalk,
+  counted,
+  type FlowDatabase,
+  milliseconds,
+  type ReplicaPicture,
+} from '../../../src/kit/index.ts'
 import { latestLeader, unreplicatedIn } from '../database/findings.ts'
 import { PROTOCOLS } from '../database/protocols.ts'
 import {
   countMatching,
   countNeeded,
   leaderTitle,
+  listOutOfSync,
   listShards,
   modeTitle,
   type Server,
@@ -23,7 +30,7 @@ export function describeDatabases(view: PictureView): readonly FlowDatabase[] {
       box,
       mode: modeTitle(shards[0]!.plan),
       shards: shards.map((shard) => describeShard(view, shard)),
-      warning: findWarning(view, shards),
+      ...findWarning(view, shards),
     }
   })
 }
@@ -31,12 +38,27 @@ export function describeDatabases(view: PictureView): readonly FlowDatabase[] {
 function describeShard(view: PictureView, shard: ShardStatus): readonly ReplicaPicture[] {
   const { plan, members, leader } = shard
   const latest = latestLeader(view, shard)
+  const outOfSync = listOutOfSync(view.nodes, plan)
   const servers = members.map((node): ReplicaPicture => {
     // A crashed primary keeps its title until another one takes over.
     if (node === (leader ?? (latest?.up ? null : latest)))
       return { node: node.id, role: leaderTitle(plan), kind: 'leader', lag: null }
     const role = PROTOCOLS[plan.protocol].log?.role(node.memory?.protocol ?? null) ?? 'replica'
-    return { node: node.id, role, kind: 'follower', lag: leader && describeLag(view, shard, leader, node) }
+    const source = leader ?? latest
+    const isStale = outOfSync.includes(node.id)
+    const isStopped = source === null || !canTalk(view, source.id, node.id)
+    return {
+      node: node.id,
+      role,
+      kind: 'follower',
+      lag: leader
+        ? describeLag(view, shard, leader, node)
+        : isStale && latest
+          ? describeMissing(shard, latest, node)
+          : null,
+      ...(isStale && { isStale }),
+      ...((isStopped || isStale) && { link: isStopped ? 'stopped' : 'catch-up' }),
+    }
   })
   if (plan.manager === null) return servers
   return [...servers, { node: plan.manager, role: 'failover manager', kind: 'manager', lag: null }]
@@ -62,17 +84,48 @@ function describeLag(
   return `${lagUs < 1_000_000 ? `${milliseconds(lagUs)} ms` : `${(lagUs / 1_000_000).toFixed(1)} s`} behind`
 }
 
-function findWarning(view: PictureView, shards: readonly ShardStatus[]): string | null {
+/** Without a primary the log does not grow, so the lag is a number of writes and not a time. */
+function describeMissing({ plan }: ShardStatus, source: Server, replica: Server): string | null {
+  const missing =
+    PROTOCOLS[plan.protocol].log!.entriesOn(source.disk).length - countMatching(plan, source, replica)
+  return missing > 0 ? `lacks ${counted(missing, 'write')}` : null
+}
+
+function findWarning(
+  view: PictureView,
+  shards: readonly ShardStatus[],
+): Pick<FlowDatabase, 'warning' | 'isRoutine'> {
+  const problem = findProblem(view, shards)
+  const unreplicated = problem === null ? unreplicatedIn(view, shards) : 0
+  if (unreplicated === 0) return { warning: problem }
+  const isReplicating = shards.every(({ leader, members }) =>
+    members.some((node) => leader !== null && node !== leader && canTalk(view, leader.id, node.id)),
+  )
+  return {
+    warning: `${counted(unreplicated, 'write')} not replicated`,
+    ...(isReplicating && { isRoutine: true }),
+  }
+}
+
+function findProblem(view: PictureView, shards: readonly ShardStatus[]): string | null {
   const { plan } = shards[0]!
   const inShards = (count: number) => (shards.length === 1 ? '' : ` in ${counted(count, 'shard')}`)
   const vacant = shards.filter((shard) => shard.leader === null && latestLeader(view, shard) !== null)
   if (vacant.length > 0) return `no ${leaderTitle(plan)}${inShards(vacant.length)}`
   const short = shards.filter(({ members }) => members.filter(({ up }) => up).length < countNeeded(plan))
   if (short.length > 0) return `too few replicas${inShards(short.length)}`
+  const unleased = shards.filter(
+    ({ leader, plan }) =>
+      leader?.memory?.term === 0 && plan.manager !== null && !canTalk(view, leader.id, plan.manager),
+  )
+  if (unleased.length > 0) return `primary has no lease${inShards(unleased.length)}`
   const homes = shards.map(({ members }) => view.nodes.findIndex(({ id }) => id === members[0]!.id))
   const { byNode } = findLosses(auditLedger(view.truth.ledger.entries, view.nodes), view.nodes)
   const lost = homes.reduce((sum, home) => sum + (byNode[home] ?? 0), 0)
   if (lost > 0) return `${counted(lost, 'acknowledged write')} lost`
-  const unreplicated = unreplicatedIn(view, shards)
-  return unreplicated > 0 ? `${counted(unreplicated, 'write')} not replicated` : null
+  const alone = shards.filter(
+    ({ plan }) =>
+      plan.settings.acks === 'all' && listOutOfSync(view.nodes, plan).length === plan.members.length - 1,
+  )
+  return alone.length > 0 ? `no replica in sync${inShards(alone.length)}` : null
 }

@@ -23,12 +23,16 @@ import { describeDatabases } from './databases.ts'
 import { boxBetween, cacheBetween, gauges, placesOf, usersBetween, wireBetween } from './gauges.ts'
 import { logBox } from './logBox.ts'
 import { queueBox } from './queueBox.ts'
+import { findReasons, MIN_FAILING_SHARE } from './reasons.ts'
 import { isOff, powerSays, scalerBox } from './scalerBox.ts'
 
 const S = 1_000_000
 /** Queued requests that are drawn individually. */
 const MAX_CELLS = 20
 const MAX_ENTRIES = 3
+/** Shorter queues, and fewer open calls, come and go in a healthy system. */
+const BACKLOG = 10
+const SATURATED_LOAD = 0.97
 
 export const GLYPHS: Readonly<Record<string, readonly [Glyph, string]>> = {
   users: ['client', 'u'],
@@ -62,6 +66,7 @@ export function picture(view: PictureView) {
   const replicas = new Map(
     flow.databases?.flatMap(({ shards }) => shards.flat().map((each) => [each.node, each])),
   )
+  const reasons = findReasons(view, flow)
   const nodes = view.nodes.map((node, i): DrawnNode => {
     const [glyph, letter] = GLYPHS[node.process]!
     const { says, cached, status } = flow.boxes[i]!
@@ -79,6 +84,7 @@ export function picture(view: PictureView) {
       ...(role !== node.id && { role }),
       caption: says[0] ?? '',
       detail: (glyph !== 'client' && detail) || null,
+      ...(reasons.has(node.id) && { reason: reasons.get(node.id)! }),
     }
   })
   return { nodes, table: null, charts: [], flow }
@@ -145,7 +151,7 @@ function boxOf(view: PictureView, node: PictureNode, at: number, lately: Lately)
   }
   if (node.memory === null)
     return { ...common, ...(node.process !== 'users' && emptied(plan)), says: ['crashed'] }
-  if (node.process === 'users') return { ...common, says: usersSay(at, lately) }
+  if (node.process === 'users') return { ...common, ...describeUsers(at, lately) }
   if (node.process === 'queue') return { ...common, ...queueBox(node, MAX_CELLS) }
   if (node.process === 'log') return { ...common, ...logBox(node, view.nodes) }
   if (node.process === 'scaler') return { ...common, ...scalerBox(node) }
@@ -156,9 +162,13 @@ function boxOf(view: PictureView, node: PictureNode, at: number, lately: Lately)
   const waiting = lengthOf(memory.queue)
   const usage = load === null ? rate(came, lately) : `${percent(load)} busy`
   const isStandby = memory.lease?.term === 0
+  // A cache's line has no room for both its rate and a pile of open calls.
+  const isPiledUp = node.process === 'cache' && memory.calls.some(({ active }) => active >= BACKLOG)
   const says = [
     ...(node.process === 'cache' ? hitsSay(at, lately) : []),
-    powerSays(memory) ?? (isStandby ? 'standby' : memory.lease ? `leader, ${usage}` : usage),
+    ...(isPiledUp
+      ? []
+      : [powerSays(memory) ?? (isStandby ? 'standby' : memory.lease ? `leader, ${usage}` : usage)]),
     ...callsOut(memory),
   ]
   return {
@@ -173,6 +183,8 @@ function boxOf(view: PictureView, node: PictureNode, at: number, lately: Lately)
     says,
     load,
     ...(isStandby && { isStandby }),
+    ...(waiting >= Math.min(BACKLOG, Math.max(1, plan.places)) &&
+      (load ?? 0) >= SATURATED_LOAD && { isOverloaded: true }),
   }
 }
 
@@ -186,9 +198,13 @@ function emptied(plan: BoxPlan): Pick<BoxPicture, 'workers' | 'waiting' | 'bucke
   }
 }
 
-function usersSay(at: number, lately: Lately): readonly string[] {
-  const { wanted } = usersBetween(lately.before, lately.now, at)
-  return [rate(wanted, lately)]
+function describeUsers(at: number, lately: Lately): Pick<BoxPicture, 'says' | 'failing'> {
+  const { wanted, inTime, failed } = usersBetween(lately.before, lately.now, at)
+  const share = failed / (inTime + failed)
+  return {
+    says: [rate(wanted, lately)],
+    ...(share >= MIN_FAILING_SHARE && { failing: `${percent(share)} failing` }),
+  }
 }
 
 function hitsSay(at: number, lately: Lately): readonly string[] {

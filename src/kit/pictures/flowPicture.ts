@@ -25,6 +25,8 @@ export interface DatabasePicture {
   readonly shards: readonly (readonly ReplicaPicture[])[]
   /** "14 writes not replicated", "14 acknowledged writes lost", "no primary"; null while all is well. */
   readonly warning: string | null
+  /** The warning is only about the usual lag of working replication. */
+  readonly isRoutine?: true
 }
 
 export interface ReplicaPicture {
@@ -34,6 +36,10 @@ export interface ReplicaPicture {
   readonly kind: 'leader' | 'follower' | 'manager'
   /** "70 ms behind"; null if it is up to date, or if that does not apply. */
   readonly lag: string | null
+  /** The failover manager has dropped it from the configuration. */
+  readonly isStale?: true
+  /** Replaces the mode on its link from the leader, while that mode does not apply to it. */
+  readonly link?: 'stopped' | 'catch-up'
 }
 
 /** One node. Those with the same `box` are drawn as a group. */
@@ -57,6 +63,10 @@ export interface BoxPicture {
   readonly says: readonly string[]
   /** How busy it is, from 0 to 1; null where that means nothing. */
   readonly load: number | null
+  /** Its workers are saturated, and a queue has built up. */
+  readonly isOverloaded?: true
+  /** Of users, over the last second: "25% failing". */
+  readonly failing?: string
   /** A cache's hottest entries, stale ones first. If the first is stale, `newer` says why: "db has v4". */
   readonly cached?: { readonly entries: readonly PartValue[]; readonly newer: string | null }
   /** Its component elects a leader, and this server does not hold the lease. */

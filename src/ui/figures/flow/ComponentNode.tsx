@@ -112,6 +112,7 @@ function Glyph({ component }: Props) {
         {view && (
           <Lines lines={[...view.badges, ...listServerLines(view)].slice(0, view.badges.length + 1)} />
         )}
+        {view?.box.failing && <b className="flow-line flow-warning">{view.box.failing}</b>}
         {retries > 0 && <span className="flow-line" data-hue="2">{`${retries} retries/s`}</span>}
       </div>
     </>

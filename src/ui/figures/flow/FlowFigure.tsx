@@ -20,6 +20,7 @@ import { FlightHead, type FlightView } from './FlightHead.tsx'
 import { type FaultMark, markFaults } from './faults.ts'
 import { buildGraph, type FlowGraph } from './graph.ts'
 import { type Layout, layOut } from './layout.ts'
+import { Reasons } from './Reasons.tsx'
 import { placeAt } from './Server.tsx'
 import { ServerCard } from './ServerCard.tsx'
 import { editorKey, type FlowEditing, MotionContext, type Scene, SceneContext } from './scene.ts'
@@ -168,6 +169,9 @@ const Figure = memo(function Figure(
         />
       </SceneContext>
       {faults.length > 0 && <Faults faults={faults} port={port} />}
+      {onSelect && !editing && cluster.nodes.some(({ reason }) => reason) && (
+        <Reasons nodes={cluster.nodes} layout={layout} faults={faults} viewport={port.viewport} room={room} />
+      )}
       {flights.length > 0 && (
         <Flights flights={flights} port={port} handsOf={handsOf} selectedKey={selectedKey} />
       )}

@@ -24,7 +24,7 @@ export function Replicas({ component, children }: Props & { readonly children: R
   const { name, form, body, w, h } = component
   const database = databases.find(({ box }) => box === name)
   if (database === undefined) return null
-  const { mode, shards, warning } = database
+  const { mode, shards, warning, isRoutine } = database
   const replicas = shards.flat()
   const links = listReplicationLinks(component, databases)
   const isModeOnLinks = links.length === 1 || links.length === 2
@@ -44,8 +44,8 @@ export function Replicas({ component, children }: Props & { readonly children: R
         {children}
         <Lines lines={lines.map((parts) => parts.filter(Boolean).join(', '))} />
         {warning !== null && (
-          <span className="flow-line flow-warning" title={warning}>
-            <CircleX size={15} aria-hidden />
+          <span className={isRoutine ? 'flow-line' : 'flow-line flow-warning'} title={warning}>
+            {!isRoutine && <CircleX size={15} aria-hidden />}
             {warning}
           </span>
         )}
@@ -59,6 +59,7 @@ export function Replicas({ component, children }: Props & { readonly children: R
             from={from}
             to={to}
             mode={isModeOnLinks ? mode : ''}
+            state={replicas.find(({ node }) => node === to)!.link}
           />
         ))}
       </svg>
@@ -82,12 +83,14 @@ export function Replicas({ component, children }: Props & { readonly children: R
 }
 
 function Replica({ component, replica, region }: Props & { replica: ReplicaPicture; region: string | null }) {
-  const { node, role, kind, lag } = replica
+  const { node, role, kind, lag, isStale } = replica
   const { components, servers, editing } = useScene()
   const box = servers.get(node)?.box
   // Faults and their consequences name the server.
   const name = editing ? '' : `${node} `
-  const state = box === undefined || box.status === 'up' ? role : box.status
+  const duty = isStale ? 'stale' : role
+  const state = box === undefined || box.status === 'up' ? duty : box.status
+  const queue = box?.isOverloaded ? [`${box.waiting!.count} waiting`] : []
   const load =
     typeof box?.load === 'number' && box.status === 'up' ? `${Math.round(box.load * 100)}% busy` : ''
   const hasRegions = components.some((each) => each.servers.some((server) => server.region !== null))
@@ -98,32 +101,43 @@ function Replica({ component, replica, region }: Props & { replica: ReplicaPictu
       id={node}
       place={component.places.get(node)!}
       className={`flow-replica ${kind}`}
-      duty={[role, where, lag].filter(Boolean).join(', ')}
+      duty={[role, isStale && 'stale', where, lag].filter(Boolean).join(', ')}
       title={[node, where].filter(Boolean).join(' ')}
     >
       <b>{kind === 'manager' ? 'M' : role[0]!.toUpperCase()}</b>
       {component.form === 'ring' && kind !== 'manager' && (
-        <span className="flow-caption">
-          <Lines lines={[`${name}${state}`, [spread, lag ?? load].filter(Boolean).join(', ')]} />
+        <span className="flow-caption" data-stale={isStale}>
+          <Lines lines={[`${name}${state}`, [spread, lag ?? load].filter(Boolean).join(', '), ...queue]} />
         </span>
       )}
-      {component.form === 'ring' && kind === 'manager' && where !== null && (
-        <span className="flow-caption flow-line">{`manager ${where}`}</span>
+      {component.form === 'ring' && kind === 'manager' && (
+        <span className="flow-caption flow-line">{`manager ${where ?? ''}`}</span>
       )}
     </Server>
   )
 }
 
-function Link({ component, from, to, mode }: Props & { from: string; to: string; mode: string }) {
+interface LinkProps extends Props {
+  readonly from: string
+  readonly to: string
+  readonly mode: string
+  readonly state: ReplicaPicture['link']
+}
+
+function Link({ component, from, to, mode, state }: LinkProps) {
   const { links, press } = useScene()
   const [a, b] = [centre(component.places.get(from)!), centre(component.places.get(to)!)]
   const [start, end] = [moved(a, direction(a, b), 27), moved(b, direction(b, a), 27)]
   const { cut, disturbed } = findLinkFault([from], [to], links)
   const describe = () =>
-    [`${from} replicates to ${to}`, cut !== 'none' && 'cut', disturbed].filter(Boolean).join(', ')
+    [`${from} replicates to ${to}`, state, cut !== 'none' && 'cut', disturbed].filter(Boolean).join(', ')
   const middle = along(start, end, 0.5)
   return (
-    <g className="flow-wire" {...press(thingKey({ kind: 'link', a: from, b: to }), describe)}>
+    <g
+      className="flow-wire"
+      data-state={state}
+      {...press(thingKey({ kind: 'link', a: from, b: to }), describe)}
+    >
       <path d={pathOf(start, end)} className="flow-hit" />
       <path d={pathOf(start, end)} className="way" />
       <path
@@ -131,7 +145,9 @@ function Link({ component, from, to, mode }: Props & { from: string; to: string;
         className="disc"
         transform={`translate(${end.x} ${end.y}) rotate(${angleDeg(a, b)})`}
       />
-      {cut === 'none' && disturbed === null && Math.abs(a.x - b.x) > 1 && <Label at={middle} text={mode} />}
+      {cut === 'none' && disturbed === null && Math.abs(a.x - b.x) > 1 && (
+        <Label at={middle} text={mode && (state ?? mode)} />
+      )}
     </g>
   )
 }

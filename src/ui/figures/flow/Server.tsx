@@ -35,6 +35,7 @@ export function Server({ id, place, className, duty, title = id, children }: Ser
       title={title}
       data-status={view?.box.status}
       data-out={Boolean(view?.out) || undefined}
+      data-overloaded={view?.box.isOverloaded}
       data-faulty={Boolean(view?.badges.length) || undefined}
       {...press(`node ${id}`, describe)}
     >

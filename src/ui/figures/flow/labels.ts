@@ -67,6 +67,7 @@ export function describeServer({ box, badges, out }: ServerView, role?: string):
     role ?? shape,
     status !== 'up' && !says.includes(status) && status,
     ...says,
+    box.failing,
     workers && `${workers.busy} of ${workers.of} workers busy`,
     waiting && shape !== 'queue' && `${withCommas(waiting.count)} waiting`,
     bucket?.says,

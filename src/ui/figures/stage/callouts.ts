@@ -67,7 +67,7 @@ export function calloutsOf(
   return latest.get(plan)!.callouts
 }
 
-function placeCallouts(nodes: readonly NodePicture[], around: Surroundings): Callout[] {
+export function placeCallouts(nodes: readonly NodePicture[], around: Surroundings): Callout[] {
   const taken = [...around.cards.values(), ...around.reserved]
   const callouts: Callout[] = []
   for (const node of byImportance(nodes)) {

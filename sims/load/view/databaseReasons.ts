@@ -1,0 +1,119 @@
+// Why a replicated database has no primary, has changed it, or goes on without some of its replicas.
+
+import { canTalk, haltedAs, listNodes, type NodeId } from '../../../src/kit/index.ts'
+import { recordOf } from '../database/findings.ts'
+import { PROTOCOLS } from '../database/protocols.ts'
+import { countNeeded, listOutOfSync, listShards, managerOf, type ShardStatus } from '../database/status.ts'
+import type { PictureView } from '../system.ts'
+
+export type Reason = readonly [node: NodeId, text: string]
+
+const FAILOVER_SHOWN_US = 5_000_000
+
+export function explainDatabases(view: PictureView): Reason[] {
+  return listShards(view.nodes).flatMap((shard) => [
+    ...(shard.plan.manager === null ? explainQuorum(view, shard) : explainManaged(view, shard)),
+    ...explainFailover(view, shard),
+  ])
+}
+
+function explainQuorum(view: PictureView, { name, plan, leader }: ShardStatus): Reason[] {
+  const { members, protocol } = plan
+  const connected = Math.max(
+    ...members.map((id) => members.filter((other) => canTalk(view, id, other)).length),
+  )
+  const needed = countNeeded(plan)
+  const counts = `${connected} of ${members.length} nodes of ${name} can communicate`
+  const goal = protocol === 'raft' ? 'a majority' : 'a quorum'
+  if (connected < needed) return [[members[0]!, `${counts}, but ${goal} needs ${needed}`]]
+  if (protocol === 'raft' && connected < members.length && (leader === null || leader.paused))
+    return [
+      [members[0]!, `${name} has no leader until an election timeout ends and a majority votes for one`],
+    ]
+  return connected < members.length ? [[members[0]!, `${counts}, which is still ${goal}`]] : []
+}
+
+function explainManaged(view: PictureView, shard: ShardStatus): Reason[] {
+  const obstacle = findObstacle(view, shard)
+  const dropped = explainDropped(view, shard)
+  return [...(obstacle === null ? [] : [[shard.plan.manager!, obstacle] as const]), ...dropped]
+}
+
+/** Why no primary can serve; null if one can. */
+function findObstacle(view: PictureView, shard: ShardStatus): string | null {
+  const { plan, leader } = shard
+  const { members, settings } = plan
+  const manager = plan.manager!
+  if (members.every((id) => haltedAs(view, id) !== null)) return null
+  if (!members.some((id) => canTalk(view, id, manager)))
+    return `${manager} is ${haltedAs(view, manager) ?? 'unreachable'}. A primary stops serving without a lease from it, and only it can promote a replica`
+  const { inSync, change, state } = managerOf(view.nodes, plan)!
+  const silent = (inSync ?? members).filter((id) => change?.fenced[id] === undefined)
+  if (
+    change !== null &&
+    (inSync === null
+      ? change.why === 'recovering'
+      : PROTOCOLS.replication.isFailoverBlocked!(state, view.nowUs))
+  )
+    return `Nobody is promoted until ${listNodes(silent)} ${silent.length === 1 ? 'answers: it' : 'answer: they'} may hold the only copy of an acknowledged write`
+  const primary = inSync?.[0]
+  if (primary === undefined) return null
+  if (settings.acks === 'one' && members.every((a) => members.every((b) => a === b || !canTalk(view, a, b))))
+    return 'A semi-sync primary needs one replica to confirm its writes. Without one, it cannot stay primary'
+  if (!canTalk(view, primary, manager) && (leader === null || leader.id === primary))
+    return settings.failover === 'byHand'
+      ? `${manager} cannot reach the primary ${primary}. Failover is manual, so it waits for you to promote a replica`
+      : `${manager} gets no heartbeat from ${primary}. It promotes a replica only after ${primary}’s lease has expired`
+  return leader === null && recordOf(view, shard).leader >= 0
+    ? `${manager} is changing the primary or its replicas. Requests wait until the new epoch is confirmed`
+    : null
+}
+
+function explainDropped(view: PictureView, shard: ShardStatus): Reason[] {
+  const { plan, leader } = shard
+  const dropped = listOutOfSync(view.nodes, plan)
+  if (dropped.length === 0) return []
+  const back = dropped.filter((id) => canTalk(view, id, plan.manager!))
+  const isServing = leader !== null && !leader.paused
+  const set = plan.settings.acks === 'none' ? 'replica set' : 'in-sync set'
+  if (!isServing)
+    return back.length === 0
+      ? []
+      : [
+          [
+            back[0]!,
+            `The manager dropped ${listNodes(back)} from the ${set} earlier. A dropped replica misses writes, so it cannot be promoted`,
+          ],
+        ]
+  const unreachable = dropped.filter((id) => !back.includes(id) || !canTalk(view, id, leader.id))
+  if (unreachable.length === 0)
+    return [
+      [back[0]!, `${listNodes(back)} must catch up with ${leader.id}’s log before rejoining the ${set}`],
+    ]
+  const effect = {
+    none: 'a failover cannot promote a dropped replica',
+    one: 'one other replica is enough to confirm a write',
+    all:
+      dropped.length === plan.members.length - 1
+        ? `${leader.id} now acknowledges writes alone`
+        : 'writes wait only for the others',
+  }[String(plan.settings.acks)]
+  return [
+    [
+      unreachable[0]!,
+      `The manager dropped the unreachable ${listNodes(unreachable)} from the ${set}: ${effect}`,
+    ],
+  ]
+}
+
+function explainFailover(view: PictureView, shard: ShardStatus): Reason[] {
+  const { leader, plan } = shard
+  const { previous, sinceUs } = recordOf(view, shard)
+  if (leader === null || previous < 0 || view.nowUs - sinceUs > FAILOVER_SHOWN_US) return []
+  const old = view.nodes[previous]!.id
+  if (plan.protocol === 'raft')
+    return [[leader.id, `A majority elected ${leader.id} to replace ${old} as the leader`]]
+  const rule =
+    plan.settings.failover === 'byHand' ? 'as you asked' : 'because no reachable replica had a newer log'
+  return [[leader.id, `The manager promoted ${leader.id} to replace ${old}, ${rule}`]]
+}

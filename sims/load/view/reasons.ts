@@ -1,0 +1,181 @@
+// The rule behind each unusual state of a design. A run has too many events to take the reasons from its latest notes,
+// so they come from the present state and the rates of the last second.
+
+import {
+  absence,
+  type BoxPicture,
+  canTalk,
+  counted,
+  type FlowPicture,
+  milliseconds,
+  type NodeId,
+  percent,
+  type WirePicture,
+} from '../../../src/kit/index.ts'
+import type { Call } from '../call/known.ts'
+import { auditLedger, findLosses } from '../ledger/partitions.ts'
+import { isServer } from '../parts/roles.ts'
+import { boxPlan, type CallPlan } from '../plan.ts'
+import type { PictureNode, PictureView, ServerName } from '../system.ts'
+import { explainDatabases, type Reason } from './databaseReasons.ts'
+
+const WARM_UP_US = 3_000_000
+const HARM_SHOWN_US = 3_000_000
+/** The figure draws a smaller share of failures as none. */
+export const MIN_FAILING_SHARE = 0.05
+
+/** A node gets the first reason that names it. A sentence that several servers share is given once. */
+export function findReasons(view: PictureView, flow: FlowPicture): ReadonlyMap<NodeId, string> {
+  const incoming = new Map<NodeId, WirePicture[]>(view.nodes.map(({ id }) => [id, []]))
+  for (const wire of flow.wires) incoming.get(wire.to)!.push(wire)
+  const servers = explainServers(view, flow, incoming)
+  const all = [...explainDatabases(view), ...servers.values(), ...explainCalls(view, flow, incoming, servers)]
+  const reasons = new Map<NodeId, string>()
+  const given = new Set<string>()
+  for (const [node, text] of all) {
+    if (reasons.has(node) || given.has(text)) continue
+    reasons.set(node, text)
+    given.add(text)
+  }
+  for (const [nodes, text] of explainHarm(view)) {
+    const free = nodes.find((id) => !reasons.has(id))
+    if (free !== undefined) reasons.set(free, text)
+  }
+  return reasons
+}
+
+type Incoming = ReadonlyMap<NodeId, readonly WirePicture[]>
+
+const sumOf = (wires: readonly WirePicture[], field: 'perS' | 'failedPerS'): number =>
+  wires.reduce((sum, wire) => sum + wire[field], 0)
+
+/** One server speaks for its component. */
+function explainServers(view: PictureView, { boxes }: FlowPicture, incoming: Incoming): Map<string, Reason> {
+  const byComponent = new Map<string, Reason>()
+  view.nodes.forEach((node, i) => {
+    const box = boxes[i]!
+    if (box.status !== 'up' || byComponent.has(box.box)) return
+    const text = isServer(node)
+      ? explainServer(node as PictureNode<ServerName>, box, sumOf(incoming.get(node.id)!, 'perS'))
+      : null
+    if (text !== null) byComponent.set(box.box, [node.id, text])
+  })
+  return byComponent
+}
+
+function explainServer(node: PictureNode<ServerName>, box: BoxPicture, perS: number): string | null {
+  const { id, memory, clock } = node
+  const { hangs, errors, workers, workUs, slower, limit, byUser } = boxPlan(node)
+  if (hangs) return `${id} queues requests but never answers them, so its callers wait for their timeout`
+  if (errors >= 1) return `${id} returns an error for every request, but it still answers health checks`
+  const capacity = Math.round((workers * 1e6) / (workUs * slower))
+  if (box.isOverloaded) {
+    const pool = `${counted(workers, 'worker')} at ${milliseconds(workUs * slower)} ms each`
+    return perS > capacity
+      ? `${id} gets ${Math.round(perS)} req/s but can serve about ${capacity} (${pool}), so the rest time out or are rejected`
+      : `${id} has a backlog and can serve only about ${capacity} req/s (${pool}), so requests wait`
+  }
+  if (limit > 0 && !byUser && perS > 1.1 * limit)
+    return `${id} gets more than its rate limit of ${limit} req/s, and turns the excess away`
+  const { bootUs } = memory!.tries
+  const isCold = node.process === 'cache' && bootUs > 0 && clock.monotonicUs - bootUs < WARM_UP_US
+  return isCold ? `${id} restarted empty, so each key misses once before it is cached again` : null
+}
+
+function explainCalls(
+  view: PictureView,
+  { wires }: FlowPicture,
+  incoming: Incoming,
+  explained: ReadonlyMap<string, Reason>,
+): Reason[] {
+  const byCall = new Map<string, Reason>()
+  const componentOf = new Map(view.nodes.map((node) => [node.id, boxPlan(node).box]))
+  const failing = new Set(wires.filter(isFailing).map(({ from }) => componentOf.get(from)))
+  for (const node of view.nodes) {
+    if (node.paused || node.memory === null || node.process === 'queue' || node.process === 'log') continue
+    const { box: component, calls } = boxPlan(node)
+    for (const call of node.memory.calls) {
+      const key = `${component} ${call.box}`
+      if (byCall.has(key)) continue
+      const plan = calls[call.box]!
+      const own = plan.to.flatMap((id) => incoming.get(id)!.filter(({ from }) => from === node.id))
+      // Failures pass up the call chain, so only the deepest one is explained, unless its callee is.
+      const text =
+        explainRouting(view, node.id, call, plan) ??
+        (failing.has(call.box) || explained.has(call.box) ? null : explainFailures(node.id, call, plan, own))
+      if (text !== null) byCall.set(key, [node.id, text])
+    }
+  }
+  return [...byCall.values()]
+}
+
+function isFailing({ perS, failedPerS }: Pick<WirePicture, 'perS' | 'failedPerS'>): boolean {
+  return failedPerS > 0 && failedPerS >= MIN_FAILING_SHARE * perS
+}
+
+function explainRouting(view: PictureView, caller: NodeId, call: Call, plan: CallPlan): string | null {
+  const { box, servers, usable, breakers } = call
+  const { to, fall, checkUs } = plan
+  if (breakers.some(({ state }) => state !== 'closed'))
+    return `${percent(plan.breakAt)}% or more of ${caller}’s calls to ${box} failed, so its circuit breaker rejects calls until probes succeed`
+  const ejected = servers.findIndex(({ outUntilUs }) => outUntilUs > 0)
+  if (ejected >= 0 && !usable.includes(ejected))
+    return `${caller} ejected ${to[ejected]} after ${plan.ejectAfter} consecutive errors`
+  const down = servers.findIndex(({ isDown }) => isDown)
+  if (down >= 0) {
+    if (usable.includes(down))
+      return `Too few ${box} servers pass health checks, so ${caller} ignores the checks and calls all of them`
+    const effect =
+      usable.length > 0
+        ? 'uses the other servers'
+        : plan.cache
+          ? 'sends its reads and writes straight to the origin'
+          : 'has no server to call'
+    return `${to[down]} failed ${counted(fall, 'health check')} in a row, so ${caller} ${effect}`
+  }
+  const absent = plan.groups ? undefined : usable.map((i) => to[i]!).find((id) => !canTalk(view, caller, id))
+  if (absent === undefined) return null
+  const until =
+    checkUs > 0
+      ? `until it fails ${counted(fall, 'health check')}, ${milliseconds(checkUs)} ms apart`
+      : 'because it has no health checks'
+  return `${absent} is ${absence(view, absent)}, but ${caller} keeps calling it ${until}`
+}
+
+function explainFailures(
+  caller: NodeId,
+  { box }: Call,
+  plan: CallPlan,
+  wires: readonly WirePicture[],
+): string | null {
+  if (!isFailing({ perS: sumOf(wires, 'perS'), failedPerS: sumOf(wires, 'failedPerS') })) return null
+  const retries = plan.tries > 1 ? `makes up to ${plan.tries} attempts` : 'does not retry'
+  return `Calls from ${caller} to ${box} are failing. ${caller} waits at most ${milliseconds(plan.timeoutUs)} ms for a reply, and ${retries}`
+}
+
+/** Each sentence comes with the nodes that may show it. Lost writes stay explained for the rest of the run. */
+function explainHarm({ nodes, truth, nowUs }: PictureView): (readonly [readonly NodeId[], string])[] {
+  const audited = auditLedger(truth.ledger.entries, nodes)
+  const { incidents, byNode } = findLosses(audited, nodes)
+  const loser = nodes.find((_, i) => byNode[i]! > 0)
+  const ids = nodes.map(({ id }) => id)
+  const recent = [
+    ['Stale reads', truth.ledger.staleReads],
+    ['A write was applied twice', audited.duplicates],
+  ] as const
+  return [
+    ...(loser === undefined
+      ? []
+      : [
+          [
+            [...nodes.filter((node) => boxPlan(node).box === boxPlan(loser).box).map(({ id }) => id), ...ids],
+            `${counted(incidents.count, 'write')} lost. ${incidents.explanation}`,
+          ] as const,
+        ]),
+    ...recent.flatMap(([title, { events, explanation }]) =>
+      nowUs - (events?.at(-1)?.atUs ?? Number.NEGATIVE_INFINITY) < HARM_SHOWN_US
+        ? [[ids, `${title}. ${explanation}`] as const]
+        : [],
+    ),
+  ]
+}

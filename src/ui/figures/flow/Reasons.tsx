@@ -1,0 +1,80 @@
+// The reasons of a design's servers, in the free room around their components.
+
+import type { Viewport } from '@xyflow/react'
+import { useMemo } from 'react'
+import type { NodePicture } from '../../../kit/pictures/picture.ts'
+import { around, type Box, grown, pathOf, type Size } from '../shared/geometry.ts'
+import { Callout } from '../stage/Callout.tsx'
+import { placeCallouts } from '../stage/callouts.ts'
+import type { FaultMark } from './faults.ts'
+import type { Layout } from './layout.ts'
+
+interface Props {
+  readonly nodes: readonly NodePicture[]
+  readonly layout: Layout
+  readonly faults: readonly FaultMark[]
+  readonly viewport: Viewport
+  readonly room: Size
+}
+
+export function Reasons({ nodes, layout, faults, viewport, room }: Props) {
+  // Causes lie downstream of their effects, so the deepest servers are placed first.
+  const explained = nodes.filter(({ reason }) => reason !== undefined).reverse()
+  // Rates change with every frame, and must not move the callouts.
+  const key = explained.map(({ id, reason }) => id + reason!.replace(/\d/g, '0')).join()
+  const { x, y, zoom } = viewport
+  const callouts = useMemo(
+    () => placeReasons({ nodes: explained, layout, faults, viewport, room }),
+    [key, layout, faults, x, y, zoom, room],
+  )
+  return (
+    <>
+      <svg className="fig flow-flights" role="presentation">
+        {callouts.map(({ node, stem }) => (
+          <path key={node} className="flow-card-leader" d={pathOf(...stem)} />
+        ))}
+      </svg>
+      {callouts.map((callout) => (
+        <Callout
+          key={callout.node}
+          {...callout}
+          lines={[
+            { text: keepNamesWhole(explained.find(({ id }) => id === callout.node)!.reason!), atUs: null },
+          ]}
+        />
+      ))}
+      <p className="vh">{explained.map(({ reason }) => reason).join('. ')}</p>
+    </>
+  )
+}
+
+/** A word joiner stops a line from breaking inside "db-2". */
+function keepNamesWhole(text: string): string {
+  return text.replace(/-(?=\d)/g, '-\u2060')
+}
+
+/** Half the width of the thickest stream, or of a rate label. */
+const WIRE_PX = 12
+
+function placeReasons({ nodes, layout, faults, viewport: { x, y, zoom }, room }: Props) {
+  const onScreen = (box: Box): Box => ({
+    x: x + box.x * zoom,
+    y: y + box.y * zoom,
+    w: box.w * zoom,
+    h: box.h * zoom,
+  })
+  // Badges and captions stick out of a component.
+  const outlineOf = (component: Box) => grown(onScreen(component), 8)
+  const cards = new Map(
+    layout.components.flatMap((each) => each.servers.map(({ id }) => [id, outlineOf(each)] as const)),
+  )
+  const reserved = [
+    ...layout.routes.flatMap(({ way }) => way.points.map((point) => around(point, WIRE_PX))),
+    ...faults.flatMap(({ label }) => label ?? []),
+  ].map(onScreen)
+  const stage = grown({ x: 0, y: 0, w: room.width, h: room.height }, -4)
+  return placeCallouts(
+    nodes.filter(({ id }) => cards.has(id)),
+    { cards, stage, reserved, routes: [], walls: [] },
+  )
+}
