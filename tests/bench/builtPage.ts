@@ -30,6 +30,8 @@ const KINDS: Readonly<Record<string, string>> = {
 }
 
 export interface Wanted {
+  /** The repository to build; this one by default. */
+  readonly checkout?: string
   /** The folder of its index.html; the lab's own when left out. */
   readonly root?: string
   readonly viewport: { readonly width: number; readonly height: number }
@@ -45,11 +47,12 @@ export interface Line {
 
 /** `use` is given the page and the address it is served at; nothing is left of either afterwards. */
 export async function onBuiltPage<T>(
-  { root = '.', viewport, line }: Wanted,
+  { checkout = '.', root = '.', viewport, line }: Wanted,
   use: (page: Page, address: string) => Promise<T>,
 ): Promise<T> {
   const folder = mkdtempSync(join(tmpdir(), 'netsplit-bench-'))
   execSync(`npx vite build "${root}" --outDir "${folder}" --emptyOutDir --logLevel error`, {
+    cwd: checkout,
     stdio: 'inherit',
   })
   const server = await serve(folder, line)

@@ -41,9 +41,9 @@ async function openInspected(page: Page, address: string): Promise<void> {
   await page.getByRole('switch', { name: 'Inspect' }).click()
 }
 
-function compareWith(root: string): Promise<readonly Figure[]> {
+function compareWith(checkout: string): Promise<readonly Figure[]> {
   return onBuiltPage({ viewport: VIEWPORT }, (page, address) =>
-    onBuiltPage({ root, viewport: VIEWPORT }, async (basePage, baseAddress) => {
+    onBuiltPage({ checkout, viewport: VIEWPORT }, async (basePage, baseAddress) => {
       await openInspected(page, address)
       await openInspected(basePage, baseAddress)
       const rounds: (readonly [number, number])[] = []
