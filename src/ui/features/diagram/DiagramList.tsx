@@ -1,11 +1,12 @@
 // What the diagram shows, in words: all of its events in order. The line that keys have come to is lit in the picture,
 // and Enter moves the playhead there. It stands beside the picture when asked for, or as long as it has the focus.
 
+import { memo, useState } from 'react'
 import { ask } from '../../actions/why.ts'
 import { count } from '../../base/format.ts'
 import type { Pointed } from '../../figures/diagram/Diagram.tsx'
 import { useFeed } from '../../state/hooks/useFeed.ts'
-import { useLab, useWorkspace } from '../../state/workspace.ts'
+import { useLabPart, useWorkspace } from '../../state/workspace.ts'
 import { EventList } from '../panels/EventList.tsx'
 
 interface Props {
@@ -15,9 +16,11 @@ interface Props {
   readonly onPoint: (pointed: Pointed | null) => void
 }
 
-export function DiagramList({ rows, isShown, onPoint }: Props) {
+export const DiagramList = memo(function DiagramList({ rows, isShown, onPoint }: Props) {
   const workspace = useWorkspace()
-  const { frame } = useLab()
+  const [hasFocus, setHasFocus] = useState(false)
+  // Following the playhead forces a layout, so a hidden list waits until it is focused.
+  const current = useLabPart(({ frame }) => (isShown || hasFocus ? frame.row : -1))
   const { lineAt, want } = useFeed()
   if (rows === 0) return null
   return (
@@ -28,11 +31,15 @@ export function DiagramList({ rows, isShown, onPoint }: Props) {
         total={rows}
         lineOf={lineAt}
         want={want}
-        current={frame.row}
+        current={current}
         onGo={(row) => workspace.player.seek({ row })}
         onWhy={(row) => void ask(workspace, { row }, lineAt(row)?.text ?? null)}
-        onActive={(row) => onPoint(row === null ? null : { row, message: -1 })}
+        onActive={(row) => {
+          setHasFocus(row !== null)
+          const shown = row === -1 ? workspace.lab.getState().frame.row : row
+          onPoint(shown === null || shown < 0 ? null : { row: shown, message: -1 })
+        }}
       />
     </div>
   )
-}
+})

@@ -1,7 +1,7 @@
 // The tools of the diagram: how time is shown, what is left out, how near, and what to take away.
 
 import { ChevronDown, List, Minus, Plus } from 'lucide-react'
-import type { RefObject } from 'react'
+import { memo, type RefObject } from 'react'
 import {
   Button,
   Header,
@@ -44,7 +44,7 @@ interface Props {
   readonly set: (change: Partial<DiagramSettings>) => void
 }
 
-export function DiagramTools({ model, handle, set }: Props) {
+export const DiagramTools = memo(function DiagramTools({ model, handle, set }: Props) {
   const workspace = useWorkspace()
   const { mode, isCollapsed, hiddenMarks, hasList } = useView().diagram
   const setMode = (next: DiagramSettings['mode']) => {
@@ -107,7 +107,7 @@ export function DiagramTools({ model, handle, set }: Props) {
       </ToggleButton>
     </Toolbar>
   )
-}
+})
 
 /** A long run comes in parts: how much of it is here. */
 function Reading({ model: { columns } }: Pick<Props, 'model'>) {

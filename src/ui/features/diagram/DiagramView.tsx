@@ -36,8 +36,10 @@ export function DiagramView() {
   const [isFitted, setFitted] = useState(false)
   const page = usePlayheadPage(settings)
   const handle = useRef<DiagramHandle>(null)
-  const set = (change: Partial<DiagramSettings>) =>
-    view.set({ diagram: { ...view.get().diagram, ...change } })
+  const set = useCallback(
+    (change: Partial<DiagramSettings>) => view.set({ diagram: { ...view.get().diagram, ...change } }),
+    [view],
+  )
   const chain = useMemo(() => asked?.lines.map(({ row }) => row) ?? [], [asked])
   const playhead = useCallback(() => ({ row: lab.getState().frame.row, atUs: player.nowUs() }), [lab, player])
   return (

@@ -21,7 +21,7 @@ export interface EventListProps {
   readonly current: number
   readonly onGo: (i: number) => void
   readonly onWhy: (i: number) => void
-  /** The line that keys have come to, or null when the focus has left. */
+  /** The line that the keyboard is on: -1 for none yet, and null when the focus has left. */
   readonly onActive?: (i: number | null) => void
 }
 
@@ -75,7 +75,7 @@ export function EventList(props: EventListProps) {
       aria-activedescendant={active >= from && active < to ? `${id}-${active}` : undefined}
       tabIndex={0}
       onKeyDown={onKeyDown}
-      onFocus={() => active >= 0 && onActive?.(active)}
+      onFocus={() => onActive?.(active)}
       onBlur={() => onActive?.(null)}
       onScroll={(event) => setTop(event.currentTarget.scrollTop)}
     >

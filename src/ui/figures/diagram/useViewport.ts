@@ -53,13 +53,20 @@ export function useViewport(
           clearTimeout(now.timer)
           now.timer = 0
         }
-        const span = now.timer === 0 ? next : now.span
+        const wanted = now.timer === 0 ? next : now.span
+        const span = wanted === null ? null : held(wanted, whole)
+        const isUnchanged = mode === now.mode && isSameSpan(span ?? whole, now.span ?? now.whole)
         now.mode = mode
         now.whole = whole
-        now.span = span === null ? null : held(span, whole)
-        now.onMove()
+        now.span = span
+        // A reported gesture comes back here, and is already drawn.
+        if (!isUnchanged) now.onMove()
       },
     }),
     [],
   )
+}
+
+function isSameSpan(a: Span, b: Span): boolean {
+  return a.from === b.from && a.to === b.to
 }

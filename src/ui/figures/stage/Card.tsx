@@ -82,7 +82,7 @@ function Compact({ node }: NodeProps) {
       <div className="card-line">{first && <CompactPart part={first} />}</div>
       <div className="card-line">
         {node.headline && <Counter {...node.headline} />}
-        {timer && <Timer {...timer} />}
+        {timer && <Timer {...timer} isBare />}
       </div>
       <Status node={node} />
     </>

@@ -144,17 +144,22 @@ export function Counter({ title, ...value }: CounterPart) {
   )
 }
 
-export function Timer({ title, span, idle = 'off' }: TimerPart) {
+export function Timer({
+  title,
+  span,
+  idle = 'off',
+  isBare = false,
+}: TimerPart & { readonly isBare?: boolean }) {
   const atUs = use(MomentContext)
   const leftUs = span === null ? 0 : Math.max(0, span.untilUs - atUs)
   const share = span === null ? 0 : leftUs / Math.max(1, span.untilUs - span.fromUs)
   return (
     <span className="card-timer" data-part={title} data-idle={span === null || undefined}>
-      <span className="card-title">{title}</span>
+      {!isBare && <span className="card-title">{title}</span>}
       <span className="card-bar">
-        <i style={{ transform: `scaleX(${Math.min(1, share).toFixed(3)})` }} />
+        <i style={{ width: `${Math.round(100 * Math.min(1, share))}%` }} />
       </span>
-      <span className="card-title">{span === null ? idle : formatDuration(leftUs)}</span>
+      {!isBare && <span className="card-title">{span === null ? idle : formatDuration(leftUs)}</span>}
     </span>
   )
 }

@@ -2,7 +2,7 @@
 
 import { useEffect, useMemo, useRef, useState } from 'react'
 import type { FeedLine } from '../../../lab/frame.ts'
-import { useLab, useWorkspace } from '../workspace.ts'
+import { useLabPart, useWorkspace } from '../workspace.ts'
 
 const BLOCK = 200
 
@@ -13,7 +13,7 @@ export interface FeedLines {
 
 export function useFeed(): FeedLines {
   const { lab } = useWorkspace()
-  const { run } = useLab()
+  const run = useLabPart((state) => state.run)
   const [, setVersion] = useState(0)
   const blocks = useRef(new Map<number, readonly FeedLine[] | 'asked'>())
 
@@ -47,7 +47,7 @@ export function useFeed(): FeedLines {
 /** Lines that hold the text, among the first `rows`, block by block; null while there is no filter. */
 export function useFiltered(filter: string, rows: number): readonly FeedLine[] | null {
   const { lab } = useWorkspace()
-  const { run } = useLab()
+  const run = useLabPart((state) => state.run)
   const [found, setFound] = useState<readonly FeedLine[] | null>(null)
   // Deliberate extra dependency: another run has other lines
   useEffect(() => {

@@ -5,7 +5,7 @@ import { useEffect, useReducer, useState } from 'react'
 import { flushSync } from 'react-dom'
 import type { RunColumns } from '../../../lab/diagram/columns.ts'
 import { fillColumns, keptColumns } from '../runColumns.ts'
-import { useLab, useWorkspace } from '../workspace.ts'
+import { useLabPart, useWorkspace } from '../workspace.ts'
 
 export interface ShownColumns {
   readonly columns: RunColumns
@@ -15,12 +15,14 @@ export interface ShownColumns {
 
 export function useRunColumns(): ShownColumns {
   const { lab } = useWorkspace()
-  const { run, scenario, prediction } = useLab()
-  const columns = keptColumns(scenario)
+  const run = useLabPart((state) => state.run)
+  const columns = keptColumns(useLabPart((state) => state.scenario))
   const [, rerender] = useReducer((count: number) => count + 1, 0)
   const [problem, setProblem] = useState<unknown>(null)
   // An answer lifts the horizon without changing the run.
-  const isAnswered = prediction !== null && (prediction.chosen !== null || prediction.skipped)
+  const isAnswered = useLabPart(
+    ({ prediction }) => prediction !== null && (prediction.chosen !== null || prediction.skipped),
+  )
 
   // Deliberate extra dependency: another run, or more of it, has other columns
   useEffect(() => {
