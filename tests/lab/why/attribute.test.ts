@@ -29,7 +29,7 @@ test('a lease expiry that another client’s request reveals leads to the paused
   ).toMatchInlineSnapshot(`
     [
       "The lock is free: lock grants it to w2 for 1,500 ms, with token 2",
-      "w1’s lease with token 1 expires on lock’s clock, without a release",
+      "w1’s lease with token 1 expires on lock’s clock, with no renewal or release",
       "You pause w1",
     ]
   `)

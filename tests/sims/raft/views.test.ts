@@ -101,7 +101,7 @@ test('in a joint configuration, votes are counted twice and answers name the hal
 test('a read, a transfer and a change say what they wait for', async () => {
   const { lab, drawn, press, says, wait } = await opened({ reads: 'follower', workloadEveryUs: 0 })
   await press('n2', 'fill-disk')
-  expect(drawn('n2').detail).toBe('disk full')
+  expect(drawn('n2').detail).toBe('no disk space for new entries')
   await press('c1', 'write')
   await press('n2', 'read-at', 50)
   expect(await says('answer')).toBe(
