@@ -287,3 +287,17 @@ test.describe('on a phone', () => {
     expect(await findings(page)).toEqual([])
   })
 })
+
+test('Next, pressed during its animation, jumps to the line instead of starting again', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'no-preference' })
+  await openLab(page, paused('raft'))
+  await node(page, 'n1').click()
+  await page.getByRole('menuitem', { name: 'Crash', exact: true }).click()
+  await settled(page)
+  const reachesElection = async () => {
+    await button(page, /^Next/).click()
+    return account(page).textContent()
+  }
+  // Every press comes before the previous animation has ended.
+  await expect.poll(reachesElection, { intervals: [200] }).toMatch(/elected|became (the )?leader|won/)
+})

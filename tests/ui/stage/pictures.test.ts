@@ -6,7 +6,9 @@ import { isolate } from '../../../src/kit/chaos/partitions.ts'
 import type { Frame } from '../../../src/lab/frame.ts'
 import { createLocalLab } from '../../../src/lab/remote/local.ts'
 import { describeClients } from '../../../src/ui/features/sandbox/describeClients.ts'
+import { boxAt } from '../../../src/ui/figures/shared/geometry.ts'
 import { planStage } from '../../../src/ui/figures/stage/plan.ts'
+import { pointAt, touches } from '../../../src/ui/figures/stage/routes.ts'
 import { buildScene } from '../../../src/ui/figures/stage/scene.ts'
 import LINKS from './testdata/links.json' with { type: 'json' }
 
@@ -113,4 +115,22 @@ test('a lesson leaves the reasons to its captions', async () => {
   const { lab } = await open('raft/leader-dies')
   for (const { row } of lab.getState().run.beats)
     expect(draw((await lab.seek({ row })).frame).callouts).toEqual([])
+})
+
+test('the cross of a one-way cut stands clear of a message in the direction that works', async () => {
+  const { links, arrows } = draw((await open(LINKS.unheardParticipant)).frame)
+  const cut = links.find(({ cutShare }) => cutShare !== null)!
+  const { route, isDropped } = arrows.find(({ arrow }) => arrow.from === 'k1' && arrow.to === 'BankA')!
+  expect(isDropped).toBe(false)
+  expect(touches(route, boxAt(pointAt(cut.route, cut.cutShare!), 20, 20))).toBe(false)
+})
+
+test('reasons name their node, and make way for messages while the run is paused', async () => {
+  const { cluster } = (await open(LINKS.resumedPrimary)).frame
+  const plan = planStage(cluster, { width: 1000, height: 660 }, { isLarge: false, isStill: false })
+  const { callouts, arrows } = buildScene(cluster, plan)
+  expect(callouts.map(({ title }) => title)).toEqual(expect.arrayContaining(['n1', 'm']))
+  expect(callouts.filter(({ box }) => arrows.some(({ route }) => touches(route, box)))).toEqual([])
+  const playing = (picture: typeof cluster) => buildScene(picture, plan, { isPlaying: true }).callouts
+  expect(playing({ ...cluster, arrows: [] })).toEqual(playing(cluster))
 })

@@ -25,7 +25,8 @@ export function listLines({ actions, miss }: Account): AccountLine[] {
 
 /** Goes to the next or previous line of the account. Without one, it goes to a key event. */
 export async function stepThroughAccount({ lab, player, view }: Workspace, step: 1 | -1): Promise<void> {
-  player.pause()
+  // A second press during the animation jumps to its end, instead of starting it again.
+  if (step === -1 || !player.getPlaying().isOnJourney) player.pause()
   const lines = listLines(
     addDrillResult(await lab.account(), findGradedDrill(view.get().watched, lab.getState())),
   )
@@ -87,7 +88,8 @@ const Actions = memo(function Actions({ account, triggers, isDrill, ...rows }: P
 function showCurrentLine(list: HTMLElement): void {
   const page = list.closest('main')
   const top = page?.scrollTop
-  list.querySelector('[aria-current]')?.scrollIntoView({ block: 'nearest' })
+  const current = [...list.querySelectorAll('[aria-current]')].at(-1)
+  current?.scrollIntoView({ block: 'nearest' })
   if (page?.scrollTop !== top) page?.scrollTo({ top: top! })
 }
 

@@ -3,7 +3,7 @@
 import { useMemo } from 'react'
 import { folded } from '../../figures/stage/folded.ts'
 import { Stage } from '../../figures/stage/Stage.tsx'
-import { useMoment } from '../../state/player.ts'
+import { useMoment, usePlaying } from '../../state/player.ts'
 import { useLabPart, useWorkspace } from '../../state/workspace.ts'
 import type { FigureProps } from './figureProps.ts'
 import { useIsOverlaid } from './SideBySide.tsx'
@@ -18,12 +18,22 @@ export function ClusterStage(props: FigureProps) {
 }
 
 function LiveCluster({ frame, handlers, selected }: FigureProps) {
-  const atUs = useMoment(useWorkspace().player)
+  const { player } = useWorkspace()
+  const atUs = useMoment(player)
+  const { isPlaying } = usePlaying(player)
   const isOverlaid = useIsOverlaid()
   const other = useLabPart(({ compare }) => (isOverlaid ? compare : null))
   const cluster = useMemo(
     () => (other === null ? frame.cluster : folded(frame.cluster, other.frame.cluster, other.name)),
     [frame.cluster, other],
   )
-  return <Stage cluster={cluster} atUs={Math.max(frame.rowAtUs, atUs)} selected={selected} {...handlers} />
+  return (
+    <Stage
+      cluster={cluster}
+      atUs={Math.max(frame.rowAtUs, atUs)}
+      selected={selected}
+      isPlaying={isPlaying}
+      {...handlers}
+    />
+  )
 }

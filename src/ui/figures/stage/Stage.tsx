@@ -26,6 +26,7 @@ export interface StageProps extends GestureHandlers {
   readonly atUs: number
   readonly selected?: Thing | null
   readonly isStill?: boolean
+  readonly isPlaying?: boolean
   /** A wall was pressed. */
   readonly onHeal?: ((fault: string) => void) | undefined
 }
@@ -53,8 +54,11 @@ interface DrawingProps extends Omit<StageProps, 'atUs'> {
 }
 
 const Drawing = memo(function Drawing(props: DrawingProps) {
-  const { cluster, plan, box, selected = null, onSelect, onHeal } = props
-  const scene = useMemo(() => buildScene(cluster, plan, selected), [cluster, plan, selected])
+  const { cluster, plan, box, selected = null, isPlaying = false, onSelect, onHeal } = props
+  const scene = useMemo(
+    () => buildScene(cluster, plan, { selected, isPlaying }),
+    [cluster, plan, selected, isPlaying],
+  )
   const handlersByKey = useStageGestures(box, stopsOf(plan, scene), props)
   const handlersOf = onSelect ? (thing: Thing) => handlersByKey(thingKey(thing)) : null
   const { w: width, h: height } = plan.stage

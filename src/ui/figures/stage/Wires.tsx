@@ -39,6 +39,9 @@ export function Wires({ plan, scene, selected, handlersOf, onHeal }: Props) {
       {plan.regions.map((region) => (
         <Region key={region.name} {...region} />
       ))}
+      {scene.callouts.map(({ node, stem }) => (
+        <path key={node} d={pathOf(...stem)} className="stem" />
+      ))}
       {scene.links.map((view) => (
         <g
           key={`${view.link.a} ${view.link.b}`}
@@ -93,13 +96,14 @@ function Region({ name, outline, label }: RegionView) {
   )
 }
 
-function Link({ link, route, cutShare }: LinkView) {
+function Link({ link, route, openRoute, cutShare }: LinkView) {
   const { cut } = link
   const d = pathOf(...route)
   const [from, to] = cut === 'back' ? [0.2, 0.1] : [0.8, 0.9]
   return (
     <>
       <path d={d} className="target-band" />
+      {openRoute && <path d={pathOf(...openRoute)} className="link" />}
       <path
         d={d}
         className="link"
@@ -202,12 +206,9 @@ function Dot({ flight, route, isBackground }: DotView) {
   )
 }
 
-function Labels({ scene: { links, arrows, notes, callouts } }: { readonly scene: Scene }) {
+function Labels({ scene: { links, arrows, notes } }: { readonly scene: Scene }) {
   return (
     <g className="stage-labels">
-      {callouts.map(({ node, stem }) => (
-        <path key={node} d={pathOf(...stem)} className="stem" />
-      ))}
       {[...notes, ...links.flatMap(({ label }) => label ?? [])].map((label, i) => (
         <g key={i} className="stage-note">
           <LabelBox {...label} />

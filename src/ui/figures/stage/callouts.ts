@@ -18,10 +18,12 @@ import { type Route, touches } from './routes.ts'
 
 export interface Callout {
   readonly node: string
+  /** The node's name, on the top edge of the box. */
+  readonly title: string
   /** `atUs` is null for a reason that still holds. */
   readonly lines: readonly (Pick<Decision, 'text'> & { readonly atUs: number | null })[]
   readonly box: Box
-  /** From the card to the box. Empty if the box had to stand apart from it. */
+  /** From the card to the box. */
   readonly stem: readonly Point[]
 }
 
@@ -30,8 +32,10 @@ interface Surroundings {
   readonly cards: ReadonlyMap<string, Box>
   readonly stage: Box
   readonly reserved: readonly Box[]
-  /** Links, which a callout covers only if it has to. Avoiding messages instead would make it jump with each one. */
+  /** Links, which a callout covers only if it has to. */
   readonly routes: readonly Route[]
+  /** Messages. Pass none during playback, or the callouts would jump with each one. */
+  readonly arrows?: readonly Route[]
   readonly walls: readonly Route[]
 }
 
@@ -43,10 +47,11 @@ const WIDTHS_PX = [250, 340, 180, 130]
 const GAPS_PX = [8, 34]
 const GRID_PX = 50
 /** These match stage.css. */
-const TEXT = { px: 12, lineHeightPx: 15, paddingXPx: 7, paddingYPx: 4, gapPx: 3 }
+const TEXT = { px: 12, lineHeightPx: 15, paddingXPx: 7, paddingYPx: 4, gapPx: 3, titlePx: 12 }
+export const TITLE_OVERHANG_PX = 8
 /** The widest age, which follows the sentence of a decision. */
 const AGE = '(2.5 s ago)'
-const COST = { route: 30, wall: 15, apart: 60, dropped: 90, width: 6, distance: 0.05 }
+const COST = { arrow: 80, route: 25, wall: 40, card: 60, apart: 60, dropped: 150, width: 6, distance: 0.05 }
 
 /** Placing them takes a few milliseconds, and they change far less often than frames arrive. */
 const latest = new WeakMap<StagePlan, { readonly key: string; readonly callouts: Callout[] }>()
@@ -56,15 +61,21 @@ export function calloutsOf(
   plan: StagePlan,
   cards: Surroundings['cards'],
   reserved: readonly Box[],
+  arrows: readonly Route[],
 ): Callout[] {
   if (plan.density === 'tiny' || !nodes.some(({ reason, decisions }) => reason || decisions)) return []
-  const key = JSON.stringify([nodes.map(listLines), [...cards.values()], reserved])
+  const key = JSON.stringify([
+    nodes.map(listLines),
+    [...cards.values()],
+    reserved,
+    arrows.map((route) => [route[0], route.at(-1)]),
+  ])
   if (latest.get(plan)?.key !== key) {
     const routes = links.flatMap(({ a, b }) => (cards.has(a) && cards.has(b) ? [plan.route(a, b)] : []))
     const walls = plan.walls.flatMap(({ lines }) => lines)
     latest.set(plan, {
       key,
-      callouts: placeCallouts(nodes, { cards, stage: plan.stage, reserved, routes, walls }),
+      callouts: placeCallouts(nodes, { cards, stage: plan.stage, reserved, routes, arrows, walls }),
     })
   }
   return latest.get(plan)!.callouts
@@ -100,7 +111,7 @@ function byImportance(nodes: readonly NodePicture[]): NodePicture[] {
   return [...new Set([...explained.filter(isNew), ...explained])]
 }
 
-interface Spot extends Omit<Callout, 'node'> {
+interface Spot extends Omit<Callout, 'node' | 'title'> {
   readonly cost: number
 }
 
@@ -111,30 +122,31 @@ function place(
   around: Surroundings,
   maxCovered: number,
 ): Callout | null {
-  const { cards, stage, routes, walls } = around
+  const { cards, stage, routes, arrows = [], walls } = around
   const [card, all] = [cards.get(node.id)!, listLines(node)]
   const spots = all
     .map((_, dropped) => all.slice(dropped))
     .flatMap((lines) => [
       ...spotsBeside(card, lines, stage),
-      ...(node.glyph === 'client' ? [] : spotsApart(card, withName(lines, node), stage)),
+      ...(node.glyph === 'client' ? [] : spotsApart(card, lines, stage)),
     ])
     .filter(({ box }) => taken.every((other) => overlap(box, other) === 0))
   const covered = (lines: readonly Route[], box: Box) => sum(lines, (route) => Number(touches(route, box)))
+  const others = [...cards.values()].filter((other) => overlap(other, card) === 0)
   const best = least(
-    spots,
-    ({ box, cost, lines }) =>
+    spots
+      .map((spot) => ({ ...spot, links: covered(routes, spot.box) }))
+      .filter(({ links }) => links <= maxCovered),
+    ({ box, cost, lines, stem, links }) =>
       cost +
-      COST.route * covered(routes, box) +
+      COST.card * sum(others, (other) => Number(touches(stem, other))) +
+      COST.arrow * covered(arrows, box) +
+      COST.route * links +
       COST.wall * covered(walls, box) -
       COST.dropped * lines.length,
   )
-  if (best === undefined || covered(routes, best.box) > maxCovered) return null
-  return { node: node.id, lines: best.lines, box: best.box, stem: best.stem }
-}
-
-function withName(lines: Callout['lines'], { id, label = id }: NodePicture): Callout['lines'] {
-  return lines.map((line) => (line.text.includes(label) ? line : { ...line, text: `${label}: ${line.text}` }))
+  if (best === undefined) return null
+  return { node: node.id, title: node.label ?? node.id, lines: best.lines, box: best.box, stem: best.stem }
 }
 
 function spotsApart(card: Box, lines: Callout['lines'], stage: Box): Spot[] {
@@ -143,7 +155,7 @@ function spotsApart(card: Box, lines: Callout['lines'], stage: Box): Spot[] {
     const steps = (roomPx: number) => range(0, roomPx + GRID_PX, GRID_PX)
     return cross(steps(stage.w - w), steps(stage.h - h), (x, y) => {
       const box = clampInto({ x, y, w, h }, stage)
-      return { lines, box, stem: [], cost: COST.apart + spotCost(card, box, rank) }
+      return { lines, box, stem: stemOf(card, box), cost: COST.apart + spotCost(card, box, rank) }
     })
   })
 }
@@ -159,16 +171,15 @@ function spotsBeside(card: Box, lines: Callout['lines'], stage: Box): Spot[] {
         ...ys.flatMap((y) => [card.x - gap - w, card.x + card.w + gap].map((x) => ({ x, y }))),
       ].map((corner) => {
         const box = clampInto({ ...corner, w, h }, stage)
-        const end = nearestIn(box, centre(card))
-        return {
-          lines,
-          box,
-          stem: [nearestIn(grown(card, -4), end), end],
-          cost: gap + spotCost(card, box, rank),
-        }
+        return { lines, box, stem: stemOf(card, box), cost: gap + spotCost(card, box, rank) }
       }),
     )
   })
+}
+
+function stemOf(card: Box, box: Box): Point[] {
+  const end = nearestIn(grown(box, -TITLE_OVERHANG_PX), centre(card))
+  return [nearestIn(grown(card, -4), end), end]
 }
 
 function spotCost(card: Box, box: Box, widthRank: number): number {
@@ -179,7 +190,7 @@ function heightOf(lines: Callout['lines'], widthPx: number): number {
   const rows = sum(lines, ({ text, atUs }) =>
     countRows([...text.split(' '), ...(atUs === null ? [] : [AGE])], widthPx - 2 * TEXT.paddingXPx),
   )
-  return rows * TEXT.lineHeightPx + (lines.length - 1) * TEXT.gapPx + 2 * TEXT.paddingYPx
+  return rows * TEXT.lineHeightPx + (lines.length - 1) * TEXT.gapPx + 2 * TEXT.paddingYPx + TEXT.titlePx
 }
 
 function countRows(words: readonly string[], widthPx: number): number {

@@ -20,6 +20,8 @@ import { cutShort, findCrossing, pointAt, type Route, touches } from './routes.t
 export interface LinkView {
   readonly link: LinkPicture
   readonly route: Route
+  /** For a one-way cut, the direction that still works. It runs beside `route`, clear of the cross. */
+  readonly openRoute?: Route
   /** It has a fault that neither a wall nor the whole network shows. */
   readonly isFaulty: boolean
   /** Where the cross of its cut stands, from `a` to `b`. */
@@ -49,7 +51,14 @@ export interface Scene {
   readonly callouts: readonly Callout[]
 }
 
+export interface SceneOptions {
+  readonly selected?: Thing | null
+  /** During playback, callouts stay where they are instead of making way for messages. */
+  readonly isPlaying?: boolean
+}
+
 const ASIDE_PX = 8
+const ONE_WAY_ASIDE_PX = 11
 const FONT_PX = 12
 const LABEL_HEIGHT_PX = 20
 /** More idle links than this would hide the ones that matter. */
@@ -58,13 +67,18 @@ const MAX_FAULT_LABELS = 6
 const MAX_ARROW_LABELS = 10
 const CUT_SHARES = [0.5, 0.4, 0.6, 0.3, 0.7, 0.2, 0.8]
 
-export function buildScene(cluster: ClusterPicture, plan: StagePlan, selected: Thing | null = null): Scene {
+export function buildScene(
+  cluster: ClusterPicture,
+  plan: StagePlan,
+  { selected = null, isPlaying = false }: SceneOptions = {},
+): Scene {
   const isDrawn = ({ from, to }: Ends) => from !== to && plan.boxes.has(from) && plan.boxes.has(to)
   const pictured = (cluster.arrows ?? []).filter(isDrawn)
   const links = withCutMarks(listLinks(cluster, plan, selected))
   const routeOf = (ends: Ends, isDropped: boolean) => {
     const hasReply = pictured.some(({ from, to }) => from === ends.to && to === ends.from)
-    const route = plan.route(ends.from, ends.to, hasReply ? ASIDE_PX : 0)
+    const asidePx = findLink(links, ends)?.openRoute ? ONE_WAY_ASIDE_PX : hasReply ? ASIDE_PX : 0
+    const route = plan.route(ends.from, ends.to, asidePx)
     return isDropped ? cutShort(route, findDrop(ends, route, cluster, plan, links)) : route
   }
   const arrows = pictured.map((arrow) => {
@@ -74,7 +88,7 @@ export function buildScene(cluster: ClusterPicture, plan: StagePlan, selected: T
     return { arrow, isDropped, route: routeOf(arrow, isDropped), label: null }
   })
   return {
-    ...annotate(cluster, plan, links, arrows),
+    ...annotate(cluster, plan, links, arrows, isPlaying),
     dots: cluster.flights.filter(isDrawn).map((flight) => ({
       flight,
       route: routeOf(flight, flight.lost !== null),
@@ -89,6 +103,7 @@ function annotate(
   plan: StagePlan,
   links: readonly LinkView[],
   arrows: readonly ArrowView[],
+  isPlaying: boolean,
 ): Omit<Scene, 'dots'> {
   const cards = listCardBoxes(cluster, plan)
   const faulty = links.filter(({ isFaulty }) => isFaulty)
@@ -98,7 +113,13 @@ function annotate(
       cutShare === null ? [] : boxAt(pointAt(route, cutShare), 22, 22),
     ),
   ]
-  const callouts = calloutsOf(cluster, plan, cards, reserved)
+  const callouts = calloutsOf(
+    cluster,
+    plan,
+    cards,
+    reserved,
+    isPlaying ? [] : arrows.map(({ route }) => route),
+  )
   const ends = arrows.map(({ route }) => boxAt(route.at(-1)!, 14, 14))
   const place = createLabeler(
     [...cards.values(), ...reserved, ...ends, ...callouts.map(({ box }) => box)],
@@ -131,6 +152,10 @@ function isCut({ from, to }: Ends, { walls }: ClusterPicture): boolean {
   return walls.some(({ links }) => links.some((link) => link[0] === from && link[1] === to))
 }
 
+function findLink(links: readonly LinkView[], { from, to }: Ends): LinkView | undefined {
+  return links.find(({ link: { a, b } }) => (a === from && b === to) || (a === to && b === from))
+}
+
 /** At a wall, at the mark of a cut link, in front of a crashed node, or else on the way. */
 function findDrop(
   ends: Ends,
@@ -143,7 +168,7 @@ function findDrop(
     return cluster.nodes.find(({ id }) => id === ends.to)?.status === 'crashed' ? 0.9 : 0.6
   const walls = plan.walls.filter(({ picture }) => isCut(ends, { ...cluster, walls: [picture] }))
   const lines = walls.flatMap((wall) => wall.lines)
-  const view = links.find(({ link }) => [ends.from, ends.to].every((id) => id === link.a || id === link.b))
+  const view = findLink(links, ends)
   const share = view?.cutShare ?? 0.5
   return findCrossing(route, lines) ?? (view?.link.a === ends.from ? share : 1 - share)
 }
@@ -170,8 +195,14 @@ function listLinks(cluster: ClusterPicture, plan: StagePlan, selected: Thing | n
     const isFaulty = link.cut !== 'none' || (link.disturbed !== null && !isEverywhere)
     const isUsual = talking.has(`${a} ${b}`) && (plan.isStraight(a, b) || pairs.length < 12)
     if (!isFaulty && !isUsual && !isPicked(link, selected)) return []
-    return [{ link, route: plan.route(a, b), isFaulty, cutShare: null, label: null }]
+    return [{ link, ...routeLink(link, plan), isFaulty, cutShare: null, label: null }]
   })
+}
+
+function routeLink({ a, b, cut }: LinkPicture, plan: StagePlan): Pick<LinkView, 'route' | 'openRoute'> {
+  if (cut !== 'forth' && cut !== 'back') return { route: plan.route(a, b) }
+  const asidePx = cut === 'forth' ? ONE_WAY_ASIDE_PX : -ONE_WAY_ASIDE_PX
+  return { route: plan.route(a, b, asidePx), openRoute: plan.route(a, b, -asidePx) }
 }
 
 /** A cross where two links meet would seem to cut both. */
