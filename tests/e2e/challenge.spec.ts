@@ -220,8 +220,9 @@ test('a candidate gets the canvas and the requirements, and the interviewer grad
   await button(candidate, 'Requirements').tap()
   await component(candidate, 'api').tap()
   await button(candidate, 'Add: Cache').tap()
-  await button(candidate, 'Close').tap()
+  // The new component is selected once the edit has been applied, which would reopen the panel.
   await expect.poll(() => designOf(candidate)).toContain('cache')
+  await button(candidate, 'Close').tap()
   expect(await candidate.evaluate(() => document.documentElement.scrollWidth)).toBe(390)
   await button(candidate, 'Hand in').tap()
   await page.goto(await field(candidate, 'Your design, for the interviewer').inputValue())
