@@ -111,6 +111,7 @@ test('a reload keeps the hints and the scorecard, which a candidate does not see
   await openLab(page, lineLink(CHALLENGE, 'users -> api'))
   await component(page, 'api').click()
   await button(page, 'Add: Database').click()
+  await expect.poll(() => designOf(page)).toContain('db')
   await button(page, 'Close').click()
   await button(page, /^Show hint 1/).click()
   await button(page, 'Grade').click()
@@ -161,8 +162,8 @@ test('an edit is priced once', async ({ page }) => {
     return messages
   })
   await button(page, 'Add: Cache').click()
-  await button(page, 'Close').click()
   await expect(cost).toContainText('20 of')
+  await button(page, 'Close').click()
   await expect(page.getByText('cache: 10')).toBeAttached()
   expect((await posted.jsonValue()).filter((text) => text.includes('priceDesign'))).toHaveLength(1)
 })

@@ -26,7 +26,7 @@ test('a lost update by hand becomes a serialization failure at snapshot isolatio
   await send(page, 'c2', 'UPDATE a += 1', 'OK')
   await send(page, 'c1', 'UPDATE a = 101', 'waiting for T102')
   await send(page, 'c2', 'COMMIT', 'OK')
-  await send(page, 'c1', 'COMMIT', 'lost update')
+  await send(page, 'c1', 'COMMIT', 'OK, but lost update')
   await page.getByRole('button', { name: 'Snapshot', exact: true }).click()
   await expect(page.getByText('serialization failure', { exact: true })).toBeVisible({ timeout: 30_000 })
 })
@@ -48,7 +48,7 @@ for (const [width, height] of [
     for (const each of [...(await versions.all()), page.locator('[data-key="node c1"]')])
       await expect(each).toBeInViewport({ ratio: 1 })
     await send(page, 'c1', 'UPDATE a = 101', 'OK')
-    await send(page, 'c1', 'COMMIT', 'lost update')
+    await send(page, 'c1', 'COMMIT', 'OK, but lost update')
     await page.getByRole('button', { name: 'Why?' }).click()
     const causes = page.locator('.lesson-causes > ol > li')
     await expect(causes).toContainText([

@@ -24,6 +24,7 @@ const SPARED = {
   ],
   'links are packed in another way': ['CompressionStream', 'DecompressionStream'],
   'the audience’s window has no button for it': ['exitFullscreen', 'requestFullscreen'],
+  'cards are drawn more slowly': ['overflow: clip'],
   'breaks of lines': ['text-wrap'],
   'looks of scroll bars, boxes and letters': [
     'accent-color',
