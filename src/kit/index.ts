@@ -109,6 +109,7 @@ export {
   ALL_COPIES_LOST,
   allowedBecause,
   countWrongAnswers,
+  describeStaleRead,
   markRecovered,
   markWrong,
   recentWrongAnswers,

@@ -42,6 +42,11 @@ export function recentWrongAnswers(
   return wrong.slice(first).map((each) => ({ request: history[each.operation]!, ...each }))
 }
 
+/** Names the read by its time, because its client's card may already show a later, correct one. */
+export function describeStaleRead({ client, completedUs }: Operation, missed: string): string {
+  return `${client}’s read at ${(Math.floor((completedUs ?? 0) / 100_000) / 10).toFixed(1)} s missed ${missed}`
+}
+
 export function countWrongAnswers({
   truth,
   history,
