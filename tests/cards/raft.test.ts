@@ -33,8 +33,7 @@ const oracle: Oracle = (node, { truth }) => {
       first,
       log: disk.log.map((entry, i) => ({
         text: textOf(entry),
-        ...(!(isRetry(entry, i) && first + i > 9) && { tag: `t${entry.term}` }),
-        note: isRetry(entry, i) ? 'dup' : undefined,
+        tag: isRetry(entry, i) ? 'retry' : `t${entry.term}`,
         state: isLost(truth, entry) ? 'lost' : stateAt(i),
         isVolatile: i >= (node.syncedLengths.log ?? 0),
       })),

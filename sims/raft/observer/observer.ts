@@ -3,7 +3,7 @@
 
 import { compactedIndex, entryAt, lastLogIndex, termAt } from '../log.ts'
 import { MAX_ENTRIES_PER_MESSAGE } from '../settings.ts'
-import type { Disk } from '../state.ts'
+import type { Disk, Entry } from '../state.ts'
 import { isRunning } from '../state.ts'
 import type { Observer, Report, ServerView, WorldView } from '../system.ts'
 import { onApplied } from './appliedChecks.ts'
@@ -79,6 +79,8 @@ function watchServer(
   const changedFrom = isAnew ? compactedIndex(disk) + 1 : firstChange(state, memo, disk)
   if (leads && memo.up) checkLeaderAppendOnly(memo, view, report)
   checkLogMatching(state, view, changedFrom, report)
+  if (!view.up) memo.replaced = null
+  else if (!isAnew && changedFrom <= memo.length) recordReplaced(state, memo, changedFrom, world.nowUs)
   const isElected = leads && !(memo.leads && memo.term === disk.currentTerm)
   if (isElected) {
     onElected(state, view, report)
@@ -120,6 +122,18 @@ function knownTerm(state: Truth, memo: ServerMemo, index: number): number | unde
   return index <= memo.lastApplied
     ? state.committed[index - 1]?.entry.term
     : memo.tail[index - memo.lastApplied - 1]
+}
+
+/** The log no longer has these entries, so they are looked up by the terms that it had. */
+function recordReplaced(state: Truth, memo: ServerMemo, firstIndex: number, atUs: number): void {
+  const entries: Entry[] = []
+  for (let index = firstIndex; index <= memo.length; index++) {
+    let seen = state.seen[index - 1] ?? null
+    while (seen !== null && seen.entry.term !== knownTerm(state, memo, index)) seen = seen.other
+    if (seen === null) return
+    entries.push(seen.entry)
+  }
+  memo.replaced = Object.freeze({ firstIndex, entries: Object.freeze(entries), atUs })
 }
 
 function remember(

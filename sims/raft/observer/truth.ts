@@ -29,6 +29,13 @@ export interface Committed {
   readonly previous: number
 }
 
+/** Entries that a follower removed because they conflicted with its leader's. Frozen. */
+export interface Replaced {
+  readonly firstIndex: number
+  readonly entries: readonly Entry[]
+  readonly atUs: number
+}
+
 export interface ServerMemo {
   up: boolean
   leads: boolean
@@ -44,6 +51,7 @@ export interface ServerMemo {
   wasLiedTo: boolean
   /** Terms of its entries after lastApplied; those before are the committed ones. */
   tail: number[]
+  replaced: Replaced | null
   /** How far it was, the farthest that its leader had gone back, and how much of a snapshot it had, when it was last seen to get on. */
   progress: {
     readonly lastApplied: number
@@ -139,6 +147,7 @@ export function freshServerMemo(configuration: Configuration): ServerMemo {
     length: 0,
     last: null,
     tail: [],
+    replaced: null,
     progress: { lastApplied: 0, nextIndex: 0, received: 0, sinceUs: 0 },
     quorum: { term: 0, round: 0, sinceUs: 0 },
     keepsTime: true,

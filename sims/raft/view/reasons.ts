@@ -1,22 +1,32 @@
 // The rule behind a lasting unusual state, shown beside the node's card.
 
-import { ALL_COPIES_LOST, listNodes, recentWrongAnswers } from '../../../src/kit/index.ts'
-import { isBarred, isQuorum, majorityOf } from '../configuration.ts'
+import {
+  ALL_COPIES_LOST,
+  describeStaleRead,
+  isApart,
+  listNodes,
+  milliseconds,
+  recentWrongAnswers,
+} from '../../../src/kit/index.ts'
+import { isBarred, majorityOf } from '../configuration.ts'
 import { isRunning } from '../state.ts'
 import type { NodeView, PictureView, RunningServer, ServerView } from '../system.ts'
+import { explainCandidate, explainFollower, explainSafeFailover, hearsMajority } from './electionReasons.ts'
 import { label } from './entryText.ts'
+import { explainDivergence, explainReplaced } from './logReasons.ts'
 import { isDiskFull, serversIn } from './members.ts'
 import { isResponding } from './status.ts'
 
 const LOSS_SHOWN_US = 10_000_000
 /** A new leader's callout first says how it was elected. */
 const ELECTION_SHOWN_US = 2_500_000
-const STALE_READ_SHOWN_US = 2_500_000
+const STALE_READ_SHOWN_US = 5_000_000
 
 export function explainServer(node: ServerView, view: PictureView): string | null {
   const { id, disk, plan } = node
   const loss = explainLoss(node, view)
-  if (loss !== null || !isRunning(node)) return loss
+  if (loss !== null) return loss
+  if (!isRunning(node)) return explainSafeFailover(node, view) ?? explainDivergence(node, view)
   const { role } = node.memory
   if (isBarred(disk, { plan, broken: view.broken }))
     return `${id} lost its votes and its log with its disk, so it cannot take part under this ID`
@@ -28,7 +38,13 @@ export function explainServer(node: ServerView, view: PictureView): string | nul
     return `With PreVote, ${id} stays in term ${disk.currentTerm} until a majority says that it would vote for it`
   if (role === 'follower' && isDiskFull(node))
     return `${id} can still vote and answer heartbeats, but cannot store or acknowledge new entries`
-  return (role === 'leader' ? explainLeader(node, view) : null) ?? explainOwnFault(node, view)
+  if (role === 'leader') return explainLeader(node, view) ?? explainOwnFault(node, view)
+  return (
+    (role === 'candidate' ? explainCandidate(node, view) : explainFollower(node, view)) ??
+    explainDivergence(node, view) ??
+    explainReplaced(node, view) ??
+    explainOwnFault(node, view)
+  )
 }
 
 /** Beside the latest leader, whose log decides what survives. */
@@ -55,11 +71,18 @@ function explainLeader(node: RunningServer, view: PictureView): string | null {
   const silent = [...new Set([...voters, ...outgoing])].filter((server) => !isHeard(server))
   if (view.truth.ledTerm > disk.currentTerm) {
     const fate = view.settings.reads === 'local' ? 'serves old data to local reads' : 'no majority follows it'
-    return `${id} has not heard of term ${view.truth.ledTerm}, so it still acts as leader, but ${fate}`
+    const stale = `${id} has not heard of term ${view.truth.ledTerm}, so it still acts as leader, but ${fate}`
+    const divergence = explainDivergence(node, view)
+    return divergence === null ? stale : `${stale}. ${divergence}`
   }
-  if (!isQuorum(memory.configuration, isHeard, view.broken)) {
+  if (!hearsMajority(node, view)) {
+    const slowness = explainSlowness(id, view)
+    if (slowness !== null) return slowness
     const unserved = view.settings.reads === 'local' ? '' : ' or confirm a read'
-    return `${id} cannot commit a write${unserved} without a majority, and ${describeSilence(silent)}`
+    const tenure = view.settings.checkQuorum
+      ? 'If that lasts, CheckQuorum makes it step down'
+      : 'Without CheckQuorum, it does not step down'
+    return `${id} cannot commit a write${unserved} without a majority, and has no recent ack from ${listNodes(silent)}. ${tenure}`
   }
   if (outgoing.length > 0) return null
   const majority = `a majority: ${majorityOf(voters, view.broken)} of ${voters.length}`
@@ -71,25 +94,35 @@ function explainLeader(node: RunningServer, view: PictureView): string | null {
     return `Only ${listNodes(storing)} can store new entries, but a commit needs ${majority}`
   if (view.nowUs - view.truth.reignUs < ELECTION_SHOWN_US) return null
   const minority =
-    silent.length > 0 ? `${describeSilence(silent)}, but a commit needs only ${majority}` : null
-  return explainNetwork(id, view) ?? minority
-}
-
-function describeSilence(silent: readonly string[]): string {
-  return `${listNodes(silent)} ${silent.length > 1 ? 'are' : 'is'} not replying in time`
+    silent.length > 0
+      ? `A commit needs only ${majority}, so ${id} continues without acks from ${listNodes(silent)}`
+      : null
+  return explainOwnFault(node, view) ?? explainNetwork(id, view) ?? minority
 }
 
 function explainNetwork(leader: string, { faults }: PictureView): string | null {
   const kinds = faults.map(({ command }) => command.kind)
   if (kinds.includes('loss'))
     return `${leader} resends unacknowledged entries with each heartbeat, which replaces dropped messages`
+  if (kinds.includes('latency'))
+    return `Each commit waits for a round trip to a majority. ${leader} stays leader while heartbeats beat the election timeout`
   return kinds.includes('duplicate') || kinds.includes('reorder')
     ? `${leader} numbers every entry, so followers skip duplicates and never append out of order`
     : null
 }
 
-function explainOwnFault({ id }: RunningServer, { faults }: PictureView): string | null {
+function explainSlowness(id: string, { faults, settings }: PictureView): string | null {
   for (const { command } of faults) {
+    if (command.kind === 'slowDisk' && command.node === id && !settings.parallelDisk)
+      return `${id} must sync new entries before it sends any more messages, and each sync takes ${milliseconds(command.syncUs)} ms`
+    if (command.kind === 'slow' && command.node === id)
+      return `${id} takes ${milliseconds(command.serviceUs)} ms per event, so messages queue up and its replies are late`
+  }
+  return null
+}
+
+function explainOwnFault({ id }: RunningServer, view: PictureView): string | null {
+  for (const { command } of view.faults) {
     if (command.kind === 'lyingDisk' && command.node === id)
       return `${id} acknowledges entries that its disk has not stored, so a crash would lose them`
     if (command.kind === 'clock' && command.node === id)
@@ -97,10 +130,26 @@ function explainOwnFault({ id }: RunningServer, { faults }: PictureView): string
         ? 'Raft orders entries by term and index, and its timers measure durations, so a clock offset affects neither'
         : `${id}’s clock runs ${command.driftPpm > 0 ? 'fast, so its timers fire early' : 'slow, so its timers fire late'}`
   }
-  return null
+  return explainSlowness(id, view)
 }
 
-export function explainClient({ id, memory }: NodeView<'client'>, view: PictureView): string | null {
+export function explainClient(node: NodeView<'client'>, view: PictureView): string | null {
+  return explainStaleRead(node, view) ?? explainUnreachableLeader(node, view)
+}
+
+function explainUnreachableLeader({ id, memory }: NodeView<'client'>, view: PictureView): string | null {
+  const leader = serversIn(view.nodes).find(
+    (each) => each.memory?.role === 'leader' && each.disk.currentTerm === view.truth.ledTerm,
+  )
+  if (!memory?.task || leader === undefined || !isApart(view, id, leader.id)) return null
+  if (memory.task.op !== 'read')
+    return `Only the leader can commit a write, and ${id} is cut off from ${leader.id}`
+  return view.settings.reads === 'readIndex'
+    ? `Only the leader serves linearizable reads, and ${id} is cut off from ${leader.id}`
+    : null
+}
+
+function explainStaleRead({ id, memory }: NodeView<'client'>, view: PictureView): string | null {
   const stale = recentWrongAnswers(view, STALE_READ_SHOWN_US).findLast(
     ({ word, request }) => word === 'stale' && request.client === id,
   )
@@ -109,7 +158,7 @@ export function explainClient({ id, memory }: NodeView<'client'>, view: PictureV
   const isLatest = !view.history
     .slice(stale.operation + 1)
     .some(({ f, client }) => f === 'read' && client === id)
-  const missed = `${id}’s read missed ${stale.truth}: ${isLatest ? memory.reader : 'the server'}`
+  const missed = `${describeStaleRead(stale.request, stale.truth)}: ${isLatest ? memory.reader : 'the server'}`
   if (view.settings.reads === 'local')
     return `${missed} answered from its own copy, without checking with a majority`
   if (view.settings.reads === 'lease') return `${missed} trusted its lease and did not check with a majority`

@@ -62,12 +62,11 @@ function drawLog(
     const isRetry = isDuplicate(disk.log, index - compacted - 1)
     return {
       text: entryText(entry),
-      // Beside a longer index there is no room for both. The hue still shows the term.
-      ...(!(isRetry && index > 9) && { tag: `t${entry.term}` }),
+      // There is no room for both. The hue still shows the term.
+      tag: isRetry ? 'retry' : `t${entry.term}`,
       hue: hueOf(entry.term),
       ...(memory !== null && { state: index <= memory.commitIndex ? 'committed' : 'pending' }),
       ...(lost.some((write) => isSameRequest(write, entry)) && { state: 'lost' }),
-      ...(isRetry && { note: 'dup' }),
       isVolatile: index > compacted + (syncedLengths.log ?? 0),
     }
   })

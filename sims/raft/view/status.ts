@@ -18,7 +18,7 @@ import {
 
 /** A healthy leader is only a few heartbeat rounds ahead of its acknowledgements, even across regions. */
 const MAX_UNANSWERED_ROUNDS = 5
-/** An older entry has scrolled off the card, so the status line names it by its index. */
+/** An older entry has scrolled off the card, so the status line also gives its index. */
 const ENTRIES_ON_CARD = 4
 
 export function describeStatus(node: RunningServer, view: PictureView): string | null {
@@ -74,7 +74,8 @@ function describeLeader({ id, disk, memory }: RunningServer, halves: readonly Ha
   const entry = index <= lastLogIndex(disk) ? entryAt(disk, index) : undefined
   if (entry !== undefined) {
     const missing = shortfall((server) => (matchIndex[server] ?? 0) >= index)
-    const name = lastLogIndex(disk) - index < ENTRIES_ON_CARD ? entryText(entry) : `#${index}`
+    const name =
+      lastLogIndex(disk) - index < ENTRIES_ON_CARD ? entryText(entry) : `#${index} ${entryText(entry)}`
     if (missing !== null) return `${name} acked by ${missing}`
     if (entry.term < disk.currentTerm) return `#${index} waits for an entry of term ${disk.currentTerm}`
   }

@@ -104,7 +104,7 @@ export const reasons = {
 
   'silence(term, why, elapsedUs)': '{node} has not heard from a leader for {elapsedUs:ms}',
   told: '{node}’s election timeout was triggered manually',
-  noMajority: '{node} did not get a majority in the last election',
+  noMajority: '{node}’s last attempt did not get a majority',
   preVotes: 'A majority would vote for {node}',
 
   'free(candidate)': 'it has not voted in this term, and {candidate}’s log is at least as new as its own',
@@ -116,7 +116,7 @@ export const reasons = {
   'logTermBehind(candidate, why, theirs, ours)':
     'its own log ends in term {ours}, the candidate’s in term {theirs}',
   'logShorter(candidate, why, theirs, ours)':
-    'both logs end in the same term, but its own at entry {ours} and the candidate’s at {theirs}',
+    'the candidate’s log is shorter, ending at entry {theirs} instead of {ours}',
   'preVoteOldTerm(candidate, why, term, ours)':
     'term {term} would not be new, because {node} is in term {ours}',
   leads: 'it is the leader itself',

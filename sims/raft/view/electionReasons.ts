@@ -1,0 +1,79 @@
+// Why no election starts, why none succeeds, and why a change of leader lost nothing.
+
+import { haltOf, isApart, isCut, listNodes } from '../../../src/kit/index.ts'
+import { isQuorum, isVoter, majorityOf } from '../configuration.ts'
+import { isRunning, settingsOf } from '../state.ts'
+import type { PictureView, RunningServer, ServerView } from '../system.ts'
+import { serversIn } from './members.ts'
+import { isResponding } from './status.ts'
+
+/** Network jitter alone does not delay a heartbeat by this many intervals. */
+const LATE_HEARTBEATS = 3
+const FAILOVER_SHOWN_US = 10_000_000
+
+export function hearsMajority({ id, memory }: RunningServer, { broken }: PictureView): boolean {
+  return isQuorum(memory.configuration, (server) => server === id || isResponding(memory, server), broken)
+}
+
+type Active = PictureView['nodes'][number] & RunningServer
+
+function activeServers({ nodes }: PictureView): Active[] {
+  return nodes.filter((node): node is Active => isRunning(node) && !node.paused)
+}
+
+/** One follower speaks for all that are in the same position. */
+export function explainFollower(node: RunningServer, view: PictureView): string | null {
+  const { leader } = node.memory
+  if (leader === null) return null
+  const isLate = ({ memory, clock }: Active) =>
+    clock.monotonicUs - memory.leaderHeardUs > LATE_HEARTBEATS * settingsOf(view).heartbeatUs
+  const servers = activeServers(view)
+  const isOverdue = servers.some((each) => each.id === node.id && isLate(each))
+  const peers = servers.filter(
+    (each) =>
+      each.memory.role === 'follower' &&
+      each.memory.leader === leader &&
+      isVoter(each.memory.configuration, each.id) &&
+      isLate(each) === isOverdue,
+  )
+  if (peers[0]?.id !== node.id) return null
+  const names = listNodes(peers.map(({ id }) => id))
+  if (isOverdue)
+    return `Heartbeats from ${leader} are overdue at ${names}, but an election starts only when a timer runs out`
+  const sender = servers.find(({ id, memory }) => id === leader && memory.role === 'leader')
+  if (sender === undefined || hearsMajority(sender, view) || isCut(view, leader, node.id)) return null
+  return peers.length > 1
+    ? `${leader}’s heartbeats still reach ${names} and reset their timers, so they start no election`
+    : `${leader}’s heartbeats still reach ${names} and reset its timer, so it starts no election`
+}
+
+/** Only the first candidate without a reachable majority says so. */
+export function explainCandidate(node: RunningServer, view: PictureView): string | null {
+  const reachedBy = ({ id, memory }: RunningServer) =>
+    memory.configuration.voters.filter((voter) => haltOf(view, voter) === null && !isApart(view, id, voter))
+  const neededBy = ({ memory }: RunningServer) => majorityOf(memory.configuration.voters, view.broken)
+  const first = activeServers(view).find(
+    (each) => each.memory.role === 'candidate' && reachedBy(each).length < neededBy(each),
+  )
+  if (first?.id !== node.id) return null
+  const others = reachedBy(node).filter((id) => id !== node.id)
+  const source =
+    others.length === 0
+      ? 'can get no vote but its own'
+      : `can get votes only from itself and ${listNodes(others)}`
+  return `${node.id} ${source}, and needs ${neededBy(node)}. Each new attempt raises its term`
+}
+
+/** Beside a crashed leader that has been replaced. */
+export function explainSafeFailover({ id }: ServerView, view: PictureView): string | null {
+  const { truth, nowUs, broken, nodes } = view
+  if (truth.wrong.some(({ word }) => word === 'lost') || Object.values(broken).includes(true)) return null
+  const successor = truth.leaders[`t${truth.ledTerm}`]
+  const isLeading = serversIn(nodes).some((each) => each.id === successor && each.memory?.role === 'leader')
+  if (!isLeading || nowUs - truth.reignUs > FAILOVER_SHOWN_US) return null
+  let term = truth.ledTerm - 1
+  while (term > 0 && truth.leaders[`t${term}`] === undefined) term--
+  return truth.leaders[`t${term}`] === id
+    ? `${successor} replaced ${id} with no acked write lost: each was on a majority, and a vote requires an up-to-date log`
+    : null
+}

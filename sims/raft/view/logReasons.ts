@@ -1,0 +1,57 @@
+// Where a server's log conflicts with the leader's, and what the repair replaced. A card shows only the last entries.
+
+import { listNodes } from '../../../src/kit/index.ts'
+import { compactedIndex, entryAt, type Log, lastLogIndex, termAt } from '../log.ts'
+import { isSameEntry, type Replaced } from '../observer/truth.ts'
+import type { PictureView, ServerView } from '../system.ts'
+import { entryText } from './entryText.ts'
+import { serversIn } from './members.ts'
+
+const REPLACED_SHOWN_US = 10_000_000
+
+/** Only the first server that diverges at an index says so. */
+export function explainDivergence(node: ServerView, view: PictureView): string | null {
+  const servers = serversIn(view.nodes)
+  const leader = servers.find(({ id }) => id === view.truth.leaders[`t${view.truth.ledTerm}`])
+  const index = leader ? findDivergence(node.disk, leader.disk) : null
+  if (leader === undefined || index === null) return null
+  if (servers.find(({ disk }) => findDivergence(disk, leader.disk) === index)?.id !== node.id) return null
+  const [own, theirs] = [node, leader].map(({ disk }) => entryAt(disk, index))
+  return `The logs diverge at #${index}: ${node.id} has ${entryText(own!)} from term ${own!.term}, ${leader.id} has ${entryText(theirs!)} from term ${theirs!.term}`
+}
+
+/** Logs that agree on an entry agree on all earlier ones (Log Matching), so a binary search finds the first conflict. */
+function findDivergence(a: Log, b: Log): number | null {
+  let low = Math.max(compactedIndex(a), compactedIndex(b)) + 1
+  let high = Math.min(lastLogIndex(a), lastLogIndex(b))
+  if (low > high || termAt(a, high) === termAt(b, high)) return null
+  while (low < high) {
+    const middle = (low + high) >> 1
+    if (termAt(a, middle) === termAt(b, middle)) low = middle + 1
+    else high = middle
+  }
+  return low
+}
+
+/** Only the first server that replaced entries from an index says so. */
+export function explainReplaced(node: ServerView, { truth, nodes, nowUs }: PictureView): string | null {
+  const recent = truth.servers.map((memo) =>
+    memo?.replaced && nowUs - memo.replaced.atUs <= REPLACED_SHOWN_US ? memo.replaced : null,
+  )
+  const own = recent[nodes.findIndex(({ id }) => id === node.id)]
+  if (!own || recent.find((each) => each?.firstIndex === own.firstIndex) !== own) return null
+  const wasCommitted = own.entries.some((entry, i) => {
+    const committed = truth.committed[own.firstIndex + i - 1]
+    return committed !== undefined && isSameEntry(committed.entry, entry)
+  })
+  return wasCommitted || truth.hasDiverged
+    ? `${node.id} discarded ${nameEntries(own)}: in a conflict, the leader’s log always wins`
+    : `${node.id} discarded the uncommitted ${nameEntries(own)} to match the leader’s log`
+}
+
+function nameEntries({ firstIndex, entries }: Replaced): string {
+  const range =
+    entries.length > 1 ? `#${firstIndex} to #${firstIndex + entries.length - 1}` : `#${firstIndex}`
+  const texts = [...new Set(entries.map(entryText))]
+  return `${listNodes(texts)} (${range}${texts.length < entries.length ? ', with retries' : ''})`
+}

@@ -1,0 +1,73 @@
+// The reasons on the stage of Raft.
+
+import { expect, test } from 'vitest'
+import { between } from '../../src/kit/chaos/partitions.ts'
+import { deaf } from '../../src/kit/index.ts'
+import { crash, expectNoReasons, reasonsAfter, type Step } from './experiment.ts'
+
+const LINK = '#/raft/sandbox-2?dice=2&v=3'
+
+const cut = (a: string[], b: string[]) => ({ kind: 'cut', name: 'partition', links: between(a, b) }) as const
+
+const DEAF_LEADER: Step[] = [[2_400, { kind: 'cut', ...deaf('n1', ['n1', 'n2', 'n3', 'n4', 'n5']) }]]
+const SPLIT: Step[] = [[2_400, cut(['n1', 'n2', 'Alice'], ['n3', 'n4', 'n5', 'Bob'])]]
+const CRASH: Step[] = [[2_400, crash('n1')]]
+
+test.each(['', '&set=reads:local', '&set=preVote:true&set=checkQuorum:true'])(
+  'a settled healthy sandbox has no reasons%s',
+  (settings) => expectNoReasons(LINK + settings, 5_000),
+)
+
+test.each<[string, string, Step[], number]>([
+  [
+    'n1’s heartbeats still reach n2, n3, n4 and n5 and reset their timers, so they start no election',
+    '',
+    DEAF_LEADER,
+    7_900,
+  ],
+  [
+    'n1 cannot commit a write or confirm a read without a majority, and has no recent ack from n2, n3, n4 and n5. Without CheckQuorum, it does not step down',
+    '',
+    DEAF_LEADER,
+    7_900,
+  ],
+  [
+    'n1 has not heard of term 2, so it still acts as leader, but no majority follows it. The logs diverge at #4: n1 has x=1 from term 1, n4 has no-op from term 2',
+    '',
+    SPLIT,
+    5_900,
+  ],
+  ['Only the leader can commit a write, and Alice is cut off from n4', '', SPLIT, 5_900],
+  [
+    'n1 discarded the uncommitted x=1 (#4 to #9, with retries) to match the leader’s log',
+    '',
+    [...SPLIT, [5_900, { kind: 'heal' }]],
+    12_000,
+  ],
+  [
+    'Heartbeats from n1 are overdue at n2, n3, n4 and n5, but an election starts only when a timer runs out',
+    '',
+    CRASH,
+    2_850,
+  ],
+  [
+    'n2 replaced n1 with no acked write lost: each was on a majority, and a vote requires an up-to-date log',
+    '',
+    CRASH,
+    9_000,
+  ],
+  [
+    'n4 can get votes only from itself and n5, and needs 3. Each new attempt raises its term',
+    '',
+    [...CRASH, [2_400, crash('n2')], [2_400, crash('n3')]],
+    6_000,
+  ],
+  [
+    'n1 must sync new entries before it sends any more messages, and each sync takes 500 ms',
+    '',
+    [[2_400, { kind: 'slowDisk', node: 'n1', syncUs: 500_000 }]],
+    5_000,
+  ],
+])('“%s”', async (reason, settings, steps, atMs) => {
+  expect(await reasonsAfter(LINK + settings, steps, atMs)).toContain(reason)
+})
