@@ -117,7 +117,7 @@ function integrate(state: State, from: NodeId, writes: readonly HandedWrite[], c
 }
 
 /** A replica's own name as a writer. */
-function sessionOf(replica: NodeId): string {
+export function sessionOf(replica: NodeId): string {
   return `${replica}!`
 }
 

@@ -62,7 +62,11 @@ const replica: Oracle = (node, { truth, settings }) => {
 const manager: Oracle = (node, { settings, nowUs }) => {
   const disk: MasterDisk = node.disk
   const memory: MasterMemory | null = node.memory
-  const { members = [], leaseUs = Number.POSITIVE_INFINITY } = disk.pending ?? disk.base ?? {}
+  const shown = memory?.change ? (disk.base ?? disk.pending) : (disk.pending ?? disk.base)
+  const { members = [], leaseUs = Number.POSITIVE_INFINITY } = shown ?? {}
+  const isLate = (id: string) =>
+    node.clock.monotonicUs - memory!.heardUs[id]! > 2.5 * Number(settings.heartbeatUs)
+  const watched = memory?.change === null ? (members.find(isLate) ?? members[0]) : undefined
   const leftUs = (id: string) => memory!.heardUs[id]! + leaseUs * 1.25 - node.clock.monotonicUs
   const isChain = settings.protocol === 'chain'
   return {
@@ -70,7 +74,7 @@ const manager: Oracle = (node, { settings, nowUs }) => {
     [isChain ? 'head' : 'primary']: members[0] ?? null,
     [isChain ? 'chain' : 'members']: { items: members },
     'timed out': { items: Object.keys(memory?.heardUs ?? {}).filter((id) => leftUs(id) < 0) },
-    failover: { dueUs: memory?.change === null && members[0] ? nowUs + leftUs(members[0]) : null },
+    [watched ? `${watched} timeout` : 'timeout']: { dueUs: watched ? nowUs + leftUs(watched) : null },
   }
 }
 

@@ -63,7 +63,7 @@ it('draws the error that makes a client give up', async () => {
   const { lab, goTo } = await open('replication/cap-intro')
   await lab.contrast()
   for (const { frame } of [await goTo(-1), (await lab.tradeoff())!.sides[1]!])
-    expect(frame.cluster.arrows).toMatchObject([{ to: 'c2', caption: 'refused' }])
+    expect(frame.cluster.arrows).toMatchObject([{ to: 'c2', caption: 'refused: no lease' }])
 })
 
 it('explains why a sync write succeeds without a replica', async () => {

@@ -127,8 +127,8 @@ function keyAndValue({ key, value }: Pick<Request, 'key' | 'value'>): string {
 }
 
 function replyCaption({ status, hint, response, version }: Reply): string {
-  if (status === 'REFUSED') return 'refused'
-  if (status !== 'OK') return hint === null ? 'not ready' : `try ${hint}`
+  if (status === 'REFUSED') return 'refused: no lease'
+  if (status !== 'OK') return hint === null ? 'no active primary' : `redirect to ${hint}`
   if (version === '') return 'not found'
   return typeof response === 'object' ? 'OK' : `value ${response}`
 }

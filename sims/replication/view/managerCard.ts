@@ -25,7 +25,8 @@ const LATE_HEARTBEATS = 2.5
 
 export function drawManager(node: Manager, view: Settings): DrawnNode {
   const { disk, memory } = node
-  const current = currentOf(disk)
+  // A fence counts answers from the last active configuration, not from one that was only announced.
+  const current = (memory?.change && disk.base) || currentOf(disk)
   const isChain = settingsOf(view).protocol === 'chain'
   const live = memory === null ? null : (node as LiveManager)
   const silent = live === null || current === null ? [] : silentIn(live, cautious(current.leaseUs))
@@ -57,12 +58,15 @@ export function lateAfterUs(view: Settings): number {
   return LATE_HEARTBEATS * settingsOf(view).heartbeatUs
 }
 
-/** Every heartbeat of the primary restarts it. The manager acts at its first check after the deadline. */
-function drawTimer({ memory, clock }: Manager, current: Configuration | null, { nowUs }: Settings): NodePart {
-  if (memory === null || current === null) return timerPart('failover', null)
-  if (memory.change !== null) return timerPart('failover', null, 'fencing')
-  const setUs = nowUs - clock.monotonicUs + memory.heardUs[current.members[0]!]!
-  return timerPart('failover', { setUs, dueUs: setUs + cautious(current.leaseUs) })
+/** The timeout of the first member whose heartbeat is late, or else of the primary. The manager acts at its next check. */
+function drawTimer(node: Manager, current: Configuration | null, view: Settings): NodePart {
+  const { memory, clock } = node
+  if (memory === null || current === null) return timerPart('timeout', null)
+  if (memory.change !== null) return timerPart('timeout', null, 'fencing')
+  const late = silentIn(node as LiveManager, lateAfterUs(view))
+  const watched = current.members.find((id) => late.includes(id)) ?? current.members[0]!
+  const setUs = view.nowUs - clock.monotonicUs + memory.heardUs[watched]!
+  return timerPart(`${watched} timeout`, { setUs, dueUs: setUs + cautious(current.leaseUs) })
 }
 
 function describeStatus(node: LiveManager, current: Configuration | null, view: Settings): string | null {
@@ -72,7 +76,9 @@ function describeStatus(node: LiveManager, current: Configuration | null, view: 
   if (current === null) return null
   if (disk.pending !== null) return `waits until ${current.members[0]} is ready`
   const late = silentIn(node, lateAfterUs(view))
-  return late.length === 0 ? 'renews leases on heartbeats' : `no heartbeat from ${nameSome(late)}`
+  const lateMembers = late.filter((id) => current.members.includes(id))
+  if (lateMembers.length > 0) return `no heartbeat from ${nameSome(lateMembers)}`
+  return late.length === 0 ? 'renews leases on heartbeats' : `removed ${nameSome(late)}; still silent`
 }
 
 /** Follows the order of the checks in `decide`. */

@@ -1,15 +1,15 @@
 // Why the failover manager waits, or why it chose a primary, shown beside its card.
 
-import { listNodes, milliseconds } from '../../../src/kit/index.ts'
+import { haltOf, isApart, listNodes, milliseconds } from '../../../src/kit/index.ts'
 import { explainBlockedFailover } from '../diskLoss.ts'
-import { answersNeeded, countAnswers } from '../failover.ts'
+import { answersNeeded, countAnswers, fencedMembers } from '../failover.ts'
 import { type Change, cautious, currentOf } from '../master.ts'
 import type { Configuration } from '../messages.ts'
 import { settingsOf } from '../settings.ts'
 import type { PictureView } from '../system.ts'
 import { type LiveManager, lateAfterUs, type Manager, silentIn } from './managerCard.ts'
 
-const PROMOTION_SHOWN_US = 2_500_000
+const PROMOTION_SHOWN_US = 10_000_000
 
 export function explainManager(node: Manager, view: PictureView): string | null {
   const { id, disk, memory } = node
@@ -18,7 +18,10 @@ export function explainManager(node: Manager, view: PictureView): string | null 
   const live = node as LiveManager
   const current = currentOf(disk)
   const blocked = memory.change && explainBlocked(live, memory.change, view)
-  return blocked ?? (current && explainSilence(live, current, view)) ?? explainPromotion(id, view)
+  if (memory.change !== null || current === null) return blocked
+  return (
+    explainSilence(live, current, view) ?? explainPromotion(id, view) ?? explainNoFailover(id, current, view)
+  )
 }
 
 /** Answers to a fence get a moment to arrive first. */
@@ -34,14 +37,14 @@ function explainBlocked(node: LiveManager, { fenced, sinceUs }: Change, view: Pi
   if (answered < needed && fenced[primary] === undefined)
     return needed === 1
       ? `${id} promotes only a member of the group (${base.members.join(', ')}), and none has answered`
-      : `An acked write may be on only ${base.acks + 1} of ${base.members.length} members, so ${id} needs ${needed} answers to be sure that one has it`
+      : `${id} cannot promote ${listNodes(fencedMembers(base, fenced)) || 'anyone'} yet: an acked write may be on only ${base.acks + 1} of ${base.members.length} members, so it takes ${needed} answers to be sure of finding it`
   const unfenced = Object.keys(memory.heardUs).filter((each) => fenced[each] === undefined)
   const leased = unfenced.filter((each) => memory.leaseUntilUs[each]! >= clock.monotonicUs)
   const isTooSmall = Object.keys(fenced).length <= base.acks && acks !== 'all' && base.shape === 'star'
   if (isTooSmall)
     return `A write must be stored on ${base.acks + 1} nodes, so ${id} waits until that many answer the fence`
   if (leased.length > 0)
-    return `${listNodes(leased)} may still be serving under a lease, so ${id} waits for it to expire`
+    return `${listNodes(leased)} did not answer the fence, so ${id} waits out the last lease that it granted, plus a safety margin`
   return failover === 'byHand' && unfenced.includes(primary)
     ? `Failover is manual, so ${id} waits for you to promote a replica`
     : null
@@ -52,7 +55,6 @@ function explainSilence(
   { members, leaseUs }: Configuration,
   view: PictureView,
 ): string | null {
-  if (node.memory.change !== null) return null
   const silentFor = (us: number) => silentIn(node, us).filter((id) => members.includes(id))
   const [late, timeoutUs] = [silentFor(lateAfterUs(view)), cautious(leaseUs)]
   if (late.length === 0) return null
@@ -62,6 +64,25 @@ function explainSilence(
   return overdue.length > 0
     ? `${listNodes(overdue)} timed out, but ${node.id} keeps the group as it is: too few replicas would be left`
     : `${node.id} waits ${milliseconds(timeoutUs)} ms for a heartbeat from ${listNodes(late)} before it changes the group`
+}
+
+/** The primary's heartbeats arrive, although a fault gets in the way of its work. */
+function explainNoFailover(id: string, { members }: Configuration, view: PictureView): string | null {
+  const primary = members[0]!
+  if (isApart(view, id, primary)) return null
+  const peers = view.nodes.filter((node) => node.process === 'replica' && node.id !== primary)
+  const isCutOff = (node: { readonly id: string }) => isApart(view, primary, node.id)
+  const isImpaired =
+    (peers.length > 0 && peers.every(isCutOff)) ||
+    view.nodes.some((node) => node.process === 'client' && isCutOff(node)) ||
+    view.faults.some(({ command }) =>
+      command.kind === 'slow' || command.kind === 'slowDisk'
+        ? command.node === primary
+        : command.kind === 'loss' || command.kind === 'latency',
+    )
+  return isImpaired && haltOf(view, primary) === null
+    ? `${primary}’s heartbeats still reach ${id} before the timeout, so ${id} keeps it as the primary`
+    : null
 }
 
 function explainPromotion(id: string, view: PictureView): string | null {

@@ -1,22 +1,35 @@
 // The rule behind a replica's lasting unusual state, or behind a client's stale read, shown beside the card.
 
-import { ALL_COPIES_LOST, counted, listNodes, recentWrongAnswers } from '../../../src/kit/index.ts'
+import {
+  ALL_COPIES_LOST,
+  counted,
+  describeStaleRead,
+  haltOf,
+  isApart,
+  listNodes,
+  milliseconds,
+  recentWrongAnswers,
+} from '../../../src/kit/index.ts'
+import { sessionOf } from '../alone.ts'
 import { idOf } from '../log.ts'
 import type { Configuration } from '../messages.ts'
 import { isLeaseExpired, type LiveReplica, type Replica, replicasIn } from '../replicas.ts'
 import { settingsOf } from '../settings.ts'
-import { configurationOf, membersAfter } from '../state.ts'
+import { configurationOf, isFirst, membersAfter } from '../state.ts'
 import type { NodeView, PictureView } from '../system.ts'
 import { lateAfterUs } from './managerCard.ts'
 import { describeSoleCopies, recentLosses } from './verdicts.ts'
 
-const SHOWN_US = 2_500_000
+const MERGE_SHOWN_US = 2_500_000
+const STALE_READ_SHOWN_US = 5_000_000
+const FAILOVER_SHOWN_US = 10_000_000
 const RECENT_ENTRIES = 8
 
 export function explainReplica(node: Replica, view: PictureView): string | null {
   const { id, disk } = node
-  const loss = id === view.truth.chief ? explainLoss(node, view) : null
-  if (node.memory === null || node.paused) return loss ?? explainSoleCopies(node, view)
+  const loss = id === findLossReporter(view) ? explainLoss(view) : null
+  if (node.memory === null || node.paused)
+    return loss ?? explainSoleCopies(node, view) ?? explainPause(node, view)
   const live = node as LiveReplica
   const configuration = configurationOf(live)
   if (isLeaseExpired(node)) return explainExpiredLease(live, view)
@@ -25,15 +38,16 @@ export function explainReplica(node: Replica, view: PictureView): string | null 
     return `${id} restarted with an empty disk, so it must catch up before it can resume a role`
   if (configuration === null) return null
   if (!configuration.members.includes(id))
-    return `${id} was removed from the group, and rejoins once it has caught up`
+    return `${id} was removed from the group, and rejoins once the manager sees that it has caught up`
   return (
+    explainSlowness(id, view) ??
     explainMissingAcks(live, configuration, view) ??
     explainOwnFault(id, view) ??
-    (configuration.members[0] === id ? explainSmallerGroup(configuration, view) : null)
+    (configuration.members[0] === id ? explainPrimary(live, configuration, view) : null)
   )
 }
 
-function explainLoss(primary: Replica, view: PictureView): string | null {
+function explainLoss(view: PictureView): string | null {
   const losses = recentLosses(view)
   const latest = losses.at(-1)
   if (latest === undefined) return null
@@ -41,16 +55,60 @@ function explainLoss(primary: Replica, view: PictureView): string | null {
   const loss = `Acked ${listNodes(losses.map(({ truth }) => truth))} ${verb} lost`
   if (latest.word === 'dropped')
     return `${loss}: both sides wrote ${latest.request.key}, and last write wins keeps the later timestamp`
-  if (hasJustMerged(primary, view)) return null
   const isOnNoDisk = latest.incident.explanation === ALL_COPIES_LOST
-  const fate = isOnNoDisk ? `every disk with a copy lost ${them}` : `${primary.id} took over without ${them}`
-  return isAsync(view) ? `${loss}: async replication acks before copying, and ${fate}` : `${loss}: ${fate}`
+  const fate = isOnNoDisk
+    ? `every disk with a copy lost ${them}`
+    : `${view.truth.chief} took over without ${them}`
+  const cause = isAsync(view) ? `async replication acks before copying, and ${fate}` : fate
+  const isUnmerged = view.truth.hasWrittenAlone && !isOnNoDisk
+  return `${loss}: ${cause}${isUnmerged ? '. Only writes accepted after a lease expired are merged' : ''}`
 }
 
-/** The callout has room for only one long sentence, and the merge is the newer event. */
-function hasJustMerged({ disk }: Replica, { truth, nowUs }: PictureView): boolean {
-  const merge = disk.log.slice(-RECENT_ENTRIES).findLast(({ op }) => op === 'resolve')
-  return merge !== undefined && nowUs - (truth.writes[idOf(merge)]?.sinceUs ?? nowUs) < SHOWN_US
+/** The primary, unless its callout is busy with a merge: then the replica that handed over its local writes. */
+function findLossReporter(view: PictureView): string {
+  const { truth, nowUs } = view
+  const replicas = replicasIn(view)
+  const log = replicas.find(({ id }) => id === truth.chief)?.disk.log ?? []
+  const merge = log.slice(-RECENT_ENTRIES).findLast(({ op }) => op === 'resolve')
+  if (merge === undefined || nowUs - (truth.writes[idOf(merge)]?.sinceUs ?? nowUs) >= MERGE_SHOWN_US)
+    return truth.chief
+  return replicas.find(({ id }) => sessionOf(id) === merge.clientId)?.id ?? truth.chief
+}
+
+function explainPause(node: Replica, view: PictureView): string | null {
+  if (!isLeaseExpired(node) || view.broken.ignoresLease || !isFirst(node as LiveReplica, node.id)) return null
+  return `${node.id}’s lease has expired, so it cannot act as the primary when it resumes`
+}
+
+function explainPrimary(node: LiveReplica, configuration: Configuration, view: PictureView): string | null {
+  return (
+    explainSafeFailover(node, configuration, view) ??
+    explainSmallerGroup(configuration, view) ??
+    explainNetwork(node.id, view)
+  )
+}
+
+function explainSafeFailover(
+  { id, memory }: LiveReplica,
+  { acks }: Configuration,
+  view: PictureView,
+): string | null {
+  const { chief, promotedUs, hasWrittenAlone, wrong } = view.truth
+  if (id !== chief || promotedUs < 0 || view.nowUs - promotedUs > FAILOVER_SHOWN_US) return null
+  if (hasWrittenAlone || wrong.some(({ word }) => word !== 'stale')) return null
+  const outcome = `${id} had every acked write when it took over`
+  if (isAsync(view))
+    return `${outcome}: they had been copied in time, which async replication does not guarantee`
+  return acks > 0 && !memory.isAsync ? `${outcome}: a write is acked only after it is replicated` : outcome
+}
+
+function explainNetwork(primary: string, { faults }: PictureView): string | null {
+  const kinds = faults.map(({ command }) => command.kind)
+  if (kinds.includes('loss'))
+    return `${primary} resends entries until they are acknowledged, which replaces dropped messages`
+  return kinds.includes('duplicate') || kinds.includes('reorder')
+    ? `${primary} numbers every entry, so replicas skip duplicates and never append out of order`
+    : null
 }
 
 function isAsync(view: PictureView): boolean {
@@ -72,7 +130,7 @@ function explainExpiredLease(node: LiveReplica, view: PictureView): string | nul
     return `Without a lease, ${id} keeps new writes outside its log, and later merges each key’s latest value`
   const refused = reads === 'anywhere' ? 'writes' : 'requests'
   if (configurationOf(node) === null && memory.bootEpoch !== disk.epoch)
-    return `${id} is fenced, so it refuses ${refused} until the manager announces the members of epoch ${disk.epoch}`
+    return `${id} is fenced and gets no lease until the manager announces epoch ${disk.epoch}’s members, so it refuses ${refused}`
   return `${id}’s lease was not renewed, so it cannot tell who is the primary now and refuses ${refused}`
 }
 
@@ -88,7 +146,7 @@ function explainMissingAcks(
     return hop !== undefined && hop.match < hop.sent && clock.monotonicUs - hop.heardUs > lateAfterUs(view)
   })
   if (late.length === 0) return null
-  const silence = `${listNodes(late)} ${late.length > 1 ? 'are' : 'is'} not acknowledging`
+  const silence = `Acks from ${listNodes(late)} are overdue`
   const { shape, acks } = configuration
   if (shape === 'chain') return `${silence}, and a write must pass through the whole chain`
   if (acks === 0 || memory.isAsync) return `${silence}, but async replication does not wait for replicas`
@@ -99,9 +157,20 @@ function explainMissingAcks(
 
 function explainSmallerGroup({ members }: Configuration, view: PictureView): string | null {
   const removed = replicasIn(view).flatMap(({ id }) => (members.includes(id) ? [] : [id]))
-  if (removed.length === 0 || isAsync(view)) return null
+  if (removed.length === 0) return null
   const [verb, them] = removed.length > 1 ? ['are', 'them'] : ['is', 'it']
-  return `${listNodes(removed)} ${verb} no longer in the group, so writes do not wait for ${them}`
+  const rule = isAsync(view) ? 'but async writes need only the primary' : `so writes do not wait for ${them}`
+  return `${listNodes(removed)} ${verb} no longer in the group, ${rule}`
+}
+
+function explainSlowness(id: string, { faults }: PictureView): string | null {
+  for (const { command } of faults) {
+    if (command.kind === 'slowDisk' && command.node === id)
+      return `${id}’s acks and heartbeats wait for its disk, where each sync takes ${milliseconds(command.syncUs)} ms`
+    if (command.kind === 'slow' && command.node === id)
+      return `${id} takes ${milliseconds(command.serviceUs)} ms per event, so messages queue up before it handles them`
+  }
+  return null
 }
 
 function explainOwnFault(id: string, { faults }: PictureView): string | null {
@@ -116,12 +185,26 @@ function explainOwnFault(id: string, { faults }: PictureView): string | null {
   return null
 }
 
-export function explainClient({ id }: NodeView<'client'>, view: PictureView): string | null {
-  const stale = recentWrongAnswers(view, SHOWN_US).findLast(
+export function explainClient(node: NodeView<'client'>, view: PictureView): string | null {
+  return explainStaleRead(node.id, view) ?? explainWrongServer(node, view)
+}
+
+function explainWrongServer({ id, memory }: NodeView<'client'>, view: PictureView): string | null {
+  if (!memory?.task || memory.level !== 'strong' || settingsOf(view).protocol === 'chain') return null
+  const { chief, promotedUs } = view.truth
+  if (chief !== '' && isApart(view, id, chief))
+    return `Only the primary can serve this request, and ${id} is cut off from ${chief}`
+  return promotedUs >= 0 && memory.server !== chief && haltOf(view, memory.server) !== null
+    ? `Clients are not told about a failover, so ${id} tries ${memory.server} until that attempt times out`
+    : null
+}
+
+function explainStaleRead(id: string, view: PictureView): string | null {
+  const stale = recentWrongAnswers(view, STALE_READ_SHOWN_US).findLast(
     ({ word, request }) => word === 'stale' && request.client === id,
   )
   if (stale === undefined) return null
-  const missed = `${id}’s read missed ${stale.truth}`
+  const missed = describeStaleRead(stale.request, stale.truth)
   if (stale.request.level === 'eventual')
     return `${missed}: a lagging replica answered from its own copy, without asking the primary`
   return stale.request.level === 'available'

@@ -126,12 +126,16 @@ function describeBehind(
   const { disk, memory } = node
   const { applied } = memory.machine
   if (memory.reads[0] !== undefined) return `read waits for #${memory.reads[0].seen}; applied #${applied}`
-  if (!members.includes(node.id))
-    return disk.isWiped ? 'lost its disk; must catch up' : 'must catch up to rejoin'
+  const lag = observed && describeLag(node, observed)
+  if (!members.includes(node.id)) {
+    if (disk.isWiped) return 'lost its disk; must catch up'
+    return lag === null && memory.matched >= memory.firstLength
+      ? 'caught up; waits to rejoin'
+      : 'must catch up to rejoin'
+  }
   if (memory.durable < disk.log.length) return `#${memory.durable + 1} waits for its disk sync`
   if (shape === 'chain' && members.at(-1) !== node.id && memory.commitIndex < disk.log.length)
     return `#${memory.commitIndex + 1} waits for the tail, ${members.at(-1)}`
-  const lag = observed && describeLag(node, observed)
   return (
     lag ??
     (applied < disk.log.length

@@ -8,7 +8,7 @@ import type { PictureView } from '../system.ts'
 import { shortEntryText } from './logTable.ts'
 
 /** How long a new primary's card names a write that the failover lost. The old primary soon discards its copy. */
-const LOSS_SHOWN_US = 5_000_000
+const LOSS_SHOWN_US = 10_000_000
 /** The status line names only entries that the card shows. */
 const RECENT_ENTRIES = 4
 

@@ -75,7 +75,8 @@ export const notes = {
     '{client} has seen entry {seen}, and {node} has applied only {applied}, so the read of {key} waits',
   'readOn(client, key)': '{node} has caught up with {client}’s session token and serves its read of {key}',
   'readAlone(client, key)': '{node} has no lease but stays available, so {client} may get a stale {key}',
-  'refused(client)': '{node} has no lease and may have missed writes, so it rejects {client}’s request',
+  'refused(client)':
+    '{client}’s request arrives while {node} has no lease, so {node} rejects it: it may have missed writes',
   'notReady(client)': '{node} knows of no active primary, so it rejects {client}’s request',
   'pointedOn(client, hint)': '{node} redirects {client} to {hint}',
 
@@ -86,7 +87,7 @@ export const notes = {
     '{replica} is back and hands over its latest local write, {key}={value}. Nobody else wrote {key}, so {node} appends it',
   'conflict(replica, key, value, policy)':
     '{replica} and the other side both wrote {key} during the partition. {policy:reason}: {key} is {value}',
-  'handedOver(primary, upTo)': '{primary} has all the writes that {node} accepted while it was cut off',
+  'handedOver(primary, upTo)': '{primary} has merged the local writes that {node} accepted without a lease',
   'handoverIgnored(replica)': '{replica} sends its unreplicated writes, but {node} is not accepting writes',
   'aloneForgotten(count)':
     '{node} discards {count:entries} accepted during the partition, because reconciliation is disabled',

@@ -1,0 +1,74 @@
+// The reasons on the stage of primary-backup replication.
+
+import { expect, test } from 'vitest'
+import { between } from '../../src/kit/chaos/partitions.ts'
+import { deaf } from '../../src/kit/index.ts'
+import { crash, expectNoReasons, frameAfter, reasonsAfter, type Step } from './experiment.ts'
+
+const LINK = '#/replication/sandbox-2?dice=2&v=3'
+
+const cut = (a: string[], b: string[]) => ({ kind: 'cut', name: 'partition', links: between(a, b) }) as const
+
+const SPLIT: Step[] = [
+  [2_400, cut(['n1', 'Alice'], ['n2', 'n3', 'm', 'Bob'])],
+  [6_900, { kind: 'heal' }],
+]
+const PAUSE: Step[] = [[2_400, { kind: 'pause', node: 'n1' }]]
+const NO_CLIENTS: Step[] = [[2_400, cut(['n1'], ['Alice', 'Bob'])]]
+
+test.each(['', '&set=acks:one', '&set=acks:all', '&set=whenCutOff:answer'])(
+  'a settled healthy sandbox has no reasons%s',
+  (settings) => expectNoReasons(LINK + settings, 4_000),
+)
+
+test.each<[string, string, Step[], number]>([
+  [
+    'Acked x=1 is lost: async replication acks before copying, and n2 took over without it. Only writes accepted after a lease expired are merged',
+    '&set=whenCutOff:answer',
+    SPLIT,
+    7_600,
+  ],
+  [
+    'Alice’s read at 6.9 s missed x=10: in AP mode, nodes keep answering while their copies diverge',
+    '&set=whenCutOff:answer',
+    SPLIT,
+    7_600,
+  ],
+  ['n1’s lease has expired, so it cannot act as the primary when it resumes', '', PAUSE, 5_400],
+  [
+    'Alice’s request arrives while n1 has no lease, so n1 rejects it: it may have missed writes',
+    '',
+    [...PAUSE, [5_400, { kind: 'resume', node: 'n1' }]],
+    5_700,
+  ],
+  [
+    'n2 had every acked write when it took over: a write is acked only after it is replicated',
+    '&set=acks:all',
+    [[2_400, crash('n1')]],
+    5_000,
+  ],
+  ['n1’s heartbeats still reach m before the timeout, so m keeps it as the primary', '', NO_CLIENTS, 5_000],
+  ['Only the primary can serve this request, and Bob is cut off from n1', '', NO_CLIENTS, 5_000],
+])('“%s”', async (reason, settings, steps, atMs) => {
+  expect(await reasonsAfter(LINK + settings, steps, atMs)).toContain(reason)
+})
+
+test('a fence lists the members that it counts, although a smaller group was announced', async () => {
+  const deafReplica: Step = [2_400, { kind: 'cut', ...deaf('n3', ['n1', 'n2', 'n3', 'm']) }]
+  const link = `${LINK}&set=acks:one`
+  const managerAt = async (steps: Step[], atMs: number) =>
+    (await frameAfter(link, steps, atMs)).cluster.nodes.find(({ id }) => id === 'm')!
+  let atMs = 4_900
+  while ((await managerAt([deafReplica], atMs)).detail !== 'waits until n1 is ready' && atMs < 7_000)
+    atMs += 50
+  expect(atMs).toBeLessThan(7_000)
+  const manager = await managerAt(
+    [deafReplica, [atMs, { kind: 'heal' }], [atMs, crash('n1')], [atMs, crash('n2')]],
+    10_000,
+  )
+  expect(manager.detail).toBe('fence acked by 1 of 3, needs 2')
+  expect(manager.parts).toContainEqual(expect.objectContaining({ title: 'members', total: 3 }))
+  expect(manager.reason).toBe(
+    'm cannot promote n3 yet: an acked write may be on only 2 of 3 members, so it takes 2 answers to be sure of finding it',
+  )
+})
