@@ -108,7 +108,6 @@ export const sim = defineSim<QuorumSystem>({
       'stored:repair',
       'stored:exchange',
       'gaveUp',
-      'refused',
       'hintHome',
       'sendsHint',
       'asksStandIn',

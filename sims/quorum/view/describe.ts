@@ -91,8 +91,8 @@ function exchangeCaption({ entries }: Exchange): string {
   return withValue('sync', { key: entries[0]!.key, shows: shown(entries[0]!.versions) })
 }
 
-function refusalCaption({ need, copies }: Backing): string {
-  return `error: needs ${need} of ${copies}`
+function refusalCaption({ need }: Backing): string {
+  return `no quorum: needs ${need}`
 }
 
 function replyMark({ status }: Backing): 'reply' | 'refusal' {

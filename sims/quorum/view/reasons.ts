@@ -1,24 +1,36 @@
 // The quorum rule that holds up a request or lets it through, and the cause of a wrong answer, shown beside the card.
 
-import { haltOf, isApart, listNodes, nodesRunning, recentWrongAnswers } from '../../../src/kit/index.ts'
+import {
+  describeStaleRead,
+  haltOf,
+  isApart,
+  listNodes,
+  nodesRunning,
+  type Operation,
+  recentWrongAnswers,
+} from '../../../src/kit/index.ts'
 import { REFUSED } from '../client.ts'
 import { label } from '../operations.ts'
+import { preferenceList } from '../ring.ts'
 import { settingsIn } from '../settings.ts'
-import { type Needs, needsOf, type Request } from '../state.ts'
+import { type Needs, needsOf, type Request, versionsAt } from '../state.ts'
 import type { NodeView, PictureView } from '../system.ts'
+import { inStampOrder, shown } from '../versions.ts'
 import { isCountingWrites } from './coordinator.ts'
 import type { Replica } from './replicaCard.ts'
 
-const LOSS_SHOWN_US = 5_000_000
+const LOSS_SHOWN_US = 10_000_000
 const READ_SHOWN_US = 2_500_000
 const RECENT_OPERATIONS = 16
 
-export function explainReplica({ id, memory, clock }: Replica, view: PictureView): string | null {
+export function explainReplica(node: Replica, view: PictureView): string | null {
+  const { id, memory, clock } = node
   const settings = settingsIn(view.settings)
   const requests = memory?.requests ?? []
   const isOverdue = ({ startedUs }: Request) => clock.monotonicUs - startedUs >= settings.handoffAfterUs
   const request = requests.find(({ stage }) => stage !== 'done') ?? requests.findLast(isOverdue)
-  if (request === undefined || !isOverdue(request)) return explainClock(id, view)
+  if (request === undefined || !isOverdue(request))
+    return explainClock(id, view) ?? explainTie(node, view) ?? explainBystander(id, view)
   const needs = needsOf(request.level, nodesRunning(view.nodes, 'replica').length, settings)
   return request.stage === 'done' ? explainAnswered(request, needs) : explainWaiting(request, needs)
 }
@@ -43,6 +55,38 @@ function explainAnswered(request: Request, { r, w, copies }: Needs): string | nu
   return `${listNodes(silent)} did not reply, but ${rule} of N=${copies} replicas`
 }
 
+/** Two sides of a partition can give different values the same version number. */
+function explainTie({ id, disk }: Replica, view: PictureView): string | null {
+  const key = view.history.at(-1)?.key
+  if (key === undefined || settingsIn(view.settings).conflicts !== 'lww' || view.broken.trustsClock)
+    return null
+  const [own] = versionsAt(disk, key)
+  if (own === undefined) return null
+  const winner = nodesRunning(view.nodes, 'replica')
+    .filter((other) => isApart(view, id, other.id))
+    .flatMap((other) => versionsAt(other.disk, key))
+    .find((version) => version.stamp === own.stamp && inStampOrder(version, own) > 0)
+  return winner
+    ? `${key}=${shown([own])} and ${key}=${shown([winner])} both got version ${own.stamp}. The writer’s ID breaks the tie, in favor of ${key}=${shown([winner])}`
+    : null
+}
+
+/** Beside a running node that could not help a request that was just refused. */
+function explainBystander(id: string, view: PictureView): string | null {
+  const { n, whenCutOff } = settingsIn(view.settings)
+  const refused = view.history.slice(-RECENT_OPERATIONS).findLast((each) => isJustRefused(each, view))
+  if (refused === undefined || whenCutOff !== 'refuse') return null
+  const ring = nodesRunning(view.nodes, 'replica').map((node) => node.id)
+  const home = preferenceList(ring, refused.key, n)
+  return ring.find((each) => !home.includes(each) && haltOf(view, each) === null) === id
+    ? `A strict quorum counts only the home replicas of ${refused.key} (${listNodes([...home].sort())}), so ${id} cannot stand in`
+    : null
+}
+
+function isJustRefused({ result, level, completedUs }: Operation, { nowUs }: PictureView): boolean {
+  return result === REFUSED && level === undefined && nowUs - completedUs! <= READ_SHOWN_US
+}
+
 function explainClock(id: string, { faults, broken }: PictureView): string | null {
   if (!faults.some(({ command }) => command.kind === 'clock' && command.node === id)) return null
   return broken.trustsClock
@@ -56,23 +100,22 @@ export function explainClient({ id, memory }: NodeView<'client'>, view: PictureV
   const isStranded = haltOf(view, coordinator) !== null || isApart(view, id, coordinator)
   if (isStranded && !settingsIn(view.settings).anyCoordinator)
     return `${id} sends every request to ${coordinator}, and does not fail over to another coordinator`
-  return explainWrongAnswer(id, view) ?? explainRefusedRead(id, view)
+  return explainWrongAnswer(id, view) ?? explainRefusal(id, view)
 }
 
-function explainRefusedRead(id: string, { history, settings, nowUs }: PictureView): string | null {
-  const { r, w, writeBack } = settingsIn(settings)
-  const read = history
+function explainRefusal(id: string, view: PictureView): string | null {
+  const { r, w, writeBack } = settingsIn(view.settings)
+  const request = view.history
     .slice(-RECENT_OPERATIONS)
-    .findLast(({ client, f, outcome }) => client === id && f === 'read' && outcome !== 'pending')
-  if (
-    !writeBack ||
-    w <= r ||
-    read?.result !== REFUSED ||
-    read.level !== undefined ||
-    nowUs - read.completedUs! > READ_SHOWN_US
-  )
-    return null
-  return `R=${r} replies are not enough for ${id}’s reads: each also writes its value back to W=${w} replicas`
+    .findLast(({ client, outcome }) => client === id && outcome !== 'pending')
+  if (request === undefined || !isJustRefused(request, view)) return null
+  if (request.f === 'read')
+    return writeBack && w > r
+      ? `R=${r} replies are not enough for ${id}’s reads: each also writes its value back to W=${w} replicas`
+      : `${id}’s read of ${request.key} was refused: too few replicas replied to form a quorum`
+  return request.outcome === 'fail'
+    ? `${id}’s ${label(request)} was stored nowhere: a write first reads the current version, and that found no quorum`
+    : `${id}’s ${label(request)} got fewer than W=${w} acks. It is not rolled back, so a later read may return it`
 }
 
 function explainWrongAnswer(id: string, view: PictureView): string | null {
@@ -82,6 +125,6 @@ function explainWrongAnswer(id: string, view: PictureView): string | null {
     own.findLast(({ incident }) => view.nowUs - incident.atUs <= READ_SHOWN_US)
   if (wrong === undefined) return null
   const { word, request, truth, incident } = wrong
-  const harm = word === 'lost' ? `${id}’s acked ${label(request)} is lost` : `${id}’s read missed ${truth}`
+  const harm = word === 'lost' ? `${id}’s acked ${label(request)} is lost` : describeStaleRead(request, truth)
   return incident.explanation === null ? harm : `${harm}. ${incident.explanation.slice(0, -1)}`
 }

@@ -24,7 +24,7 @@ export const notes = {
   'asksStandIn(fallback, key)':
     'Some home replicas of {key} do not respond, so {node} asks {fallback} as a fallback node',
   'sendsHint(owner, fallback, key)':
-    '{owner} does not respond, so {node} sends its {key} to the fallback node {fallback}, with a hint that it belongs to {owner}',
+    '{owner} does not respond, so {node} tries to store its {key} on the fallback node {fallback}, with a hint that it belongs to {owner}',
   'repairs(replica, key, value, latest)':
     '{replica} has a stale {key}={value}, so {node} sends it {latest}: read repair',
   'tooLate(from, key)': '{node} gets a late response from {from} for {key}',

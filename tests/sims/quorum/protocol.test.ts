@@ -181,6 +181,20 @@ describe('the trade in numbers', () => {
   })
 })
 
+test('switching from last write wins to siblings breaks no guarantee, though a discarded write stays gone', () => {
+  const toSiblings: Intervention = {
+    id: 'siblings',
+    atUs: 1_000 * MS,
+    do: { kind: 'set', key: 'conflicts', value: 'siblings' },
+  }
+  const concurrent = [put(100, 'c1', 7, { to: 'n1' }), put(100, 'c2', 8, { to: 'n2' })]
+  const later = [toSiblings, get(1_200, 'c1'), crash(1_500, 'n3'), restart(1_600, 'n3'), get(1_800, 'c2')]
+  const world = ran({ conflicts: 'lww', writeBack: true }, [...concurrent, ...later], 2_500)
+  expect(world.history.map(({ outcome }) => outcome)).toEqual(['ok', 'ok', 'ok', 'ok'])
+  expect(HOME.map((id) => copyAt(world, id))).toEqual([8, 8, 8])
+  expect(world.violations).toEqual([])
+})
+
 describe('hinted handoff (§4.6)', () => {
   const down = [crash(50, 'n3'), put(100, 'c1', 7, { to: 'n1' })]
   const holders = (world: World) =>
