@@ -62,8 +62,25 @@ export function acceptorCard(
     value: rows[0]?.key ?? 'empty',
     headline: kit.counterPart('promised', promised === 0 ? null : `#${promised}`, { isVolatile }),
     parts: [kit.tablePart('accepted', ACCEPTED_LINES, rows)],
-    detail: promised === 0 ? 'has promised nothing' : `${scope}: rejects below #${promised}`,
+    detail:
+      promised === 0
+        ? 'has promised nothing'
+        : memory === null
+          ? `${scope}: #${promised} is on disk`
+          : describePromises(state, scope, promised, recent),
   }
+}
+
+/** Promises are per register. The previous register's is named too if it is higher than the one in the headline. */
+function describePromises(
+  state: AcceptorMemory,
+  scope: string,
+  promised: number,
+  recent: readonly LogRecord[],
+): string {
+  const other = recent.find(({ key }) => key !== recent[0]!.key)?.key
+  const isHigher = other !== undefined && recent[0]!.key !== ALL_KEYS && promisedFor(state, other) > promised
+  return `${scope}: rejects below #${promised}${isHigher ? `; ${other}: #${promisedFor(state, other)}` : ''}`
 }
 
 function isSynced(records: readonly LogRecord[], key: string, ballot: number): boolean {
@@ -163,7 +180,7 @@ function describeProposer(
   if (phase === 'backoff') return `preempted by ballot #${memory.highestSeen}`
   if (phase === 'forwarded') return 'waits for the leader’s reply'
   if (phase === 'queued') return 'waits for its election'
-  const tally = `${replies.length}/${quorum} ${PHASES[phase].replies}`
+  const tally = `has ${replies.length}, needs ${quorum}`
   if (phase === 'accept')
     return value === preferred
       ? `has ${kit.counted(replies.length, 'accept')}, needs ${quorum}`

@@ -3,7 +3,7 @@
 import * as kit from '../../../src/kit/index.ts'
 import { quorumSize } from '../proposer.ts'
 import { settingsOf } from '../settings.ts'
-import { ALL_KEYS, type PictureView, type System } from '../system.ts'
+import { ALL_KEYS, type Attempt, type PictureView, type System } from '../system.ts'
 
 export function explainAcceptor(
   { id, up }: kit.NodeOf<System, 'acceptor'>,
@@ -19,7 +19,7 @@ export function explainAcceptor(
   const quorum = quorumSize(acceptors.length, view.broken)
   const rule = `Choosing a value takes ${quorum} of ${acceptors.length} acceptors`
   return running >= quorum
-    ? `${rule}, so Paxos does not need ${kit.listNodes(stopped.map((each) => each.id))}`
+    ? `${rule}, and ${running} ${running > 1 ? 'are' : 'is'} running without ${kit.listNodes(stopped.map((each) => each.id))}`
     : `${rule}, and ${running === 0 ? 'none' : `only ${running}`} can reply`
 }
 
@@ -36,7 +36,22 @@ export function explainProposer(
     return `${id} wanted ${adopted.preferred}, but a promise in phase 1 reported that an acceptor already has ${adopted.key}=${adopted.value}`
   if (settingsOf(view).backoffUs === 0 && attempts.some(({ rejections }) => rejections > 1))
     return `Without backoff, ${id} retries at once with a higher ballot, which preempts its rival in turn`
-  return explainConflict(memory.lastChosenKey, view) ?? explainUnreachable(id, view)
+  return (
+    explainConflict(memory.lastChosenKey, view) ??
+    explainUnreachable(id, view) ??
+    explainParallel(id, attempts, view)
+  )
+}
+
+/** The card has room for one attempt, but the arrows belong to all of them. */
+function explainParallel(
+  id: kit.NodeId,
+  attempts: readonly Attempt[],
+  { faults }: PictureView,
+): string | null {
+  const keys = attempts.map(({ key }) => key)
+  if (keys.length < 2 || keys.includes(ALL_KEYS) || faults.length === 0) return null
+  return `Each register is a separate Paxos instance: ${id}’s card shows ${keys.at(-1)}, and it is also working on ${kit.listNodes(keys.slice(0, -1))}`
 }
 
 function explainConflict(key: string | null, { truth }: PictureView): string | null {
@@ -47,8 +62,8 @@ function explainConflict(key: string | null, { truth }: PictureView): string | n
 
 function explainUnreachable(id: kit.NodeId, view: PictureView): string | null {
   const acceptors = kit.nodesRunning(view.nodes, 'acceptor')
-  const reachable = acceptors.filter((each) => !kit.isApart(view, id, each.id))
-  if (reachable.length === acceptors.length) return null
+  if (!acceptors.some((each) => kit.isApart(view, id, each.id))) return null
+  const reachable = acceptors.filter((each) => each.up && !each.paused && !kit.isApart(view, id, each.id))
   const quorum = quorumSize(acceptors.length, view.broken)
   const reach = `${id} can reach ${reachable.length} of ${acceptors.length} acceptors`
   return reachable.length >= quorum
