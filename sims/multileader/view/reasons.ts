@@ -7,7 +7,9 @@ import type { ClientView, PictureView, RegionView } from '../system.ts'
 import { formatTask } from '../text.ts'
 import { BALANCE, countMissing, type Task } from '../writes.ts'
 
-const LOSS_SHOWN_US = 2_500_000
+const LOSS_SHOWN_US = 10_000_000
+/** A loss older than this gives way to the client's newer trouble. */
+const NEWS_US = 2_500_000
 
 export function explainRegion(node: RegionView, view: PictureView): string | null {
   const { id, memory } = node
@@ -56,23 +58,34 @@ function explainMessageLoss({ faults }: PictureView): string | null {
     : null
 }
 
-export function explainClient({ id, memory }: ClientView, view: PictureView): string | null {
+export function explainClient(node: ClientView, view: PictureView): string | null {
+  return (
+    explainLoss(node.id, view, NEWS_US) ??
+    explainRequest(node, view) ??
+    explainLoss(node.id, view, LOSS_SHOWN_US)
+  )
+}
+
+function explainLoss(id: kit.NodeId, view: PictureView, withinUs: number): string | null {
+  const loss = kit
+    .recentWrongAnswers(view, withinUs)
+    .findLast(({ word, request }) => word === 'lost' && request.client === id)
+  if (loss === undefined) return null
+  const { f, key, value } = loss.request
+  const harm = `${id}’s acked “${formatTask({ op: f, key, arg: value } as Task)}” is lost`
+  return loss.incident.explanation === null ? harm : `${harm}. ${loss.incident.explanation.slice(0, -1)}`
+}
+
+function explainRequest({ id, memory }: ClientView, view: PictureView): string | null {
   if (memory === null) return null
-  const own = kit.recentWrongAnswers(view, LOSS_SHOWN_US).filter(({ request }) => request.client === id)
-  const loss = own.findLast(({ word }) => word === 'lost')
-  if (loss !== undefined) {
-    const { f, key, value } = loss.request
-    const harm = `${id}’s acked “${formatTask({ op: f, key, arg: value } as Task)}” is lost`
-    return loss.incident.explanation === null ? harm : `${harm}. ${loss.incident.explanation.slice(0, -1)}`
-  }
   if (memory.task !== null && memory.attempts > 1) {
     const home = view.truth.regions[0]!.id
     return memory.isForHome
       ? `Only the home region, ${home}, can approve a withdrawal, and its reply has not arrived`
       : `${id} uses only its own region, ${memory.region}, and does not fail over to another`
   }
-  const stale = own.find(({ operation }) => operation === memory.operation)
+  const stale = kit.recentWrongAnswers(view, NEWS_US).find(({ operation }) => operation === memory.operation)
   return stale
-    ? `${id}’s read missed “${stale.truth}”: ${memory.region} answers from its own copy, without asking other regions`
+    ? `${kit.describeStaleRead(stale.request, `“${stale.truth}”`)}: ${memory.region} answered from its own copy, without asking other regions`
     : null
 }
