@@ -286,7 +286,8 @@ function coordinator(node: Node, view: View): Card {
   const open = memoryOf(node)?.deals[tx ?? '']
   const shown = votes(node, tx)
   return {
-    [shown.length > 0 ? `votes on ${tx}` : 'votes in memory']: table(shown, []),
+    [shown.length > 0 ? `${open?.phase === 'works' ? 'replies' : 'votes'} on ${tx}` : 'votes in memory']:
+      table(shown, []),
     ...decision(node, view),
     [open?.phase === 'tells' ? 'resend' : 'timeout']: deadline(node, open?.dueUs),
   }

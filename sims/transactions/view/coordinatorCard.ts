@@ -126,7 +126,8 @@ function votesPart(site: Site): NodePart {
     tx === undefined
       ? []
       : listVotes(site, tx).map((row) => ({ ...row, key: nodeName(site, row.key), hue: hueAt(site, tx) }))
-  const title = rows.length === 0 ? 'votes in memory' : `votes on ${tx}`
+  const isExecuting = findOpen(site)?.phase === 'works'
+  const title = rows.length === 0 ? 'votes in memory' : `${isExecuting ? 'replies' : 'votes'} on ${tx}`
   return tablePart(title, Math.min(MAX_VOTE_LINES, site.participants), rows)
 }
 

@@ -2,13 +2,24 @@
 
 import { listNodes, type NodeId } from '../../../src/kit/index.ts'
 import { isHalfDone } from '../observer/sagas.ts'
-import { type Fate, isParted, type Truth } from '../observer/truth.ts'
+import { type Fate, isParted, requestOf, type SagaFate, type Truth } from '../observer/truth.ts'
 import { isAccount } from '../requests.ts'
 import type { PictureView } from '../system.ts'
+import { failureText, opText } from './names.ts'
 import { nodeName, type Site } from './siteState.ts'
 
-/** How long a saga that was started over after a wipe is explained. */
-const RESTART_SHOWN_US = 6_000_000
+/** How long damage is explained after it was done or repaired. */
+const SHOWN_US = 10_000_000
+/** Bounds the search for recent compensations. */
+const RECENT_CHANGES = 120
+
+export function isRecent(atUs: number, nowUs: number): boolean {
+  return nowUs - atUs < SHOWN_US
+}
+
+function formatTime(us: number): string {
+  return `${(us / 1_000_000).toFixed(1)} s`
+}
 
 export function explainDamage(view: PictureView, sites: readonly Site[]): Map<NodeId, string> {
   const { truth, nowUs } = view
@@ -54,7 +65,7 @@ function isWiped({ node }: Site): boolean {
 
 function explainWipe(site: Site): string | undefined {
   return isWiped(site)
-    ? `${nodeName(site, site.node.id)}’s disk had the only copy of its rows, so they all started again from 0`
+    ? `${nodeName(site, site.node.id)}’s disk had the only copy of its rows, so they all ${site.isUp ? 'started' : 'will start'} again from 0`
     : undefined
 }
 
@@ -62,14 +73,53 @@ function explainRerun(site: Site, truth: Truth, nowUs: number): string | undefin
   if (site.settings.protocol !== 'orchestrated') return undefined
   const self = nodeName(site, site.node.id)
   const begun = truth.logged.filter(({ node, kind }) => node === site.node.id && kind === 'begun')
-  const repeated = begun
-    .filter(
-      ({ tx, atUs }, i) => nowUs - atUs < RESTART_SHOWN_US && begun.findIndex((each) => each.tx === tx) < i,
+  const reruns = begun
+    .filter(({ tx, atUs }, i) => isRecent(atUs, nowUs) && begun.findIndex((each) => each.tx === tx) < i)
+    .map(({ tx, atUs }) => ({ tx, atUs, outcome: site.state.requests[requestOf(tx)]?.outcome }))
+  const rerun = reruns.find(({ outcome }) => outcome === 'abort') ?? reruns[0]
+  if (rerun === undefined || site.broken.noStepKey) return undefined
+  const { tx, atUs, outcome } = rerun
+  const ending =
+    outcome === 'abort'
+      ? `It failed${truth.sagas[tx]?.undone.s1 ? ' and was compensated' : ''}`
+      : `${outcome === 'commit' ? 'It completed, and no step ran' : 'No step runs'} twice`
+  return `${self} lost ${tx} with its disk, and reran it when ${tx.split('.')[0]} retried at ${formatTime(atUs)}. ${ending}`
+}
+
+/** Each service's latest compensation, which newer steps soon push off its card. */
+export function explainCompensations(
+  { truth, nowUs }: PictureView,
+  sites: readonly Site[],
+): Map<NodeId, string> {
+  const reasons = new Map<NodeId, string>()
+  for (const { site: id, atUs, record } of truth.ledger.changes.slice(-RECENT_CHANGES)) {
+    if (record?.role !== 'step' || record.kind !== 'undone' || !isRecent(atUs, nowUs)) continue
+    const { tx, name, effects } = record
+    const site = sites.find(({ node }) => node.id === id)!
+    const op = truth.sagas[tx]?.parts[Number(name.split('/')[1]) - 1]?.ops[0]
+    if (op === undefined || effects.length === 0 || site.state.steps[name] !== 'undone') continue
+    const cause = describeFailure(sites, truth.sagas[tx]!)
+    reasons.set(
+      id,
+      `${nodeName(site, id)} compensated ${tx} at ${formatTime(atUs)} (${opText(op, -1)})${cause}`,
     )
-    .map(({ tx }) => tx)
-  return repeated.length > 0 && !site.broken.noStepKey
-    ? `${self}’s disk lost ${listNodes(repeated)}. A client’s retry reruns a saga under the same ID, and services skip finished steps`
-    : undefined
+  }
+  return reasons
+}
+
+/** Empty if no orchestrator has a recent record of why the saga failed. */
+function describeFailure(sites: readonly Site[], { tx, parts }: SagaFate): string {
+  const turned = sites
+    .flatMap(({ recent }) => recent)
+    .find(({ record }) => record.tx === tx && record.kind === 'turned')?.record
+  if (turned?.role !== 'saga') return ''
+  const { step, why } = turned
+  const name = (index: number) => nodeName(sites[0]!, parts[index]!.site)
+  if (why === 'noStep' || why === 'lockTimeout')
+    return `, because step ${step + 1} failed at ${name(step)}: ${failureText(why)}`
+  // A service that is asked again remembers that it refused, but not why.
+  const detail = failureText(why) === 'refused' ? '' : `: ${failureText(why)}`
+  return `, because ${name(step + 1)} refused step ${step + 2} (${opText(parts[step + 1]!.ops[0]!)})${detail}`
 }
 
 /** Half-done sagas that no orchestrator knows of any more. */

@@ -3,7 +3,9 @@
 import type { CodeOf } from '../../../src/kit/index.ts'
 import type { notes } from './words.ts'
 
-export const decisions: readonly CodeOf<keyof typeof notes>[] = [
+type Code = CodeOf<keyof typeof notes>
+
+export const decisions: readonly (Code | `${Code}:${string}`)[] = [
   // Outcomes that the coordinator did not decide
   'cannotCommit',
   'abortsAlone',
@@ -32,9 +34,10 @@ export const decisions: readonly CodeOf<keyof typeof notes>[] = [
   'rowChanged',
   'rowLocked',
   'heardNo',
-  'cancels',
-  'lockTimeout',
+  'aborts',
   'givesUp',
+  'cancels',
+  'cancelled',
   'refusesStep',
   'turnsBack',
   'undoes',
@@ -62,6 +65,11 @@ export const decisions: readonly CodeOf<keyof typeof notes>[] = [
   'proposesAgain',
   'outbids',
   'knowsAlready',
-  'notMine',
+  // Not a late cancel, which follows every lock timeout.
+  'notMine:worked',
+  'notMine:vote',
+  'notMine:ack',
+  'notMine:answer',
+  'notMine:pre-commit',
   'answerIgnored',
 ]

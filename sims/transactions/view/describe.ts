@@ -81,6 +81,8 @@ const own = describeMessages<TransactionMessage>(
     },
     Vote: {
       caption: (m) => (m.vote === 'read' ? 'read-only' : `vote ${m.vote}`),
+      fullCaption: (m) =>
+        m.vote === 'no' ? `no: ${failureText(m.why)}` : m.vote === 'yes' ? 'vote yes' : 'read-only',
       mark: (m) => (m.vote === 'no' ? 'refusal' : 'granted'),
       details: (m) => `${m.tx} ${m.vote}`,
     },

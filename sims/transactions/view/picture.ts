@@ -12,7 +12,8 @@ import { isParted } from '../observer/truth.ts'
 import { isProvider, isSagaIn, isSite, type LogRecord, type Memory, settingsOf } from '../state.ts'
 import type { PictureView } from '../system.ts'
 import { serverCard } from './cards.ts'
-import { explainDamage } from './damage.ts'
+import { explainCompensations, explainDamage, isRecent } from './damage.ts'
+import { explainFaults } from './faults.ts'
 import { hueOfName } from './hue.ts'
 import { rowName } from './names.ts'
 import { providerRow } from './providerPicture.ts'
@@ -26,8 +27,10 @@ type Node<P = string> = PictureView['nodes'][number] & { readonly process: P }
 /** Columns that a table shows; earlier records are counted. */
 const MAX_COLUMNS = 40
 export const MAX_RECENT_REQUESTS = 12
-/** A split decision stays on the cards until this many transactions have begun since. */
-const RECENT_VERDICTS = 3
+/** How many of the latest transactions are searched for a split decision. */
+const RECENT_VERDICTS = 40
+/** A split decision among these stays on the cards however old it is. */
+const LATEST_VERDICTS = 3
 
 export function picture(view: PictureView) {
   return {
@@ -42,12 +45,19 @@ function drawNodes(view: PictureView): DrawnNode[] {
   const context = contextOf(view)
   const sites = view.nodes.filter(isSite).map((node) => readSite(node, context))
   const damage = explainDamage(view, sites)
+  const compensations = explainCompensations(view, sites)
+  const faults = explainFaults(view, sites)
   const explain = (node: Node, { isBroken }: DrawnNode): string | undefined => {
     if (node.process !== 'client') {
       const site = sites.find((each) => each.node === node)
-      return (site && explainWait(site)) ?? damage.get(node.id)
+      return (
+        (site && explainWait(site, view)) ??
+        damage.get(node.id) ??
+        faults.get(node.id) ??
+        compensations.get(node.id)
+      )
     }
-    if (node.memory?.wish) return explainClientWait(node.id, node.memory, sites, view)
+    if (node.memory?.wish) return explainClientWait(node, sites, view)
     return isBroken && isSagaIn(context.settings) && damage.size === 0 ? NO_ISOLATION : undefined
   }
   return view.nodes.map((node) => {
@@ -81,12 +91,15 @@ function contextOf(view: PictureView): Context {
 }
 
 /** No participant knows that another one decided the opposite, so this verdict comes from the observer. */
-function splitVerdict({ id }: Node, { truth }: PictureView): Partial<DrawnNode> {
+function splitVerdict({ id }: Node, { truth, nowUs }: PictureView): Partial<DrawnNode> {
   if (truth.parted === 0) return {}
   const fate = truth.names
     .slice(-RECENT_VERDICTS)
     .map((tx) => truth.fates[tx]!)
-    .findLast(isParted)
+    .findLast(
+      (each) =>
+        isParted(each) && (isRecent(each.movedUs, nowUs) || truth.begun - each.nth <= LATEST_VERDICTS),
+    )
   const outcome = fate?.writers.includes(id) ? fate.ended[id] : undefined
   if (outcome === undefined) return {}
   const detail =

@@ -1,19 +1,20 @@
 // The rule that applies to a node while it waits for longer than a healthy run would make it.
 
-import type { ClientMemory } from '../client.ts'
+import { canTalk, haltOf } from '../../../src/kit/index.ts'
 import { majorityOf } from '../paxosCommit/acceptorGroup.ts'
 import type { Saga, Task, Transaction } from '../state.ts'
 import type { PictureView } from '../system.ts'
+import { isOnlyReceiving } from './faults.ts'
 import { isUndoingTimeout } from './orchestratorCard.ts'
 import { nodeName, nodeNames, type Site } from './siteState.ts'
 
 /** A reply counts as late after this many times the longest one-way delay. */
 const LATE_AFTER_DELAYS = 5
 
-export function explainWait(site: Site): string | undefined {
+export function explainWait(site: Site, view: PictureView): string | undefined {
   const { tasks, deals, sagas } = site.state
   return [
-    ...Object.values(tasks).map((task) => explainDoubt(site, task)),
+    ...Object.values(tasks).map((task) => explainDoubt(site, task, view)),
     ...Object.values(deals).map((transaction) => explainCoordinator(site, transaction)),
     ...Object.values(sagas).map((saga) => explainSaga(site, saga)),
   ].find(Boolean)
@@ -24,12 +25,14 @@ function isLate({ node, settings }: Site, sinceUs: number): boolean {
   return node.clock.monotonicUs - sinceUs > LATE_AFTER_DELAYS * (settings.latencyMaxUs + settings.diskSyncUs)
 }
 
-function explainDoubt(site: Site, task: Task): string | undefined {
+function explainDoubt(site: Site, task: Task, view: PictureView): string | undefined {
   const { tx, phase, asked, isRecovered, isPre, doubtUs, council } = task
   if (!site.isUp || phase !== 'prepared') return undefined
   const [self, coordinator] = [nodeName(site, site.node.id), nodeName(site, task.coordinator)]
   if (site.settings.protocol !== 'threePhase') {
     if (asked === 0 && !isRecovered) return undefined
+    if (council === undefined && isOnlyReceiving(view, site.node.id, task.coordinator))
+      return `${self} voted yes on ${tx} and may not decide alone. Its messages are lost, but ${coordinator}’s decision can still reach it`
     const source = council === undefined ? 'it learns the decision' : `${majorityOf(council)} acceptors agree`
     return `${self} voted yes on ${tx}, so it may neither commit nor abort alone. It is blocked until ${source}`
   }
@@ -55,7 +58,7 @@ function explainCoordinator(site: Site, transaction: Transaction): string | unde
     return `${self}’s log has “${outcome} ${tx}” but no record that it was acknowledged, so ${self} resends it`
   if (phase === 'tells' && protocol === 'threePhase' && outcome === 'commit')
     return site.node.clock.monotonicUs - sinceUs > voteTimeoutUs
-      ? `All voted yes on ${tx}, so ${self} commits it whether or not they acknowledge: 3PC takes silence for a crash`
+      ? `All voted yes on ${tx}, so ${self} committed it: 3PC takes silence for a crash. It needs acks only to forget ${tx}`
       : undefined
   if (!isLate(site, dueUs - voteTimeoutUs) || council !== undefined) return undefined
   if (phase === 'votes')
@@ -84,18 +87,32 @@ function explainSaga(site: Site, saga: Saga): string | undefined {
 
 /** Why a client has no answer although its transaction may be over. */
 export function explainClientWait(
-  id: string,
-  { request, coordinator }: ClientMemory,
+  { id, memory, timers }: PictureView['nodes'][number] & { readonly process: 'client' },
   sites: readonly Site[],
-  { inFlight }: PictureView,
+  view: PictureView,
 ): string | undefined {
+  const { request, coordinator, attempts } = memory!
   const site = sites.find(({ node }) => node.id === coordinator)!
   const name = nodeName(site, coordinator)
   if (!site.isUp) return `Only ${name} answers this client, so it learns no outcome while ${name} is down`
+  if (haltOf(view, id) !== null || haltOf(view, coordinator) !== null) return undefined
+  if (isOnlyReceiving(view, coordinator, id))
+    return `${name} gets ${id}’s requests and runs them, but its replies are lost, so ${id} learns no outcome`
+  if (!canTalk(view, id, coordinator))
+    return `Only ${name} answers ${id}, and ${id}’s requests cannot reach it`
+  const { clientTimeoutUs, clientRetries, protocol } = site.settings
   const { requests, deals, pending } = site.state
   const known = requests[request]
-  if (known?.outcome == null || known.tx in deals || pending > 0) return undefined
-  return inFlight.some(({ to }) => to === id)
+  if (pending > 0 || view.inFlight.some(({ from, to }) => to === id || from === id)) return undefined
+  const next = `${id} ${attempts > clientRetries ? 'gives up' : 'retries'} after its ${clientTimeoutUs / 1_000_000} s timeout`
+  const waitedUs = clientTimeoutUs - ((timers.retry?.dueUs ?? Infinity) - view.nowUs)
+  if (
+    known === undefined &&
+    protocol !== 'choreographed' &&
+    isLate(site, site.node.clock.monotonicUs - waitedUs)
+  )
+    return `${name} has no record of ${request}, so it will not reply. ${next}`
+  return known?.outcome == null || known.tx in deals
     ? undefined
-    : `${request} is over, but no reply is on its way. ${name} reports the outcome when the client retries`
+    : `${request} is over, but no reply is on its way. ${next}`
 }

@@ -39,7 +39,7 @@ export const notes = {
   'findsCircle(initiator, victim, site)':
     '{initiator}’s probe has come back: a deadlock. {victim}, the youngest transaction in it, must abort at {site}',
   'endsCircle(tx)': '{node} aborts {tx} to end a deadlock',
-  'cancelled(tx)': '{tx} is aborted, so {node} rolls back and releases the locks',
+  'cancelled(tx)': 'The coordinator’s abort of {tx} reaches {node}, which rolls back and releases its locks',
 
   // Phase one
   'asksToPrepare(tx, sites)': 'Every participant has executed {tx}, so {node} asks {sites:nodes} to prepare',
@@ -112,7 +112,7 @@ export const notes = {
   'tellsStanding(from, tx, status)': '{from} asks {node} for its state of {tx}: {status:reason}',
   'heardStanding(from, tx, status)': '{from} reports its state of {tx}: {status:reason}',
   'finishesAlone(tx, outcome)':
-    '{node} decides to {outcome} {tx}. The 3PC rule: commit only if it, or a peer that answered, got the pre-commit',
+    '{node} decides to {outcome} {tx} and tells its peers. 3PC commits only if it or a peer that answered got the pre-commit',
   'learns(tx, outcome, from)':
     '{from} tells {node} the outcome of {tx}, decided while it was down: {outcome}',
   'allWereDown(tx, sites)':
@@ -173,7 +173,7 @@ export const notes = {
   'tombstone(name)':
     '{node} must compensate {name}, which has not arrived yet. It leaves a tombstone, so that {name} never takes effect',
   'stepRefused(tx, step, why)': 'Step {step} of {tx} was rejected: {why:reason}',
-  'turnsBack(tx, step)': '{tx} has failed: {node} compensates step {step}, and then the steps before it',
+  'turnsBack(tx, step)': '{tx} has failed: {node} compensates in reverse order, starting with step {step}',
   'triesLater(tx, step, waitUs)': 'Step {step} of {tx} has failed, so {node} retries it after {waitUs:ms}',
   'noAnswer(tx, step, attempt)':
     'Step {step} of {tx} is out of retries with no response. It may have run, so it is compensated too',
@@ -256,7 +256,7 @@ export const reasons = {
   underWay: 'it is still in progress',
   commit: 'it committed',
   abort: 'it was rolled back',
-  tooFew: 'the stock or balance is insufficient',
+  tooFew: 'it would take more than is left',
   unknownHere: 'the uncommitted work was lost or already rolled back',
   changed: 'another transaction has changed a row since it was read',
   locked: 'another transaction has locked a row',

@@ -68,7 +68,10 @@ test('a partition under 3PC shows each timeout rule, and the wrong total stays',
     'BankB has no pre-commit of c1.2. After a timeout it aborts, unless it reaches a peer that has one',
   ])
   expect(await calloutAt(4_500, 'BankB')).toContain(
-    'BankB decides to abort c1.2. The 3PC rule: commit only if it, or a peer that answered, got the pre-commit',
+    'BankB decides to abort c1.2 and tells its peers. 3PC commits only if it or a peer that answered got the pre-commit',
+  )
+  expect((await cardsAt(12_000)).find(({ id }) => id === 'BankA')!.detail).toBe(
+    'committed c1.2, others aborted',
   )
   expect(await calloutAt(14_000, 'BankA')).toContain(
     'The accounts add up to $219 instead of $200: c1.2 committed at BankA but aborted at BankB',
@@ -89,9 +92,12 @@ test('a wiped orchestrator forgets a saga until its client retries', async () =>
     'The accounts add up to $700 instead of $200: saga c1.2 is half done',
   ])
   expect(await calloutAt(7_500, 'k1')).toEqual([
-    'k1’s disk lost c1.2. A client’s retry reruns a saga under the same ID, and services skip finished steps',
+    'k1 lost c1.2 with its disk, and reran it when c1 retried at 4.2 s. It failed and was compensated',
   ])
-  expect(await calloutAt(7_500, 'BankA')).toEqual([])
+  expect(await calloutAt(13_000, 'BankA')).toEqual([
+    'BankA compensated c1.2 at 4.4 s (Alice −$500), because BankB refused step 2 (Bob −$500): not enough left',
+  ])
+  expect(await calloutAt(14_900, 'BankA')).toEqual([])
 })
 
 test('a saga that resumes after a crash answers its client only on a retry', async () => {
@@ -102,7 +108,7 @@ test('a saga that resumes after a crash answers its client only on a retry', asy
     [2_900, { kind: 'restart', node: 'k1' }],
   )
   expect(await calloutAt(3_400, 'c1')).toEqual([
-    'c1.2 is over, but no reply is on its way. k1 reports the outcome when the client retries',
+    'c1.2 is over, but no reply is on its way. c1 retries after its 2 s timeout',
   ])
 })
 
@@ -122,5 +128,47 @@ test('a duplicated step is recognized', async () => {
   await run('orchestrated', [2_200, { kind: 'duplicate', links: 'all', probability: 1 }], [2_200, OVERDRAW])
   expect(await calloutAt(2_300, 'BankA')).toEqual([
     'BankA recognizes the ID of step c1.2/1 and does not apply it again: it was done',
+  ])
+})
+
+const cut = (from: string, to: string): Command => ({ kind: 'cut', name: 'one way', links: [[from, to]] })
+
+test('a participant whose replies are lost says what releases it', async () => {
+  await run('twoPhase', [2_970, cut('BankA', 'k1')])
+  expect(await calloutAt(4_550, 'BankA')).toEqual([
+    'k1 says that c1.2 is aborted: BankA rolls back and releases its locks',
+    'BankA’s replies are lost, so it is not asked to vote and cannot block. k1’s aborts still arrive and release its locks',
+  ])
+})
+
+test.each<[Command, string, string]>([
+  [
+    cut('BankA', 'BankB'),
+    'BankA',
+    'Transactions run through k1, which reaches both BankA and BankB, so the cut between them stops none',
+  ],
+  [
+    { kind: 'crash', node: 'k1' },
+    'k1',
+    'No participant has an undecided yes vote, so none is blocked. New transactions cannot start without k1',
+  ],
+  [
+    cut('k1', 'c1'),
+    'c1',
+    'k1 gets c1’s requests and runs them, but its replies are lost, so c1 learns no outcome',
+  ],
+])('a fault between transactions names the rule that applies: %j', async (fault, id, reason) => {
+  await run('twoPhase', [2_400, fault])
+  expect(await calloutAt(3_500, id)).toContain(reason)
+})
+
+test('a client whose request the coordinator lost says when it retries', async () => {
+  await run(
+    'twoPhase',
+    [2_970, { kind: 'crash', node: 'k1', loseDisk: true }],
+    [3_500, { kind: 'restart', node: 'k1' }],
+  )
+  expect(await calloutAt(4_000, 'c1')).toEqual([
+    'k1 has no record of c1.2, so it will not reply. c1 retries after its 2 s timeout',
   ])
 })
