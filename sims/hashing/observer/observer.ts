@@ -52,6 +52,7 @@ export const observer: Observer = {
     totalMoved: 0,
     firstKeyLoss: null,
     everLost: {},
+    everMember: {},
     rejoinUs: {},
     wrong: [],
   }),
@@ -156,6 +157,7 @@ function watchView(truth: Truth, world: WorldView, view: View | null, node: stri
   if (!isOverlapping(view.now)) truth.loose++
   checkLayout(truth, view, truth.asked[name] ?? askedNow(world), report)
   truth.layout = view.now
+  for (const { id } of view.now.members) truth.everMember[id] = true
   truth.epoch = view.epoch
 }
 

@@ -83,6 +83,8 @@ export interface Truth {
   firstKeyLoss: EventRef | null
   /** Keys that once had no copy left, even if a client has written them since. */
   everLost: Record<string, true>
+  /** Nodes that have been in any cluster map. */
+  everMember: Record<string, true>
   /** When each node last asked to rejoin after being removed. */
   rejoinUs: Record<string, number>
   wrong: WrongOperation[]

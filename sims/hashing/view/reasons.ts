@@ -1,6 +1,13 @@
 // The rule behind a lasting unusual state of a store, the directory or a client.
 
-import { counted, milliseconds, type NodeId, nodesRunning } from '../../../src/kit/index.ts'
+import {
+  canTalk,
+  counted,
+  listNodes,
+  milliseconds,
+  type NodeId,
+  nodesRunning,
+} from '../../../src/kit/index.ts'
 import { copiesIn, fence, isMember, type View } from '../layout.ts'
 import { listEntryNodes } from '../reach.ts'
 import { settingsOf } from '../state.ts'
@@ -10,30 +17,29 @@ import { latestMap, listCopies, type Verdicts } from './copies.ts'
 import { listSilentSources } from './status.ts'
 
 /** A rejoin takes one round trip, and is explained for this long. */
-const REJOIN_SHOWN_US = 8_000_000
-const DELAYS: readonly string[] = ['latency', 'slow', 'slowDisk', 'reorder', 'hold']
+const REJOIN_SHOWN_US = 10_000_000
+const DELAYS: readonly string[] = ['latency', 'slow', 'slowDisk', 'reorder', 'hold', 'loss']
 
 export function explain(view: PictureView, verdicts: Verdicts): Map<NodeId, string> {
   const reasons = new Map<NodeId, string>()
   const map = latestMap(view.nodes)
   if (map === null) return reasons
-  const absent = findAbsentMember(view, map)
+  const faults = explainFaults(view, map)
   for (const node of view.nodes) {
-    const reason = explainNode(node, view, map, verdicts)
-    const shown = reason ?? (node.id === absent ? explainAbsence(node.id, view, map) : undefined)
-    if (shown !== undefined) reasons.set(node.id, shown)
+    const reason = explainNode(node, view, map, verdicts) ?? faults.get(node.id)
+    if (reason !== undefined) reasons.set(node.id, reason)
   }
   return reasons
 }
 
 function explainNode(node: NodeView, view: PictureView, map: View, verdicts: Verdicts): string | undefined {
-  if (node.process === 'directory') return explainDirectory(node)
+  if (node.process === 'directory') return explainDirectory(node, view)
   if (node.process === 'client') return explainTimeout(node, view)
   if (node.process !== 'store') return undefined
   return explainMembership(node, view, map) ?? explainTransfer(node) ?? explainMissingCopies(node, verdicts)
 }
 
-/** Where replies are only slow, the length of the timeout is the cause of a failure. */
+/** Where replies are only slow or sometimes lost, the length of the timeout is the cause of a failure. */
 function explainTimeout({ id, memory }: NodeView<'client'>, view: PictureView): string | undefined {
   if (memory === null || !view.faults.some(({ command }) => DELAYS.includes(command.kind))) return undefined
   const lastOutcome = view.history[memory.finished?.operation ?? -1]?.outcome ?? 'ok'
@@ -42,8 +48,12 @@ function explainTimeout({ id, memory }: NodeView<'client'>, view: PictureView): 
   return `${id} waits ${milliseconds(clientTimeoutUs)} ms for each reply, and gives up after ${counted(clientRetries + 1, 'timeout')}`
 }
 
-function explainDirectory({ id, disk: { view }, memory }: NodeView<'directory'>): string | undefined {
-  if (memory === null)
+function explainDirectory(
+  { id, disk: { view }, memory }: NodeView<'directory'>,
+  all: PictureView,
+): string | undefined {
+  const isCutOff = all.faults.length > 0 && !view?.now.members.some((member) => canTalk(all, id, member.id))
+  if (memory === null || (view !== null && isCutOff))
     return view?.now.scheme === 'directory'
       ? `Only ${id} knows who owns each partition, so clients reach only the ones that they have looked up`
       : `Clients and nodes route by their own copies of the map. Only changing the map needs ${id}`
@@ -62,7 +72,7 @@ function explainMembership(
   // Without a fault, the new map is only a moment away.
   if (epoch < map.epoch && isMember(now, id) && faults.length > 0) {
     if (!isMember(map.now, id))
-      return `Map ${map.epoch} removes ${id}, but ${id} has not received it and still ${memory ? 'serves its keys by' : 'has'} map ${epoch}`
+      return `Map ${map.epoch} removes ${id}, but ${id} has not received it and still has map ${epoch}`
     if (memory !== null) return `${id} has not received map ${map.epoch}, so it still works by map ${epoch}`
   }
   const sinceUs = truth.rejoinUs[id]
@@ -89,25 +99,53 @@ function explainMissingCopies(
   verdicts: Verdicts,
 ): string | undefined {
   if (memory === null || disk.view?.was !== null || verdicts.mapForWiped === null) return undefined
-  return listCopies(id, disk, verdicts).some(({ state }) => state === 'missing')
+  const states = listCopies(id, disk, verdicts).map(({ state }) => state)
+  if (states.includes('lost'))
+    return `No node has a copy of the keys that ${id} lacks, so nothing can restore their values`
+  return states.includes('missing')
     ? `${id} does not refill a wiped disk. A copy returns only when its key is read (read repair) or written`
     : undefined
 }
 
-/** The first member that no client can reach. One explanation is enough for all of them. */
-function findAbsentMember(view: PictureView, { now }: View): NodeId | undefined {
-  if (view.faults.length === 0) return undefined
-  const members = now.members.map(({ id }) => id)
+/** What the faults do to requests. One explanation is enough for all members that no client can reach. */
+function explainFaults(view: PictureView, map: View): Map<NodeId, string> {
+  if (view.faults.length === 0) return new Map()
+  const members = map.now.members.map(({ id }) => id)
   const clients = nodesRunning(view.nodes, 'client').map(({ id }) => id)
   const entries = listEntryNodes(view, clients, members)
-  return entries.length === 0 ? undefined : members.find((id) => !entries.includes(id))
+  if (entries.length === 0) return new Map()
+  const absent = members.filter((id) => !entries.includes(id))
+  return absent.length > 0
+    ? new Map([[absent[0]!, explainAbsence(absent, entries, view, map)]])
+    : explainCutBetween(members, view, map)
 }
 
-function explainAbsence(id: NodeId, view: PictureView, { now }: View): string {
-  const [copies, quorum] = [copiesIn(now), quorumOf(now)]
+function explainAbsence(absent: NodeId[], entries: NodeId[], view: PictureView, { now, was }: View): string {
+  const [copies, quorum, names] = [copiesIn(now), quorumOf(now), listNodes(absent)]
   const removal = settingsOf(view).removeAfterUs === 0 ? 'it is removed by hand' : 'its pings time out'
-  if (copies === 1) return `Keys have no replicas, and ${id}’s keys stay assigned to it until ${removal}`
-  return quorum === copies
-    ? `A request needs ${quorum} of ${copies} replicas, so it fails if it cannot reach the one on ${id}`
-    : `A request needs ${quorum} of ${copies} replicas, so it can succeed without the one on ${id}`
+  if (copies === 1)
+    return was === null
+      ? `Keys have no replicas, and ${absent[0]}’s keys stay assigned to it until ${removal}`
+      : `Keys have no replicas, so a request fails if the key’s old or new owner is ${absent.join(' or ')}`
+  const silent = absent.filter((id) => !entries.some((entry) => canTalk(view, entry, id)))
+  if (silent.length === 0)
+    return `Clients cannot reach ${names}, but other nodes can. Any replica of a key can coordinate a retry`
+  const need = `Each request needs ${quorum} of ${copies} replicas`
+  const fatal = copies - quorum + 1
+  return silent.length < fatal
+    ? `${need}, so it can succeed without ${listNodes(silent)}. No node takes over for ${silent[0]} until ${removal}`
+    : `${need}, so it fails for a key that has ${fatal === 1 ? 'one' : fatal} of them on ${silent.join(fatal === 1 ? ' or ' : ', ')}`
+}
+
+/** Clients reach every member, but some members cannot reach each other. */
+function explainCutBetween(members: NodeId[], view: PictureView, { now, was }: View): Map<NodeId, string> {
+  const cutFrom = (id: NodeId) => members.filter((other) => !canTalk(view, id, other))
+  const id = members.reduce((worst, each) => (cutFrom(each).length > cutFrom(worst).length ? each : worst))
+  const [names, copies] = [listNodes(cutFrom(id)), copiesIn(now)]
+  if (cutFrom(id).length === 0 || was !== null) return new Map()
+  const reason =
+    copies === 1
+      ? `Clients go straight to a key’s owner, so ${id} needs ${names} only when keys move`
+      : `${id} cannot reach ${names}. It answers only if it reaches ${quorumOf(now)} of a key’s ${copies} replicas, itself included`
+  return new Map([[id, reason]])
 }

@@ -33,7 +33,7 @@ export function ringOf(all: PictureView, view: View | null): RingPicture | null 
   const outage = findOutage(all, view)
   return {
     ...laid,
-    ...describeLookup(all, view.now),
+    ...describeLookup(all, view.now, before),
     rule: describeRule(view.now, before),
     isMoving: view.was !== null,
     nodes: keepers.map((node, i) => nodePicture(all, node, i, view.now, laid)),

@@ -153,7 +153,7 @@ function memberQuestions(view: PictureView): readonly WhyNotQuestion[] {
   const latest = viewIn(view)
   if (latest === null) return []
   return view.nodes
-    .filter((node) => isKeeper(node) && !isMember(latest.now, node.id))
+    .filter((node) => isKeeper(node) && !isMember(latest.now, node.id) && !isUnusedSpare(view, node))
     .map(({ id }) => ({
       id: `member ${id}`,
       ask: `Why does ${id} have no keys?`,
@@ -162,17 +162,27 @@ function memberQuestions(view: PictureView): readonly WhyNotQuestion[] {
     }))
 }
 
+function isUnusedSpare(view: PictureView, { id, process, disk }: Node<'store' | 'cache'>): boolean {
+  const wantsToJoin = process === 'store' && disk.view !== null && !disk.hasLeft
+  return !view.truth.everMember[id] && !wantsToJoin && !isAsking(view, id)
+}
+
+function isAsking(view: PictureView, id: NodeId): boolean {
+  return isOnTheWay(view, id, directoryIn(view), ({ type }) => type === 'Wish')
+}
+
 function notMember(view: PictureView, id: NodeId, { epoch, now }: View): Answer {
   const halt = haltOf(view, id)
   const members: Fact = {
     holds: false,
     text: `Cluster map ${epoch} has ${now.members.length} members, and ${id} is not one of them`,
   }
-  const wish = isOnTheWay(view, id, directoryIn(view), ({ type }) => type === 'Wish')
   const facts = [
     members,
     ...(halt === null ? [] : [{ holds: false, text: `${id} ${halt}` }]),
-    ...(wish ? [{ holds: true, text: `Its request to join is on the way to the directory` }] : []),
+    ...(isAsking(view, id)
+      ? [{ holds: true, text: `Its request to join is on the way to the directory` }]
+      : []),
   ]
   return { say: `${id} is not a member: it has not joined, or it was removed`, facts, rule: null }
 }

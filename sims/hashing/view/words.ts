@@ -86,7 +86,7 @@ export const notes = {
 
   // Hints
   'leavesHint(owner, key)':
-    '{owner} has not confirmed {key} in time, so {node} keeps the write as a hint to deliver later',
+    '{node} has no ack for {key} from {owner} (unreachable, slow, or new in the map), so it keeps the write as a hint',
   'bringsHint(owner, key)': 'Hinted handoff: {node} sends {owner} the write of {key} that it has kept',
   'hintHome(owner, left)':
     'Hinted handoff: {owner} has stored a write that {node} kept for it. Hints left: {left}',

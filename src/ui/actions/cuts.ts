@@ -22,7 +22,7 @@ const TITLES: readonly (readonly [ShapeName, (pivot: string) => string])[] = [
 
 /** Around the selected node, or around the one that leads. */
 export function cutShapes(state: LabState, selected: string | null = null): readonly CutShape[] {
-  const nodes = servers(state.frame)
+  const nodes = servers(state.frame).filter(({ isOutside }) => !isOutside)
   const ids = nodes.map(({ id }) => id)
   const leader = nodes.find(
     (node) => (node.glyph === 'leader' || node.glyph === 'coordinator') && node.status === 'up',

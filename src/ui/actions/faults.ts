@@ -10,7 +10,16 @@ import type { Workspace } from '../state/workspace.ts'
 import { type Action, action } from './action.ts'
 import { cutShapes } from './cuts.ts'
 import { seeAction } from './localView.ts'
-import { areCut, flightName, flightOf, linksBetween, linksInWords, nodeOf, servers } from './names.ts'
+import {
+  areCut,
+  describeLinks,
+  flightName,
+  flightOf,
+  linksBetween,
+  linksInWords,
+  nodeOf,
+  servers,
+} from './names.ts'
 import { changeRun } from './playback.ts'
 import { everyRegionAction } from './regions.ts'
 import { whyAction } from './why.ts'
@@ -91,12 +100,12 @@ export function nodeActions(workspace: Workspace, id: string, items: readonly Me
     make('out', 'Block outgoing messages', cut(workspace, id, 'out'), {
       full: `Cut what ${id} sends`,
       why: cutWhy('out'),
-      scope: linksInWords(linksBetween(frame, [id], 'out')),
+      scope: describeLinks(frame, linksBetween(frame, [id], 'out')),
     }),
     make('in', 'Block incoming messages', cut(workspace, id, 'in'), {
       full: `Cut what ${id} receives`,
       why: cutWhy('in'),
-      scope: linksInWords(linksBetween(frame, [id], 'in')),
+      scope: describeLinks(frame, linksBetween(frame, [id], 'in')),
     }),
     make('with', 'Cut off with others…', () => workspace.view.set({ dialog: { kind: 'cut', nodes: [id] } }), {
       full: `Cut ${id} off together with others…`,
@@ -138,7 +147,7 @@ function isolateAction(workspace: Workspace, id: string): Action {
         full: `Cut ${id} off`,
         keys: ['i'],
         group: 'Break',
-        scope: linksInWords(linksBetween(frame, [id], 'both')),
+        scope: describeLinks(frame, linksBetween(frame, [id], 'both')),
         why: areCut(frame, linksBetween(frame, [id], 'both')) ? ALREADY_CUT : null,
         run: cut(workspace, id, 'both'),
       })

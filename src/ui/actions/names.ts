@@ -36,6 +36,12 @@ export function linksInWords(links: readonly Link[]): string {
   return words.slice(0, 6).join(', ') + (rest > 0 ? ` and ${rest} more` : '')
 }
 
+/** Leaves out the links of spares. They are cut too, so that a node that joins later does not bridge the cut. */
+export function describeLinks(frame: Frame, links: readonly Link[]): string {
+  const inUse = links.filter((link) => link.every((id) => !nodeOf(frame, id)?.isOutside))
+  return linksInWords(inUse.length > 0 ? inUse : links)
+}
+
 /** Every link between the chosen nodes and the rest, clients among them. Clients do not talk to each other. */
 export function linksBetween(
   frame: Frame,

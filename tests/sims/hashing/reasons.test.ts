@@ -61,7 +61,7 @@ test('a removed node shows no share of the ring, and says why it comes back', as
   )
   const { A, B, C } = await cardsAt(5_800)
   expect([A!.role, B!.role, C!.role]).toEqual(['44% of ring', '56% of ring', 'shard'])
-  expect(C!.reason).toBe('Map 2 removes C, but C has not received it and still serves its keys by map 1')
+  expect(C!.reason).toBe('Map 2 removes C, but C has not received it and still has map 1')
   expect((await cardsAt(9_400)).C!.reason).toBe(
     'C was removed but never told to leave, so it asked to rejoin as soon as it saw a map without itself',
   )
@@ -79,7 +79,7 @@ test('a crashed replica states the quorum, and a wiped one how its copies return
     [3_000, { kind: 'restart', node: 'B' }],
   )
   expect((await cardsAt(2_500)).B!.reason).toBe(
-    'A request needs 2 of 3 replicas, so it can succeed without the one on B',
+    'Each request needs 2 of 3 replicas, so it can succeed without B. No node takes over for B until it is removed by hand',
   )
   expect((await cardsAt(4_000)).B!.reason).toBe(
     'B does not refill a wiped disk. A copy returns only when its key is read (read repair) or written',
@@ -91,4 +91,24 @@ test('the directory says why it refuses to let a node leave', async () => {
   expect((await cardsAt(3_000)).dir!.decisions!.map(({ text }) => text)).toEqual([
     'C cannot leave: each key needs 3 replicas, and too few nodes would remain',
   ])
+})
+
+const crash = (node: string): Command => ({ kind: 'crash', node })
+const cut = (from: string, to: string): Command => ({ kind: 'cut', name: 'one way', links: [[from, to]] })
+
+test.each<[number, Command[], string]>([
+  [
+    3,
+    [crash('A'), crash('B')],
+    'Each request needs 2 of 3 replicas, so it fails for a key that has 2 of them on A, B',
+  ],
+  [
+    2,
+    [cut('c1', 'A')],
+    'Clients cannot reach A, but other nodes can. Any replica of a key can coordinate a retry',
+  ],
+  [1, [cut('A', 'B')], 'Clients go straight to a key’s owner, so A needs B only when keys move'],
+])('with %i replicas, %j is explained', async (copies, faults, reason) => {
+  await run(`&set=copies:${copies}`, ...faults.map((fault): [number, Command] => [2_000, fault]))
+  expect((await cardsAt(3_000)).A!.reason).toBe(reason)
 })

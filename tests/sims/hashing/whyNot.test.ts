@@ -114,9 +114,7 @@ describe('why do keys still move', () => {
 test('why a node keeps nothing: it is no member, and perhaps on its way in', async () => {
   const run = runOf({}, [[100, tell('n6', 'join')]])
   run.until(99)
-  expect(await said(run, 'Why does n6 have no keys?')).toBe(
-    'n6 is not a member: it has not joined, or it was removed',
-  )
+  expect(await said(run, 'Why does n6 have no keys?')).toBeUndefined()
   run.until(100.5)
   const question = (await questionsOf(run)).find(({ ask }) => ask === 'Why does n6 have no keys?')!
   expect(question.answer.facts).toContainEqual({
@@ -125,6 +123,14 @@ test('why a node keeps nothing: it is no member, and perhaps on its way in', asy
   })
   run.until(1_000)
   expect(await said(run, 'Why does n6 have no keys?')).toBeUndefined()
+})
+
+test('a node that has left is still asked about', async () => {
+  const run = runOf({}, [[100, tell('n2', 'leave')]])
+  run.until(1_000)
+  expect(await said(run, 'Why does n2 have no keys?')).toBe(
+    'n2 is not a member: it has not joined, or it was removed',
+  )
 })
 
 test('every sentence at every fortieth event of every story is short, and stands on facts', async () => {

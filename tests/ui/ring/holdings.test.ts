@@ -4,8 +4,15 @@ import { expect, test } from 'vitest'
 import { sim } from '../../../sims/hashing/sim.ts'
 import type { Frame } from '../../../src/lab/frame.ts'
 import { createLocalLab } from '../../../src/lab/remote/local.ts'
-import { describeHeadline, listDots, listKeyNotes } from '../../../src/ui/figures/ring/holdings.ts'
+import { cutShapes } from '../../../src/ui/actions/cuts.ts'
+import {
+  describeHeadline,
+  listDots,
+  listKeyNotes,
+  listTableKeys,
+} from '../../../src/ui/figures/ring/holdings.ts'
 import { ringModel } from '../../../src/ui/figures/ring/model.ts'
+import { withRingHues } from '../../../src/ui/figures/ring/nodeColor.ts'
 import { chooseRingLayout, withoutIdleSpares } from '../../../src/ui/figures/ring/stageLayout.ts'
 
 /** D joins at 2,000 ms, and B crashes 60 ms later. */
@@ -142,4 +149,23 @@ test.each([
   expect(
     chooseRingLayout(frame.ring!, shownIn(frame), size, { prefersCards: true, isLarge: false }).kind,
   ).toBe(kind)
+})
+
+test('the ring states its rule, and six nodes have six colors', async () => {
+  const { cluster, ring } = await frameAt('#/hashing/sandbox?set=tokens:64&set=copies:3', 500)
+  expect(ring!.rule![1]).toBe(
+    '64 positions (virtual nodes) per node. A key’s primary is the next node clockwise. Replicas: the next 2 distinct nodes.',
+  )
+  expect(withRingHues(cluster, ring!).nodes.flatMap(({ hue }) => hue ?? [])).toEqual([1, 2, 3, 4, 5, 6])
+})
+
+test('without replicas, the table lists the keys that moved', async () => {
+  const { ring } = await frameAt(CRASH_DURING_JOIN, 7_000)
+  expect(listTableKeys(ring!).map(({ key }) => key)).toEqual(['mango', 'kiwi', 'clove'])
+})
+
+test('named cuts leave out nodes that were never added', async () => {
+  await frameAt('#/hashing/sandbox', 500)
+  const ends = cutShapes(lab.getState()).flatMap(({ links }) => links.flat())
+  expect([...new Set(ends)].sort()).toEqual(['A', 'B', 'C', 'dir'])
 })

@@ -5,7 +5,7 @@ import { Checkbox, CheckboxGroup, Label, Radio, RadioGroup } from 'react-aria-co
 import { cutShapes } from '../../actions/cuts.ts'
 import { DialogFrame } from '../../actions/Frame.tsx'
 import { inject } from '../../actions/faults.ts'
-import { linksBetween, linksInWords, list } from '../../actions/names.ts'
+import { describeLinks, linksBetween, linksInWords, list } from '../../actions/names.ts'
 import { useLab, useWorkspace } from '../../state/workspace.ts'
 
 type Way = 'both' | 'out' | 'in'
@@ -22,7 +22,7 @@ export function CutDialog({ nodes }: { nodes: readonly string[] }) {
   const [chosen, setChosen] = useState<readonly string[]>(nodes)
   const [way, setWay] = useState<Way>('both')
   const links = linksBetween(state.frame, chosen, way)
-  const all = state.frame.cluster.nodes
+  const all = state.frame.cluster.nodes.filter(({ id, isOutside }) => !isOutside || nodes.includes(id))
   const isPossible = links.length > 0
   const put = (name: string, cut: typeof links) => {
     workspace.view.set({ dialog: null })
@@ -55,7 +55,9 @@ export function CutDialog({ nodes }: { nodes: readonly string[] }) {
         ))}
       </RadioGroup>
       <p className="soft scope">
-        {isPossible ? `Closes ${linksInWords(links)}` : 'Choose at least one node, and leave at least one'}
+        {isPossible
+          ? `Closes ${describeLinks(state.frame, links)}`
+          : 'Choose at least one node, and leave at least one'}
       </p>
       <div className="acts">
         <button type="button" className="primary" disabled={!isPossible} onClick={() => put(name, links)}>

@@ -1,9 +1,10 @@
 // The stage of a sharded store: the ring, which explains placement, and the cards, which show what each node does.
 
 import { type CSSProperties, useMemo, useRef, useState } from 'react'
-import { describeHeadline } from '../../figures/ring/holdings.ts'
+import { describeHeadline, listTableKeys } from '../../figures/ring/holdings.ts'
 import { type RingModel, ringModel } from '../../figures/ring/model.ts'
-import { hasNamedKeys, listsReplicas } from '../../figures/ring/namedKeys.ts'
+import { hasNamedKeys } from '../../figures/ring/namedKeys.ts'
+import { withRingHues } from '../../figures/ring/nodeColor.ts'
 import { QuietRing } from '../../figures/ring/QuietRing.tsx'
 import { chooseRingLayout, withoutIdleSpares } from '../../figures/ring/stageLayout.ts'
 import { SIZES, useSizes } from '../../figures/shared/sizes.ts'
@@ -30,7 +31,10 @@ export function RingStage(props: FigureProps) {
 function RingAndCards({ model, ...props }: FigureProps & { readonly model: RingModel }) {
   const { handlers } = props
   const frame = useMemo(
-    () => ({ ...props.frame, cluster: withoutIdleSpares(props.frame.cluster, model.picture) }),
+    () => ({
+      ...props.frame,
+      cluster: withRingHues(withoutIdleSpares(props.frame.cluster, model.picture), model.picture),
+    }),
     [props.frame, model],
   )
   const box = useRef<HTMLDivElement>(null)
@@ -48,7 +52,7 @@ function RingAndCards({ model, ...props }: FigureProps & { readonly model: RingM
       ref={box}
       className="ring-stage"
       data-counted={!hasNamedKeys(model.picture) || undefined}
-      data-listed={listsReplicas(model.picture) || undefined}
+      data-listed={listTableKeys(model.picture).length > 0 || undefined}
       data-arrangement={layout.kind}
       style={{ '--ring': 'ringPx' in layout ? `${layout.ringPx}px` : undefined } as CSSProperties}
     >

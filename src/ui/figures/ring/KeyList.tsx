@@ -1,37 +1,41 @@
-// Where no ring names the keys: each named key with the nodes that hold it, and the owner that it had before.
+// Named keys with the nodes that hold them, and the owners that they had before the latest change.
 
 import type { RingKeyPicture, RingPicture } from '../../../kit/pictures/picture.ts'
-import { listDots } from './holdings.ts'
+import { hasNewPrimary, listDots } from './holdings.ts'
 import { listsReplicas } from './namedKeys.ts'
 import { colorOf } from './nodeColor.ts'
 import { isRebalance } from './quietGeometry.ts'
 
-/** The former primary, once every new owner has the key. Until then, it is listed as a holder. */
-function findFormerOwner({ owners, ownersBefore: [before], held }: RingKeyPicture): number | undefined {
-  const hasArrived = owners.every((node) => held.includes(node))
-  return hasArrived && before !== undefined && !owners.includes(before) ? before : undefined
+interface Props {
+  readonly picture: RingPicture
+  readonly keys: readonly RingKeyPicture[]
 }
 
-export function KeyList({ picture }: { readonly picture: RingPicture }) {
-  const { keys, nodes, lookup } = picture
-  const isDense = listsReplicas(picture)
+export function KeyList({ picture, keys }: Props) {
   return (
-    <ul className="key-list" data-dense={isDense || undefined} aria-label="Where each key is">
-      {keys.map((key, i) => {
-        const before = isRebalance(picture) && !isDense ? findFormerOwner(key) : undefined
-        const dots = listDots(key).filter(({ node }) => node !== before)
-        return (
-          <li key={key.key} data-fault={key.fault} data-lit={i === lookup?.key || undefined}>
-            <span>{key.key}</span>
-            {before !== undefined && <small>{`${nodes[before]!.id}→`}</small>}
-            {dots.map(({ node, isHeld }) => (
-              <b key={node} data-absent={!isHeld || undefined} {...colorOf(picture, node)}>
-                {nodes[node]!.id}
-              </b>
-            ))}
-          </li>
-        )
-      })}
+    <ul className="key-list" data-dense={listsReplicas(picture) || undefined} aria-label="Where each key is">
+      {keys.map((key) => (
+        <KeyRow key={key.key} picture={picture} entry={key} />
+      ))}
     </ul>
+  )
+}
+
+function KeyRow({ picture, entry }: { readonly picture: RingPicture; readonly entry: RingKeyPicture }) {
+  const { keys, nodes, lookup } = picture
+  const { owners, ownersBefore, held } = entry
+  const before = isRebalance(picture) && owners.join() !== ownersBefore.join() ? ownersBefore : []
+  const others = listDots(entry).flatMap(({ node }) => (before.includes(node) ? [] : [node]))
+  const names = before.map((node) => nodes[node]!.id)
+  return (
+    <li data-fault={entry.fault} data-lit={entry === keys[lookup?.key ?? -1] || undefined}>
+      <span data-changed={hasNewPrimary(picture, entry) || undefined}>{entry.key}</span>
+      {names.length > 0 && <small>{`${names.join(names.every((id) => id.length === 1) ? '' : ' ')}→`}</small>}
+      {[...new Set([...owners, ...others])].map((node) => (
+        <b key={node} data-absent={!held.includes(node) || undefined} {...colorOf(picture, node)}>
+          {nodes[node]!.id}
+        </b>
+      ))}
+    </li>
   )
 }

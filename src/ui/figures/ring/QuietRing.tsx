@@ -5,13 +5,20 @@ import type { ArcsPicture, RingPicture } from '../../../kit/pictures/picture.ts'
 import { distance } from '../shared/geometry.ts'
 import { useBox } from '../shared/useBox.ts'
 import { arcAt, CIRCLE, eachArc } from './arcs.ts'
-import { listKeyNotes } from './holdings.ts'
+import { listHints, listKeyNotes, listTableKeys } from './holdings.ts'
 import { KeyList } from './KeyList.tsx'
 import type { RingModel } from './model.ts'
 import { NodeBars } from './NodeBars.tsx'
-import { hasNamedKeys, hasReplicas, listsReplicas } from './namedKeys.ts'
+import { hasNamedKeys, hasReplicas } from './namedKeys.ts'
 import { colorOf } from './nodeColor.ts'
-import { arcPath, isRebalance, pointAt, type QuietGeometry, quietGeometry } from './quietGeometry.ts'
+import {
+  arcPath,
+  isRebalance,
+  MAX_BADGES,
+  pointAt,
+  type QuietGeometry,
+  quietGeometry,
+} from './quietGeometry.ts'
 import { KeySample, RingKeys } from './RingKeys.tsx'
 import './quietRing.css'
 
@@ -26,13 +33,16 @@ interface QuietRingProps {
 export function QuietRing(props: QuietRingProps) {
   const { picture } = props.model
   const { arcs, lookup, rule } = picture
-  const [step, result] = lookup?.steps ?? rule ?? []
+  // A circle has its rule below it, where a lookup does not replace it.
+  const [step, result] = lookup?.steps ?? (arcs === null ? rule : rule?.slice(0, 1)) ?? []
   const explanation = (
     <p className="quiet-ring-rule">
       <span>{step}</span> <span>{result}</span>
     </p>
   )
-  const hasList = !hasNamedKeys(picture) || props.isSmall || listsReplicas(picture)
+  const listed = arcs === null || props.isSmall ? picture.keys : listTableKeys(picture)
+  const hasList = !hasNamedKeys(picture) || listed.length > 0
+  const hints = listHints(picture)
   const layout = arcs === null ? 'rule' : hasList ? 'circle and list' : 'circle'
   return (
     <figure className="quiet-ring">
@@ -46,16 +56,18 @@ export function QuietRing(props: QuietRingProps) {
           </div>
         )}
         {hasNamedKeys(picture) ? (
-          (arcs === null || hasList) && <KeyList picture={picture} />
+          hasList && <KeyList picture={picture} keys={listed} />
         ) : (
           <NodeBars picture={picture} />
         )}
         <ul className="quiet-ring-notes" aria-label="Keys">
+          {arcs !== null && rule?.[1] && <li data-note="rule">{rule[1]}</li>}
           {listKeyNotes(picture).map(({ mark, text }) => (
             <li key={text} data-note={mark}>
               {arcs !== null && <KeySample mark={mark} />} {text}
             </li>
           ))}
+          {hints.length > 0 && <li data-note="hint">{hints.join(' ')}</li>}
         </ul>
       </div>
     </figure>
@@ -64,7 +76,10 @@ export function QuietRing(props: QuietRingProps) {
 
 /** Replicas and virtual nodes both stand inside the ring, and leave little room for text. */
 function isCrowded(picture: RingPicture, arcs: ArcsPicture): boolean {
-  return hasNamedKeys(picture) && hasReplicas(picture) && arcs.until.length > picture.nodes.length
+  const { length } = arcs.until
+  return (
+    hasNamedKeys(picture) && hasReplicas(picture) && length > picture.nodes.length && length <= MAX_BADGES
+  )
 }
 
 interface CircleProps extends QuietRingProps {

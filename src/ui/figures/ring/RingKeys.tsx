@@ -2,7 +2,7 @@
 
 import type { RingKeyPicture, RingPicture } from '../../../kit/pictures/picture.ts'
 import type { Point } from '../shared/geometry.ts'
-import { listDots } from './holdings.ts'
+import { hasNewPrimary, listDots } from './holdings.ts'
 import { colorOf } from './nodeColor.ts'
 import { pointAt, type QuietGeometry } from './quietGeometry.ts'
 
@@ -59,6 +59,7 @@ function KeyName({ entry, picture, radius, labelPx }: Props & { readonly entry: 
     <text
       className="ring-key-name"
       data-fault={entry.fault}
+      data-changed={hasNewPrimary(picture, entry) || undefined}
       data-lit={entry === picture.keys[picture.lookup?.key ?? -1] || undefined}
       {...colorOf(picture, listDots(entry)[0]!.node)}
       {...label}

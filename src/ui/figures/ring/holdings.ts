@@ -3,7 +3,7 @@
 import type { RingKeyPicture, RingPicture } from '../../../kit/pictures/picture.ts'
 import { counted } from '../../../kit/system/words.ts'
 import type { RingModel } from './model.ts'
-import { hasReplicas } from './namedKeys.ts'
+import { hasNamedKeys, hasReplicas } from './namedKeys.ts'
 import { isRebalance } from './quietGeometry.ts'
 
 export interface KeyDot {
@@ -16,6 +16,17 @@ export interface KeyDot {
 export function listDots({ owners, held }: RingKeyPicture): KeyDot[] {
   const holders = new Set([...owners.filter((node) => held.includes(node)), ...held])
   return [...new Set([...holders, ...owners])].map((node) => ({ node, isHeld: holders.has(node) }))
+}
+
+/** Whether the latest join or departure gave the key another primary. */
+export function hasNewPrimary(picture: RingPicture, { owners, ownersBefore }: RingKeyPicture): boolean {
+  return isRebalance(picture) && owners[0] !== ownersBefore[0]
+}
+
+/** The keys of the table under a ring: all if they have replicas, otherwise those that the latest change moved. */
+export function listTableKeys(picture: RingPicture): readonly RingKeyPicture[] {
+  if (!hasNamedKeys(picture)) return []
+  return hasReplicas(picture) ? picture.keys : picture.keys.filter((key) => hasNewPrimary(picture, key))
 }
 
 const MAX_NAMED = 4
@@ -45,6 +56,21 @@ export function listKeyNotes(picture: RingPicture): KeyNote[] {
     ...(hasDownCopy ? [{ mark: 'down', text: 'copy on a crashed node' } as const] : []),
     { mark: 'copy', text: 'one dot per copy, colored by its node' },
   ]
+}
+
+/** How to read the table, and why a node's share of the ring is not its share of the keys. */
+export function listHints(picture: RingPicture): string[] {
+  const { arcs, keys, nodes } = picture
+  if (!hasNamedKeys(picture)) return []
+  const isReplicated = hasReplicas(picture)
+  const share = isReplicated ? '% of ring counts primary ranges only, and ' : ''
+  return [
+    keys.some((key) => hasNewPrimary(picture, key)) &&
+      `Underlined: new ${isReplicated ? 'primary' : 'owner'} (before→after).`,
+    arcs?.isWalked &&
+      (isReplicated || arcs.until.length > nodes.length) &&
+      `${share}${keys.length} keys are a small sample.`,
+  ].filter((hint) => typeof hint === 'string')
 }
 
 function describeRewritten({ keys }: RingPicture): KeyNote[] {

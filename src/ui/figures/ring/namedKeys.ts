@@ -4,7 +4,6 @@ import type { RingPicture } from '../../../kit/pictures/picture.ts'
 
 /** More keys than this are drawn as dots and counted. */
 const MAX_NAMED_KEYS = 16
-export const HUES = 4
 
 export function hasNamedKeys({ keys }: RingPicture): boolean {
   return keys.length <= MAX_NAMED_KEYS
@@ -14,11 +13,7 @@ export function hasReplicas({ keys }: RingPicture): boolean {
   return (keys[0]?.owners.length ?? 1) > 1
 }
 
-/** With more members than hues, the dots of replicas are hard to tell apart, so a list names each key's nodes. */
+/** Dots alone do not show the order of replicas, so a list names each key's nodes. */
 export function listsReplicas(picture: RingPicture): boolean {
-  return (
-    hasNamedKeys(picture) &&
-    hasReplicas(picture) &&
-    picture.nodes.filter(({ isMember }) => isMember).length > HUES
-  )
+  return hasNamedKeys(picture) && hasReplicas(picture)
 }

@@ -1,12 +1,30 @@
-// The color of a node on the ring and its bars, as data attributes for quietRing.css.
+// The color of a node on the ring, on its bars and on its card.
 
-import type { RingPicture } from '../../../kit/pictures/picture.ts'
-import { HUES } from './namedKeys.ts'
+import type { ClusterPicture, Hue, NodePicture, RingPicture } from '../../../kit/pictures/picture.ts'
 
-/** Hues repeat, so later nodes get another shade. A crashed node has no hue. */
+/** Two more than other figures have, because color alone tells whose an arc is. */
+const RING_HUES = 6
+
+function hueAt(index: number): number {
+  return (index % RING_HUES) + 1
+}
+
+/** Data attributes for quietRing.css. Hues repeat, so later nodes get another shade. A crashed node has no hue. */
 export function colorOf({ nodes }: RingPicture, index: number) {
-  const { hue, isUp } = nodes[index]!
-  return isUp
-    ? { 'data-hue': hue ?? undefined, 'data-shade': Math.floor(index / HUES) % 3 }
+  return nodes[index]!.isUp
+    ? { 'data-hue': hueAt(index), 'data-shade': Math.floor(index / RING_HUES) % 3 }
     : { 'data-down': true }
+}
+
+/** Gives each card the hue of its node on the ring. Cards only pass a hue on to CSS, so any number is safe. */
+export function withRingHues(cluster: ClusterPicture, { nodes }: RingPicture): ClusterPicture {
+  const recolor = (card: NodePicture): NodePicture => {
+    const hue = hueAt(nodes.findIndex(({ id }) => id === card.id)) as Hue
+    if (!hue || hue === card.hue) return card
+    const parts = card.parts?.map((part) =>
+      part.kind === 'queue' ? { ...part, items: part.items.map((item) => ({ ...item, hue })) } : part,
+    )
+    return { ...card, hue, ...(parts && { parts }) }
+  }
+  return { ...cluster, nodes: cluster.nodes.map(recolor) }
 }

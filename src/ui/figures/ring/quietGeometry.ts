@@ -4,12 +4,10 @@ import type { ArcsPicture, RingPicture } from '../../../kit/pictures/picture.ts'
 import type { Point, Size } from '../shared/geometry.ts'
 import { dataWidth } from '../shared/textWidth.ts'
 import { CIRCLE } from './arcs.ts'
-import { hasNamedKeys, listsReplicas } from './namedKeys.ts'
-import { angleOf, apart, onCircle } from './polar.ts'
+import { hasNamedKeys } from './namedKeys.ts'
+import { angleOf, onCircle } from './polar.ts'
 
-const MAX_BADGES = 24
-/** The part of a badge's width that its name needs. */
-const MIN_BADGE_SHARE = 0.85
+export const MAX_BADGES = 36
 const MIN_LABELED_PX = 180
 
 export interface Badge {
@@ -54,8 +52,7 @@ export function quietGeometry(
   const { keys } = picture
   const side = Math.min(width, height)
   const isNamed = hasNamedKeys(picture)
-  const minLabeledPx = MIN_LABELED_PX * (listsReplicas(picture) ? 2 : 1)
-  const labelPx = !isNamed || side < minLabeledPx ? 0 : side < 440 ? 12 : 15
+  const labelPx = !isNamed || side < MIN_LABELED_PX ? 0 : side < 440 ? 12 : 15
   const nodeRadius = Math.max(12, Math.min(30, side / 19))
   const dotRadius = Math.round(isNamed ? 6 + side / 70 : 3 + side / 190) / 2
   const stepPx = 2 * dotRadius + 1
@@ -82,30 +79,16 @@ function placeBadges(
   clearancePx: number,
 ): Pick<QuietGeometry, 'badgeRadius' | 'badges'> {
   const tokens = Array.from(arcs.until, (at, i) => ({ at, node: arcs.owner[i]! }))
-  const owners = [...new Set(tokens.map(({ node }) => node))].sort((a, b) => a - b)
-  if (tokens.length === owners.length)
+  if (tokens.length === new Set(tokens.map(({ node }) => node)).size)
     return { badgeRadius: nodeRadius, badges: spread(tokens, radius, nodeRadius) }
-  const smallRadius = Math.max(8, nodeRadius / 2)
-  const inside = (badgeRadius: number) => radius - badgeRadius - clearancePx
-  const allFit =
-    tokens.length <= MAX_BADGES && tokens.length * (smallRadius + 1) < Math.PI * inside(smallRadius)
-  const badgeRadius = allFit ? smallRadius : Math.max(11, nodeRadius * 0.8)
-  const shown = allFit ? tokens : onePerNode(tokens, owners)
-  // On a very small ring they would cover each other. The bars beside it name the colors too.
-  const isCrowded = shown.length * badgeRadius * MIN_BADGE_SHARE > Math.PI * inside(badgeRadius)
-  return { badgeRadius, badges: isCrowded ? [] : spread(shown, inside(badgeRadius), badgeRadius) }
+  const badgeRadius = Math.max(8, nodeRadius / 2)
+  const inside = radius - badgeRadius - clearancePx
+  // All positions or none: one badge per node would suggest that it has one position.
+  const allFit = tokens.length <= MAX_BADGES && tokens.length * (badgeRadius + 1) < Math.PI * inside
+  return { badgeRadius, badges: allFit ? spread(tokens, inside, badgeRadius) : [] }
 }
 
 type Token = Omit<Badge, 'center'>
-
-/** One real position of each node, as evenly spaced as possible. */
-function onePerNode(tokens: readonly Token[], owners: readonly number[]): Token[] {
-  const nearest = (owner: number, target: number) =>
-    tokens
-      .filter(({ node }) => node === owner)
-      .reduce((best, token) => (apart(token.at, target) < apart(best.at, target) ? token : best))
-  return owners.map((owner, i) => nearest(owner, (i * CIRCLE) / owners.length)).sort((a, b) => a.at - b.at)
-}
 
 /** Pushes neighbors apart along the circle until they no longer overlap. */
 function spread(tokens: readonly Token[], radius: number, badgeRadius: number): Badge[] {
