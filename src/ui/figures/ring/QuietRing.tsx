@@ -43,7 +43,9 @@ export function QuietRing(props: QuietRingProps) {
   const listed = arcs === null || props.isSmall ? picture.keys : listTableKeys(picture)
   const hasList = !hasNamedKeys(picture) || listed.length > 0
   const hints = listHints(picture)
-  const layout = arcs === null ? 'rule' : hasList ? 'circle and list' : 'circle'
+  // A few moved keys fit under the circle, which then keeps its size.
+  const isListLong = !hasNamedKeys(picture) || props.isSmall || hasReplicas(picture)
+  const layout = arcs === null ? 'rule' : isListLong ? 'circle and list' : 'circle'
   return (
     <figure className="quiet-ring">
       <div className="quiet-ring-parts" data-layout={layout}>

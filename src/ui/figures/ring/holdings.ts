@@ -66,7 +66,7 @@ export function listHints(picture: RingPicture): string[] {
   const share = isReplicated ? '% of ring counts primary ranges only, and ' : ''
   return [
     keys.some((key) => hasNewPrimary(picture, key)) &&
-      `Underlined: new ${isReplicated ? 'primary' : 'owner'} (before→after).`,
+      `Underlined: new ${isReplicated ? 'primary' : 'owner'}.`,
     arcs?.isWalked &&
       (isReplicated || arcs.until.length > nodes.length) &&
       `${share}${keys.length} keys are a small sample.`,
