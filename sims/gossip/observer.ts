@@ -1,6 +1,7 @@
 // Compares what members believe with what is really so, and measures what the difference costs clients.
 
 import * as kit from '../../src/kit/index.ts'
+import { type Claim, type Source, traceEntry } from './claims.ts'
 import { checkLiveness } from './liveness.ts'
 import { overrides } from './membership.ts'
 import type { ClientMemory, Entry, MemberMemory, Report, System, World } from './system.ts'
@@ -10,6 +11,8 @@ interface Seen extends Pick<MemberMemory, 'changeCount' | 'sentCount' | 'periodC
   entries: Record<kit.NodeId, Entry>
   changedUs: Record<kit.NodeId, number>
   orderedUs: number
+  /** By member: where this one's latest accusation of it came from. */
+  sources: Record<kit.NodeId, Source>
 }
 
 /** The delays count from the crash, and are null until they are over. */
@@ -28,6 +31,8 @@ export interface Truth {
   latestCrash: Crash | null
   /** By member: the highest incarnation that has been declared dead, so that each death counts once. */
   declared: Record<kit.NodeId, number>
+  /** By accused member: the latest claims, at most one for each incarnation. */
+  claims: Record<kit.NodeId, readonly Claim[]>
   falsePositives: kit.Incidents
   misrouted: kit.Incidents
   messages: number
@@ -48,6 +53,7 @@ export const observer: kit.Observer<Truth, System> = {
     clients: {},
     latestCrash: null,
     declared: {},
+    claims: {},
     falsePositives: kit.noIncidents(),
     misrouted: kit.noIncidents(),
     messages: 0,
@@ -87,11 +93,14 @@ function observeMember(
     entries: { ...memory.members },
     changedUs: {},
     orderedUs: 0,
+    sources: {},
     changeCount: 0,
     sentCount: 0,
     periodCount: 0,
   }
   const seen = truth.members[id]
+  // A period ends in an event of its own, so a change that comes with it is the result of a probe.
+  const isProbed = memory.periodCount !== seen.periodCount
   truth.messages += memory.sentCount - seen.sentCount
   truth.periods += memory.periodCount - seen.periodCount
   seen.sentCount = memory.sentCount
@@ -102,6 +111,7 @@ function observeMember(
   for (const entry of Object.values(memory.members)) {
     const earlier = seen.entries[entry.member]!
     if (entry.status === earlier.status && entry.incarnation === earlier.incarnation) continue
+    if (entry.status !== 'alive') traceEntry(truth, id, entry, isProbed, world.nowUs)
     seen.entries[entry.member] = entry
     seen.changedUs[entry.member] = world.nowUs
     if (overrides(earlier, entry))

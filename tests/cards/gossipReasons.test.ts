@@ -1,7 +1,7 @@
 // The reasons on the stage of the gossip cluster.
 
 import { expect, test } from 'vitest'
-import { deaf } from '../../src/kit/index.ts'
+import { between, deaf } from '../../src/kit/index.ts'
 import { crash, expectNoReasons, reasonsAfter } from './experiment.ts'
 
 const LINK = '#/gossip/sandbox?dice=2&v=3'
@@ -15,7 +15,8 @@ test('a member that receives nothing is named as the source of suspicion, and it
   const cut = { kind: 'cut', ...deaf('n3', ['n1', 'n2', 'n3', 'n4', 'n5']) } as const
   expect(await reasonsAfter(LINK, [[2_400, cut]], 4_000)).toEqual(
     expect.arrayContaining([
-      'n3 receives nothing, so it gossips that healthy peers are suspect, and never learns that it must refute',
+      'n3 can send but hears no acks, so it accuses healthy peers. It never hears that it is accused, so it cannot refute',
+      'n3 first suspected n1 at 3.7 s, after a failed probe, and gossip told n2, n4 and n5. n1’s refutation is still spreading',
       'n5 hears that it is listed as suspect, and refutes that with incarnation 1: a higher incarnation wins',
     ]),
   )
@@ -23,9 +24,44 @@ test('a member that receives nothing is named as the source of suspicion, and it
 
 test.each([
   [2_010, 'Nobody is told that n2 has stopped: it stays alive in every list until a probe of it fails'],
-  [3_200, 'n2 missed a probe. It is only a suspect until the 1,500 ms suspicion timeout ends'],
+  [
+    3_200,
+    expect.stringMatching(
+      /^n\d first suspected n2 at .* n2 has 1,500 ms to refute before it is declared dead$/,
+    ),
+  ],
   [3_200, 'c1 gets its list from n1, which includes n2 until it is declared dead'],
-  [9_000, 'n2 missed a probe and did not refute the suspicion in time, so it was declared dead'],
+  [9_000, expect.stringMatching(/gossip told .* n2 did not refute in time, so it was declared dead$/)],
 ])('%i ms into a run in which n2 crashes: “%s”', async (atMs, reason) => {
-  expect(await reasonsAfter(LINK, [[2_000, crash('n2')]], atMs)).toContain(reason)
+  expect(await reasonsAfter(LINK, [[2_000, crash('n2')]], atMs)).toContainEqual(reason)
+})
+
+test('a false death is traced to the member that first declared it, until it is refuted', async () => {
+  const steps = [[2_900, { kind: 'cut', ...deaf('n3', ['n1', 'n2', 'n3', 'n4', 'n5', 'c1']) }]] as const
+  const link = `${LINK}&set=suspicionUs:0`
+  const early = await reasonsAfter(link, steps, 5_900)
+  expect(early).toContain(
+    'n3 first declared n5 dead at 5.2 s, after a failed probe, and gossip told n1 and n2. n5 can refute only once it hears this',
+  )
+  expect(early.join()).not.toContain('suspect')
+  expect(await reasonsAfter(link, steps, 12_000)).toEqual([
+    'n3 hears nothing, so it cannot refute. It does not probe peers that it lists as dead, and their higher incarnations override its claims',
+  ])
+})
+
+test.each([
+  [
+    ['n1'],
+    ['n2'],
+    'Direct pings between n1 and n2 fail, but a probe still succeeds if a helper relays the ack',
+  ],
+  [['c1'], ['n2'], 'c1 cannot reach n2, but n1 can, so n2 stays on the list that c1 gets'],
+  [
+    ['n1', 'n2'],
+    ['n3', 'n4', 'n5'],
+    'Probes of n1 and n2 cannot get across the cut and back. n3’s side lists them as dead, and needs no majority for that',
+  ],
+])('a cut between %s and %s names the rule that applies', async (a, b, reason) => {
+  const cut = { kind: 'cut', name: 'cut', links: between(a, b) } as const
+  expect(await reasonsAfter(LINK, [[2_900, cut]], 12_000)).toContain(reason)
 })

@@ -37,7 +37,7 @@ export function drawMember(node: Node<'member'>, scene: Scene): kit.DrawnNode {
       kit.queuePart('peers', 2, peers.map(drawEntry)),
       kit.counterPart('probing', summarize(memory?.awaited ?? [])),
       kit.counterPart('updates to send', memory && Object.keys(memory.transmissions).length),
-      kit.timerPart('suspicion', suspicion),
+      kit.timerPart('suspicion', suspicion, settingsOf(scene).suspicionUs === 0 ? 'off' : 'none'),
     ],
   } as const
   if (memory === null) return { ...kit.PLAIN, ...card, caption: 'crashed' }
