@@ -25,7 +25,7 @@ test('a reset token counter is explained until it has caught up', async () => {
     ]),
   )
   expect(await reasonsAfter(LINK, steps, 7_500)).toContain(
-    'lock’s reset counter has climbed back to 6, so its tokens pass the fencing check again',
+    'lock lost its token counter and issued tokens up to 6 twice, which is unsafe. The counter has caught up, so new tokens pass the fencing check',
   )
   expect(await reasonsAfter(LINK, steps, 20_000)).toEqual([])
 })
@@ -47,7 +47,7 @@ test('writes that the storage lost stay explained, and are counted once', async 
       20_000,
     ),
   ).toEqual([
-    'file’s disk lost 10 acknowledged writes, with no replica. Workers go on from the value they last read',
+    'file’s disk lost 10 acknowledged writes. It has no replica, and a lock does not protect against that',
   ])
 })
 
@@ -55,4 +55,20 @@ test('an overwrite by a stale holder stays explained', async () => {
   expect(await reasonsAfter(OVERWRITE, [], 15_000)).toEqual([
     'file accepted w2’s write of 4 (token 2), based on an old read. It overwrote 5 newer updates',
   ])
+})
+
+test('a paused lock server does not blame the holder', async () => {
+  const reasons = await reasonsAfter(LINK, [[3_000, { kind: 'pause', node: 'lock' }]], 3_100)
+  expect(reasons).toContain(
+    'lock is the only lock server: while it is paused, no lease is granted or renewed',
+  )
+  expect(reasons.join()).not.toContain('dead or slow')
+})
+
+test('a write that fencing rejected stays explained for 10 s', async () => {
+  const fenced = OVERWRITE.replace('&set=storage:nothing', '')
+  expect(await reasonsAfter(fenced, [], 12_000)).toEqual([
+    expect.stringMatching(/^At [\d.]+ s, file rejected w2’s token 2 because it had seen token \d+: fencing/),
+  ])
+  expect(await reasonsAfter(fenced, [], 25_000)).toEqual([])
 })

@@ -33,6 +33,7 @@ export const observer: Observer = {
     ...{
       waits: [],
       refused: 0,
+      lastFenced: null,
       lost: 0,
       lastOverwrite: null,
       lostByDisk: 0,
@@ -82,6 +83,8 @@ function onWorker(
   // By this event it gave up the token that was refused.
   if (refusal === null || refusal.token !== before || memory.held !== null) return
   truth.refused++
+  const { why, token, newest } = refusal
+  if (why === 'token') truth.lastFenced = { worker: view.id, token, newest, atUs: world.nowUs }
   const grant = grantOf(truth, refusal.token)
   if (grant !== undefined) grant.refused++
 }

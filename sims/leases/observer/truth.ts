@@ -82,6 +82,13 @@ export interface Truth {
   /** The latest waits for the lock that came to an end. */
   waits: number[]
   refused: number
+  /** The latest request that the storage rejected for its token. */
+  lastFenced: {
+    readonly worker: NodeId
+    readonly token: number
+    readonly newest: number
+    readonly atUs: number
+  } | null
   /** Overwritten writes, whether or not their job was acknowledged. */
   lost: number
   /** The latest write that overwrote newer ones, and how many. */

@@ -29,10 +29,14 @@ export const { describe, look, arrival } = describeMessages<LeaseMessage>(
       mark: 'request',
       details: (m) => `token=${m.token} file=${m.value} base=${m.base}`,
     },
-    Written: { caption: 'OK', mark: 'reply', details: (m) => `token=${m.token} file=${m.value}` },
+    Written: {
+      caption: (m) => `OK: file=${m.value}`,
+      mark: 'reply',
+      details: (m) => `token=${m.token} file=${m.value}`,
+    },
     Refused: {
       caption: (m) =>
-        m.why === 'token' ? `rejected: ${m.token} < ${m.newest}` : `rejected: now v${m.newest}`,
+        m.why === 'token' ? `rejected: token ${m.token} < ${m.newest}` : `rejected: now v${m.newest}`,
       mark: 'refusal',
       details: (m) => (m.why === 'token' ? `token=${m.token} newest=${m.newest}` : `version=${m.newest}`),
     },

@@ -1,13 +1,14 @@
 // The rule behind each unusual state of the lock server, a worker or the storage, for as long as that state lasts.
 
-import { canTalk, counted, type NodeId } from '../../../src/kit/index.ts'
+import { canTalk, counted, isCut, type NodeId } from '../../../src/kit/index.ts'
+import { grantOf } from '../observer/truth.ts'
 import { settingsOf } from '../settings.ts'
 import type { PictureView } from '../system.ts'
 
 type Node<P = string> = PictureView['nodes'][number] & { readonly process: P }
 
-/** A reset token counter stays explained for this many grants after it has caught up. */
-const GRANTS_AFTER_RESET = 4
+/** How long an incident stays explained after it is over. */
+const INCIDENT_SHOWN_US = 10_000_000
 
 export function findReason(node: PictureView['nodes'][number], view: PictureView): string | null {
   if (node.process === 'lock') return explainLock(node, view) ?? explainCounter(node, view)
@@ -15,13 +16,17 @@ export function findReason(node: PictureView['nodes'][number], view: PictureView
   return node.process === 'storage' ? explainStorage(node, view) : null
 }
 
-function explainLock({ id, memory }: Node<'lock'>, view: PictureView): string | null {
+function explainLock({ id, memory, paused }: Node<'lock'>, view: PictureView): string | null {
   if (memory === null)
     return `${id} is the only lock server: while it is down, no lease is granted or renewed`
+  if (paused) return `${id} is the only lock server: while it is paused, no lease is granted or renewed`
   if (memory.closedFor === 'restart')
     return `${id} forgot the holder in the crash, so it grants nothing until any old lease must have expired`
   const { lease } = memory
   if (lease === null || canTalk(view, id, lease.worker)) return null
+  const holder = view.nodes.find((node) => node.id === lease.worker)!
+  if (holder.up && !holder.paused && isCut(view, id, holder.id) && !isCut(view, holder.id, id))
+    return `${id}’s replies to ${holder.id} are lost, but ${holder.id}’s requests arrive and extend its lease, so others wait`
   const until =
     view.broken.noTtl === true ? 'forever, because the lease has no TTL' : 'until the lease expires'
   return `${id} cannot tell whether ${lease.worker} is dead or slow, so others wait ${until}`
@@ -32,8 +37,12 @@ function explainCounter({ id, disk }: Node<'lock'>, view: PictureView): string |
   const isFenced = settingsOf(view).storage === 'tokens'
   if (disk.token < newestToken)
     return `${id}’s disk lost the token counter, which had reached ${newestToken}, so old tokens are issued again, one per grant`
-  if (!isFenced || reissuedToken === 0 || disk.token >= reissuedToken + GRANTS_AFTER_RESET) return null
-  return `${id}’s reset counter has climbed back to ${reissuedToken}, so its tokens pass the fencing check again`
+  const grant = grantOf(view.truth, reissuedToken)
+  if (grant === undefined || view.nowUs - grant.atUs > INCIDENT_SHOWN_US) return null
+  const effect = isFenced
+    ? 'The counter has caught up, so new tokens pass the fencing check'
+    : 'The storage does not check tokens, so it rejected nothing'
+  return `${id} lost its token counter and issued tokens up to ${reissuedToken} twice, which is unsafe. ${effect}`
 }
 
 function explainWorker(node: Node<'worker'>, view: PictureView): string | null {
@@ -46,10 +55,12 @@ function explainWorker(node: Node<'worker'>, view: PictureView): string | null {
       : `${id}’s lease is over at the lock server, but ${id} has not found out yet`
   if (node.paused || phase === 'idle') return null
   const server = findNode(view, phase === 'asks' ? 'lock' : 'storage')
+  const lock = findNode(view, 'lock')
+  if (held !== null && lock !== undefined && !canTalk(view, id, lock))
+    return `${id} cannot renew with ${lock}, but may use the lock until the lease expires on its own clock`
   if (server === undefined || canTalk(view, id, server)) return null
   if (phase === 'asks') return `${id} may not write without the lock, so it keeps retrying ${server}`
-  const isRenewing = settingsOf(view).renews && canTalk(view, id, findNode(view, 'lock')!)
-  return isRenewing
+  return settingsOf(view).renews
     ? `${id} keeps renewing its lease while it waits for ${server}, which blocks other workers`
     : null
 }
@@ -59,12 +70,15 @@ function findNode({ nodes }: PictureView, process: string): NodeId | undefined {
 }
 
 /** Lost data stays explained for the rest of the run. */
-function explainStorage({ id }: Node<'storage'>, { truth }: PictureView): string | null {
-  const { lastOverwrite, lostByDisk } = truth
+function explainStorage({ id }: Node<'storage'>, { truth, nowUs }: PictureView): string | null {
+  const { lastOverwrite, lostByDisk, lastFenced } = truth
   if (lastOverwrite !== null) {
     const { worker, token, value, count } = lastOverwrite
     return `${id} accepted ${worker}’s write of ${value} (token ${token}), based on an old read. It overwrote ${counted(count, 'newer update')}`
   }
-  if (lostByDisk === 0) return null
-  return `${id}’s disk lost ${counted(lostByDisk, 'acknowledged write')}, with no replica. Workers go on from the value they last read`
+  if (lostByDisk > 0)
+    return `${id}’s disk lost ${counted(lostByDisk, 'acknowledged write')}. It has no replica, and a lock does not protect against that`
+  if (lastFenced === null || nowUs - lastFenced.atUs > INCIDENT_SHOWN_US) return null
+  const { worker, token, newest, atUs } = lastFenced
+  return `At ${(atUs / 1e6).toFixed(1)} s, ${id} rejected ${worker}’s token ${token} because it had seen token ${newest}: fencing keeps lower tokens from overwriting newer data`
 }

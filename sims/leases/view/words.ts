@@ -59,7 +59,7 @@ export const notes = {
   'wantsNot(token)': '{node} gets the lock with token {token}, but no longer needs it, so it releases it',
   'isRenewed(token)': '{node} learns that its lease with token {token} is renewed',
   'hearsLost(token)':
-    '{node} learns that it has lost the lock with token {token}: it discards its work, and requests the lock again',
+    '{node} learns that it has lost the lock with token {token}: it requests the lock again, but cannot recall a write already sent',
   'knows(value, version)': '{node} has read {value} from the file, and starts working on it',
   'looks(token, leftUs)':
     '{node} checks its clock: the lease of token {token} is valid for another {leftUs:ms}, so it will write',
