@@ -58,7 +58,7 @@ test('an old read and a write conflict name the transaction that came first', as
 test('a deadlock names the wait that it would have closed', async () => {
   const commands = [...BEGIN, alice(add('a')), bob(add('b')), alice(add('b')), bob(add('a'))]
   expect((await listExplained('snapshot', commands)).map(([, , reason]) => reason)).toEqual([
-    'T101 waited for T102’s row lock, then used the latest committed version.',
+    'T101 waited for T102’s row lock. T102 later aborted, which undid its writes and released the lock, so T101 went ahead.',
     'T101 waits for T102, so waiting for the lock on row a would close a cycle. T102 is aborted instead.',
   ])
 })
@@ -71,5 +71,15 @@ test('a lost asynchronous commit stays explained', async () => {
   ] as const
   expect(await reasonsAfter(`${byHand('snapshot')}&set=synchronousCommit:false`, steps, 7_000)).toEqual([
     '1 acknowledged commit lost, most recently T101. Asynchronous commit replies before the WAL is flushed, and the crash came first.',
+  ])
+})
+
+test('a write says that it was rolled back, and a waiter says that the holder committed', async () => {
+  const commands = [...BEGIN, alice(add('a')), bob(add('a')), COMMIT[0]!, bob({ name: 'rollback' })]
+  expect((await listExplained('read-committed', commands)).map((row) => row.slice(1))).toEqual([
+    [
+      'OK, later rolled back',
+      'T102 waited for T101’s row lock. T101 later committed and released the lock, so T102 went ahead with the latest committed version.',
+    ],
   ])
 })

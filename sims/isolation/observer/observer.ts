@@ -53,7 +53,9 @@ interface Open {
   overwritten: { readonly xid: number; readonly key: string } | null
   /** Its commit request, once it has a commit record. */
   commit: { readonly operation: number; readonly isSynchronous: boolean } | null
-  waiting: { readonly holder: number; readonly sinceUs: number } | null
+  waiting: { readonly holder: number; readonly sinceUs: number; hasAborted?: true } | null
+  /** Operation ids of its latest writes. */
+  readonly writeRequests: number[]
 }
 
 type Commit = Pick<Finished, 'xid' | 'writes'> & NonNullable<Open['commit']>
@@ -85,6 +87,8 @@ export interface Truth {
   endedLockWaitUs: number
   /** Operation ids of the latest reads, writes and commits, in the order in which they took effect. */
   readonly applied: number[]
+  /** Operation ids of the latest writes whose transaction aborted. */
+  rolledBack: number[]
 }
 
 export const observer: Observer<Truth, System> = {
@@ -110,6 +114,7 @@ export const observer: Observer<Truth, System> = {
       remarks: [],
       endedLockWaitUs: 0,
       applied: [],
+      rolledBack: [],
     }
   },
   after(truth, world, index, report) {
@@ -138,6 +143,7 @@ function onEffect(truth: Truth, effect: Effect, world: WorldView, report: Report
       overwritten: null,
       commit: null,
       waiting: null,
+      writeRequests: [],
     })
     return
   }
@@ -149,6 +155,7 @@ function onEffect(truth: Truth, effect: Effect, world: WorldView, report: Report
   stopWaiting(truth, open, world)
   if (effect.kind === 'executed' || effect.kind === 'committed') truth.applied.push(effect.request)
   if (truth.applied.length > MAX_APPLIED) truth.applied.shift()
+  if (effect.kind === 'aborted') onAbort(truth, open)
   if (effect.kind === 'blocked') open.waiting = { holder: effect.holder, sinceUs: world.nowUs }
   else if (effect.kind === 'executed') onStatement(truth, open, effect, world.row, report)
   else truth.open = truth.open.filter((each) => each !== open)
@@ -164,8 +171,7 @@ function explainEffect(truth: Truth, open: Open, effect: Effect, { history }: Wo
   const { xid, waiting, level, start } = open
   const listCommits = () => truth.window.filter(({ position }) => position > start!.asOf)
   if (effect.kind === 'executed') {
-    if (waiting !== null)
-      return `T${xid} waited for T${waiting.holder}’s row lock, then used the latest committed version.`
+    if (waiting !== null) return explainResumed(xid, waiting)
     const isSnapshotRead = effect.statement.verb === 'select' && level !== 'read-committed'
     return isSnapshotRead && start!.asOf < truth.commits.length
       ? explainSnapshotRead(open, effect.statement, listCommits())
@@ -181,6 +187,18 @@ function explainEffect(truth: Truth, open: Open, effect: Effect, { history }: Wo
     committed: [...listCommits(), ...others.filter(({ commit }) => commit !== null)],
     open: others,
   })
+}
+
+function onAbort(truth: Truth, { xid, writeRequests }: Open): void {
+  truth.rolledBack = [...truth.rolledBack, ...writeRequests].slice(-MAX_APPLIED)
+  for (const { waiting } of truth.open) if (waiting?.holder === xid) waiting.hasAborted = true
+}
+
+function explainResumed(xid: number, { holder, hasAborted }: NonNullable<Open['waiting']>): string {
+  const ending = hasAborted
+    ? `T${holder} later aborted, which undid its writes and released the lock, so T${xid} went ahead`
+    : `T${holder} later committed and released the lock, so T${xid} went ahead with the latest committed version`
+  return `T${xid} waited for T${holder}’s row lock. ${ending}.`
 }
 
 function stopWaiting(truth: Truth, open: Open, { nowUs }: WorldView): void {
@@ -211,6 +229,8 @@ function onStatement(
     open.hasReusedKey = true
   open.reads.push({ key, lastKey, asOf, rows: isWrite(verb) ? null : effect.rows, event })
   if (!isWrite(verb) || row === undefined) return
+  open.writeRequests.push(effect.request)
+  if (open.writeRequests.length > MAX_APPLIED) open.writeRequests.shift()
   open.writes = open.writes?.filter((write) => write[0] !== key) ?? []
   if (verb !== 'delete') open.writes.push([key, row[1], event])
   else if (truth.table.some((each) => each[0] === key)) open.writes.push([key, null, event])
@@ -313,6 +333,7 @@ function onCrash(truth: Truth, { checkpoint, wal }: Readonly<Disk>, world: World
   for (const open of truth.open) {
     stopWaiting(truth, open, world)
     if (open.commit !== null && truth.commits.length < surviving) onCommit(truth, open, world, report)
+    else onAbort(truth, open)
   }
   for (const commit of truth.commits.splice(surviving)) {
     const isOnLostDisk = commit.isSynchronous || (checkpoint.rows.length === 0 && wal.length === 0)

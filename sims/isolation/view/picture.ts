@@ -141,6 +141,7 @@ function drawStatement(operation: Operation, view: PictureView): StatementPictur
   }
   if (outcome !== 'ok') return draw('failed', answer)
   if (view.truth.lost.some((lost) => lost.operation === id)) return draw('anomaly', 'OK, but lost')
+  if (view.truth.rolledBack.includes(id)) return draw('done', `${answer}, later rolled back`)
   const anomaly = view.truth.wrong.findLast((wrong) => wrong.operation === id)
   return anomaly === undefined ? draw('done', answer) : draw('anomaly', `OK, but ${anomaly.word}`)
 }
