@@ -70,7 +70,7 @@ export const sim = defineSim<EventsSystem>({
       committed: 'applied',
       pending: 'not applied yet',
       stale: 'behind the log',
-      lost: 'skipped',
+      lost: 'skipped or wrong',
       volatile: 'not on disk yet',
     },
     picture,

@@ -33,12 +33,30 @@ const oracle: Oracle = (node, { nodes, truth }) => {
   const reached = Math.max(offset, ...applied, ...pending.map(({ n }) => n))
   const served = old ?? model
   const state = served.upTo < synced ? 'stale' : undefined
+  const timesOf = (n: number) => applied.filter((each) => each === n).length
+  const isUnderWay = pending.length > 0 && node.memory?.step !== 'storing'
+  const settled = isUnderWay ? Math.min(pending[0]!.n - 1, reached) : offset
+  const wrongKeys = [
+    log.find(({ n }) => n <= settled && timesOf(n) === 0),
+    log.find(({ n }) => timesOf(n) > 1),
+  ].flatMap((event) =>
+    event === undefined ||
+    event.kind === 'refused' ||
+    (truth as Truth).ledger.dropped.some((each) => each.event.n === event.n)
+      ? []
+      : [event.key],
+  )
   return {
-    balance: { items: listBalances(served.balances).map((text) => ({ text, state })) },
+    balance: {
+      items: listBalances(served.balances).map((text) => ({
+        text,
+        state: wrongKeys.includes(text.split('=')[0]!) ? 'lost' : state,
+      })),
+    },
     events: {
       first: 1,
       log: log.slice(0, reached).map((event): Value => {
-        const times = applied.filter((n) => n === event.n).length
+        const times = timesOf(event.n)
         const isFetched = pending.some(({ n }) => n === event.n)
         const missing = isFetched ? 'pending' : 'lost'
         const isReused = (truth as Truth).ledger.dropped.some((each) => each.event.n === event.n)

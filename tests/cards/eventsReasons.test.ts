@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest'
 import { between } from '../../src/kit/index.ts'
-import { expectNoReasons, frameAfter, reasonsAfter, restart, wipe } from './experiment.ts'
+import { crash, expectNoReasons, frameAfter, reasonsAfter, restart, wipe } from './experiment.ts'
 
 const LINK = '#/events/sandbox?dice=2&v=3'
 /** r1 crashes between applying an event and committing its offset. */
@@ -36,7 +36,10 @@ test('a recovery is explained even before the sandbox’s first successful write
 test('a read model that is cut off says why its reads are stale', async () => {
   const cut = { kind: 'cut', name: 'r1 from w', links: between(['r1'], ['w']) } as const
   expect(await reasonsAfter(LINK, [[2_000, cut]], 6_000)).toEqual([
-    'r1 cannot fetch new events from w. It keeps retrying, and answers reads from its stale copy',
+    'r1 cannot fetch new events from w, and keeps retrying. It still answers reads, from its stale copy',
+  ])
+  expect(await reasonsAfter(`${LINK}&set=reads:writer`, [[2_000, cut]], 6_000)).toEqual([
+    'r1 cannot fetch new events from w, and keeps retrying. Reads go to the writer, so they are not stale',
   ])
 })
 
@@ -52,4 +55,16 @@ test('events that the log lost stay explained in a read model until it is rebuil
     'w’s disk lost 9 acknowledged events. The log has no replica, and their numbers are reused',
     'r1 applied events that the log has lost, in place of the new ones. Only a rebuild corrects it',
   ])
+})
+
+test('a crashed read model says why commands still succeed', async () => {
+  expect(await reasonsAfter(LINK, [[2_000, crash('r1')]], 6_000)).toContain(
+    'Commands do not wait for read models. The log keeps every event, so r1 will resume after its committed offset, and apply each event exactly once',
+  )
+})
+
+test('only the balance with a repeated event is marked as wrong', async () => {
+  const { nodes } = (await frameAfter(APPLIED_TWICE, [], 15_000)).cluster
+  const marked = nodes.filter(({ parts }) => JSON.stringify(parts?.[0] ?? '').includes('"lost"'))
+  expect(marked.map(({ id }) => id)).toEqual(['r1'])
 })

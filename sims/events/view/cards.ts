@@ -39,12 +39,20 @@ export function cellText(event: Event): string {
 }
 
 /** Account x is always listed, because a read of an unknown account returns 0. */
-function drawBalances(balances: Balances | undefined, marks: Omit<PartValue, 'text'> = {}): NodePart {
+function drawBalances(
+  balances: Balances | undefined,
+  marks: Omit<PartValue, 'text'> = {},
+  wrongKeys: readonly string[] = [],
+): NodePart {
   const keys = balances === undefined ? [] : Object.keys({ x: 0, ...balances }).sort()
   return queuePart(
     'balance',
     1,
-    keys.map((key) => ({ text: `${key}=${balanceIn(balances!, key)}`, ...marks })),
+    keys.map((key) => ({
+      text: `${key}=${balanceIn(balances!, key)}`,
+      ...marks,
+      ...(wrongKeys.includes(key) && { state: 'lost' }),
+    })),
   )
 }
 
@@ -97,7 +105,11 @@ export function drawProjector(node: Projector, source: Source): DrawnNode {
     caption: `${ROLES[role]}, offset ${disk.offset}`,
     value: `x=${balanceIn(shown.balances, 'x')}`,
     parts: [
-      drawBalances(shown.balances, shown.upTo < source.durable ? { state: 'stale' } : {}),
+      drawBalances(
+        shown.balances,
+        shown.upTo < source.durable ? { state: 'stale' } : {},
+        listWrongKeys(node, source),
+      ),
       drawApplied(node, source),
       counterPart('applied', disk.model.upTo),
       counterPart('committed offset', disk.offset, { isVolatile: isOffsetUnsynced }),
@@ -121,8 +133,18 @@ function drawApplied({ disk, memory, unsyncedWrites }: Projector, source: Source
       text,
       state: 'committed',
       isVolatile,
-      ...(times > 1 ? { hue: 4, note: `×${times}` } : { hue: 1 }),
+      hue: 1,
+      ...(times > 1 && { note: `×${times}` }),
     }
+  })
+}
+
+/** The accounts of the first skipped and the first repeated event. */
+function listWrongKeys({ disk, memory }: Projector, source: Source): string[] {
+  const { lost, firstLost, twice, firstTwice } = flawsNow(disk, memory)
+  return [...(lost > 0 ? [firstLost] : []), ...(twice > 0 ? [firstTwice] : [])].flatMap((n) => {
+    const event = findEvent(source, n)
+    return event === undefined || event.kind === 'refused' ? [] : [event.key]
   })
 }
 

@@ -12,7 +12,7 @@ export const { describe, look, arrival } = describeMessages<EventsMessage>({
     arrival: (m, from) => `${from} asks to ${m.f} ${m.amount}, account ${m.key}`,
   },
   Decided: {
-    caption: (m) => (m.isDone ? `OK: event #${m.offset}` : 'denied'),
+    caption: (m) => (m.isDone ? `OK: event #${m.offset}` : 'denied: low balance'),
     mark: (m) => (m.isDone ? 'reply' : 'refusal'),
     details: (m) => `#${m.n} ${m.isDone ? 'done' : 'refused'} offset=${m.offset}`,
     arrival: (_m, from, to) => `${from} answers ${to}`,

@@ -1,21 +1,47 @@
 // Why a read model is stale or wrong, and why the writer lacks events, for as long as that lasts.
 
-import { canTalk, counted } from '../../../src/kit/index.ts'
+import { absence, canTalk, counted } from '../../../src/kit/index.ts'
 import { flawsNow } from '../observer/modelChecks.ts'
+import { whyMayDouble, whyMayLose } from '../promiseLimits.ts'
+import { type Level, settingsOf } from '../settings.ts'
 import { isAtStop } from '../state.ts'
 import type { PictureView } from '../system.ts'
 import type { Projector } from './lag.ts'
 
 type Writer = PictureView['nodes'][number] & { readonly process: 'writer' }
 
-export function explainWriter({ id, up }: Writer, { truth }: PictureView): string | null {
+const EFFECT_ON_READS: Readonly<Record<Level, string>> = {
+  model: 'It still answers reads, from its stale copy',
+  own: 'A read waits if this copy lacks the client’s own write',
+  writer: 'Reads go to the writer, so they are not stale',
+}
+
+export function explainWriter({ id, up, paused }: Writer, view: PictureView): string | null {
+  const { truth } = view
   if (truth.lostAfterAck > 0)
     return `${id}’s disk lost ${counted(truth.lostAfterAck, 'acknowledged event')}. The log has no replica, and their numbers are reused`
-  return up ? null : `${id} is the only writer and has no failover, so commands time out until it restarts`
+  if (up && !paused) return null
+  const reads =
+    settingsOf(view).reads === 'writer'
+      ? 'Reads go to it too'
+      : 'Reads go to the read models, which do not need it'
+  return `${id} is the only writer and has no failover, so commands get no reply while it is ${absence(view, id)}. ${reads}`
 }
 
 export function explainProjector(node: Projector, view: PictureView, logLength: number): string | null {
-  return explainDamage(node, view, logLength) ?? explainLag(node, view, logLength)
+  return (
+    explainDamage(node, view, logLength) ?? explainHalted(node, view) ?? explainLag(node, view, logLength)
+  )
+}
+
+function explainHalted({ id, up, paused }: Projector, view: PictureView): string | null {
+  if (up && !paused) return null
+  const resume = paused
+    ? 'catch up from the log'
+    : whyMayLose(view.settings) || whyMayDouble(view.settings)
+      ? 'resume after its committed offset'
+      : 'resume after its committed offset, and apply each event exactly once'
+  return `Commands do not wait for read models. The log keeps every event, so ${id} will ${resume}`
 }
 
 function explainDamage(
@@ -42,8 +68,9 @@ function explainLag(
   logLength: number,
 ): string | null {
   if (memory === null || paused || disk.model.upTo >= logLength) return null
-  if (isAtStop(disk)) return `${id} has stopped following the log but still answers reads, so they are stale`
+  const reads = EFFECT_ON_READS[settingsOf(view).reads]
+  if (isAtStop(disk)) return `${id} has stopped following the log. ${reads}`
   const writer = view.nodes.find(({ process }) => process === 'writer')!.id
   if (canTalk(view, id, writer)) return null
-  return `${id} cannot fetch new events from ${writer}. It keeps retrying, and answers reads from its stale copy`
+  return `${id} cannot fetch new events from ${writer}, and keeps retrying. ${reads}`
 }
