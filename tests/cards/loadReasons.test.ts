@@ -16,8 +16,8 @@ test.each(['async', 'semi-sync', 'sync'])('a settled, healthy sandbox has no rea
 test('without its cache, the primary is overloaded and users see failures', async () => {
   const frame = await frameAfter(linkTo('async'), [[2_900, crash('cache')]], 6_900)
   expect(listReasons(frame)).toEqual([
-    'cache failed 2 health checks in a row, so api1 sends its reads and writes straight to the origin',
-    'db-1 gets 273 req/s but can serve about 200 (2 workers at 10 ms each), so the rest time out or are rejected',
+    'cache failed 2 health checks in a row, so api1 bypasses it and calls db directly',
+    'db-1 gets 273 req/s but can serve about 200 (2 workers at 10 ms each), so the rest time out or are rejected. Replicas do not help: all reads go to the primary',
   ])
   const { boxes } = frame.flow!
   expect(boxes.filter(({ isOverloaded }) => isOverloaded).map(({ node }) => node)).toEqual(['db-1'])
@@ -78,4 +78,14 @@ test.each([
   [6_000, 'api2 failed 3 health checks in a row, so lb uses the other servers'],
 ])('%i ms into a run in which api2 crashes: “%s”', async (atMs, reason) => {
   expect(await reasonsAfter(linkTo('async'), [[2_000, crash('api2')]], atMs)).toContain(reason)
+})
+
+test.each([
+  ['sync', 'Sync writes wait for every in-sync replica, until the manager drops the unreachable ones'],
+  ['semi-sync', 'Semi-sync writes need only one replica, so they continue'],
+  ['async', 'Async writes do not wait for replicas, so they continue'],
+])('right after a replica crashes, %s replication says what writes do', async (mode, effect) => {
+  expect(await reasonsAfter(linkTo(mode), [[2_900, crash('db-3')]], 2_950)).toContain(
+    `db-1 cannot reach db-3. ${effect}`,
+  )
 })

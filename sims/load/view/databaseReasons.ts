@@ -36,7 +36,29 @@ function explainQuorum(view: PictureView, { name, plan, leader }: ShardStatus): 
 function explainManaged(view: PictureView, shard: ShardStatus): Reason[] {
   const obstacle = findObstacle(view, shard)
   const dropped = explainDropped(view, shard)
-  return [...(obstacle === null ? [] : [[shard.plan.manager!, obstacle] as const]), ...dropped]
+  return [
+    ...(obstacle === null ? [] : [[shard.plan.manager!, obstacle] as const]),
+    ...dropped,
+    ...explainSilent(view, shard),
+  ]
+}
+
+/** What writes do between the loss of a replica and its removal from the in-sync set. */
+function explainSilent(view: PictureView, { plan, leader }: ShardStatus): Reason[] {
+  if (leader === null || !canTalk(view, leader.id, plan.manager!)) return []
+  const dropped = listOutOfSync(view.nodes, plan)
+  const replicas = plan.members.filter((id) => id !== leader.id && !dropped.includes(id))
+  const silent = replicas.filter((id) => !canTalk(view, leader.id, id))
+  if (silent.length === 0) return []
+  const effect = {
+    none: 'Async writes do not wait for replicas, so they continue',
+    one:
+      silent.length < replicas.length
+        ? 'Semi-sync writes need only one replica, so they continue'
+        : 'Semi-sync writes need one replica, so they wait',
+    all: 'Sync writes wait for every in-sync replica, until the manager drops the unreachable ones',
+  }[String(plan.settings.acks)]
+  return [[silent[0]!, `${leader.id} cannot reach ${listNodes(silent)}. ${effect}`]]
 }
 
 /** Why no primary can serve; null if one can. */
@@ -91,7 +113,7 @@ function explainDropped(view: PictureView, shard: ShardStatus): Reason[] {
       [back[0]!, `${listNodes(back)} must catch up with ${leader.id}’s log before rejoining the ${set}`],
     ]
   const effect = {
-    none: 'a failover cannot promote a dropped replica',
+    none: 'async writes do not wait for replicas, but a dropped one cannot be promoted',
     one: 'one other replica is enough to confirm a write',
     all:
       dropped.length === plan.members.length - 1

@@ -3,7 +3,6 @@
 import {
   type BoxPicture,
   type BoxShape,
-  counted,
   type DrawnNode,
   type FlowPicture,
   type Glyph,
@@ -213,9 +212,7 @@ function hitsSay(at: number, lately: Lately): readonly string[] {
 }
 
 function callsOut({ calls }: ServiceMemory): readonly string[] {
-  return calls
-    .filter(({ active }) => active > 0)
-    .map(({ active, box }) => `${counted(active, 'call')} to ${box}`)
+  return calls.filter(({ active }) => active > 0).map(({ active, box }) => `${active} awaiting ${box}`)
 }
 
 function triesOf({ queue: { items, head } }: ServiceMemory): readonly number[] {

@@ -7,6 +7,7 @@ import {
   canTalk,
   counted,
   type FlowPicture,
+  listNodes,
   milliseconds,
   type NodeId,
   percent,
@@ -20,7 +21,7 @@ import type { PictureNode, PictureView, ServerName } from '../system.ts'
 import { explainDatabases, type Reason } from './databaseReasons.ts'
 
 const WARM_UP_US = 3_000_000
-const HARM_SHOWN_US = 3_000_000
+const HARM_SHOWN_US = 10_000_000
 /** The figure draws a smaller share of failures as none. */
 export const MIN_FAILING_SHARE = 0.05
 
@@ -65,14 +66,16 @@ function explainServers(view: PictureView, { boxes }: FlowPicture, incoming: Inc
 
 function explainServer(node: PictureNode<ServerName>, box: BoxPicture, perS: number): string | null {
   const { id, memory, clock } = node
-  const { hangs, errors, workers, workUs, slower, limit, byUser } = boxPlan(node)
+  const { hangs, errors, workers, workUs, slower, limit, byUser, shard } = boxPlan(node)
   if (hangs) return `${id} queues requests but never answers them, so its callers wait for their timeout`
   if (errors >= 1) return `${id} returns an error for every request, but it still answers health checks`
   const capacity = Math.round((workers * 1e6) / (workUs * slower))
   if (box.isOverloaded) {
     const pool = `${counted(workers, 'worker')} at ${milliseconds(workUs * slower)} ms each`
+    const isOnlyReader = shard?.settings.reads === 'primary' && shard.members.length > 1
+    const idle = isOnlyReader ? '. Replicas do not help: all reads go to the primary' : ''
     return perS > capacity
-      ? `${id} gets ${Math.round(perS)} req/s but can serve about ${capacity} (${pool}), so the rest time out or are rejected`
+      ? `${id} gets ${Math.round(perS)} req/s but can serve about ${capacity} (${pool}), so the rest time out or are rejected${idle}`
       : `${id} has a backlog and can serve only about ${capacity} req/s (${pool}), so requests wait`
   }
   if (limit > 0 && !byUser && perS > 1.1 * limit)
@@ -129,7 +132,7 @@ function explainRouting(view: PictureView, caller: NodeId, call: Call, plan: Cal
       usable.length > 0
         ? 'uses the other servers'
         : plan.cache
-          ? 'sends its reads and writes straight to the origin'
+          ? `bypasses it and calls ${nameOrigin(view, caller)} directly`
           : 'has no server to call'
     return `${to[down]} failed ${counted(fall, 'health check')} in a row, so ${caller} ${effect}`
   }
@@ -140,6 +143,12 @@ function explainRouting(view: PictureView, caller: NodeId, call: Call, plan: Cal
       ? `until it fails ${counted(fall, 'health check')}, ${milliseconds(checkUs)} ms apart`
       : 'because it has no health checks'
   return `${absent} is ${absence(view, absent)}, but ${caller} keeps calling it ${until}`
+}
+
+function nameOrigin({ nodes }: PictureView, caller: NodeId): string {
+  const { calls } = boxPlan(nodes.find(({ id }) => id === caller)!)
+  const origins = Object.keys(calls).filter((box) => calls[box]!.onlyIfDown || calls[box]!.unlessHit)
+  return origins.length === 0 ? 'the data source' : listNodes(origins)
 }
 
 function explainFailures(
@@ -160,7 +169,7 @@ function explainHarm({ nodes, truth, nowUs }: PictureView): (readonly [readonly 
   const loser = nodes.find((_, i) => byNode[i]! > 0)
   const ids = nodes.map(({ id }) => id)
   const recent = [
-    ['Stale reads', truth.ledger.staleReads],
+    ['A read was stale', truth.ledger.staleReads],
     ['A write was applied twice', audited.duplicates],
   ] as const
   return [
@@ -172,10 +181,10 @@ function explainHarm({ nodes, truth, nowUs }: PictureView): (readonly [readonly 
             `${counted(incidents.count, 'write')} lost. ${incidents.explanation}`,
           ] as const,
         ]),
-    ...recent.flatMap(([title, { events, explanation }]) =>
-      nowUs - (events?.at(-1)?.atUs ?? Number.NEGATIVE_INFINITY) < HARM_SHOWN_US
-        ? [[ids, `${title}. ${explanation}`] as const]
-        : [],
-    ),
+    ...recent.flatMap(([title, { events, explanation }]) => {
+      const atUs = events?.at(-1)?.atUs
+      if (atUs === undefined || nowUs - atUs >= HARM_SHOWN_US) return []
+      return [[ids, `${title} at ${(atUs / 1e6).toFixed(1)} s. ${explanation}`] as const]
+    }),
   ]
 }

@@ -59,7 +59,7 @@ export interface BoxPicture {
   } | null
   /** What a limiter has left, and what it holds when it is full. */
   readonly bucket: { readonly level: number; readonly of: number; readonly says: string } | null
-  /** Short lines under its name, what matters most first: "64% busy", "151 calls to db". */
+  /** Short lines under its name, what matters most first: "64% busy", "151 awaiting db". */
   readonly says: readonly string[]
   /** How busy it is, from 0 to 1; null where that means nothing. */
   readonly load: number | null

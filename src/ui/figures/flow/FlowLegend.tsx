@@ -8,7 +8,7 @@ const MARKS = [
   ['retries', 'retries'],
   ['failing', 'failing'],
   ['queued', 'queued'],
-  ['busy', 'busy workers'],
+  ['busy', 'workers busy now'],
   ['fault', 'fault'],
 ] as const
 
