@@ -92,6 +92,28 @@ test('each cluster has one entry, also when it is opened again or undo leads int
   expect(entries().map(({ about }) => about)).toEqual(['Consensus, 5 nodes', 'Consensus, 4 nodes'])
 })
 
+test('the settings of a stock sandbox are not saved, but an edit of its design is', async () => {
+  const workspace = newWorkspace()
+  const { lab } = workspace
+  await openLink(workspace, 'load/sandbox')
+  await keepEdits(workspace)
+  for (const [index, option] of [
+    [0, 2],
+    [1, 1],
+    [1, 0],
+  ] as const) {
+    const { name, settings } = (await lab.sandbox()).controls[index]!.options[option]!
+    await lab.editSandbox({ kind: 'settings', title: name, settings })
+    await keepEdits(workspace)
+  }
+  const { text } = lab.getState().line!
+  expect(text).toMatch(/\bsync\b/)
+  expect(entries()).toEqual([])
+  await lab.setLine(text.replace('api x3', 'api x4'))
+  await keepEdits(workspace)
+  expect(entries()).toHaveLength(1)
+})
+
 const RUN = { title: 'Mine', about: '', link: '#/raft/own?seed=1', content: '1' }
 
 test('an import overwrites nothing, doubles nothing, and takes no link to another site', () => {

@@ -22,10 +22,17 @@ export async function loadSandbox({ sandbox }: Sim): Promise<Sandbox> {
   return (await sandbox?.()) ?? {}
 }
 
-export function describeSandbox(sandbox: Sandbox, place: Place, values: Settings): SandboxPicture {
+export function describeSandbox(
+  sandbox: Sandbox,
+  place: Place,
+  values: Settings,
+  stockLine: string,
+): SandboxPicture {
   const settings = withLine(values, place)
   const controls = sandbox.controls?.(settings, place.scenario.topology) ?? []
   const { requests = defaultRequests(place.sim), figures = DEFAULT_FIGURES, guarantee = null } = sandbox
+  const line = String(settings.line)
+  const normalize = (text: string) => normalizeLine(sandbox, place, settings, text)
   const hasClients = place.scenario.topology.some(({ process }) => !place.sim.servers.includes(process))
   return {
     guarantee: typeof guarantee === 'function' ? guarantee(settings, place.scenario.topology) : guarantee,
@@ -34,11 +41,24 @@ export function describeSandbox(sandbox: Sandbox, place: Place, values: Settings
       options: options.map((option) => ({ ...option, isChosen: isChosen(option, settings) })),
     })),
     alternatives: listComparisons(sandbox, place, values).map(([, other]) => other.name),
+    isLineEdited: line !== stockLine && normalize(line) !== normalize(stockLine),
     triggers: listTriggers(sandbox, place).map(({ id, title }) => ({ id, title: title(settings) })),
     requests: !hasClients ? [] : typeof requests === 'function' ? requests(settings) : requests,
     figures: typeof figures === 'function' ? figures(settings) : figures,
     latencyUs: meanLatencyUs(settings),
   }
+}
+
+/** Chooses every option in turn, so that lines which differ only by the controls end up equal. */
+function normalizeLine(sandbox: Sandbox, { scenario }: Place, settings: Settings, line: string): string {
+  const controlsAt = (text: string) =>
+    sandbox.controls?.({ ...settings, line: text }, scenario.topology) ?? []
+  let text = line
+  for (const [i, { options }] of controlsAt(line).entries())
+    for (const [j, option] of options.entries())
+      if (option.settings.line !== undefined)
+        text = String(controlsAt(text)[i]?.options[j]?.settings.line ?? text)
+  return text
 }
 
 export function listTriggers({ triggers = [] }: Sandbox, { scenario }: Place): readonly Trigger[] {

@@ -11,6 +11,8 @@ export interface SandboxPicture {
   }[]
   /** The names of the settings that faults can be replayed with, the most relevant first: "Sync". */
   readonly alternatives: readonly string[]
+  /** The cluster or design differs from the scenario's by more than these controls can change. */
+  readonly isLineEdited: boolean
   readonly requests: readonly RequestTool[]
   readonly triggers: readonly { readonly id: string; readonly title: string }[]
   readonly figures: readonly OutcomeFigure[]

@@ -1,7 +1,7 @@
 // What can be asked of a session: everything is read from the run on show, at the playhead, and nothing changes by it.
 // The checkers, the writers of files and the like are loaded when they are first asked for.
 
-import { type Place, type RunDocument, withStory } from '../../document/document.ts'
+import { type Place, type RunDocument, stockPlaceOf, withStory } from '../../document/document.ts'
 import { findRefusal, grammarForEdits } from '../../document/line.ts'
 import { writeLink } from '../../document/links/link.ts'
 import { type OwnQuestion, withoutNotes } from '../../document/ownStory.ts'
@@ -242,7 +242,8 @@ export class SessionQueries {
   async sandbox(): Promise<SandboxPicture> {
     const { describeSandbox, loadSandbox } = await import('../sandbox/controls.ts')
     const { place } = this.recording
-    return describeSandbox(await loadSandbox(place.sim), place, this.world().settings)
+    const { line = '' } = stockPlaceOf([place.sim], this.document).scenario
+    return describeSandbox(await loadSandbox(place.sim), place, this.world().settings, line)
   }
 
   outcome(): RunOutcome {

@@ -66,6 +66,7 @@ export async function keepEdits({ lab, view }: Workspace): Promise<void> {
   // What is broken in front of an audience is no edit of the story, but a challenge is solved there.
   if (speaking.get().talk !== null && !isChallenge(state)) return
   if (state.tree.at < work.firstVersion) work.entry = null
+  if (work.entry === null && (await isStockSandbox(lab, state))) return
   if (work.entry === null && idOf(content) !== null) return
   const isNew = work.entry === null
   work.firstVersion = Math.min(work.firstVersion, state.tree.at)
@@ -76,6 +77,11 @@ export async function keepEdits({ lab, view }: Workspace): Promise<void> {
   const { id, notice } = saveEdit({ ...described(state), id: entry.id, link, content }, entry.content)
   if (isNew || id !== entry.id || shelved.get().problem !== before) view.set({ notice })
   Object.assign(entry, { id, content })
+}
+
+/** Some sandbox settings are options of the design, so they change its text without being an edit. */
+async function isStockSandbox(lab: Workspace['lab'], { scenario, isOwnStory }: LabState): Promise<boolean> {
+  return !isOwnStory && isSandboxId(scenario.id) && !(await lab.sandbox()).isLineEdited
 }
 
 export async function keepRun({ lab, view }: Workspace): Promise<void> {
