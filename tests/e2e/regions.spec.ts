@@ -58,7 +58,7 @@ test('the failover manager shows its region', async ({ page }) => {
 
 test('a design without regions mentions none', async ({ page }) => {
   await breakIt(page, 'users -> db(primary + 1 replica)')
-  await expect(node(page, 'db-manager')).toHaveText('M')
+  await expect(node(page, 'db-manager')).toHaveText(/^Mmanager\s*$/)
   await expect(button(page, 'Crash')).toBeVisible()
   await expect(button(page, 'Region')).toHaveCount(0)
 })
