@@ -26,7 +26,7 @@ type View = AccountView<HashingSystem>
 
 const ORDERS: Readonly<Record<string, (order: Order, node: NodeId) => string>> = {
   join: (_, node) => `added ${node}`,
-  leave: (_, node) => `removed ${node}`,
+  leave: (_, node) => `asked ${node} to leave the cluster`,
   remove: ({ node }) => `removed ${node}`,
   weigh: ({ node, weight }) => `set ${node}’s weight to ${weight}`,
   split: ({ node, key }) => `split a range at ${key} for ${node}`,

@@ -3,6 +3,7 @@
 import {
   canTalk,
   counted,
+  isCut,
   listNodes,
   milliseconds,
   type NodeId,
@@ -13,7 +14,7 @@ import { listEntryNodes } from '../reach.ts'
 import { settingsOf } from '../state.ts'
 import type { NodeView, PictureView } from '../system.ts'
 import { quorumOf } from './availability.ts'
-import { latestMap, listCopies, type Verdicts } from './copies.ts'
+import { type CopyState, latestMap, listCopies, type Verdicts } from './copies.ts'
 import { listSilentSources } from './status.ts'
 
 /** A rejoin takes one round trip, and is explained for this long. */
@@ -26,7 +27,10 @@ export function explain(view: PictureView, verdicts: Verdicts): Map<NodeId, stri
   if (map === null) return reasons
   const faults = explainFaults(view, map)
   for (const node of view.nodes) {
-    const reason = explainNode(node, view, map, verdicts) ?? faults.get(node.id)
+    const reason =
+      explainNode(node, view, map, verdicts) ??
+      faults.get(node.id) ??
+      (node.process === 'store' ? explainSlowness(node, view) : undefined)
     if (reason !== undefined) reasons.set(node.id, reason)
   }
   return reasons
@@ -34,9 +38,24 @@ export function explain(view: PictureView, verdicts: Verdicts): Map<NodeId, stri
 
 function explainNode(node: NodeView, view: PictureView, map: View, verdicts: Verdicts): string | undefined {
   if (node.process === 'directory') return explainDirectory(node, view)
-  if (node.process === 'client') return explainTimeout(node, view)
+  if (node.process === 'client') return explainClientCut(node, view, map) ?? explainTimeout(node, view)
   if (node.process !== 'store') return undefined
   return explainMembership(node, view, map) ?? explainTransfer(node) ?? explainMissingCopies(node, verdicts)
+}
+
+function explainClientCut(
+  { id, memory }: NodeView<'client'>,
+  view: PictureView,
+  { now }: View,
+): string | undefined {
+  if (
+    memory === null ||
+    !now.members.every((member) => isCut(view, member.id, id) || isCut(view, id, member.id))
+  )
+    return undefined
+  return now.members.some((member) => !isCut(view, id, member.id))
+    ? `${id}’s requests get through but the replies are lost, so it times out even on writes that were applied`
+    : `${id}’s requests reach no node, so each one times out. The keys themselves are unaffected`
 }
 
 /** Where replies are only slow or sometimes lost, the length of the timeout is the cause of a failure. */
@@ -99,11 +118,27 @@ function explainMissingCopies(
   verdicts: Verdicts,
 ): string | undefined {
   if (memory === null || disk.view?.was !== null || verdicts.mapForWiped === null) return undefined
-  const states = listCopies(id, disk, verdicts).map(({ state }) => state)
-  if (states.includes('lost'))
-    return `No node has a copy of the keys that ${id} lacks, so nothing can restore their values`
-  return states.includes('missing')
-    ? `${id} does not refill a wiped disk. A copy returns only when its key is read (read repair) or written`
+  const copies = listCopies(id, disk, verdicts)
+  const keysIn = (state: CopyState) => copies.filter((copy) => copy.state === state).map(({ key }) => key)
+  const [missing, lost] = [keysIn('missing'), keysIn('lost')]
+  const sentences = [
+    missing.length > 0 &&
+      `There is no background repair: ${id} gets ${nameKeys(missing)} back only on a read (read repair) or a write`,
+    lost.length > 0 && `No node has ${nameKeys(lost)}: only a new write recreates a lost key`,
+  ]
+  return sentences.filter(Boolean).join('. ') || undefined
+}
+
+function nameKeys(keys: readonly string[]): string {
+  return keys.length <= 2 ? keys.join(' and ') : `${keys[0]} and ${keys.length - 1} more`
+}
+
+function explainSlowness({ id, memory }: NodeView<'store'>, { faults }: PictureView): string | undefined {
+  const has = (kind: 'slow' | 'slowDisk') =>
+    memory !== null && faults.some(({ command }) => command.kind === kind && command.node === id)
+  if (has('slow')) return `${id} handles one message at a time, so requests for its keys queue there`
+  return has('slowDisk')
+    ? `${id} acknowledges a write only after fsync, so its slow disk delays writes to its keys`
     : undefined
 }
 
@@ -123,6 +158,9 @@ function explainFaults(view: PictureView, map: View): Map<NodeId, string> {
 function explainAbsence(absent: NodeId[], entries: NodeId[], view: PictureView, { now, was }: View): string {
   const [copies, quorum, names] = [copiesIn(now), quorumOf(now), listNodes(absent)]
   const removal = settingsOf(view).removeAfterUs === 0 ? 'it is removed by hand' : 'its pings time out'
+  const isStore = nodesRunning(view.nodes, 'store').length > 0
+  if (copies === 1 && was === null && isStore)
+    return `Keys have no replicas, so only ${absent[0]} can serve its keys. Even removing it would have to copy them from ${absent[0]}`
   if (copies === 1)
     return was === null
       ? `Keys have no replicas, and ${absent[0]}’s keys stay assigned to it until ${removal}`

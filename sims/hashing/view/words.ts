@@ -22,7 +22,7 @@ export const notes = {
   'replans(scheme)':
     'The settings have changed, so {node} makes a new cluster map, with placement by {scheme:reason}',
   'weighs(member, weight)':
-    '{member}’s weight is set to {weight}. A node’s share of the keys follows its weight',
+    '{member}’s weight is set to {weight}. A node’s share of the primary copies follows its weight',
   'splits(key, owner)': 'The range is split at {key}, and its second half goes to {owner}',
   'assigns(part, owner)': 'Partition {part} is manually assigned to {owner}',
   'looksUp(part, owner, client)': '{client} asks which node has partition {part}: {owner}',
@@ -71,7 +71,7 @@ export const notes = {
     '{node} stores {key}={value} for {from}, and confirms it when it is on disk',
   'hasNewer(key, value, from)': '{node} already has a newer value than {key}={value} of {from}, and keeps it',
   'mends(key, owner)':
-    'Read repair: a read found {owner}’s copy of {key} outdated or missing, so {node} updates it',
+    'A client’s read finds that {owner} lacks the newest {key}, so {node} copies it from a node that has it',
   'counts(count, query, key)': '{node} counts {count} posts for the query {key}',
 
   // Moving

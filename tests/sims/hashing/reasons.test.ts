@@ -82,7 +82,7 @@ test('a crashed replica states the quorum, and a wiped one how its copies return
     'Each request needs 2 of 3 replicas, so it can succeed without B. No node takes over for B until it is removed by hand',
   )
   expect((await cardsAt(4_000)).B!.reason).toBe(
-    'B does not refill a wiped disk. A copy returns only when its key is read (read repair) or written',
+    'There is no background repair: B gets cherry and 10 more back only on a read (read repair) or a write',
   )
 })
 
@@ -111,4 +111,17 @@ test.each<[number, Command[], string]>([
 ])('with %i replicas, %j is explained', async (copies, faults, reason) => {
   await run(`&set=copies:${copies}`, ...faults.map((fault): [number, Command] => [2_000, fault]))
   expect((await cardsAt(3_000)).A!.reason).toBe(reason)
+})
+
+test('after two wipes, keys that survive elsewhere are told apart from lost keys', async () => {
+  await run(
+    '&set=copies:2&set=tokens:6',
+    [3_900, { kind: 'crash', node: 'B', loseDisk: true }],
+    [3_900, { kind: 'crash', node: 'C', loseDisk: true }],
+    [4_800, { kind: 'restart', node: 'B' }],
+    [4_800, { kind: 'restart', node: 'C' }],
+  )
+  expect((await cardsAt(7_700)).B!.reason).toMatchInlineSnapshot(
+    `"There is no background repair: B gets mint back only on a read (read repair) or a write. No node has mango and 4 more: only a new write recreates a lost key"`,
+  )
 })
