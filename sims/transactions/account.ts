@@ -27,6 +27,7 @@ type View = AccountView<TransactionsSystem>
 const NORMAL_DOUBT_US = 200_000
 /** Unfinished sagas are looked for among this many records at the end of a log. */
 const RECENT_RECORDS = 50
+const MAX_NAMED = 3
 
 const owner = (account: unknown) => rowName(String(account))
 
@@ -68,12 +69,12 @@ export const account: AccountWords<TransactionsSystem> = {
     decides: ({ tx, outcome }, node) =>
       outcome === 'abort' ? { text: `${node} decided to abort transaction ${tx}` } : null,
     givesUp: (_, node) => ({ subject: node, text: 'timed out before voting and rolled back' }),
-    recovers: ({ inDoubt, open }, node) =>
+    recovers: ({ inDoubt, open }, node, view) =>
       inDoubt + open === 0
         ? null
         : {
             topic: `recovers ${node}`,
-            text: `${node} found ${counted(inDoubt + open, 'unfinished transaction')} in its log`,
+            text: `${node} found ${counted(inDoubt + open, 'unfinished transaction')} in its log${nameUnfinished(view, node)}`,
           },
     presumes: ({ tx, outcome }, node) => ({
       text: `${node} had no record of transaction ${tx}, so it presumed ${outcome}`,
@@ -126,9 +127,25 @@ export const account: AccountWords<TransactionsSystem> = {
   },
 }
 
-function reply({ outcome, result }: Operation, view: View): string | null {
+/** Empty if there are too many to name. */
+function nameUnfinished({ nodes }: View, node: NodeId): string {
+  const { tasks, deals, sagas } = nodes.filter(isSite).find(({ id }) => id === node)?.memory ?? {}
+  const names = Object.keys({ ...tasks, ...deals, ...sagas })
+  return names.length === 0 || names.length > MAX_NAMED ? '' : `: ${names.join(', ')}`
+}
+
+function describeFailure({ id, f, result }: Operation, view: View): string {
+  const cause = result === 'tooFew' && f !== 'order' ? ': the balance was too low' : because(result)
+  if (!isSagaIn(settingsOf(view))) return `The transaction was aborted${cause}`
+  const { sagas, ledger } = view.truth
+  const undone = sagas[ledger.requests[id]?.request ?? '']?.undone ?? {}
+  return `The saga failed${Object.keys(undone).length > 0 ? ' and was compensated' : ''}${cause}`
+}
+
+function reply(operation: Operation, view: View): string | null {
+  const { outcome, result } = operation
   const isSaga = isSagaIn(settingsOf(view))
-  if (outcome === 'fail') return `The ${isSaga ? 'saga failed' : 'transaction was aborted'}${because(result)}`
+  if (outcome === 'fail') return describeFailure(operation, view)
   if (outcome !== 'ok') return null
   if (result !== null) return `The accounts added up to ${result}`
   return isSaga ? 'The saga completed' : 'The transaction committed'

@@ -47,7 +47,7 @@ function describeGuarantee({ protocol, place }: Settings): string {
     return 'A coordinator crash blocks no participant, but a partition can split a transaction into commit and abort.'
   return protocol === 'paxosCommit' || place === 'replicated'
     ? 'All participants commit or all abort. Deciding needs a majority, not one coordinator.'
-    : 'All participants commit or all abort. After voting yes, they block until they learn the decision.'
+    : 'Transactions are atomic and serializable if no disk loses data. After voting yes, participants block until they learn the decision.'
 }
 
 export const sandbox: Sandbox<TransactionsSystem> = {

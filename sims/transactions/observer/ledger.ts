@@ -26,6 +26,8 @@ export interface Ledger {
   readonly requests: Requested[]
   readonly changes: LogChange[]
   readonly lengths: Record<NodeId, number>
+  /** By participant: the oldest transaction whose work its latest crash erased. */
+  readonly lostWork: Record<NodeId, { readonly tx: string; readonly atUs: number }>
   readonly first: Record<'parted' | 'doubleCharge' | 'oversold', EventRef | null>
 }
 
@@ -34,6 +36,7 @@ export function emptyLedger(): Ledger {
     requests: [],
     changes: [],
     lengths: {},
+    lostWork: {},
     first: { parted: null, doubleCharge: null, oversold: null },
   }
 }

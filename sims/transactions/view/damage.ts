@@ -17,7 +17,7 @@ export function isRecent(atUs: number, nowUs: number): boolean {
   return nowUs - atUs < SHOWN_US
 }
 
-function formatTime(us: number): string {
+export function formatTime(us: number): string {
   return `${(us / 1_000_000).toFixed(1)} s`
 }
 
@@ -65,7 +65,7 @@ function isWiped({ node }: Site): boolean {
 
 function explainWipe(site: Site): string | undefined {
   return isWiped(site)
-    ? `${nodeName(site, site.node.id)}’s disk had the only copy of its rows, so they all ${site.isUp ? 'started' : 'will start'} again from 0`
+    ? `${nodeName(site, site.node.id)}’s disk had the only copy of its rows. They are gone, and a missing row reads as 0`
     : undefined
 }
 

@@ -64,12 +64,14 @@ const own = describeMessages<TransactionMessage>(
       caption: (m) => (m.writers.length === 0 ? 'read' : 'execute'),
       fullCaption: (m) => `${m.tx}: ${firstOp(m.ops)}`,
       mark: 'request',
+      label: 'Execute',
       details: (m) => `${m.tx} ops=${m.ops.length}`,
     },
     Worked: {
       caption: (m) => (m.isDone ? 'executed' : failureText(m.why)),
       fullCaption: (m) => readText(m) ?? (m.isDone ? 'executed' : failureText(m.why)),
       mark: (m) => replyIf(m.isDone),
+      label: 'ExecuteReply',
       details: (m) => `${m.tx} ${m.isDone ? 'done' : m.why}`,
     },
     Cancel: { caption: about('abort'), mark: 'refusal' },
@@ -144,6 +146,7 @@ const own = describeMessages<TransactionMessage>(
       caption: stepResult,
       fullCaption: (m) => readText(m) ?? stepResult(m),
       mark: (m) => replyIf(m.isDone),
+      label: 'StepReply',
       details: (m) => `${step(m)} ${m.isUndo ? 'undo ' : ''}${m.isDone ? 'done' : m.why}`,
     },
     Event: {

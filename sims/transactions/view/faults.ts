@@ -39,9 +39,19 @@ function explainCoordinator(
       ? undefined
       : `No participant has an undecided yes vote, so none is blocked. New transactions cannot start without ${self}`
   const silent = participants.find((each) => !canTalk(view, node.id, each.node.id))
-  if (silent === undefined || isSaga) return undefined
+  if (silent === undefined)
+    return explainSlowDisk(view, site, isSaga ? 'goes on to the next step' : 'announces a commit')
   const name = nodeName(site, silent.node.id)
-  return `${self} asks for votes only after every participant has replied. New transactions that need ${name} abort before that`
+  return isSaga
+    ? `A saga that needs ${name} does not fail at once: ${self} retries that step on a timer`
+    : `A commit needs every participant, so no new transaction that involves ${name} can commit`
+}
+
+function explainSlowDisk({ faults }: PictureView, site: Site, action: string): string | undefined {
+  const { id } = site.node
+  return faults.some(({ command }) => command.kind === 'slowDisk' && command.node === id)
+    ? `${nodeName(site, id)} must sync its log before it ${action}, so its slow disk delays every write`
+    : undefined
 }
 
 function explainParticipant(
@@ -52,7 +62,11 @@ function explainParticipant(
 ): string | undefined {
   const [id, coordinatorId] = [site.node.id, coordinator.node.id]
   if (haltOf(view, id) !== null) return undefined
-  if (canTalk(view, id, coordinatorId)) return explainPeerCut(view, site, coordinator, participants)
+  if (canTalk(view, id, coordinatorId))
+    return (
+      explainSlowDisk(view, site, isSagaIn(site.settings) ? 'confirms a step' : 'votes yes') ??
+      explainPeerCut(view, site, coordinator, participants)
+    )
   const [self, name] = [nodeName(site, id), nodeName(site, coordinatorId)]
   const onlyReceives = isOnlyReceiving(view, id, coordinatorId)
   if (isSagaIn(site.settings))

@@ -108,7 +108,7 @@ export function describeOrchestrator(site: Site): string | null {
   if (!site.isUp) return `resumes ${tx} after a restart`
   const name = nodeName(site, parts[step]!.site)
   const attempt = attempts > 1 ? `, try ${attempts}` : ''
-  if (isUndoingTimeout(site, open)) return `${name} timed out: undoes it${attempt}`
+  if (isUndoingTimeout(site, open)) return `cancels ${name}’s step${attempt}`
   return direction === 'back' ? `${name} must compensate${attempt}` : `waits for ${name}${attempt}`
 }
 

@@ -11,6 +11,7 @@ import {
 import { isParted } from '../observer/truth.ts'
 import { isProvider, isSagaIn, isSite, type LogRecord, type Memory, settingsOf } from '../state.ts'
 import type { PictureView } from '../system.ts'
+import { explainAbort } from './aborts.ts'
 import { serverCard } from './cards.ts'
 import { explainCompensations, explainDamage, isRecent } from './damage.ts'
 import { explainFaults } from './faults.ts'
@@ -54,6 +55,7 @@ function drawNodes(view: PictureView): DrawnNode[] {
         (site && explainWait(site, view)) ??
         damage.get(node.id) ??
         faults.get(node.id) ??
+        (site && explainAbort(site, sites, view)) ??
         compensations.get(node.id)
       )
     }

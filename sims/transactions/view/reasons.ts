@@ -1,6 +1,7 @@
 // The rule that applies to a node while it waits for longer than a healthy run would make it.
 
 import { canTalk, haltOf } from '../../../src/kit/index.ts'
+import { openSpans } from '../observer/truth.ts'
 import { majorityOf } from '../paxosCommit/acceptorGroup.ts'
 import type { Saga, Task, Transaction } from '../state.ts'
 import type { PictureView } from '../system.ts'
@@ -15,13 +16,13 @@ export function explainWait(site: Site, view: PictureView): string | undefined {
   const { tasks, deals, sagas } = site.state
   return [
     ...Object.values(tasks).map((task) => explainDoubt(site, task, view)),
-    ...Object.values(deals).map((transaction) => explainCoordinator(site, transaction)),
+    ...Object.values(deals).map((transaction) => explainCoordinator(site, transaction, view)),
     ...Object.values(sagas).map((saga) => explainSaga(site, saga)),
   ].find(Boolean)
 }
 
 /** `sinceUs` is on the site's own clock. */
-function isLate({ node, settings }: Site, sinceUs: number): boolean {
+export function isLate({ node, settings }: Site, sinceUs: number): boolean {
   return node.clock.monotonicUs - sinceUs > LATE_AFTER_DELAYS * (settings.latencyMaxUs + settings.diskSyncUs)
 }
 
@@ -44,9 +45,9 @@ function explainDoubt(site: Site, task: Task, view: PictureView): string | undef
     : `${self} has no pre-commit of ${tx}. After a timeout it aborts, unless it reaches a peer that has one`
 }
 
-function explainCoordinator(site: Site, transaction: Transaction): string | undefined {
-  const { tx, phase, parts, votes, acks, outcome, dueUs, sinceUs, council } = transaction
-  if (!site.isUp) return undefined
+function explainCoordinator(site: Site, transaction: Transaction, view: PictureView): string | undefined {
+  const { tx, phase, parts, worked, votes, acks, outcome, dueUs, sinceUs, council } = transaction
+  if (!site.isUp || site.node.paused) return undefined
   const { protocol, voteTimeoutUs } = site.settings
   const self = nodeName(site, site.node.id)
   const silent = (replies: object) =>
@@ -60,9 +61,22 @@ function explainCoordinator(site: Site, transaction: Transaction): string | unde
     return site.node.clock.monotonicUs - sinceUs > voteTimeoutUs
       ? `All voted yes on ${tx}, so ${self} committed it: 3PC takes silence for a crash. It needs acks only to forget ${tx}`
       : undefined
-  if (!isLate(site, dueUs - voteTimeoutUs) || council !== undefined) return undefined
+  if (council !== undefined) return undefined
+  const isOverdue = isLate(site, dueUs - voteTimeoutUs)
+  const timeout = `${voteTimeoutUs / 1_000_000} s`
+  if (phase === 'works') {
+    // A participant that has to wait for a lock is not late.
+    const isLocked = [...openSpans(view.truth), ...view.truth.past].some(
+      (span) => span.tx === tx && span.kind === 'waits',
+    )
+    return isOverdue && !isLocked
+      ? `${self} sends the operations of ${tx} only once, and aborts it after ${timeout} without a reply from ${silent(worked)}`
+      : undefined
+  }
+  const isVoterAbsent = parts.some(({ site: id }) => !(id in votes) && !canTalk(view, site.node.id, id))
+  if (!isOverdue && !isVoterAbsent) return undefined
   if (phase === 'votes')
-    return `A commit needs a yes from every participant. ${self} aborts ${tx} if ${silent(votes)} cannot vote before the timeout`
+    return `A commit needs every yes. ${self} sends prepare only once, and aborts ${tx} after ${timeout} without a vote from ${silent(votes)}`
   return phase === 'precommits'
     ? `3PC takes silence for a crash: at the timeout, ${self} commits ${tx} even without an ack from ${silent(acks)}`
     : undefined
@@ -74,6 +88,8 @@ function explainSaga(site: Site, saga: Saga): string | undefined {
   const [self, service] = [nodeName(site, site.node.id), nodeName(site, parts[step]!.site)]
   if (!site.isUp)
     return `Only ${self}’s log knows how far ${tx} got. Its finished steps stay visible until ${self} restarts and resumes it`
+  if (site.node.paused)
+    return `Only ${self} starts the next step, so ${tx} waits until ${self} resumes. Its finished steps stay visible`
   // Shorter waits, as for a lock, are routine.
   if (site.node.clock.monotonicUs - sinceUs <= settings.lockTimeoutUs) return undefined
   if (direction === 'back')
@@ -104,14 +120,14 @@ export function explainClientWait(
   const { requests, deals, pending } = site.state
   const known = requests[request]
   if (pending > 0 || view.inFlight.some(({ from, to }) => to === id || from === id)) return undefined
-  const next = `${id} ${attempts > clientRetries ? 'gives up' : 'retries'} after its ${clientTimeoutUs / 1_000_000} s timeout`
+  const next = `${id} ${attempts > clientRetries ? 'gives up' : 'retries'} ${clientTimeoutUs / 1_000_000} s after its last attempt`
   const waitedUs = clientTimeoutUs - ((timers.retry?.dueUs ?? Infinity) - view.nowUs)
   if (
     known === undefined &&
     protocol !== 'choreographed' &&
     isLate(site, site.node.clock.monotonicUs - waitedUs)
   )
-    return `${name} has no record of ${request}, so it will not reply. ${next}`
+    return `${name} has no record of ${request}: attempt ${attempts} was dropped or lost in a crash. ${next}`
   return known?.outcome == null || known.tx in deals
     ? undefined
     : `${request} is over, but no reply is on its way. ${next}`

@@ -7,7 +7,7 @@ import { words as raftWords } from '../raft.ts'
 export const notes = {
   'logs(kind, tx, mode)': '{node} writes “{kind} {tx}” to its log{mode:reason}',
   'recovers(inDoubt, open)':
-    '{node} recovers from its log: {inDoubt:transactions} in doubt, and {open} unfinished that it resumes',
+    '{node} recovers only what is in its log: {inDoubt:transactions} in doubt, and {open} logged earlier but unfinished',
 
   // Work
   'begins(tx, sites, client)': '{client} requests {tx}, and {node} sends its operations to {sites:nodes}',
@@ -112,7 +112,7 @@ export const notes = {
   'tellsStanding(from, tx, status)': '{from} asks {node} for its state of {tx}: {status:reason}',
   'heardStanding(from, tx, status)': '{from} reports its state of {tx}: {status:reason}',
   'finishesAlone(tx, outcome)':
-    '{node} decides to {outcome} {tx} and tells its peers. 3PC commits only if it or a peer that answered got the pre-commit',
+    '{node} decides to {outcome} {tx} and tells its peers. In 3PC, {node} commits only if it or a peer that answered has the pre-commit',
   'learns(tx, outcome, from)':
     '{from} tells {node} the outcome of {tx}, decided while it was down: {outcome}',
   'allWereDown(tx, sites)':
@@ -173,7 +173,7 @@ export const notes = {
   'tombstone(name)':
     '{node} must compensate {name}, which has not arrived yet. It leaves a tombstone, so that {name} never takes effect',
   'stepRefused(tx, step, why)': 'Step {step} of {tx} was rejected: {why:reason}',
-  'turnsBack(tx, step)': '{tx} has failed: {node} compensates in reverse order, starting with step {step}',
+  'turnsBack(tx, step)': '{tx} has failed: {node} compensates step {step}, then any earlier steps',
   'triesLater(tx, step, waitUs)': 'Step {step} of {tx} has failed, so {node} retries it after {waitUs:ms}',
   'noAnswer(tx, step, attempt)':
     'Step {step} of {tx} is out of retries with no response. It may have run, so it is compensated too',

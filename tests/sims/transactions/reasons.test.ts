@@ -68,7 +68,7 @@ test('a partition under 3PC shows each timeout rule, and the wrong total stays',
     'BankB has no pre-commit of c1.2. After a timeout it aborts, unless it reaches a peer that has one',
   ])
   expect(await calloutAt(4_500, 'BankB')).toContain(
-    'BankB decides to abort c1.2 and tells its peers. 3PC commits only if it or a peer that answered got the pre-commit',
+    'BankB decides to abort c1.2 and tells its peers. In 3PC, BankB commits only if it or a peer that answered has the pre-commit',
   )
   expect((await cardsAt(12_000)).find(({ id }) => id === 'BankA')!.detail).toBe(
     'committed c1.2, others aborted',
@@ -108,7 +108,7 @@ test('a saga that resumes after a crash answers its client only on a retry', asy
     [2_900, { kind: 'restart', node: 'k1' }],
   )
   expect(await calloutAt(3_400, 'c1')).toEqual([
-    'c1.2 is over, but no reply is on its way. c1 retries after its 2 s timeout',
+    'c1.2 is over, but no reply is on its way. c1 retries 2 s after its last attempt',
   ])
 })
 
@@ -169,6 +169,24 @@ test('a client whose request the coordinator lost says when it retries', async (
     [3_500, { kind: 'restart', node: 'k1' }],
   )
   expect(await calloutAt(4_000, 'c1')).toEqual([
-    'k1 has no record of c1.2, so it will not reply. c1 retries after its 2 s timeout',
+    'k1 has no record of c1.2: attempt 1 was dropped or lost in a crash. c1 retries 2 s after its last attempt',
   ])
+})
+
+test('a participant that crashes as it votes explains both aborts', async () => {
+  await lab.open(
+    '#/transactions/sandbox-2?dice=2&x=zPY3BCsIwEER_ZdnzCt3YGHLT-hUl5LBIpEGMJVm8SP_dFMTrzLw3IQSUu6Y6p3Y27O3JH5GMd86OjpgGwknK44KRAi4GyTNbO_ac_02kz0ahD7rrKbkgHXZw2JFrlbaAwCpV8y2vUhSkQVZ4vzQ17Lvfa9dwjF8&v=3',
+  )
+  expect(await calloutAt(3_100, 'k1')).toEqual([
+    'A commit needs every yes. k1 sends prepare only once, and aborts c1.2 after 1.5 s without a vote from BankA',
+  ])
+  expect(await calloutAt(4_990, 'BankA')).toContain(
+    'BankA’s crash erased its work on c1.2: it can recover a transaction only if its yes vote is on disk',
+  )
+  expect(await calloutAt(4_990, 'k1')).toContain(
+    'k1 aborted c1.2 at 4.4 s: a vote was still missing at the timeout, and it never resends prepare',
+  )
+  expect(await calloutAt(4_990, 'BankB')).toContain(
+    'c2.2 timed out at 3.5 s waiting for a lock at BankB: c1.2 held it and had not finished',
+  )
 })
