@@ -6,6 +6,7 @@ import {
   type AccountWords,
   type Condition,
   canTalk,
+  counted,
   describeAbsent,
   haltedAs,
   milliseconds,
@@ -62,6 +63,7 @@ export const account: AccountWords<LeasesSystem> = {
     return nodesRunning(nodes, 'storage')[0]!.id === node ? 'the storage' : null
   },
   order: ({ name, count }) => (name === 'add' ? `asked to add ${count} to the file` : null),
+  harms: { lostWrites: (n) => `Updates from ${counted(n, 'acknowledged job')} were lost` },
   reply: ({ outcome, result }) =>
     outcome === 'ok' ? `The job finished and left the file at ${result}` : null,
 }

@@ -1,7 +1,7 @@
 // The reasons on the stage of the distributed lock.
 
 import { expect, test } from 'vitest'
-import { crash, expectNoReasons, reasonsAfter, restart, wipe } from './experiment.ts'
+import { crash, expectNoReasons, frameAfter, reasonsAfter, restart, wipe } from './experiment.ts'
 
 const LINK = '#/leases/sandbox?dice=2&v=3'
 /** Without fencing, w2 is paused just before its write and resumed after its lease. */
@@ -71,4 +71,26 @@ test('a write that fencing rejected stays explained for 10 s', async () => {
     expect.stringMatching(/^At [\d.]+ s, file rejected w2’s token 2 because it had seen token \d+: fencing/),
   ])
   expect(await reasonsAfter(fenced, [], 25_000)).toEqual([])
+})
+
+test('leases that are shorter than the round trips are explained', async () => {
+  const latency = { kind: 'uniform', minUs: 150_000, maxUs: 300_000 } as const
+  const steps = [[2_200, { kind: 'latency', links: 'all', latency }]] as const
+  const reasons = await reasonsAfter(`${LINK}&set=ttlUs:500000`, steps, 7_000)
+  expect(reasons.find((reason) => reason.includes('without a write'))).toMatchInlineSnapshot(
+    `"5 leases ended without a write. A worker counts the 500 ms from its request, and must get the grant and read the file, or renew, in that time"`,
+  )
+})
+
+test('an overwritten write stays on the storage’s card after newer writes', async () => {
+  const { cluster } = await frameAfter(OVERWRITE, [], 7_000)
+  const writes = cluster.nodes.find(({ id }) => id === 'file')!.parts![1]!
+  expect(
+    writes.kind === 'table' && writes.rows.map(({ key, state }) => `${key} ${state ?? 'kept'}`),
+  ).toMatchInlineSnapshot(`
+    [
+      "v11 file=6 kept",
+      "v8 file=8 lost",
+    ]
+  `)
 })

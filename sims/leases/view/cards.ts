@@ -26,6 +26,8 @@ interface Scene extends Pick<PictureView, 'nowUs' | 'settings' | 'broken'> {
 }
 
 const WRITES_SHOWN = 2
+/** An overwritten write stays on the card while it is among this many latest writes. */
+const WRITES_SEARCHED = 10
 
 export function drawServer(node: Server, scene: Scene): DrawnNode {
   if (node.process === 'lock') return drawLock(node, scene)
@@ -155,9 +157,9 @@ function drawStorage(node: Node<'storage'>, scene: Scene): DrawnNode {
   }
 }
 
-/** The latest accepted writes, the newest first. */
+/** The latest accepted writes, the newest first. A recently overwritten one keeps the last line. */
 function drawWrites({ disk: { log }, syncedLengths }: Node<'storage'>): NodePart {
-  const latest = log.slice(-WRITES_SHOWN)
+  const latest = log.slice(-WRITES_SEARCHED)
   const rows = latest.map((entry, i): RowPicture => {
     const version = log.length - latest.length + i + 1
     const isOverwritten = latest
@@ -171,11 +173,13 @@ function drawWrites({ disk: { log }, syncedLengths }: Node<'storage'>): NodePart
       ...(isOverwritten && { state: 'lost' }),
     }
   })
+  const [newest, ...older] = rows.reverse()
+  const second = older.find(({ state }) => state === 'lost') ?? older[0]
   return {
     kind: 'table',
     title: 'accepted writes',
     lines: WRITES_SHOWN,
-    rows: rows.reverse(),
+    rows: [newest, second].filter((row) => row !== undefined),
     total: log.length,
   }
 }

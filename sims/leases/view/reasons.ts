@@ -1,6 +1,6 @@
 // The rule behind each unusual state of the lock server, a worker or the storage, for as long as that state lasts.
 
-import { canTalk, counted, isCut, type NodeId } from '../../../src/kit/index.ts'
+import { canTalk, counted, isCut, milliseconds, type NodeId } from '../../../src/kit/index.ts'
 import { grantOf } from '../observer/truth.ts'
 import { settingsOf } from '../settings.ts'
 import type { PictureView } from '../system.ts'
@@ -9,9 +9,11 @@ type Node<P = string> = PictureView['nodes'][number] & { readonly process: P }
 
 /** How long an incident stays explained after it is over. */
 const INCIDENT_SHOWN_US = 10_000_000
+const DELAYS: readonly string[] = ['latency', 'slow', 'slowDisk', 'reorder', 'hold', 'loss']
 
 export function findReason(node: PictureView['nodes'][number], view: PictureView): string | null {
-  if (node.process === 'lock') return explainLock(node, view) ?? explainCounter(node, view)
+  if (node.process === 'lock')
+    return explainLock(node, view) ?? explainCounter(node, view) ?? explainUnusedLeases(view)
   if (node.process === 'worker') return explainWorker(node, view)
   return node.process === 'storage' ? explainStorage(node, view) : null
 }
@@ -43,6 +45,18 @@ function explainCounter({ id, disk }: Node<'lock'>, view: PictureView): string |
     ? 'The counter has caught up, so new tokens pass the fencing check'
     : 'The storage does not check tokens, so it rejected nothing'
   return `${id} lost its token counter and issued tokens up to ${reissuedToken} twice, which is unsafe. ${effect}`
+}
+
+/** Under delays, the lock can be granted again and again while no job makes progress. */
+function explainUnusedLeases(view: PictureView): string | null {
+  const { ttlUs, checksClock, renews } = settingsOf(view)
+  if (!checksClock || view.broken.countsFromAnswer === true || view.broken.noTtl === true) return null
+  if (!view.faults.some(({ command }) => DELAYS.includes(command.kind))) return null
+  const { grants } = view.truth
+  const lastUsed = grants.findLastIndex(({ writes, refused }) => writes + refused > 0)
+  const unused = grants.slice(lastUsed + 1).filter(({ end }) => end !== null).length
+  if (unused === 0) return null
+  return `${counted(unused, 'lease')} ended without a write. A worker counts the ${milliseconds(ttlUs)} ms from its request, and must get the grant and read the file${renews ? ', or renew,' : ''} in that time`
 }
 
 function explainWorker(node: Node<'worker'>, view: PictureView): string | null {

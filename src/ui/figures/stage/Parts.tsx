@@ -20,8 +20,11 @@ const FONT_PX = 12
 const CHIP_EXTRA_PX = 13
 const MORE_PX = 28
 
-export function marksOf({ state, hue, isVolatile, isChanged }: Omit<PartValue, 'text'>) {
+const NEGATIVE_NUMBER = /(?:^|[\s=])[-−]\$?\d/
+
+export function marksOf({ text = '', state, hue, isVolatile, isChanged }: Partial<PartValue>) {
   return {
+    'data-negative': NEGATIVE_NUMBER.test(text) || undefined,
     'data-state': state,
     'data-hue': hue ?? undefined,
     'data-volatile': isVolatile || undefined,
