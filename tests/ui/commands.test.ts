@@ -111,6 +111,13 @@ describe('faults', () => {
       expect(formSpec({ kind, node: 'n1' }).make({})).toMatchObject({ kind, node: 'n1' })
   })
 
+  it('move the other end of a latency range along, instead of swapping the two', () => {
+    const { adjust } = formSpec({ kind: 'latency', links: 'all' })
+    expect(adjust!({ min: 300, max: 150 }, 300)).toEqual({ min: 300, max: 300 })
+    expect(adjust!({ min: 50, max: 20 }, 20)).toEqual({ min: 20, max: 20 })
+    expect(adjust!({ min: 60, max: 150 }, 60)).toEqual({ min: 60, max: 150 })
+  })
+
   it('are all in the palette, for every node', () => {
     const titles = paletteActions(mine, offers).map(({ full }) => full)
     for (const id of ['n1', 'n2', 'n3', 'n4', 'n5']) expect(titles).toContain(`Crash ${id}`)

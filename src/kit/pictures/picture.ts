@@ -160,6 +160,8 @@ export interface MapPicture {
 export interface ArrowPicture extends Pick<FlightPicture, 'id' | 'from' | 'to' | 'mark' | 'hue'> {
   readonly caption: string
   readonly fate: 'flying' | 'delivered' | 'lost'
+  /** Set for a refusal that is old enough for its sender's card to have changed since. */
+  readonly ageUs?: number
   /** What is wrong with the answer that it carries: "stale". */
   readonly flaw: string | null
 }

@@ -15,6 +15,7 @@ const MAX_SCANNED_MESSAGES = 600
 const MAX_QUEUED_MESSAGES = 40
 /** How long an arrow stays after the story's last step, where no next step clears it. */
 const LINGER_US = 300_000
+const MIN_DATED_US = 100_000
 const SILENCE_US = 80_000
 
 type Source = Pick<Narrated, 'sim' | 'trace'>
@@ -59,7 +60,9 @@ export function arrowsOf(
     if (caption === null || from === to || isHidden) continue
     const { mark, hue } = sim.look(sent.message)
     const [fate, flaw] = hasEnded ? [sent.fate, flaws.get(endRow) ?? null] : ['flying' as const, null]
-    latest.set(link, { id, from, to, caption, mark, hue, fate, flaw })
+    const ageUs = world.nowUs - trace.atUs(trace.sentBy(id))
+    const isDated = mark === 'refusal' && steps.beats.length === 0 && ageUs >= MIN_DATED_US
+    latest.set(link, { id, from, to, caption, mark, hue, fate, flaw, ...(isDated && { ageUs }) })
   }
   const arrows = [...latest.values()]
   return selectArrows(

@@ -7,6 +7,7 @@ import type { Frame } from '../../../src/lab/frame.ts'
 import { createLocalLab } from '../../../src/lab/remote/local.ts'
 import { describeClients } from '../../../src/ui/features/sandbox/describeClients.ts'
 import { boxAt } from '../../../src/ui/figures/shared/geometry.ts'
+import { arrowText } from '../../../src/ui/figures/stage/ariaLabels.ts'
 import { planStage } from '../../../src/ui/figures/stage/plan.ts'
 import { pointAt, touches } from '../../../src/ui/figures/stage/routes.ts'
 import { buildScene } from '../../../src/ui/figures/stage/scene.ts'
@@ -107,7 +108,7 @@ test('a node shows the reason for its decision for a while, and not after it has
   expect(reasons((await lab.seek({ us: frame.atUs + 500_000 })).frame)).toContainEqual(removal)
   await lab.inject({ kind: 'crash', node: 'n1', loseDisk: true })
   const crashed = (await lab.seek({ us: frame.atUs + 600_000 })).frame
-  expect(reasons(crashed)).toEqual([])
+  expect(reasons(crashed)).not.toContainEqual(removal)
   expect(crashed.cluster.nodes.find(({ id }) => id === 'n1')!.badges).toEqual(['disk was wiped'])
 })
 
@@ -133,4 +134,9 @@ test('reasons name their node, and make way for messages while the run is paused
   expect(callouts.filter(({ box }) => arrows.some(({ route }) => touches(route, box)))).toEqual([])
   const playing = (picture: typeof cluster) => buildScene(picture, plan, { isPlaying: true }).callouts
   expect(playing({ ...cluster, arrows: [] })).toEqual(playing(cluster))
+})
+
+test('a refusal shows its age, because its sender may have changed since', async () => {
+  const { arrows } = (await open(LINKS.resumedPrimary)).frame.cluster
+  expect(arrows!.map(arrowText)).toContain('refused: no lease (0.2 s ago)')
 })

@@ -6,14 +6,18 @@ import { DialogFrame } from '../../actions/Frame.tsx'
 import { inject } from '../../actions/faults.ts'
 import type { FaultForm } from '../../state/view.ts'
 import { useWorkspace } from '../../state/workspace.ts'
-import { type Field, formSpec } from './faultForms.ts'
+import { type Field, formSpec, type Numbers } from './faultForms.ts'
 
 export function FaultDialog({ form }: { form: FaultForm }) {
   const workspace = useWorkspace()
   const spec = formSpec(form)
-  const [numbers, setNumbers] = useState(() =>
+  const [numbers, setNumbers] = useState<Numbers>(() =>
     Object.fromEntries(spec.fields.map((field) => [field.key, field.start])),
   )
+  const change = (key: string, value: number) => {
+    const next = { ...numbers, [key]: value }
+    setNumbers(spec.adjust?.(next, value) ?? next)
+  }
   const put = () => {
     workspace.view.set({ dialog: null })
     inject(workspace, spec.make(numbers))
@@ -33,7 +37,7 @@ export function FaultDialog({ form }: { form: FaultForm }) {
             field={field}
             isFirst={i === 0}
             value={numbers[field.key] ?? field.start}
-            onChange={(value) => setNumbers({ ...numbers, [field.key]: value })}
+            onChange={(value) => change(field.key, value)}
           />
         ))}
         <div className="acts">

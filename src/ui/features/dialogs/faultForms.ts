@@ -13,13 +13,17 @@ export interface Field {
   readonly start: number
 }
 
+export type Numbers = Readonly<Record<string, number>>
+
 export interface FormSpec {
   readonly title: string
   readonly help: string
   /** On the button that does it: a verb. */
   readonly verb: string
   readonly fields: readonly Field[]
-  readonly make: (numbers: Readonly<Record<string, number>>) => Command
+  /** Moves other fields so that they stay consistent with the one that was changed. */
+  readonly adjust?: (numbers: Numbers, changed: number) => Numbers
+  readonly make: (numbers: Numbers) => Command
 }
 
 const ms = (key: string, label: string, start: number, max: number, min = 0): Field => ({
@@ -99,14 +103,12 @@ function linkForm(form: Exclude<FaultForm, { node: string }>): FormSpec {
         help: 'Each message gets a random latency in this range.',
         verb: 'Slow them down',
         fields: [ms('min', 'At least', 50, 2000), ms('max', 'At most', 150, 2000)],
+        adjust: ({ min = 0, max = 0 }, changed) =>
+          min <= max ? { min, max } : { min: changed, max: changed },
         make: ({ min, max }) => ({
           kind: 'latency',
           links,
-          latency: {
-            kind: 'uniform',
-            minUs: us(Math.min(min ?? 0, max ?? 0)),
-            maxUs: us(Math.max(min ?? 0, max ?? 0)),
-          },
+          latency: { kind: 'uniform', minUs: us(min), maxUs: us(max) },
         }),
       }
     case 'loss':

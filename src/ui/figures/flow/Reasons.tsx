@@ -3,8 +3,8 @@
 import type { Viewport } from '@xyflow/react'
 import { useMemo } from 'react'
 import type { NodePicture } from '../../../kit/pictures/picture.ts'
-import { around, type Box, grown, pathOf, type Size } from '../shared/geometry.ts'
-import { Callout } from '../stage/Callout.tsx'
+import { around, type Box, grown, type Size } from '../shared/geometry.ts'
+import { Callout, CalloutTail } from '../stage/Callout.tsx'
 import { placeCallouts } from '../stage/callouts.ts'
 import type { FaultMark } from './faults.ts'
 import type { Layout } from './layout.ts'
@@ -31,26 +31,19 @@ export function Reasons({ nodes, layout, faults, viewport, room }: Props) {
     <>
       <svg className="fig flow-flights" role="presentation">
         {callouts.map(({ node, stem }) => (
-          <path key={node} className="flow-card-leader" d={pathOf(...stem)} />
+          <CalloutTail key={node} stem={stem} />
         ))}
       </svg>
       {callouts.map((callout) => (
         <Callout
           key={callout.node}
           {...callout}
-          lines={[
-            { text: keepNamesWhole(explained.find(({ id }) => id === callout.node)!.reason!), atUs: null },
-          ]}
+          lines={[{ text: explained.find(({ id }) => id === callout.node)!.reason!, atUs: null }]}
         />
       ))}
       <p className="vh">{explained.map(({ reason }) => reason).join('. ')}</p>
     </>
   )
-}
-
-/** A word joiner stops a line from breaking inside "db-2". */
-function keepNamesWhole(text: string): string {
-  return text.replace(/-(?=\d)/g, '-\u2060')
 }
 
 /** Half the width of the thickest stream, or of a rate label. */

@@ -123,11 +123,7 @@ function Tags({ node }: NodeProps) {
   return (
     <span className="card-tags">
       {faults !== '' && <span className="card-fault">{faults}</span>}
-      {discarded !== '' && (
-        <span className="card-discarded">
-          discarded <s>{discarded}</s>
-        </span>
-      )}
+      {discarded !== '' && <span className="card-discarded">{`discarded ${discarded}`}</span>}
     </span>
   )
 }

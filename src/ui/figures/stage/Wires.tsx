@@ -7,6 +7,7 @@ import { useHatch } from '../glyphs/Hatch.tsx'
 import { LostMark, MessageMark } from '../glyphs/MessageMark.tsx'
 import { angleDeg, centre, nearestIn, type Point, pathOf, px } from '../shared/geometry.ts'
 import { flightWords, linkWords } from './ariaLabels.ts'
+import { CalloutTail } from './Callout.tsx'
 import type { Label } from './labels.ts'
 import { MomentContext, shareAt } from './moment.ts'
 import type { RegionView, StagePlan, WallView } from './plan.ts'
@@ -40,7 +41,7 @@ export function Wires({ plan, scene, selected, handlersOf, onHeal }: Props) {
         <Region key={region.name} {...region} />
       ))}
       {scene.callouts.map(({ node, stem }) => (
-        <path key={node} d={pathOf(...stem)} className="stem" />
+        <CalloutTail key={node} stem={stem} />
       ))}
       {scene.links.map((view) => (
         <g

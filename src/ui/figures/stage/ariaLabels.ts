@@ -45,8 +45,9 @@ function valueWords({ text, state }: PartValue): string {
   return state === undefined ? text : `${text} (${state})`
 }
 
-export function arrowText({ caption, flaw }: ArrowPicture): string {
-  return flaw === null ? caption : `${caption}, ${flaw}`
+export function arrowText({ caption, flaw, ageUs }: ArrowPicture): string {
+  const text = flaw === null ? caption : `${caption}, ${flaw}`
+  return ageUs === undefined ? text : `${text} (${(ageUs / 1e6).toFixed(1)} s ago)`
 }
 
 export function flightWords(flight: FlightPicture): string {

@@ -23,7 +23,7 @@ export interface Callout {
   /** `atUs` is null for a reason that still holds. */
   readonly lines: readonly (Pick<Decision, 'text'> & { readonly atUs: number | null })[]
   readonly box: Box
-  /** From the card to the box. */
+  /** From the card to the box. Empty if they are far apart: a long line would look like a link. */
   readonly stem: readonly Point[]
 }
 
@@ -45,13 +45,14 @@ const MAX_LINES = 2
 const MAX_COVERED_LINKS = 3
 const WIDTHS_PX = [250, 340, 180, 130]
 const GAPS_PX = [8, 34]
+const MAX_STEM_PX = 70
 const GRID_PX = 50
 /** These match stage.css. */
 const TEXT = { px: 12, lineHeightPx: 15, paddingXPx: 7, paddingYPx: 4, gapPx: 3, titlePx: 12 }
 export const TITLE_OVERHANG_PX = 8
 /** The widest age, which follows the sentence of a decision. */
 const AGE = '(2.5 s ago)'
-const COST = { arrow: 80, route: 25, wall: 40, card: 60, apart: 60, dropped: 150, width: 6, distance: 0.05 }
+const COST = { arrow: 160, route: 25, wall: 40, apart: 70, dropped: 150, width: 6, distance: 0.15 }
 
 /** Placing them takes a few milliseconds, and they change far less often than frames arrive. */
 const latest = new WeakMap<StagePlan, { readonly key: string; readonly callouts: Callout[] }>()
@@ -84,9 +85,12 @@ export function calloutsOf(
 export function placeCallouts(nodes: readonly NodePicture[], around: Surroundings): Callout[] {
   const taken = [...around.cards.values(), ...around.reserved]
   const callouts: Callout[] = []
-  for (const node of byImportance(nodes)) {
+  for (const { node, isRepeat } of byImportance(nodes)) {
     if (callouts.length === MAX_CALLOUTS) break
-    const callout = place(node, taken, around, callouts.length === 0 ? Infinity : MAX_COVERED_LINKS)
+    const callout = place(node, taken, around, {
+      maxCovered: callouts.length === 0 ? Infinity : MAX_COVERED_LINKS,
+      mayStandApart: node.glyph !== 'client' && !isRepeat,
+    })
     if (callout === null) continue
     callouts.push(callout)
     taken.push(grown(callout.box, 3))
@@ -99,28 +103,31 @@ function listLines({ reason, decisions = [] }: NodePicture): Callout['lines'] {
 }
 
 /** Standing reasons first, then decisions by rank. A node that only repeats others comes last. */
-function byImportance(nodes: readonly NodePicture[]): NodePicture[] {
+function byImportance(nodes: readonly NodePicture[]): { node: NodePicture; isRepeat: boolean }[] {
   const explained = sort(
     nodes.filter(({ reason, decisions }) => reason || decisions),
     ({ reason, decisions = [] }) => (reason ? -1 : Math.min(...decisions.map(({ rank }) => rank))),
   )
-  const kindsOf = ({ reason, decisions = [] }: NodePicture) =>
-    [reason ?? [], decisions.map(({ rank }) => rank)].flat()
+  const kindsOf = ({ id, label = id, reason, decisions = [] }: NodePicture) =>
+    [reason?.replaceAll(label, '') ?? [], decisions.map(({ rank }) => rank)].flat()
   const isNew = (node: NodePicture, i: number) =>
     kindsOf(node).some((kind) => explained.slice(0, i).every((other) => !kindsOf(other).includes(kind)))
-  return [...new Set([...explained.filter(isNew), ...explained])]
+  return sort(
+    explained.map((node, i) => ({ node, isRepeat: !isNew(node, i) })),
+    ({ isRepeat }) => isRepeat,
+  )
 }
 
 interface Spot extends Omit<Callout, 'node' | 'title'> {
   readonly cost: number
 }
 
-/** To cover fewer links, a server's callout may stand apart from its card, or drop its older line. */
+/** To cover fewer links, a callout may stand apart from its card, or drop its older line. */
 function place(
   node: NodePicture,
   taken: readonly Box[],
   around: Surroundings,
-  maxCovered: number,
+  { maxCovered, mayStandApart }: { readonly maxCovered: number; readonly mayStandApart: boolean },
 ): Callout | null {
   const { cards, stage, routes, arrows = [], walls } = around
   const [card, all] = [cards.get(node.id)!, listLines(node)]
@@ -128,18 +135,16 @@ function place(
     .map((_, dropped) => all.slice(dropped))
     .flatMap((lines) => [
       ...spotsBeside(card, lines, stage),
-      ...(node.glyph === 'client' ? [] : spotsApart(card, lines, stage)),
+      ...(mayStandApart ? spotsApart(card, lines, stage) : []),
     ])
     .filter(({ box }) => taken.every((other) => overlap(box, other) === 0))
   const covered = (lines: readonly Route[], box: Box) => sum(lines, (route) => Number(touches(route, box)))
-  const others = [...cards.values()].filter((other) => overlap(other, card) === 0)
   const best = least(
     spots
       .map((spot) => ({ ...spot, links: covered(routes, spot.box) }))
       .filter(({ links }) => links <= maxCovered),
-    ({ box, cost, lines, stem, links }) =>
+    ({ box, cost, lines, links }) =>
       cost +
-      COST.card * sum(others, (other) => Number(touches(stem, other))) +
       COST.arrow * covered(arrows, box) +
       COST.route * links +
       COST.wall * covered(walls, box) -
@@ -179,7 +184,8 @@ function spotsBeside(card: Box, lines: Callout['lines'], stage: Box): Spot[] {
 
 function stemOf(card: Box, box: Box): Point[] {
   const end = nearestIn(grown(box, -TITLE_OVERHANG_PX), centre(card))
-  return [nearestIn(grown(card, -4), end), end]
+  const start = nearestIn(grown(card, -4), end)
+  return distance(start, end) > MAX_STEM_PX ? [] : [start, end]
 }
 
 function spotCost(card: Box, box: Box, widthRank: number): number {

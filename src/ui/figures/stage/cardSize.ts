@@ -37,10 +37,10 @@ export function isPlainClient({ glyph, parts = [] }: NodePicture): boolean {
 export function describeTags({ status, badges, parts = [] }: NodePicture) {
   const entries = parts.flatMap((part) => (part.kind === 'log' ? (part.discarded ?? []) : []))
   const shown = entries.slice(0, MAX_DISCARDED).map(({ text }) => text)
-  return {
-    faults: (status === 'paused' ? ['paused', ...badges] : badges).join(', '),
-    discarded: [...shown, ...(entries.length > shown.length ? ['…'] : [])].join(' '),
-  }
+  const faults = (status === 'paused' ? ['paused', ...badges] : badges).join(', ')
+  const values = [...shown, ...(entries.length > shown.length ? ['…'] : [])].join(' ')
+  // Beside a fault's tag there is no room for the values.
+  return { faults, discarded: faults !== '' && entries.length > 0 ? 'entries' : values }
 }
 
 export function cardSize(node: NodePicture, density: Density): Size {
