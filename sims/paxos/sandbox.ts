@@ -51,7 +51,7 @@ export const sandbox: Sandbox<System> = {
   triggers: [
     {
       id: 'afterPromises',
-      title: () => 'Crash the proposer after the promises',
+      title: () => 'Crash the proposer as it sends its accept requests',
       fire: ({ code, node }) => crashIf(code === 'proposes' || code === 'adopts', node),
     },
     {

@@ -20,6 +20,7 @@ import { inCharge } from './actions.ts'
 import { explainBlockedFailover } from './diskLoss.ts'
 import { currentOf } from './master.ts'
 import type { Configuration } from './messages.ts'
+import { hasSlowLink } from './replicas.ts'
 import { settingsOf } from './settings.ts'
 import type { NodeView, ReplicationSystem } from './system.ts'
 
@@ -129,9 +130,10 @@ function conditions(view: View): readonly Condition[] {
     .map(({ id }) => id)
     .filter((id) => !canTalk(view, primary, id))
   if (away.length === 0) return stranded
+  const lagging = others.filter((id) => hasSlowLink(view, primary, id))
   const reason =
     group.acks === 0 || memory.isAsync
-      ? `Async replication [does|did] not wait for ${listNodes(away)}`
+      ? `Async replication [does|did] not wait for ${listNodes([...new Set([...away, ...lagging])].sort())}`
       : `Writes [need|needed] ${counted(group.acks, 'replica')} to confirm them, and ${primary} still [has|had] ${reached}`
   return [...stranded, safe(reason)]
 }
@@ -160,11 +162,14 @@ function describeBlockedFailover(view: View, group: Configuration | null): strin
     : `Too few replicas [answer|answered], so failover [waits|waited] for ${silent.join(' or ')}`
 }
 
-function reply({ f, key, value, outcome }: Operation, view: View): string | null {
+function reply({ id: operation, client, f, outcome }: Operation, view: View): string | null {
   if (f !== 'write' || outcome !== 'ok') return null
   const replicas = nodesRunning(view.nodes, 'replica')
-  const isIt = (write: { readonly key: string; readonly value: unknown }) =>
-    write.key === key && write.value === value
+  const sender = nodesRunning(view.nodes, 'client').find(({ id }) => id === client)?.memory
+  if (sender?.finished !== operation) return null
+  // Another write may have the same key and value.
+  const isIt = (write: { readonly clientId: string; readonly sequenceNum: number }) =>
+    write.clientId === sender.clientId && write.sequenceNum === sender.finishedNum
   const holders = replicas
     .filter(({ disk }) => disk.log.findLast(isIt) ?? disk.alone.some(isIt))
     .map(({ id }) => id)

@@ -42,3 +42,13 @@ export function lagOf(replica: Replica, replicas: readonly Replica[]): number {
   if (chief === null || replica.memory === null) return 0
   return Math.max(0, chief.memory.commitIndex - replica.memory.machine.applied)
 }
+
+/** A latency fault on this link in particular, not on the whole network. */
+export function hasSlowLink({ faults }: Pick<PictureView, 'faults'>, from: string, to: string): boolean {
+  return faults.some(
+    ({ command }) =>
+      command.kind === 'latency' &&
+      command.links !== 'all' &&
+      command.links.some(([a, b]) => a === from && b === to),
+  )
+}

@@ -14,6 +14,7 @@ function acceptor(node: Node, { truth }: Pick<PictureView, 'truth'>): ReturnType
   const log: LogRecord[] = node.disk.log
   const latest = log.at(-1)?.key
   const binding = log.filter(({ key }) => latest === '*' || key === '*' || key === latest)
+  const promised = ballot(Math.max(0, ...binding.map((record) => record.ballot)))
   const accepted = log.filter(({ value }) => value !== null).reverse()
   const rows = [...new Set(accepted.map(({ key }) => key))].slice(0, 2).map((key) => {
     const record = accepted.find((each) => each.key === key)!
@@ -23,7 +24,8 @@ function acceptor(node: Node, { truth }: Pick<PictureView, 'truth'>): ReturnType
     return [`${key}=${record.value}`, { text: `in #${record.ballot}`, state, isVolatile }]
   })
   return {
-    promised: ballot(Math.max(0, ...binding.map((record) => record.ballot))),
+    promised:
+      promised && (latest === '*' || `${latest} ${promised}`.length > 7 ? promised : `${latest} ${promised}`),
     accepted: { rows: Object.fromEntries(rows) },
   }
 }

@@ -1,6 +1,7 @@
 // What the card of a node in the leaderless store must show.
 
 import { expect, test } from 'vitest'
+import type { Truth } from '../../sims/quorum/observer/truth.ts'
 import { preferenceList } from '../../sims/quorum/ring.ts'
 import { sim } from '../../sims/quorum/sim.ts'
 import type { Disk, Memory, Request } from '../../sims/quorum/state.ts'
@@ -18,7 +19,18 @@ function isNewer(a: Version, b: Version, isLww: boolean): boolean {
   return a.writer === b.writer ? a.n > b.n : a.writer > b.writer
 }
 
-function dataOf(node: Parameters<Oracle>[0], { nodes, settings }: Parameters<Oracle>[1]): Value[] {
+function dataOf(node: Parameters<Oracle>[0], { nodes, settings, truth }: Parameters<Oracle>[1]): Value[] {
+  const acked = (truth as Truth).puts
+    .filter(({ ackedRow }) => ackedRow >= 0)
+    .sort((a, b) => a.ackedRow - b.ackedRow)
+  const placeOf = ({ writer, n }: Version) =>
+    acked.findIndex(({ version }) => version.writer === writer && version.n === n)
+  const isLww = settings.conflicts === 'lww'
+  const isStale = (version: Version, everywhere: readonly Version[]) => {
+    const newer = everywhere.filter((other) => isNewer(other, version, isLww))
+    const winner = newer.find((each) => !newer.some((other) => isNewer(other, each, isLww)))
+    return winner !== undefined && !(isLww && placeOf(winner) >= 0 && placeOf(version) > placeOf(winner))
+  }
   const replicas = nodes.filter(({ process }) => process === 'replica')
   const ring = replicas.map(({ id }) => id)
   return ['x', 'y', 'z'].flatMap((key): Value[] => {
@@ -32,9 +44,7 @@ function dataOf(node: Parameters<Oracle>[0], { nodes, settings }: Parameters<Ora
       return isHome && everywhere.length > 0 ? [{ text: `no ${key}`, state: 'stale' }] : []
     return own.map((version) => ({
       text: `${key}=${version.value} v${version.stamp}`,
-      state: everywhere.some((other) => isNewer(other, version, settings.conflicts === 'lww'))
-        ? 'stale'
-        : undefined,
+      state: isStale(version, everywhere) ? 'stale' : undefined,
     }))
   })
 }

@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest'
 import { between } from '../../src/kit/chaos/partitions.ts'
-import { crash, expectNoReasons, reasonsAfter, type Step } from './experiment.ts'
+import { crash, expectNoReasons, frameAfter, listReasons, reasonsAfter, type Step } from './experiment.ts'
 
 const LINK = '#/quorum/sandbox-2?dice=2&v=3'
 
@@ -45,4 +45,16 @@ test.each<[string, string, Step[], number]>([
   ],
 ])('“%s”', async (reason, settings, steps, atMs) => {
   expect(await reasonsAfter(LINK + settings, steps, atMs)).toContain(reason)
+})
+
+test('a later write with a lower version is explained, and not drawn as stale', async () => {
+  const frame = await frameAfter(
+    `${LINK}&set=r:1&set=writeBack:false&set=w:1`,
+    SPLIT.map(([, command]) => [2_200, command]),
+    5_560,
+  )
+  expect(listReasons(frame)).toContain(
+    'x=8 was acked after x=5, but has the lower version: each side counts only the writes that it sees. The higher version wins a merge',
+  )
+  expect(frame.cluster.nodes.find(({ id }) => id === 'n3')?.detail).toBe('acked later, but x=5 outranks it')
 })

@@ -33,7 +33,11 @@ const oracle: Oracle = (node, { truth }) => {
       first,
       log: disk.log.map((entry, i) => ({
         text: textOf(entry),
-        tag: isRetry(entry, i) ? 'retry' : `t${entry.term}`,
+        tag: isRetry(entry, i)
+          ? Math.max(first + i, entry.term) < 10
+            ? `t${entry.term} retry`
+            : 'retry'
+          : `t${entry.term}`,
         state: isLost(truth, entry) ? 'lost' : stateAt(i),
         isVolatile: i >= (node.syncedLengths.log ?? 0),
       })),

@@ -71,3 +71,10 @@ test.each<[string, string, Step[], number]>([
 ])('“%s”', async (reason, settings, steps, atMs) => {
   expect(await reasonsAfter(LINK + settings, steps, atMs)).toContain(reason)
 })
+
+test('a leader with a full disk says why it transferred its leadership', async () => {
+  const fill = { kind: 'degrade', name: 'short of disk space', node: 'n1', plan: { logLimit: 3 } } as const
+  expect(await reasonsAfter(LINK, [[2_200, fill]], 6_900)).toContain(
+    'n1 could not append a write to its full disk, so it transferred leadership to n2. It still cannot store new entries',
+  )
+})

@@ -29,7 +29,7 @@ test.each<[string, string, Step[], number]>([
     7_600,
   ],
   [
-    'Alice’s read at 6.9 s missed x=10: in AP mode, nodes keep answering while their copies diverge',
+    'Alice’s read at 6.9 s missed x=10: n1 did not have it. In AP mode, nodes keep answering while their copies diverge',
     '&set=whenCutOff:answer',
     SPLIT,
     7_600,
@@ -71,4 +71,17 @@ test('a fence lists the members that it counts, although a smaller group was ann
   expect(manager.reason).toBe(
     'm cannot promote n3 yet: an acked write may be on only 2 of 3 members, so it takes 2 answers to be sure of finding it',
   )
+})
+
+test('a stale read names its replica, and bystanders make room for it', async () => {
+  const latency = { kind: 'uniform', minUs: 330_000, maxUs: 330_000 } as const
+  const steps: Step[] = [
+    [2_200, cut(['n1'], ['n2'])],
+    [2_200, { kind: 'latency', links: between(['n1'], ['n3']), latency }],
+  ]
+  const reasons = await reasonsAfter(`${LINK}&set=reads:anywhere`, steps, 8_990)
+  expect(reasons).toContainEqual(
+    expect.stringMatching(/^Bob’s read at 8.\d s missed x=7: n3 had not applied it yet/),
+  )
+  expect(reasons.length).toBeLessThanOrEqual(4)
 })

@@ -23,7 +23,17 @@ export function explainRegion(node: RegionView, view: PictureView): string | nul
       ? `The ${items}: last write wins kept a cart that had not seen the removal`
       : `The ${items}: a union of carts keeps whatever either cart still has`
   }
-  return explainClock(id, view) ?? explainIsolation(id, view)
+  return explainClock(id, view) ?? explainIsolation(id, view) ?? explainOwnFault(id, view)
+}
+
+function explainOwnFault(id: kit.NodeId, { faults }: PictureView): string | null {
+  for (const { command } of faults) {
+    if (command.kind === 'lyingDisk' && command.node === id)
+      return `${id} acknowledges writes that its disk has not stored, so a crash would lose any not yet replicated`
+    if ((command.kind === 'slow' || command.kind === 'slowDisk') && command.node === id)
+      return `${id} is slow, but replication is asynchronous, so other regions do not wait for it to replicate`
+  }
+  return null
 }
 
 function explainClock(id: kit.NodeId, view: PictureView): string | null {

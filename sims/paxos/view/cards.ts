@@ -18,6 +18,7 @@ import {
 type Node<P> = PictureView['nodes'][number] & { readonly process: P }
 type Cluster = Pick<kit.OwnPast, 'nodes' | 'settings' | 'broken'>
 
+const MAX_PROMISE_LENGTH = 7
 const ACCEPTED_LINES = 2
 /** Bounds the cost of a card, however long the log is. */
 const RECENT_RECORDS = 40
@@ -60,7 +61,7 @@ export function acceptorCard(
     role: 'acceptor',
     caption: memory === null ? 'crashed' : 'acceptor',
     value: rows[0]?.key ?? 'empty',
-    headline: kit.counterPart('promised', promised === 0 ? null : `#${promised}`, { isVolatile }),
+    headline: kit.counterPart('promised', namePromise(key, promised), { isVolatile }),
     parts: [kit.tablePart('accepted', ACCEPTED_LINES, rows)],
     detail:
       promised === 0
@@ -69,6 +70,13 @@ export function acceptorCard(
           ? `${scope}: #${promised} is on disk`
           : describePromises(state, scope, promised, recent),
   }
+}
+
+/** Where the register does not fit beside the ballot, only the status line names it. */
+function namePromise(key: string, promised: number): string | null {
+  if (promised === 0) return null
+  const text = `${key} #${promised}`
+  return key === ALL_KEYS || text.length > MAX_PROMISE_LENGTH ? `#${promised}` : text
 }
 
 /** Promises are per register. The previous register's is named too if it is higher than the one in the headline. */

@@ -14,7 +14,7 @@ export function explainAcceptor(
     return `${id} lost records from its disk, so it can break a promise or hide a chosen value`
   const acceptors = kit.nodesRunning(view.nodes, 'acceptor')
   const stopped = acceptors.filter((each) => !each.up || each.paused)
-  if (stopped[0]?.id !== id) return null
+  if (stopped[0]?.id !== id) return up ? explainOwnFault(id, view) : null
   const running = acceptors.length - stopped.length
   const quorum = quorumSize(acceptors.length, view.broken)
   const rule = `Choosing a value takes ${quorum} of ${acceptors.length} acceptors`
@@ -27,7 +27,8 @@ export function explainProposer(
   { id, memory, paused }: kit.NodeOf<System, 'proposer'>,
   view: PictureView,
 ): string | null {
-  if (memory === null || paused) return null
+  if (memory === null || paused)
+    return `Accepted values live on the acceptors, so any proposer can finish what ${id} began when a client retries there`
   const attempts = Object.values(memory.attempts)
   const adopted = attempts.findLast(
     ({ phase, value, preferred }) => phase === 'accept' && value !== preferred,
@@ -39,8 +40,24 @@ export function explainProposer(
   return (
     explainConflict(memory.lastChosenKey, view) ??
     explainUnreachable(id, view) ??
-    explainParallel(id, attempts, view)
+    explainParallel(id, attempts, view) ??
+    explainOwnFault(id, view)
   )
+}
+
+function explainOwnFault(id: kit.NodeId, view: PictureView): string | null {
+  const isAcceptor = kit.nodesRunning(view.nodes, 'acceptor').some((each) => each.id === id)
+  for (const { command } of view.faults) {
+    if (!('node' in command) || command.node !== id) continue
+    if (command.kind === 'clock')
+      return 'Paxos orders proposals by ballot number, so a wrong clock cannot change what is chosen'
+    if (!isAcceptor) continue
+    if (command.kind === 'lyingDisk')
+      return `${id} replies without storing its promises and accepted values, so a crash would lose them`
+    if (command.kind === 'slow' || command.kind === 'slowDisk')
+      return `${id} replies late, but each phase waits only for the fastest quorum of acceptors`
+  }
+  return null
 }
 
 /** The card has room for one attempt, but the arrows belong to all of them. */

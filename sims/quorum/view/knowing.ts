@@ -14,6 +14,7 @@ export const knowing: Knowing<QuorumSystem> = {
       nowUs,
       ring,
       newest: new Map(),
+      isOutranked: () => false,
       activeKey: undefined,
       loss: null,
     })

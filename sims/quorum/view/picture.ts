@@ -13,6 +13,7 @@ import { answer, label } from '../operations.ts'
 import { settingsIn } from '../settings.ts'
 import type { PictureView } from '../system.ts'
 import { merged, NO_VERSIONS, textOf, type Version } from '../versions.ts'
+import { wasAckedAfter } from './ackOrder.ts'
 import { tableOf } from './copiesTable.ts'
 import { keysIn, keysShown } from './keysShown.ts'
 import { explainClient, explainReplica } from './reasons.ts'
@@ -50,7 +51,18 @@ function observeCluster(view: PictureView, replicas: readonly Replica[]): Cluste
     for (const { key, versions } of disk.hints) add(key, versions)
   }
   const ring = replicas.map(({ id }) => id)
-  return { settings, broken, nowUs, ring, newest, activeKey: history.at(-1)?.key, loss: findRecentLoss(view) }
+  const isOutranked = (own: Version, winner: Version) =>
+    conflicts === 'lww' && wasAckedAfter(view.truth, own, winner)
+  return {
+    settings,
+    broken,
+    nowUs,
+    ring,
+    newest,
+    isOutranked,
+    activeKey: history.at(-1)?.key,
+    loss: findRecentLoss(view),
+  }
 }
 
 function findRecentLoss(view: PictureView): Cluster['loss'] {

@@ -16,6 +16,7 @@ import { settingsIn } from '../settings.ts'
 import { type Needs, needsOf, type Request, versionsAt } from '../state.ts'
 import type { NodeView, PictureView } from '../system.ts'
 import { inStampOrder, shown } from '../versions.ts'
+import { wasAckedAfter } from './ackOrder.ts'
 import { isCountingWrites } from './coordinator.ts'
 import type { Replica } from './replicaCard.ts'
 
@@ -30,9 +31,16 @@ export function explainReplica(node: Replica, view: PictureView): string | null 
   const isOverdue = ({ startedUs }: Request) => clock.monotonicUs - startedUs >= settings.handoffAfterUs
   const request = requests.find(({ stage }) => stage !== 'done') ?? requests.findLast(isOverdue)
   if (request === undefined || !isOverdue(request))
-    return explainClock(id, view) ?? explainTie(node, view) ?? explainBystander(id, view)
+    return (
+      explainClock(id, view) ??
+      explainVersionOrder(node, view) ??
+      explainBystander(id, view) ??
+      explainOwnFault(node, view)
+    )
   const needs = needsOf(request.level, nodesRunning(view.nodes, 'replica').length, settings)
-  return request.stage === 'done' ? explainAnswered(request, needs) : explainWaiting(request, needs)
+  return request.stage === 'done'
+    ? (explainVersionOrder(node, view) ?? explainAnswered(request, needs))
+    : explainWaiting(request, needs)
 }
 
 function explainWaiting({ kind, stage, isAsk, kept }: Request, { r, w, isStrict }: Needs): string {
@@ -55,19 +63,27 @@ function explainAnswered(request: Request, { r, w, copies }: Needs): string | nu
   return `${listNodes(silent)} did not reply, but ${rule} of N=${copies} replicas`
 }
 
-/** Two sides of a partition can give different values the same version number. */
-function explainTie({ id, disk }: Replica, view: PictureView): string | null {
+/** Each side of a partition numbers its own writes. The first replica with the losing value says so. */
+function explainVersionOrder({ id, disk }: Replica, view: PictureView): string | null {
   const key = view.history.at(-1)?.key
   if (key === undefined || settingsIn(view.settings).conflicts !== 'lww' || view.broken.trustsClock)
     return null
   const [own] = versionsAt(disk, key)
   if (own === undefined) return null
-  const winner = nodesRunning(view.nodes, 'replica')
+  const replicas = nodesRunning(view.nodes, 'replica')
+  const holdsOwn = (other: NodeView<'replica'>) =>
+    versionsAt(other.disk, key).some((each) => inStampOrder(each, own) === 0)
+  if (replicas.find(holdsOwn)?.id !== id) return null
+  const winner = replicas
     .filter((other) => isApart(view, id, other.id))
     .flatMap((other) => versionsAt(other.disk, key))
-    .find((version) => version.stamp === own.stamp && inStampOrder(version, own) > 0)
-  return winner
-    ? `${key}=${shown([own])} and ${key}=${shown([winner])} both got version ${own.stamp}. The writer’s ID breaks the tie, in favor of ${key}=${shown([winner])}`
+    .find((version) => inStampOrder(version, own) > 0)
+  if (winner === undefined) return null
+  const [loses, wins] = [own, winner].map((version) => `${key}=${shown([version])}`)
+  if (winner.stamp === own.stamp)
+    return `${loses} and ${wins} both got version ${own.stamp}. The writer’s ID breaks the tie, in favor of ${wins}`
+  return wasAckedAfter(view.truth, own, winner)
+    ? `${loses} was acked after ${wins}, but has the lower version: each side counts only the writes that it sees. The higher version wins a merge`
     : null
 }
 
@@ -92,6 +108,16 @@ function explainClock(id: string, { faults, broken }: PictureView): string | nul
   return broken.trustsClock
     ? `${id} stamps the writes that it coordinates with its own, wrong clock`
     : 'Writes are ordered by version number, not by time, so a wrong clock cannot reorder them'
+}
+
+function explainOwnFault({ id, up }: Replica, { faults }: PictureView): string | null {
+  for (const { command } of up ? faults : []) {
+    if (command.kind === 'lyingDisk' && command.node === id)
+      return `${id} acknowledges writes that its disk has not stored, so a crash would lose its copies`
+    if ((command.kind === 'slow' || command.kind === 'slowDisk') && command.node === id)
+      return `${id} is slow, but delays only the requests that it coordinates or whose quorum needs its reply`
+  }
+  return null
 }
 
 export function explainClient({ id, memory }: NodeView<'client'>, view: PictureView): string | null {

@@ -25,6 +25,8 @@ export interface Cluster extends Pick<PictureView, 'settings' | 'broken' | 'nowU
   readonly ring: readonly NodeId[]
   /** By key, the newest versions on any disk. Empty when a card may show only what its node knows. */
   readonly newest: ReadonlyMap<string, readonly Version[]>
+  /** Whether `own` is the newer write in real time, although last write wins prefers `winner`. */
+  readonly isOutranked: (own: Version, winner: Version) => boolean
   /** The key of the latest operation. */
   readonly activeKey: string | undefined
   /** An acknowledged write that was lost a moment ago. */
@@ -84,7 +86,7 @@ function copiesAt({ id, disk }: Replica, cluster: Cluster): Copy[] {
 }
 
 /** One item per sibling. A version that only lacks a concurrent one is not stale. */
-function drawCopy({ key, versions, missing }: Copy, { settings, broken }: Cluster): PartValue[] {
+function drawCopy({ key, versions, missing }: Copy, { settings, broken, isOutranked }: Cluster): PartValue[] {
   if (versions.length === 0) return [{ text: `no ${key}`, state: 'stale' }]
   const { conflicts } = settingsIn(settings)
   const hasClockStamps = conflicts === 'lww' && broken.trustsClock === true
@@ -93,7 +95,9 @@ function drawCopy({ key, versions, missing }: Copy, { settings, broken }: Cluste
     return {
       text: `${key}=${textOf(value)} ${hasClockStamps ? `@${milliseconds(stamp)} ms` : `v${stamp}`}`,
       hue: hueOf(toneOf(stamp, writer)),
-      ...(missing.some((newer) => replaces(newer, version, conflicts)) && { state: 'stale' }),
+      ...(missing.some((newer) => replaces(newer, version, conflicts) && !isOutranked(version, newer)) && {
+        state: 'stale',
+      }),
     }
   })
 }
@@ -116,7 +120,7 @@ function describeStorage(
   cluster: Cluster,
 ): string | null {
   const [first] = copies
-  if (first !== undefined && first.missing.length > 0) return describeMissing(first)
+  if (first !== undefined && first.missing.length > 0) return describeMissing(first, cluster)
   if (memory !== null && unsyncedWrites > 0) return 'waits for its disk sync'
   const conflict = copies.find(({ versions }) => versions.length > 1)
   if (conflict !== undefined)
@@ -133,7 +137,9 @@ function describeStorage(
 
 const MAX_VALUE_LENGTH = 12
 
-function describeMissing({ key, missing }: Copy): string {
+function describeMissing({ key, versions: [own], missing }: Copy, { isOutranked }: Cluster): string {
   const text = `${key}=${shown(missing)}`
+  if (own !== undefined && isOutranked(own, missing[0]!))
+    return `acked later, but ${text.length > MAX_VALUE_LENGTH ? 'outranked' : `${text} outranks it`}`
   return `has not received ${text.length > MAX_VALUE_LENGTH ? `a write to ${key}` : text}`
 }

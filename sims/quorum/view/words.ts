@@ -6,7 +6,7 @@ import { defineWords } from '../../../src/kit/index.ts'
 export const notes = {
   // Coordinators
   'coordinatesGet(client, key, need, asked)':
-    '{client} reads {key}: {node} asks {asked} home replicas and waits for {need} responses',
+    '{client} reads {key}: {node} asks {asked} home replicas and waits for {need} of them',
   'coordinatesPut(client, key, need, value)':
     '{client} writes {key}={value}: {node} sends it to the home replicas of {key} and waits until {need} have stored it',
   'writesBack(key, client, count, need)':
@@ -24,7 +24,7 @@ export const notes = {
   'asksStandIn(fallback, key)':
     'Some home replicas of {key} do not respond, so {node} asks {fallback} as a fallback node',
   'sendsHint(owner, fallback, key)':
-    '{owner} does not respond, so {node} tries to store its {key} on the fallback node {fallback}, with a hint that it belongs to {owner}',
+    '{owner} does not respond, so {node} sends the write of {key} to the fallback node {fallback}, as a hint for {owner}',
   'repairs(replica, key, value, latest)':
     '{replica} has a stale {key}={value}, so {node} sends it {latest}: read repair',
   'tooLate(from, key)': '{node} gets a late response from {from} for {key}',
@@ -38,7 +38,7 @@ export const notes = {
   'hintKept(owner, key, value)':
     '{node} stores {key}={value} as a hint for {owner}, until it can reach {owner}',
   'handsOff(hints)': 'Hinted handoff: {node} tries to deliver {hints:hints}',
-  'hintHome(owner, key)': '{owner} has stored its {key} now, so {node} deletes the hint',
+  'hintHome(owner, key)': '{owner} has now stored the write of {key}, so {node} deletes the hint',
   'restarted(keys, hints)': '{node} recovers from disk: {keys:keys}, {hints:hints}',
 
   // Anti-entropy

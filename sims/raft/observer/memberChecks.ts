@@ -76,6 +76,9 @@ export function lookAtJoint(
 
 export function watchTransfer(state: Truth, world: WorldView, { id, disk, memory }: RunningServer): void {
   const { transfer, matchIndex } = memory
+  // Only a full disk starts a transfer without an operator.
+  if (transfer?.isSent === true && transfer.operator === null)
+    state.fullDiskTransfer = { from: id, to: transfer.target, term: disk.currentTerm }
   // One that began badly is judged, also if the operator has tried again since.
   if (transfer?.isSent !== true || state.handover?.isBehind === true) return
   const term: number = disk.currentTerm

@@ -33,6 +33,7 @@ export const observer: Observer = {
     sessionSum: 0,
     ledTerm: 0,
     handover: null,
+    fullDiskTransfer: null,
     ackedIndex: 0,
     ackedOperation: -1,
     acked: [],

@@ -109,6 +109,8 @@ export interface Truth {
     readonly sentUs: number
     isBehind: boolean
   } | null
+  /** The latest transfer that a leader began because its disk was full. */
+  fullDiskTransfer: { readonly from: NodeId; readonly to: NodeId; readonly term: number } | null
   /** The acknowledged command that is highest in the log, and its operation. */
   ackedIndex: number
   ackedOperation: number

@@ -11,7 +11,10 @@ import { isResponding } from './status.ts'
 const LATE_HEARTBEATS = 3
 const FAILOVER_SHOWN_US = 10_000_000
 
-export function hearsMajority({ id, memory }: RunningServer, { broken }: PictureView): boolean {
+export function hearsMajority(
+  { id, memory }: Pick<RunningServer, 'id' | 'memory'>,
+  { broken }: PictureView,
+): boolean {
   return isQuorum(memory.configuration, (server) => server === id || isResponding(memory, server), broken)
 }
 
@@ -25,6 +28,7 @@ function activeServers({ nodes }: PictureView): Active[] {
 export function explainFollower(node: RunningServer, view: PictureView): string | null {
   const { leader } = node.memory
   if (leader === null) return null
+  const isMute = isCut(view, node.id, leader) && !isCut(view, leader, node.id)
   const isLate = ({ memory, clock }: Active) =>
     clock.monotonicUs - memory.leaderHeardUs > LATE_HEARTBEATS * settingsOf(view).heartbeatUs
   const servers = activeServers(view)
@@ -36,11 +40,13 @@ export function explainFollower(node: RunningServer, view: PictureView): string 
       isVoter(each.memory.configuration, each.id) &&
       isLate(each) === isOverdue,
   )
+  const sender = servers.find(({ id, memory }) => id === leader && memory.role === 'leader')
+  if (isMute && !isOverdue && sender !== undefined && hearsMajority(sender, view))
+    return `${node.id}’s acks are dropped, but it still receives ${leader}’s heartbeats, so it starts no election`
   if (peers[0]?.id !== node.id) return null
   const names = listNodes(peers.map(({ id }) => id))
   if (isOverdue)
     return `Heartbeats from ${leader} are overdue at ${names}, but an election starts only when a timer runs out`
-  const sender = servers.find(({ id, memory }) => id === leader && memory.role === 'leader')
   if (sender === undefined || hearsMajority(sender, view) || isCut(view, leader, node.id)) return null
   return peers.length > 1
     ? `${leader}’s heartbeats still reach ${names} and reset their timers, so they start no election`
@@ -61,7 +67,11 @@ export function explainCandidate(node: RunningServer, view: PictureView): string
     others.length === 0
       ? 'can get no vote but its own'
       : `can get votes only from itself and ${listNodes(others)}`
-  return `${node.id} ${source}, and needs ${neededBy(node)}. Each new attempt raises its term`
+  const isDisruptive =
+    !view.settings.checkQuorum &&
+    node.memory.configuration.voters.some((id) => isCut(view, id, node.id) && !isCut(view, node.id, id))
+  const effect = isDisruptive ? '. Its requests still get out, and a higher term deposes any leader' : ''
+  return `${node.id} ${source}, and needs ${neededBy(node)}. Each new attempt raises its term${effect}`
 }
 
 /** Beside a crashed leader that has been replaced. */

@@ -166,7 +166,7 @@ export const operationReasons = {
   isLearner: 'is a learner',
   isNoMember: 'is not a member',
   removed: 'A configuration in which {node} is not a voter is committed',
-  handedOver: 'The leader hands over to {node}',
+  handedOver: '{node} receives TimeoutNow, a leadership transfer',
   believesLearner: 'it is not a voter in its own configuration, and the rule to vote anyway is off',
   'covered(leader, why, index)': 'its snapshot covers entry {index}, and the rule to accept that is off',
   nextRound: 'a heartbeat round is already in progress, so this read shares the next one',

@@ -36,8 +36,10 @@ export function explainServer(node: ServerView, view: PictureView): string | nul
       : null
   if (role === 'preCandidate')
     return `With PreVote, ${id} stays in term ${disk.currentTerm} until a majority says that it would vote for it`
-  if (role === 'follower' && isDiskFull(node))
-    return `${id} can still vote and answer heartbeats, but cannot store or acknowledge new entries`
+  if (role !== 'candidate' && isDiskFull(node)) {
+    const full = explainFullDisk(node, view)
+    if (full !== null) return full
+  }
   if (role === 'leader') return explainLeader(node, view) ?? explainOwnFault(node, view)
   return (
     (role === 'candidate' ? explainCandidate(node, view) : explainFollower(node, view)) ??
@@ -45,6 +47,19 @@ export function explainServer(node: ServerView, view: PictureView): string | nul
     explainReplaced(node, view) ??
     explainOwnFault(node, view)
   )
+}
+
+function explainFullDisk({ id, memory }: RunningServer, view: PictureView): string | null {
+  const { fullDiskTransfer: transfer, leaders, ledTerm } = view.truth
+  if (memory.role === 'leader')
+    return hearsMajority({ id, memory }, view) && transfer?.from !== id
+      ? `${id}’s disk is full, so it will reject the next write and try to transfer its leadership`
+      : null
+  const hasHandedOver =
+    transfer?.from === id && ledTerm === transfer.term + 1 && leaders[`t${ledTerm}`] === transfer.to
+  return hasHandedOver
+    ? `${id} could not append a write to its full disk, so it transferred leadership to ${transfer.to}. It still cannot store new entries`
+    : `${id} can still vote and answer heartbeats, but cannot store or acknowledge new entries`
 }
 
 /** Beside the latest leader, whose log decides what survives. */
@@ -97,7 +112,16 @@ function explainLeader(node: RunningServer, view: PictureView): string | null {
     silent.length > 0
       ? `A commit needs only ${majority}, so ${id} continues without acks from ${listNodes(silent)}`
       : null
-  return explainOwnFault(node, view) ?? explainNetwork(id, view) ?? minority
+  return (
+    explainOwnFault(node, view) ?? explainNetwork(id, view) ?? minority ?? explainIdleCut(id, voters, view)
+  )
+}
+
+function explainIdleCut(leader: string, voters: readonly string[], view: PictureView): string | null {
+  if (voters.some((each) => isApart(view, leader, each))) return null
+  return voters.some((a) => voters.some((b) => isApart(view, a, b)))
+    ? `Followers talk only to the leader, so cuts between them have no effect while ${leader} leads`
+    : null
 }
 
 function explainNetwork(leader: string, { faults }: PictureView): string | null {
@@ -121,7 +145,7 @@ function explainSlowness(id: string, { faults, settings }: PictureView): string 
   return null
 }
 
-function explainOwnFault({ id }: RunningServer, view: PictureView): string | null {
+function explainOwnFault({ id, memory }: RunningServer, view: PictureView): string | null {
   for (const { command } of view.faults) {
     if (command.kind === 'lyingDisk' && command.node === id)
       return `${id} acknowledges entries that its disk has not stored, so a crash would lose them`
@@ -130,7 +154,10 @@ function explainOwnFault({ id }: RunningServer, view: PictureView): string | nul
         ? 'Raft orders entries by term and index, and its timers measure durations, so a clock offset affects neither'
         : `${id}’s clock runs ${command.driftPpm > 0 ? 'fast, so its timers fire early' : 'slow, so its timers fire late'}`
   }
-  return explainSlowness(id, view)
+  const slowness = explainSlowness(id, view)
+  return slowness !== null && memory.role === 'follower'
+    ? `${slowness}. A commit waits only for the fastest majority`
+    : slowness
 }
 
 export function explainClient(node: NodeView<'client'>, view: PictureView): string | null {

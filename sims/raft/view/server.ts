@@ -62,8 +62,7 @@ function drawLog(
     const isRetry = isDuplicate(disk.log, index - compacted - 1)
     return {
       text: entryText(entry),
-      // There is no room for both. The hue still shows the term.
-      tag: isRetry ? 'retry' : `t${entry.term}`,
+      tag: isRetry ? tagRetry(index, entry.term) : `t${entry.term}`,
       hue: hueOf(entry.term),
       ...(memory !== null && { state: index <= memory.commitIndex ? 'committed' : 'pending' }),
       ...(lost.some((write) => isSameRequest(write, entry)) && { state: 'lost' }),
@@ -71,6 +70,11 @@ function drawLog(
     }
   })
   return compacted > 0 ? { ...log, empty: `snapshot up to #${compacted}` } : log
+}
+
+/** Beside a two-digit number there is no room for both, and only the hue shows the term. */
+function tagRetry(index: number, term: number): string {
+  return index < 10 && term < 10 ? `t${term} retry` : 'retry'
 }
 
 function isDuplicate(log: readonly Entry[], offset: number): boolean {

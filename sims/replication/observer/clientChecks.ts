@@ -152,6 +152,8 @@ function judgeRead(
   }
   remember(truth.seen, memory.clientId, key, place)
   if (behind.any > 0 || isLost(truth, id)) onStale(truth, world, operation, place, behind, report)
+  if (behind.any > 0 && memory.task === null && memory.attempts <= 1)
+    memo.stale = { operation: operation.id, replica: memory.server }
   if (behind.any > 0) checkPromises(truth, world, operation, memo, behind, report)
 }
 

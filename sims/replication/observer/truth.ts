@@ -56,6 +56,8 @@ export interface ClientMemo {
   seenFloor: number
   /** Where it was asked; null while no client was cut off from the master. */
   side: Side | null
+  /** Its latest stale read and the replica that served it, unless a retry leaves that in doubt. */
+  stale: { readonly operation: number; readonly replica: string } | null
 }
 
 export type Side = 'reached' | 'cutOff'
@@ -145,6 +147,7 @@ export function freshClientMemo(): ClientMemo {
     floor: 0,
     ownFloor: 0,
     seenFloor: 0,
+    stale: null,
     side: null,
   }
 }

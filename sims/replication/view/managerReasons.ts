@@ -1,6 +1,6 @@
 // Why the failover manager waits, or why it chose a primary, shown beside its card.
 
-import { haltOf, isApart, listNodes, milliseconds } from '../../../src/kit/index.ts'
+import { haltOf, isApart, isCut, listNodes, milliseconds } from '../../../src/kit/index.ts'
 import { explainBlockedFailover } from '../diskLoss.ts'
 import { answersNeeded, countAnswers, fencedMembers } from '../failover.ts'
 import { type Change, cautious, currentOf } from '../master.ts'
@@ -8,6 +8,7 @@ import type { Configuration } from '../messages.ts'
 import { settingsOf } from '../settings.ts'
 import type { PictureView } from '../system.ts'
 import { type LiveManager, lateAfterUs, type Manager, silentIn } from './managerCard.ts'
+import { hasRecentStaleRead } from './reasons.ts'
 
 const PROMOTION_SHOWN_US = 10_000_000
 
@@ -20,7 +21,11 @@ export function explainManager(node: Manager, view: PictureView): string | null 
   const blocked = memory.change && explainBlocked(live, memory.change, view)
   if (memory.change !== null || current === null) return blocked
   return (
-    explainSilence(live, current, view) ?? explainPromotion(id, view) ?? explainNoFailover(id, current, view)
+    explainSilence(live, current, view) ??
+    explainLostRenewals(id, current, view) ??
+    explainPromotion(id, view) ??
+    explainNoFailover(id, current, view) ??
+    explainOwnFault(id, view)
   )
 }
 
@@ -66,10 +71,28 @@ function explainSilence(
     : `${node.id} waits ${milliseconds(timeoutUs)} ms for a heartbeat from ${listNodes(late)} before it changes the group`
 }
 
+function explainLostRenewals(id: string, { members }: Configuration, view: PictureView): string | null {
+  const primary = members[0]!
+  return isCut(view, id, primary) && !isCut(view, primary, id) && haltOf(view, primary) === null
+    ? `${id}’s lease renewals do not reach ${primary}, but ${primary}’s heartbeats still arrive, so ${id} sees no failure`
+    : null
+}
+
+function explainOwnFault(id: string, { faults }: PictureView): string | null {
+  for (const { command } of faults) {
+    if (command.kind === 'slow' || command.kind === 'slowDisk') {
+      if (command.node === id)
+        return `Requests never pass through ${id}: it only renews leases and runs failovers`
+    } else if (command.kind === 'clock' && command.node === id && command.driftPpm === 0)
+      return 'Leases and failure detection measure durations, so a clock offset affects neither'
+  }
+  return null
+}
+
 /** The primary's heartbeats arrive, although a fault gets in the way of its work. */
 function explainNoFailover(id: string, { members }: Configuration, view: PictureView): string | null {
   const primary = members[0]!
-  if (isApart(view, id, primary)) return null
+  if (isApart(view, id, primary) || hasRecentStaleRead(view)) return null
   const peers = view.nodes.filter((node) => node.process === 'replica' && node.id !== primary)
   const isCutOff = (node: { readonly id: string }) => isApart(view, primary, node.id)
   const isImpaired =

@@ -13,7 +13,7 @@ import {
 import { sessionOf } from '../alone.ts'
 import { idOf } from '../log.ts'
 import type { Configuration } from '../messages.ts'
-import { isLeaseExpired, type LiveReplica, type Replica, replicasIn } from '../replicas.ts'
+import { hasSlowLink, isLeaseExpired, type LiveReplica, type Replica, replicasIn } from '../replicas.ts'
 import { settingsOf } from '../settings.ts'
 import { configurationOf, isFirst, membersAfter } from '../state.ts'
 import type { NodeView, PictureView } from '../system.ts'
@@ -22,6 +22,8 @@ import { describeSoleCopies, recentLosses } from './verdicts.ts'
 
 const MERGE_SHOWN_US = 2_500_000
 const STALE_READ_SHOWN_US = 5_000_000
+const STALE_READ_NEWS_US = 2_500_000
+const BACKUP_SHOWN_US = 5_000_000
 const FAILOVER_SHOWN_US = 10_000_000
 const RECENT_ENTRIES = 8
 
@@ -43,7 +45,9 @@ export function explainReplica(node: Replica, view: PictureView): string | null 
     explainSlowness(id, view) ??
     explainMissingAcks(live, configuration, view) ??
     explainOwnFault(id, view) ??
-    (configuration.members[0] === id ? explainPrimary(live, configuration, view) : null)
+    (configuration.members[0] === id
+      ? explainPrimary(live, configuration, view)
+      : explainSlowLink(id, configuration, view))
   )
 }
 
@@ -81,11 +85,30 @@ function explainPause(node: Replica, view: PictureView): string | null {
 }
 
 function explainPrimary(node: LiveReplica, configuration: Configuration, view: PictureView): string | null {
+  if (hasRecentStaleRead(view)) return null
   return (
+    explainBulkChange(view) ??
     explainSafeFailover(node, configuration, view) ??
     explainSmallerGroup(configuration, view) ??
     explainNetwork(node.id, view)
   )
+}
+
+function explainSlowLink(id: string, { members, shape }: Configuration, view: PictureView): string | null {
+  const source = members[shape === 'chain' ? members.indexOf(id) - 1 : 0]!
+  return hasSlowLink(view, source, id)
+    ? `Each write reaches ${id} over the delayed link from ${source}, and its copy is stale until then`
+    : null
+}
+
+function explainBulkChange({ history, nowUs }: PictureView): string | null {
+  const change = history
+    .slice(-RECENT_ENTRIES)
+    .findLast(({ f, outcome }) => outcome === 'ok' && (f === 'wipe' || f === 'restore'))
+  if (change === undefined || nowUs - change.completedUs! > BACKUP_SHOWN_US) return null
+  return change.f === 'wipe'
+    ? `${change.client}’s “delete all” is replicated like any other write, so replicas are not a backup`
+    : `${change.client}’s restore is replicated like any other write, and undoes the writes since the last backup`
 }
 
 function explainSafeFailover(
@@ -102,10 +125,15 @@ function explainSafeFailover(
   return acks > 0 && !memory.isAsync ? `${outcome}: a write is acked only after it is replicated` : outcome
 }
 
-function explainNetwork(primary: string, { faults }: PictureView): string | null {
+function explainNetwork(primary: string, view: PictureView): string | null {
+  const { faults } = view
   const kinds = faults.map(({ command }) => command.kind)
   if (kinds.includes('loss'))
     return `${primary} resends entries until they are acknowledged, which replaces dropped messages`
+  if (faults.some(({ command }) => command.kind === 'latency' && command.links === 'all'))
+    return isAsync(view)
+      ? `${primary} acks without waiting for replicas, so latency makes them lag further behind`
+      : `Each write waits for its replication, so latency between replicas delays the client too`
   return kinds.includes('duplicate') || kinds.includes('reorder')
     ? `${primary} numbers every entry, so replicas skip duplicates and never append out of order`
     : null
@@ -205,9 +233,16 @@ function explainStaleRead(id: string, view: PictureView): string | null {
   )
   if (stale === undefined) return null
   const missed = describeStaleRead(stale.request, stale.truth)
+  const served = view.truth.clients[view.nodes.findIndex((node) => node.id === id)]?.stale
+  const replica = served?.operation === stale.operation ? served.replica : 'a replica'
   if (stale.request.level === 'eventual')
-    return `${missed}: a lagging replica answered from its own copy, without asking the primary`
+    return `${missed}: ${replica} had not applied it yet, and answered from its own copy without asking the primary`
   return stale.request.level === 'available'
-    ? `${missed}: in AP mode, nodes keep answering while their copies diverge`
-    : `${missed}: the node that answered did not have that write`
+    ? `${missed}: ${replica} did not have it. In AP mode, nodes keep answering while their copies diverge`
+    : `${missed}: ${replica} answered without having that write`
+}
+
+/** The stage has room for few callouts, so those about what still works give way to a stale read. */
+export function hasRecentStaleRead(view: PictureView): boolean {
+  return recentWrongAnswers(view, STALE_READ_NEWS_US).some(({ word }) => word === 'stale')
 }

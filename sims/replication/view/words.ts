@@ -17,7 +17,7 @@ export const notes = {
     '{primary} keeps its role in epoch {epoch}; the configuration is now {members}',
   'counts(epoch, members)':
     '{node} activates epoch {epoch}: enough of its members ({members}) are up to date',
-  'unreachable(from, members)': '{from} cannot reach {members}, so {node} removes it from the group',
+  'unreachable(from, members)': '{from} reports no acks from {members}, so {node} reconfigures the group',
   'wanted(replica)': '{node} is going to promote {replica}, as you asked',
   'masterRestarted(epoch)': '{node} recovers from disk: epoch {epoch}',
   'takesOver(epoch, length, acks)':
@@ -130,7 +130,8 @@ export const reasons = {
   'restarted(epoch, why, replica)': '{replica} has restarted and may have forgotten its epoch',
   'wiped(epoch, why, replica)': '{replica} lost its disk and cannot resume its role',
   recovering: 'it lost the configuration and must rebuild it from the replicas',
-  'unreachable(epoch, why, replica)': 'the other replicas cannot reach {replica}',
+  'unreachable(epoch, why, replica)':
+    'the node that replicates to {replica} reports no acks from it for two lease periods',
   backup: 'replica',
   'byHand(epoch, why, replica)': 'you asked to promote {replica}',
 

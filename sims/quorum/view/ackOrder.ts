@@ -1,0 +1,11 @@
+// The order in which clients saw writes acknowledged, which version numbers need not follow.
+
+import type { PictureView } from '../system.ts'
+import type { Version } from '../versions.ts'
+
+export function wasAckedAfter({ puts }: PictureView['truth'], later: Version, earlier: Version): boolean {
+  const ackedRowOf = ({ writer, n }: Version) =>
+    puts.findLast(({ version }) => version.writer === writer && version.n === n)?.ackedRow ?? -1
+  const earlierRow = ackedRowOf(earlier)
+  return earlierRow >= 0 && ackedRowOf(later) > earlierRow
+}
