@@ -40,6 +40,7 @@ export function arrowsOf(
   const servers = serversOf(sim, world)
   const sinceRow = windowStart(source, world, steps)
   const isAtStep = steps.beats.some((beat) => beat.row === row)
+  const isAfterStory = steps.beats.every((beat) => beat.row < row)
   const isAtQuestion = row === steps.predict?.row
   const flaws = new Map(
     Object.entries(wrong).map(([id, answer]) => [world.history[Number(id)]?.completedRow, answer?.word]),
@@ -61,7 +62,7 @@ export function arrowsOf(
     const { mark, hue } = sim.look(sent.message)
     const [fate, flaw] = hasEnded ? [sent.fate, flaws.get(endRow) ?? null] : ['flying' as const, null]
     const ageUs = world.nowUs - trace.atUs(trace.sentBy(id))
-    const isDated = mark === 'refusal' && steps.beats.length === 0 && ageUs >= MIN_DATED_US
+    const isDated = mark === 'refusal' && isAfterStory && ageUs >= MIN_DATED_US
     latest.set(link, { id, from, to, caption, mark, hue, fate, flaw, ...(isDated && { ageUs }) })
   }
   const arrows = [...latest.values()]

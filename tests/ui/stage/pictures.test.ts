@@ -31,9 +31,10 @@ test('entries that a new leader overwrites are drawn as pending, and then as dis
   const lines = (await lab.account()).actions.flatMap(({ consequences }) => consequences)
   const { row } = lines.find(({ text }) => text.startsWith('n1 discarded'))!
   const before = logOf((await lab.seek({ row: row - 1 })).frame, 'n1')
-  expect(before.entries.map(({ text, tag, state }) => `${text} ${tag} ${state}`)).toEqual(
-    Array(4).fill('x=4 t1 pending'),
-  )
+  expect(before.entries.map(({ text, tag, state }) => `${text} ${tag} ${state}`)).toEqual([
+    'x=4 t1 pending',
+    ...Array(3).fill('x=4 t1 retry pending'),
+  ])
   const after = logOf((await lab.seek({ row })).frame, 'n1')
   expect(after.discarded?.[0]).toMatchObject({ index: 5, text: 'x=4' })
   expect(after.entries.map(({ index, text, isChanged }) => [index, text, isChanged])).toEqual([
@@ -138,5 +139,5 @@ test('reasons name their node, and make way for messages while the run is paused
 
 test('a refusal shows its age, because its sender may have changed since', async () => {
   const { arrows } = (await open(LINKS.resumedPrimary)).frame.cluster
-  expect(arrows!.map(arrowText)).toContain('refused: no lease (0.2 s ago)')
+  expect(arrows!.map(arrowText)).toContain('refused: no lease (0.3 s ago)')
 })

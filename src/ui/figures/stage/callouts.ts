@@ -102,11 +102,12 @@ function listLines({ reason, decisions = [] }: NodePicture): Callout['lines'] {
   return [...decisions, ...(reason ? [{ text: reason, atUs: null }] : [])].slice(-MAX_LINES)
 }
 
-/** Standing reasons first, then decisions by rank. A node that only repeats others comes last. */
+/** Standing reasons first, those of harmed nodes foremost, then decisions by rank. A node that only repeats others comes last. */
 function byImportance(nodes: readonly NodePicture[]): { node: NodePicture; isRepeat: boolean }[] {
   const explained = sort(
     nodes.filter(({ reason, decisions }) => reason || decisions),
     ({ reason, decisions = [] }) => (reason ? -1 : Math.min(...decisions.map(({ rank }) => rank))),
+    ({ isBroken }) => !isBroken,
   )
   const kindsOf = ({ id, label = id, reason, decisions = [] }: NodePicture) =>
     [reason?.replaceAll(label, '') ?? [], decisions.map(({ rank }) => rank)].flat()
