@@ -24,8 +24,8 @@ const REPAIRS: Readonly<Record<string, string>> = { repair: 'Read repair', excha
 
 export const account: AccountWords<QuorumSystem> = {
   events: {
-    refuses: ({ client, count, need }, node) => ({
-      text: `${node} rejected ${client}’s request: ${count} of ${need} required replicas answered`,
+    refuses: ({ client, count, need }, node, view) => ({
+      text: `${node} rejected ${client}’s ${pendingOperationOf(client, view)}: ${count} of ${need} required replicas answered`,
     }),
     gaveUp: ({ server }, node) => ({
       topic: `no answer ${server}`,
@@ -54,6 +54,10 @@ export const account: AccountWords<QuorumSystem> = {
   },
   conditions,
   reply,
+}
+
+function pendingOperationOf(client: NodeId, { nodes }: View): string {
+  return nodesRunning(nodes, 'client').find(({ id }) => id === client)?.memory?.task?.op ?? 'request'
 }
 
 function ringIn({ nodes }: View): readonly NodeId[] {

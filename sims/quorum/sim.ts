@@ -99,7 +99,6 @@ export const sim = defineSim<QuorumSystem>({
   narration: {
     words,
     decisions: [
-      'refuses',
       'takesSloppily',
       'answersSloppily',
       'siblings',

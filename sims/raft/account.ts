@@ -131,7 +131,9 @@ function conditions(view: View): readonly Condition[] {
   ]
 }
 
-function reply({ f, key, value, outcome }: Operation, view: View): string | null {
+function reply(operation: Operation, view: View): string | null {
+  const { f, key, value, outcome } = operation
+  if (f === 'read' && outcome === 'ok') return describeRetriedRead(operation, view)
   if (f !== 'write' || outcome !== 'ok') return null
   const servers = serversIn(view.nodes)
   const source = latestLog(servers)
@@ -147,4 +149,13 @@ function reply({ f, key, value, outcome }: Operation, view: View): string | null
   const absent = lacking.filter((id) => !canTalk(view, source.id, id))
   if (absent.length > 0) return `Committed without ${listNodes(absent)}`
   return `Committed on ${voters.length - lacking.length} of ${counted(voters.length, 'node')}`
+}
+
+/** After a timeout, the answer may come from another server than the one that the user asked. */
+function describeRetriedRead(read: Operation, { nodes, settings }: View): string | null {
+  const { client, key, result, invokedUs, completedUs } = read
+  const memory = nodes.find((node) => node.process === 'client' && node.id === client)?.memory
+  const hasTimedOut = completedUs! - invokedUs > Number(settings.clientTimeoutUs)
+  if (!hasTimedOut || typeof result === 'object' || !memory || !('reader' in memory)) return null
+  return `${client} timed out, retried and got ${key}=${result} from ${memory.reader}`
 }

@@ -211,7 +211,6 @@ export const sim = defineSim<RaftSystem>({
       'retries:noAnswer',
       'conceded',
       'backsUp',
-      'redirectFollowed',
     ],
     landmarks: {
       elected: 'election',

@@ -2,6 +2,7 @@
 
 import { expect, test } from 'vitest'
 import { between } from '../../src/kit/chaos/partitions.ts'
+import type { Order } from '../../src/kit/index.ts'
 import { crash, expectNoReasons, frameAfter, listReasons, reasonsAfter, type Step } from './experiment.ts'
 
 const LINK = '#/quorum/sandbox-2?dice=2&v=3'
@@ -38,7 +39,7 @@ test.each<[string, string, Step[], number]>([
     5_400,
   ],
   [
-    'Alice’s x=1 was stored nowhere: a write first reads the current version, and that found no quorum',
+    'Alice’s write x=1 was rejected at 3.7 s and stored nowhere: it first reads the current version, and fewer than R=2 replicas replied',
     '',
     TWO_DOWN,
     5_400,
@@ -57,4 +58,20 @@ test('a later write with a lower version is explained, and not drawn as stale', 
     'x=8 was acked after x=5, but has the lower version: each side counts only the writes that it sees. The higher version wins a merge',
   )
   expect(frame.cluster.nodes.find(({ id }) => id === 'n3')?.detail).toBe('acked later, but x=5 outranks it')
+})
+
+test('a request’s own consistency level is named as the reason for its success', async () => {
+  const order = (order: Order) => ({ kind: 'tell', node: 'Alice', order }) as const
+  const steps: Step[] = [
+    ...TWO_DOWN,
+    [2_400, order({ name: 'read', key: 'x', level: 'quorum' })],
+    [2_400, order({ name: 'write', key: 'x', value: 3, level: 'any' })],
+  ]
+  const reasons = await reasonsAfter(LINK, steps, 5_400)
+  expect(reasons).toContainEqual(
+    expect.stringContaining(
+      'Alice’s write x=3 used level “any”, which overrides W=2: it needed 1 ack, and even a hint counts',
+    ),
+  )
+  expect(reasons.join()).not.toMatch(/W=1|cannot stand in/)
 })

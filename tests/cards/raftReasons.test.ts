@@ -78,3 +78,10 @@ test('a leader with a full disk says why it transferred its leadership', async (
     'n1 could not append a write to its full disk, so it transferred leadership to n2. It still cannot store new entries',
   )
 })
+
+test('an old leader that no client can reach is not said to serve reads', async () => {
+  const steps: Step[] = [[2_400, cut(['n1'], ['n2', 'n3', 'n4', 'n5', 'Alice', 'Bob'])]]
+  expect(await reasonsAfter(`${LINK}&set=reads:local`, steps, 5_600)).toContainEqual(
+    expect.stringContaining('still acts as leader, but no client can reach it, so it serves no stale reads'),
+  )
+})

@@ -85,3 +85,26 @@ test('a stale read names its replica, and bystanders make room for it', async ()
   )
   expect(reasons.length).toBeLessThanOrEqual(4)
 })
+
+test.each<[string, string, Step[], number]>([
+  [
+    'n2 was removed from the group: at 4.8 s, n1 reported two lease periods without an ack from it. It must catch up to rejoin, but still serves any-replica reads',
+    '&set=reads:anywhere',
+    [[2_400, cut(['n1'], ['n2'])]],
+    9_000,
+  ],
+  [
+    'n3 was removed from the group: at 3.5 s, the manager timed out waiting for its heartbeat',
+    '',
+    [[2_400, crash('n3')]],
+    9_000,
+  ],
+  [
+    'm promoted n2 after n1 timed out at 3.5 s: no other member that answered had a more up-to-date log',
+    '',
+    [[2_400, crash('n1')]],
+    9_000,
+  ],
+])('the trigger outlasts its note: “%s”', async (reason, settings, steps, atMs) => {
+  expect(await reasonsAfter(LINK + settings, steps, atMs)).toContain(reason)
+})

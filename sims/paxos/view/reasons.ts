@@ -28,7 +28,7 @@ export function explainProposer(
   view: PictureView,
 ): string | null {
   if (memory === null || paused)
-    return `Accepted values live on the acceptors, so any proposer can finish what ${id} began when a client retries there`
+    return `Accepted values live on the acceptors, so another proposer’s next ballot for the same register can finish what ${id} began`
   const attempts = Object.values(memory.attempts)
   const adopted = attempts.findLast(
     ({ phase, value, preferred }) => phase === 'accept' && value !== preferred,

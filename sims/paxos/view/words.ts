@@ -107,7 +107,7 @@ export const messages = describeMessages<Message>(
     Accepted: { mark: 'reply', caption: (m) => `accepted #${m.ballot}`, details: ballotText },
     Rejected: {
       mark: 'refusal',
-      caption: (m) => `no: promised #${m.promised}`,
+      caption: (m) => `no to #${m.ballot}: promised #${m.promised}`,
       details: (m) => `${ballotText(m)} promised=${m.promised}`,
     },
     Query: { mark: 'request', caption: (m) => `query ${m.key}`, details: (m) => m.key },

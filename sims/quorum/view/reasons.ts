@@ -1,6 +1,7 @@
 // The quorum rule that holds up a request or lets it through, and the cause of a wrong answer, shown beside the card.
 
 import {
+  counted,
   describeStaleRead,
   haltOf,
   isApart,
@@ -10,6 +11,7 @@ import {
   recentWrongAnswers,
 } from '../../../src/kit/index.ts'
 import { REFUSED } from '../client.ts'
+import { LEVELS, type Level } from '../messages.ts'
 import { label } from '../operations.ts'
 import { preferenceList } from '../ring.ts'
 import { settingsIn } from '../settings.ts'
@@ -43,7 +45,9 @@ export function explainReplica(node: Replica, view: PictureView): string | null 
     : explainWaiting(request, needs)
 }
 
-function explainWaiting({ kind, stage, isAsk, kept }: Request, { r, w, isStrict }: Needs): string {
+function explainWaiting({ kind, stage, isAsk, kept, level }: Request, { r, w, isStrict }: Needs): string {
+  if (level !== 'default')
+    return `This request’s level “${level}” overrides R and W: it waits for ${counted(stage === 'reading' ? r : w, isStrict ? 'home replica' : 'node')}`
   if (!isStrict)
     return 'A sloppy quorum also counts fallback nodes, and after the timeout settles for fewer replies'
   if (kind === 'put')
@@ -59,6 +63,10 @@ function explainAnswered(request: Request, { r, w, copies }: Needs): string | nu
   const isWrite = isCountingWrites(request)
   const silent = request.asked.filter((id) => !Object.hasOwn(isWrite ? request.stored : request.heard, id))
   if (silent.length === 0 || request.isSloppy) return null
+  if (request.level !== 'default') {
+    const operation = request.kind === 'put' || request.isAsk ? 'write' : 'read'
+    return `${listNodes(silent)} did not reply, but this ${operation}’s level “${request.level}” needs only ${isWrite ? w : r} of N=${copies} replicas`
+  }
   const rule = isWrite ? `a write needs only W=${w}` : `a read needs only R=${r}`
   return `${listNodes(silent)} did not reply, but ${rule} of N=${copies} replicas`
 }
@@ -90,8 +98,12 @@ function explainVersionOrder({ id, disk }: Replica, view: PictureView): string |
 /** Beside a running node that could not help a request that was just refused. */
 function explainBystander(id: string, view: PictureView): string | null {
   const { n, whenCutOff } = settingsIn(view.settings)
-  const refused = view.history.slice(-RECENT_OPERATIONS).findLast((each) => isJustRefused(each, view))
+  const refused = view.history
+    .slice(-RECENT_OPERATIONS)
+    .findLast((each) => each.level === undefined && isJustRefused(each, view))
   if (refused === undefined || whenCutOff !== 'refuse') return null
+  // A later request at level “any” does use a fallback node.
+  if (view.history.slice(refused.id).some(({ level }) => level === 'any')) return null
   const ring = nodesRunning(view.nodes, 'replica').map((node) => node.id)
   const home = preferenceList(ring, refused.key, n)
   return ring.find((each) => !home.includes(each) && haltOf(view, each) === null) === id
@@ -99,8 +111,8 @@ function explainBystander(id: string, view: PictureView): string | null {
     : null
 }
 
-function isJustRefused({ result, level, completedUs }: Operation, { nowUs }: PictureView): boolean {
-  return result === REFUSED && level === undefined && nowUs - completedUs! <= READ_SHOWN_US
+function isJustRefused({ result, completedUs }: Operation, { nowUs }: PictureView): boolean {
+  return result === REFUSED && nowUs - completedUs! <= READ_SHOWN_US
 }
 
 function explainClock(id: string, { faults, broken }: PictureView): string | null {
@@ -126,22 +138,57 @@ export function explainClient({ id, memory }: NodeView<'client'>, view: PictureV
   const isStranded = haltOf(view, coordinator) !== null || isApart(view, id, coordinator)
   if (isStranded && !settingsIn(view.settings).anyCoordinator)
     return `${id} sends every request to ${coordinator}, and does not fail over to another coordinator`
-  return explainWrongAnswer(id, view) ?? explainRefusal(id, view)
+  const reasons = [explainWrongAnswer(id, view) ?? explainRefusal(id, view), explainOwnLevel(id, view)]
+  return reasons.filter((reason) => reason !== null).join('. ') || null
 }
 
+/** Stays up when the client's next request succeeds, so it names the request and its time. */
 function explainRefusal(id: string, view: PictureView): string | null {
-  const { r, w, writeBack } = settingsIn(view.settings)
   const request = view.history
     .slice(-RECENT_OPERATIONS)
-    .findLast(({ client, outcome }) => client === id && outcome !== 'pending')
-  if (request === undefined || !isJustRefused(request, view)) return null
-  if (request.f === 'read')
-    return writeBack && w > r
-      ? `R=${r} replies are not enough for ${id}’s reads: each also writes its value back to W=${w} replicas`
-      : `${id}’s read of ${request.key} was refused: too few replicas replied to form a quorum`
-  return request.outcome === 'fail'
-    ? `${id}’s ${label(request)} was stored nowhere: a write first reads the current version, and that found no quorum`
-    : `${id}’s ${label(request)} got fewer than W=${w} acks. It is not rolled back, so a later read may return it`
+    .findLast((each) => each.client === id && isJustRefused(each, view))
+  if (request === undefined) return null
+  const settings = settingsIn(view.settings)
+  const level = LEVELS.find((each) => each === request.level) ?? 'default'
+  const { r, w } = needsOf(level, nodesRunning(view.nodes, 'replica').length, settings)
+  const { f, key, value, outcome, completedUs } = request
+  const operation = f === 'read' ? `read of ${key}` : `write ${label({ f, key, value })}`
+  const rejection = `${id}’s ${operation} was rejected at ${(Math.floor(completedUs! / 100_000) / 10).toFixed(1)} s`
+  if (f === 'read')
+    return settings.writeBack && w > r
+      ? `${rejection}: a read needs R=${r} replies, and also writes its value back to W=${w} replicas`
+      : `${rejection}: fewer than ${describeNeed('R', r, level)} replied in time`
+  return outcome === 'fail'
+    ? `${rejection} and stored nowhere: it first reads the current version, and fewer than ${describeNeed('R', r, level)} replied`
+    : `${rejection}: fewer than ${describeNeed('W', w, level)} acked. It is not rolled back, so a later read may return it`
+}
+
+function describeNeed(setting: 'R' | 'W', count: number, level: Level): string {
+  const replicas = counted(count, 'replica')
+  return level === 'default' ? `${setting}=${replicas}` : `the ${replicas} that level “${level}” requires`
+}
+
+/** A request's own consistency level replaces R and W. */
+function explainOwnLevel(id: string, view: PictureView): string | null {
+  const settings = settingsIn(view.settings)
+  const request = view.history
+    .slice(-RECENT_OPERATIONS)
+    .findLast(
+      ({ client, level, outcome, completedUs }) =>
+        client === id &&
+        level !== undefined &&
+        outcome === 'ok' &&
+        view.nowUs - completedUs! <= READ_SHOWN_US,
+    )
+  const level = LEVELS.find((each) => each === request?.level)
+  if (request === undefined || level === undefined || settings.workloadLevels !== 'settings') return null
+  const { f, key, value } = request
+  const { r, w } = needsOf(level, nodesRunning(view.nodes, 'replica').length, settings)
+  const override = `used level “${level}”, which overrides`
+  if (f === 'read')
+    return `${id}’s read of ${key} ${override} R=${settings.r}: it needed a reply from ${counted(r, 'node')}`
+  const hints = level === 'any' ? ', and even a hint counts' : ''
+  return `${id}’s write ${label({ f, key, value })} ${override} W=${settings.w}: it needed ${counted(w, 'ack')}${hints}`
 }
 
 function explainWrongAnswer(id: string, view: PictureView): string | null {

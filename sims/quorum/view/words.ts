@@ -60,7 +60,8 @@ export const notes = {
     '{node} got {count} conflicting values of {key}, so it merges them and writes {value}',
   'refused(server, need, copies, outcome)':
     '{server} rejects {node}’s request, because {need} of {copies} replicas are needed: {outcome:reason}',
-  'gaveUp(server, op, key, outcome)': '{node} gives up, because {server} does not respond: {outcome:reason}',
+  'gaveUp(server, op, key, outcome)':
+    '{node} gives up on the {op} of {key}, because {server} does not respond: {outcome:reason}',
   'replyIgnored(server)': '{node} ignores a late reply from {server}',
   'orderUnknown(order)': '{node} does not support the command “{order}”',
 
@@ -76,7 +77,7 @@ const reasons = {
   exchange: 'anti-entropy, because its copy was older',
   'read(op, key)': 'read {key}',
   'write(op, key, value)': 'write {key}={value}',
-  fail: 'the request failed',
+  fail: 'it failed',
   unknown: 'the write may or may not have taken effect',
 }
 

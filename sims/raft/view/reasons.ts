@@ -85,7 +85,7 @@ function explainLeader(node: RunningServer, view: PictureView): string | null {
   const isHeard = (server: string) => server === id || isResponding(memory, server)
   const silent = [...new Set([...voters, ...outgoing])].filter((server) => !isHeard(server))
   if (view.truth.ledTerm > disk.currentTerm) {
-    const fate = view.settings.reads === 'local' ? 'serves old data to local reads' : 'no majority follows it'
+    const fate = view.settings.reads === 'local' ? describeLocalReads(id, view) : 'no majority follows it'
     const stale = `${id} has not heard of term ${view.truth.ledTerm}, so it still acts as leader, but ${fate}`
     const divergence = explainDivergence(node, view)
     return divergence === null ? stale : `${stale}. ${divergence}`
@@ -115,6 +115,12 @@ function explainLeader(node: RunningServer, view: PictureView): string | null {
   return (
     explainOwnFault(node, view) ?? explainNetwork(id, view) ?? minority ?? explainIdleCut(id, voters, view)
   )
+}
+
+function describeLocalReads(leader: string, view: PictureView): string {
+  return view.nodes.some(({ id, process }) => process === 'client' && !isApart(view, id, leader))
+    ? 'answers local reads from a copy that gets no new writes'
+    : 'no client can reach it, so it serves no stale reads'
 }
 
 function explainIdleCut(leader: string, voters: readonly string[], view: PictureView): string | null {

@@ -52,23 +52,29 @@ export function server(node: View, view: PictureView, lost: readonly AckedWrite[
 /** The commit index is in memory, so a crashed server's entries are neither committed nor pending. */
 function drawLog(
   { disk, memory, syncedLengths }: View,
-  { nodes }: PictureView,
+  { nodes, truth }: PictureView,
   lost: readonly AckedWrite[],
 ): NodePart {
   const compacted = compactedIndex(disk)
   const longest = Math.max(...serversIn(nodes).map((each) => lastLogIndex(each.disk)))
-  const log = logPart('log', { first: compacted + 1, last: lastLogIndex(disk), longest }, (index) => {
-    const entry = entryAt(disk, index)!
-    const isRetry = isDuplicate(disk.log, index - compacted - 1)
-    return {
-      text: entryText(entry),
-      tag: isRetry ? tagRetry(index, entry.term) : `t${entry.term}`,
-      hue: hueOf(entry.term),
-      ...(memory !== null && { state: index <= memory.commitIndex ? 'committed' : 'pending' }),
-      ...(lost.some((write) => isSameRequest(write, entry)) && { state: 'lost' }),
-      isVolatile: index > compacted + (syncedLengths.log ?? 0),
-    }
-  })
+  const leader = serversIn(nodes).find(({ id }) => id === truth.leaders[`t${truth.ledTerm}`])
+  const isGapShown = leader === undefined || lastLogIndex(leader.disk) === longest
+  const log = logPart(
+    'log',
+    { first: compacted + 1, last: lastLogIndex(disk), longest, isGapShown },
+    (index) => {
+      const entry = entryAt(disk, index)!
+      const isRetry = isDuplicate(disk.log, index - compacted - 1)
+      return {
+        text: entryText(entry),
+        tag: isRetry ? tagRetry(index, entry.term) : `t${entry.term}`,
+        hue: hueOf(entry.term),
+        ...(memory !== null && { state: index <= memory.commitIndex ? 'committed' : 'pending' }),
+        ...(lost.some((write) => isSameRequest(write, entry)) && { state: 'lost' }),
+        isVolatile: index > compacted + (syncedLengths.log ?? 0),
+      }
+    },
+  )
   return compacted > 0 ? { ...log, empty: `snapshot up to #${compacted}` } : log
 }
 

@@ -3,6 +3,7 @@
 
 import type { Observer } from '../system.ts'
 import { watchClient } from './clientChecks.ts'
+import { watchMaster } from './groupChanges.ts'
 import { watchReplica } from './logChecks.ts'
 import { freshClientMemo, freshReplicaMemo, freshTruth } from './truth.ts'
 
@@ -15,6 +16,7 @@ export const observer: Observer = {
 
   after(truth, world, node, report) {
     const view = world.nodes[node]!
+    if (view.process === 'master') watchMaster(truth.groupChanges, view, world.nowUs)
     const replica = truth.replicas[node]
     if (replica && view.process === 'replica') watchReplica(truth, world, view, replica, report)
     const client = truth.clients[node]

@@ -5,6 +5,7 @@ import type { EventRef, Json, NodeId, Settings, WrongOperation } from '../../../
 import { shown } from '../machine.ts'
 import type { Level } from '../messages.ts'
 import type { Report, WorldView } from '../system.ts'
+import type { GroupChanges } from './groupChanges.ts'
 
 /** A write that took effect, or was acknowledged. Frozen; a newer one takes its place. */
 export interface Known {
@@ -77,6 +78,7 @@ export interface Truth {
   chiefEpoch: number
   /** When it replaced another primary; -1 if it was the first. */
   promotedUs: number
+  groupChanges: GroupChanges
   /** By id. */
   writes: Record<string, Known>
   /** By key, in the order in which they took effect. */
@@ -111,6 +113,7 @@ export function freshTruth(): Omit<Truth, 'replicas' | 'clients'> {
     chief: '',
     chiefEpoch: 0,
     promotedUs: -1,
+    groupChanges: { trigger: null, removals: {}, failover: null },
     writes: {},
     versions: {},
     snapshot: {},

@@ -117,9 +117,10 @@ function appendCaption({ entries }: Append): string {
   return `replicate ${entries.length > 1 ? `${entries.length} writes` : shortEntryText(entries[0]!)}`
 }
 
-function ackCaption({ success, match, epoch }: Appended): string | null {
+/** A rejection with `match` 0 can mean an old epoch or an empty log, and the message does not say which. */
+function ackCaption({ success, match }: Appended): string | null {
   if (success) return match > 0 ? `ack #${match}` : null
-  return match > 0 ? `resend from #${match + 1}` : `rejected: epoch ${epoch}`
+  return match > 0 ? `resend from #${match + 1}` : 'entries rejected'
 }
 
 function keyAndValue({ key, value }: Pick<Request, 'key' | 'value'>): string {

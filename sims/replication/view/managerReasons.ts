@@ -5,10 +5,12 @@ import { explainBlockedFailover } from '../diskLoss.ts'
 import { answersNeeded, countAnswers, fencedMembers } from '../failover.ts'
 import { type Change, cautious, currentOf } from '../master.ts'
 import type { Configuration } from '../messages.ts'
+import { isLeaseExpired, replicasIn } from '../replicas.ts'
 import { settingsOf } from '../settings.ts'
 import type { PictureView } from '../system.ts'
 import { type LiveManager, lateAfterUs, type Manager, silentIn } from './managerCard.ts'
 import { hasRecentStaleRead } from './reasons.ts'
+import { describeFailoverTrigger, describeRemoval } from './triggers.ts'
 
 const PROMOTION_SHOWN_US = 10_000_000
 
@@ -25,6 +27,7 @@ export function explainManager(node: Manager, view: PictureView): string | null 
     explainLostRenewals(id, current, view) ??
     explainPromotion(id, view) ??
     explainNoFailover(id, current, view) ??
+    explainRemoval(current, view) ??
     explainOwnFault(id, view)
   )
 }
@@ -108,12 +111,20 @@ function explainNoFailover(id: string, { members }: Configuration, view: Picture
     : null
 }
 
+/** A spare that runs and holds a lease explains its own removal. */
+function explainRemoval({ members }: Configuration, view: PictureView): string | null {
+  const removed = replicasIn(view).find(
+    (node) => !members.includes(node.id) && (haltOf(view, node.id) !== null || isLeaseExpired(node)),
+  )
+  return removed === undefined ? null : describeRemoval(removed.id, view)
+}
+
 function explainPromotion(id: string, view: PictureView): string | null {
   const { truth, nowUs, broken } = view
   if (truth.promotedUs < 0 || nowUs - truth.promotedUs > PROMOTION_SHOWN_US) return null
-  const promotion = `${id} promoted ${truth.chief}`
+  const promotion = `${id} promoted ${truth.chief}${describeFailoverTrigger(view)}`
   const { failover } = settingsOf(view)
-  if (failover === 'byHand') return `${promotion} at your request`
+  if (failover === 'byHand') return `${promotion}, at your request`
   if (failover === 'fastest' || broken.promotesTooFew)
     return `${promotion}: with these settings it need not look for the most up-to-date log`
   return broken.promotesLaggard

@@ -18,6 +18,7 @@ import { settingsOf } from '../settings.ts'
 import { configurationOf, isFirst, membersAfter } from '../state.ts'
 import type { NodeView, PictureView } from '../system.ts'
 import { lateAfterUs } from './managerCard.ts'
+import { describeRemoval } from './triggers.ts'
 import { describeSoleCopies, recentLosses } from './verdicts.ts'
 
 const MERGE_SHOWN_US = 2_500_000
@@ -37,10 +38,11 @@ export function explainReplica(node: Replica, view: PictureView): string | null 
   if (isLeaseExpired(node)) return explainExpiredLease(live, view)
   if (loss !== null) return loss
   if (disk.isWiped)
-    return `${id} restarted with an empty disk, so it must catch up before it can resume a role`
+    return disk.log.length === 0
+      ? `${id} restarted with an empty disk, so it rejects new entries until the log is resent from entry 1`
+      : `${id} restarted with an empty disk, and is still copying the log`
   if (configuration === null) return null
-  if (!configuration.members.includes(id))
-    return `${id} was removed from the group, and rejoins once the manager sees that it has caught up`
+  if (!configuration.members.includes(id)) return explainSpare(id, view)
   return (
     explainSlowness(id, view) ??
     explainMissingAcks(live, configuration, view) ??
@@ -49,6 +51,11 @@ export function explainReplica(node: Replica, view: PictureView): string | null 
       ? explainPrimary(live, configuration, view)
       : explainSlowLink(id, configuration, view))
   )
+}
+
+function explainSpare(id: string, view: PictureView): string {
+  const reads = settingsOf(view).reads === 'anywhere' ? ', but still serves any-replica reads' : ''
+  return `${describeRemoval(id, view)}. It must catch up to rejoin${reads}`
 }
 
 function explainLoss(view: PictureView): string | null {

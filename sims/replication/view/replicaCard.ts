@@ -85,11 +85,19 @@ function drawRole(
   return { ...drawn, glyph: isFirst ? 'leader' : 'follower', caption: `${role}, epoch ${disk.epoch}` }
 }
 
+/** The longest log is the primary's, and this one has not diverged from it. */
+function isOnlyBehind({ disk: { log } }: Replica, longest: number, view: PictureView): boolean {
+  const primaryLog = replicasIn(view).find(({ id }) => id === view.truth.chief)?.disk.log
+  return primaryLog?.length === longest && primaryLog[log.length - 1]?.epoch === log.at(-1)?.epoch
+}
+
 /** What was applied is in memory, so a crashed replica's entries are neither applied nor pending. */
 function drawLog(node: Replica, observed: PictureView | null): NodePart {
   const { disk, memory, syncedLengths } = node
   const lengths = (observed === null ? [node] : replicasIn(observed)).map((each) => each.disk.log.length)
-  return logPart('log', { first: 1, last: disk.log.length, longest: Math.max(...lengths) }, (index) => {
+  const longest = Math.max(...lengths)
+  const isGapShown = observed !== null && isOnlyBehind(node, longest, observed)
+  return logPart('log', { first: 1, last: disk.log.length, longest, isGapShown }, (index) => {
     const entry = entryAt(disk.log, index)
     return {
       text: shortEntryText(entry),

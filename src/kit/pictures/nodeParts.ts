@@ -134,11 +134,13 @@ export interface LogRange {
   readonly last: number
   /** The last index of the longest copy of this log. A log that is slightly behind then looks shorter. */
   readonly longest?: number
+  /** False if the longest copy is not what this log has to catch up with, so the gap gets no label. */
+  readonly isGapShown?: boolean
 }
 
 export function logPart(
   title: string,
-  { first, last, longest = last }: LogRange,
+  { first, last, longest = last, isGapShown = true }: LogRange,
   entryAt: (index: number) => Omit<LogEntryPicture, 'index'>,
 ): LogPart {
   const isFarBehind = longest - last > LOG_WINDOW / 2
@@ -146,5 +148,5 @@ export function logPart(
   const entries: LogEntryPicture[] = []
   for (let index = Math.max(first, end - LOG_WINDOW + 1); index <= last; index++)
     entries.push({ index, ...entryAt(index) })
-  return { kind: 'log', title, entries, ...(isFarBehind && { shorterBy: longest - last }) }
+  return { kind: 'log', title, entries, ...(isFarBehind && isGapShown && { shorterBy: longest - last }) }
 }

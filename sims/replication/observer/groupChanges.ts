@@ -1,0 +1,42 @@
+// Records what triggered each removal and failover. The manager forgets that as soon as it announces the new group.
+
+import type { NodeId, NodeState } from '../../../src/kit/index.ts'
+import { currentOf, type MasterDisk, type MasterMemory } from '../master.ts'
+
+/** The start of a configuration change. */
+export interface Trigger {
+  readonly epoch: number
+  readonly why: string
+  readonly atUs: number
+  /** The group before the change, the primary first. */
+  readonly members: readonly NodeId[]
+  readonly isChain: boolean
+  /** Members that were reported for missing acks. */
+  readonly leaving: readonly NodeId[]
+}
+
+export interface GroupChanges {
+  /** The change in progress. */
+  trigger: Trigger | null
+  /** By replica: its latest removal. */
+  removals: Record<NodeId, Trigger>
+  /** The latest change of primary. */
+  failover: Trigger | null
+}
+
+type Master = Pick<NodeState<MasterDisk, MasterMemory | null>, 'disk' | 'memory'>
+
+export function watchMaster(changes: GroupChanges, { disk, memory }: Master, nowUs: number): void {
+  const current = currentOf(disk)
+  const { trigger } = changes
+  if (current === null) return
+  const { members, shape } = current
+  if (memory?.change && trigger?.epoch !== disk.epoch) {
+    const { why, leaving } = memory.change
+    changes.trigger = { epoch: disk.epoch, why, atUs: nowUs, members, isChain: shape === 'chain', leaving }
+  } else if (trigger?.epoch === current.epoch) {
+    for (const id of trigger.members) if (!members.includes(id)) changes.removals[id] = { ...trigger }
+    if (members[0] !== trigger.members[0]) changes.failover = { ...trigger }
+    changes.trigger = null
+  }
+}
