@@ -102,8 +102,10 @@ function explainBystander(id: string, view: PictureView): string | null {
     .slice(-RECENT_OPERATIONS)
     .findLast((each) => each.level === undefined && isJustRefused(each, view))
   if (refused === undefined || whenCutOff !== 'refuse') return null
-  // A later request at level “any” does use a fallback node.
-  if (view.history.slice(refused.id).some(({ level }) => level === 'any')) return null
+  // A request at level “any” does use a fallback node.
+  const isRecentAtAny = ({ level, completedUs }: Operation) =>
+    level === 'any' && view.nowUs - (completedUs ?? view.nowUs) <= READ_SHOWN_US
+  if (view.history.slice(-RECENT_OPERATIONS).some(isRecentAtAny)) return null
   const ring = nodesRunning(view.nodes, 'replica').map((node) => node.id)
   const home = preferenceList(ring, refused.key, n)
   return ring.find((each) => !home.includes(each) && haltOf(view, each) === null) === id
