@@ -16,6 +16,7 @@ test.each([
   const shapes = cutShapes(state)
   const cuts = shapes.map(({ links }) => links.map(String).sort().join())
   expect([shapes.length > 3, new Set(cuts).size]).toEqual([true, cuts.length])
+  expect(cuts).not.toContain('')
   expect(shapes.some(({ title }) => title.startsWith('Leader'))).toBe(hasLeader)
 })
 

@@ -27,7 +27,9 @@ export function whyNot(view: PictureView): readonly WhyNotQuestion[] {
       ...(node.process === 'cache' ? whyMissed(node) : []),
     ]
   })
-  return [...scaled.flatMap((node) => whyScaled(view, node)), ...others]
+  // Every caller of an ejected server raises the same question.
+  const distinct = others.filter(({ ask }, i) => others.findIndex((other) => other.ask === ask) === i)
+  return [...scaled.flatMap((node) => whyScaled(view, node)), ...distinct]
 }
 
 /** Who waits longest, and what for. */

@@ -35,7 +35,9 @@ export function cutShapes(state: LabState, selected: string | null = null): read
       return { id, title: title(about), ...shape(id, ids, about) }
     },
   )
-  return shapes.filter((one, i) => !shapes.slice(0, i).some((earlier) => isSameCut(earlier, one)))
+  return shapes.filter(
+    (one, i) => one.links.length > 0 && !shapes.slice(0, i).some((earlier) => isSameCut(earlier, one)),
+  )
 }
 
 /** Of few servers, a minority may be one alone: nobody need choose between two names of one cut. */

@@ -42,17 +42,17 @@ interface Surroundings {
 const MAX_CALLOUTS = 4
 const MAX_LINES = 2
 /** Only the most important callout may hide more. */
-const MAX_COVERED_LINKS = 3
+const MAX_COVERED_LINKS = 8
 const WIDTHS_PX = [250, 340, 180, 130]
-const GAPS_PX = [8, 34]
-const MAX_STEM_PX = 70
+const GAPS_PX = [8, 34, 70]
+const MAX_STEM_PX = 110
 const GRID_PX = 50
 /** These match stage.css. */
 const TEXT = { px: 12, lineHeightPx: 15, paddingXPx: 7, paddingYPx: 4, gapPx: 3, titlePx: 12 }
 export const TITLE_OVERHANG_PX = 8
 /** The widest age, which follows the sentence of a decision. */
 const AGE = '(2.5 s ago)'
-const COST = { arrow: 160, route: 25, wall: 40, apart: 70, dropped: 150, width: 6, distance: 0.15 }
+const COST = { arrow: 160, route: 12, wall: 40, apart: 170, dropped: 150, width: 6, distance: 0.15 }
 
 /** Placing them takes a few milliseconds, and they change far less often than frames arrive. */
 const latest = new WeakMap<StagePlan, { readonly key: string; readonly callouts: Callout[] }>()
