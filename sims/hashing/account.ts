@@ -96,7 +96,14 @@ function describeMove(view: View): AccountEvent | null {
     ...new Set(moved.map((key) => ownersOf(each, key)[0]!)),
   ])
   const topic = `moved ${layout.members.map(({ id, weight }) => `${id}:${weight}`)} ${layout.scheme} ${moved.length}`
-  if (moved.length === 0) return { topic, text: 'No key changed its owner' }
+  if (moved.length === 0) {
+    // A change that reverses an unfinished one moves nothing, although owners changed in between.
+    const text =
+      view.truth.totalMoved > 0
+        ? 'Every key ends up with its owner from before this rebalancing'
+        : 'No key changed its owner'
+    return { topic, text }
+  }
   const [target] = targets!
   const where = targets!.length === 1 ? ` to ${target}` : sources!.length === 1 ? ` off ${sources![0]}` : ''
   const isNew = targets!.length === 1 && !isMember(before, target!)

@@ -33,7 +33,7 @@ export const sandbox: Sandbox<LeasesSystem> = {
   controls: () => [STORAGE, LEASE],
   figures: [
     { id: 'lostWrites', title: 'Jobs with lost updates' },
-    { id: 'doubleHoldersMs', title: 'Two holders for' },
+    { id: 'doubleHoldersMs', title: 'Time with two holders' },
   ],
   triggers: [
     {

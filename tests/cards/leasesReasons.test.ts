@@ -82,7 +82,7 @@ test('leases that are shorter than the round trips are explained', async () => {
   )
 })
 
-test('an overwritten write stays on the storage’s card after newer writes', async () => {
+test('the write that overwrote others stays on the storage’s card after newer writes', async () => {
   const { cluster } = await frameAfter(OVERWRITE, [], 7_000)
   const writes = cluster.nodes.find(({ id }) => id === 'file')!.parts![1]!
   expect(
@@ -90,7 +90,15 @@ test('an overwritten write stays on the storage’s card after newer writes', as
   ).toMatchInlineSnapshot(`
     [
       "v11 file=6 kept",
-      "v8 file=8 lost",
+      "v9 file=4 kept",
     ]
   `)
+})
+
+test('a lease that a wiped lock server forgot is not said to be over', async () => {
+  const link =
+    '#/leases/sandbox?dice=2&set=ttlUs:5000000&x=zLY67DoMwDEV_JfLsSrFDeXTqP3ToEGWgyC1RKUgkFQPi32sq5M3nXh977-Ehz2mW-xyzXNm6hooSkB2Vla2RkBEWhoAeegYkqhzXFveBYeregHn-imKL3DTOFQroQCHguqFXqJpPG0fAE_2rulshSc5xfCW4rNu2C25LzF1v8mTOJplB2iSg4eMpvUYh_AA&v=3'
+  expect(await reasonsAfter(link, [], 4_900)).toContain(
+    'The lock server lost w2’s lease with its disk, but w2 will not check it again before it writes',
+  )
 })

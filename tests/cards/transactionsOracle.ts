@@ -7,7 +7,10 @@ import type { Oracle, Value } from './oracle.ts'
 
 type Node = Parameters<Oracle>[0]
 /** Which transaction a card is about is the view's choice, so `subject` is read off the card. */
-type View = Parameters<Oracle>[1] & { readonly subject: string | undefined }
+type View = Parameters<Oracle>[1] & {
+  readonly subject: string | undefined
+  readonly lastKey: string | undefined
+}
 type Card = ReturnType<Oracle>
 type Rows = [string, Value][]
 
@@ -24,6 +27,15 @@ function table(open: Rows, finished: Rows, lines = 2) {
   const rows = new Map(open)
   for (const [key, value] of finished) if (rows.size < lines && !rows.has(key)) rows.set(key, value)
   return { rows: Object.fromEntries(rows) }
+}
+
+/** The last line may keep an older entry. Which one is the view's choice, but its text must match the log. */
+function tableWithPinned(open: Rows, finished: Rows, { lastKey }: View) {
+  const latest = Object.entries(table(open, finished).rows)
+  const pinned = finished.find(([key]) => key === lastKey)
+  return pinned === undefined || open.length >= 2 || latest.some(([key]) => key === lastKey)
+    ? table(open, finished)
+    : table([latest[0]!, pinned], [])
 }
 
 function deadline(node: Node, dueUs = -1) {
@@ -134,7 +146,7 @@ function transactions(node: Node, view: View): Card {
   const takesOver = view.settings.protocol === 'threePhase' && first?.isRecovered === false
   const isPrepared = voted.length > 0
   return {
-    transactions: table([...voted, ...running], ended),
+    transactions: tableWithPinned([...voted, ...running], ended, view),
     ...(view.settings.place === 'beside'
       ? decision(node, view)
       : { [!isPrepared ? 'timeout' : takesOver ? 'take over' : 'ask again']: deadline(node, first?.dueUs) }),
@@ -145,7 +157,7 @@ const stepsIn = (node: Node) => logOf(node).filter((record): record is StepRecor
 const stepKey = ({ tx, kind, name }: StepRecord) =>
   `${tx} ${kind === 'undone' ? 'undo' : 'step'} ${name.at(-1)}`
 
-function sagaSteps(node: Node): Card {
+function sagaSteps(node: Node, view: View): Card {
   const { withChange } = replayRows(node)
   const steps = stepsIn(node)
   const finished = steps.toReversed().map((record): Rows[number] => {
@@ -187,7 +199,7 @@ function sagaSteps(node: Node): Card {
             ? 'charging'
             : 'refunding',
     ])
-  return { 'saga steps': table(running, finished) }
+  return { 'saga steps': tableWithPinned(running, finished, view) }
 }
 
 function outbox(node: Node): Card {
@@ -362,7 +374,9 @@ export const oracle: Oracle = (node, bare, card) => {
   const texts = (card.parts ?? []).map((part) =>
     part.title === 'decision log' && part.kind === 'queue' ? part.items[0]?.text : part.title,
   )
-  const view = { ...bare, subject: texts.join(' ').match(/c\d\.[^\s:]+/)?.[0] }
+  const listed = card.parts?.[1]
+  const lastKey = listed?.kind === 'table' ? listed.rows.at(-1)?.key : undefined
+  const view = { ...bare, lastKey, subject: texts.join(' ').match(/c\d\.[^\s:]+/)?.[0] }
   const { protocol, place } = view.settings
   if (node.process === 'provider') return provider(node)
   if (node.process === 'server') return raftServer(node)

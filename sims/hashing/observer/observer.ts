@@ -54,6 +54,7 @@ export const observer: Observer = {
     everLost: {},
     everMember: {},
     rejoinUs: {},
+    departures: {},
     wrong: [],
   }),
 
@@ -61,6 +62,7 @@ export const observer: Observer = {
     const view = world.nodes[node]!
     if (settingsOf(world).meanwhile === 'miss') truth.missUs = world.nowUs
     if (view.process === 'store' || view.process === 'cache') watchTally(truth, node, view.memory)
+    if (view.process === 'directory') watchDepartures(truth, world, view.disk.view)
     if (view.process === 'directory') watchDirectory(truth, world, view)
     else if (view.process === 'store') watchNode(truth, world, view, truth.nodes[node]!, report)
     else if (view.process === 'client') watchClient(truth, world, view, truth.clients[node]!, report)
@@ -135,6 +137,16 @@ function watchNode(
   for (const key of listLostKeys(world.nodes, truth.layout)) {
     truth.everLost[key] = true
     truth.firstKeyLoss ??= { row: world.row, atUs: world.nowUs }
+  }
+}
+
+function watchDepartures({ departures }: Truth, world: WorldView, map: View | null): void {
+  if (!map?.was) return
+  for (const node of world.nodes) {
+    if (node.process !== 'store') continue
+    if (isMember(map.now, node.id)) delete departures[node.id]
+    else if (isMember(map.was, node.id))
+      departures[node.id] ??= { atUs: world.nowUs, hasAsked: node.disk.hasLeft }
   }
 }
 

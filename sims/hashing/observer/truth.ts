@@ -87,5 +87,7 @@ export interface Truth {
   everMember: Record<string, true>
   /** When each node last asked to rejoin after being removed. */
   rejoinUs: Record<string, number>
+  /** Nodes that the directory has taken out of the map: when, and whether they had asked to leave. */
+  departures: Record<string, { readonly atUs: number; readonly hasAsked: boolean }>
   wrong: WrongOperation[]
 }

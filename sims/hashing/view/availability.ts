@@ -27,14 +27,19 @@ export function findOutage(view: PictureView, map: View): Outage | null {
   const owners = new Set(keys.flatMap((key) => allOwners(map, key)))
   const absent = servers.filter((id) => owners.has(id) && !entries.includes(id))
   const cause = absent.length > 0 ? `without ${listNodes(absent)}` : 'across the cut'
-  return { keys: new Set(keys), reason: `${cause}${describeQuorum(map)}` }
+  return { keys: new Set(keys), reason: `${cause}${describeQuorum(map, keys)}` }
 }
 
 export function quorumOf(layout: Layout): number {
   return Math.max(needed(layout.reads, copiesIn(layout)), needed(layout.writes, copiesIn(layout)))
 }
 
-function describeQuorum({ now, was }: View): string {
-  if (was !== null) return ' (a moving key needs its old and new owners)'
+function describeQuorum({ now, was }: View, keys: readonly string[]): string {
+  const moving =
+    was === null
+      ? []
+      : keys.filter((key) => ownersOf(now, key).some((id) => !ownersOf(was, key).includes(id)))
+  if (moving.length === keys.length) return ' (a moving key needs its old and new owners)'
+  if (moving.length > 0) return ` (${moving.length} of them moving, which takes both old and new owners)`
   return copiesIn(now) === 1 ? '' : ` (each needs ${quorumOf(now)} of ${counted(copiesIn(now), 'replica')})`
 }

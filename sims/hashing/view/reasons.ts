@@ -17,8 +17,8 @@ import { quorumOf } from './availability.ts'
 import { type CopyState, latestMap, listCopies, type Verdicts } from './copies.ts'
 import { listSilentSources } from './status.ts'
 
-/** A rejoin takes one round trip, and is explained for this long. */
-const REJOIN_SHOWN_US = 10_000_000
+/** How long a departure or a rejoin stays explained. */
+const CHANGE_SHOWN_US = 10_000_000
 const DELAYS: readonly string[] = ['latency', 'slow', 'slowDisk', 'reorder', 'hold', 'loss']
 
 export function explain(view: PictureView, verdicts: Verdicts): Map<NodeId, string> {
@@ -76,9 +76,25 @@ function explainDirectory(
     return view?.now.scheme === 'directory'
       ? `Only ${id} knows who owns each partition, so clients reach only the ones that they have looked up`
       : `Clients and nodes route by their own copies of the map. Only changing the map needs ${id}`
-  return view?.was
-    ? `${id} ends the move only when every member has reported that it has its keys. Until then, old owners keep theirs`
-    : undefined
+  const rule =
+    view?.was &&
+    `${id} ends the move only when every member has reported that it has its keys. Until then, old owners keep theirs`
+  return [view && describeDeparture(view, all), rule].filter(Boolean).join('. ') || undefined
+}
+
+/** The latest departure, while its keys are moving or it is recent. */
+function describeDeparture({ now, was }: View, view: PictureView): string | undefined {
+  const latest = Object.entries(view.truth.departures).findLast(
+    ([id, { atUs }]) =>
+      !isMember(now, id) && ((was !== null && isMember(was, id)) || view.nowUs - atUs < CHANGE_SHOWN_US),
+  )
+  if (latest === undefined) return undefined
+  const [id, { atUs, hasAsked }] = latest
+  const time = `${(atUs / 1_000_000).toFixed(1)} s`
+  if (hasAsked) return `${id} asked to leave at ${time}`
+  return settingsOf(view).removeAfterUs === 0
+    ? `${id} was removed by hand at ${time}`
+    : `${id} was removed at ${time} without asking to leave`
 }
 
 function explainMembership(
@@ -95,7 +111,7 @@ function explainMembership(
     if (memory !== null) return `${id} has not received map ${map.epoch}, so it still works by map ${epoch}`
   }
   const sinceUs = truth.rejoinUs[id]
-  return memory !== null && !disk.hasLeft && sinceUs !== undefined && nowUs - sinceUs < REJOIN_SHOWN_US
+  return memory !== null && !disk.hasLeft && sinceUs !== undefined && nowUs - sinceUs < CHANGE_SHOWN_US
     ? `${id} was removed but never told to leave, so it asked to rejoin as soon as it saw a map without itself`
     : undefined
 }

@@ -115,8 +115,7 @@ export const notes = {
   'looksFor(key, part)':
     'Only the directory knows which node has {key}, so {node} asks it for partition {part}',
   'located(part, owner)': '{owner} has partition {part}, so {node} asks it',
-  'retries(key, attempts)':
-    'The request for {key} times out, so {node} retries, on another replica if there is one',
+  'retries(key, attempts)': 'The request for {key} times out, so {node} retries',
   'gaveUp(op, key, why)': '{node} is out of retries and gives up: {why:reason}',
   'queued(op, key, count)': '{node} queues its request for {key} behind the one in flight',
   stillBusy: '{node} has a request in flight, so it does not send another',
@@ -145,7 +144,7 @@ export const reasons = {
   null: 'nothing',
   in: 'join',
   out: 'leave',
-  wish: 'asked to leave or was removed by hand',
+  wish: 'is being removed on request',
   silent: 'has not answered for a while',
   'fail(op, key)': 'the read of {key} failed',
   'unknown(op, key)': 'the write of {key} may or may not have taken effect',

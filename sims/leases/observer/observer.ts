@@ -19,6 +19,7 @@ export const observer: Observer = {
     ...{
       areClocksApart: false,
       inForce: [],
+      forgotten: {},
       heard: -1,
       newestToken: firstToken(nodes),
       reissuedToken: 0,

@@ -34,7 +34,10 @@ function hear(truth: Truth, world: WorldView, node: NodeView<'lock'>, said: Said
 /** A whole TTL after a restart nothing of before is in force, whatever the clock had said. */
 function onStart(truth: Truth, { ttlUs }: LockDisk, { atUs }: Said): void {
   truth.expiredToken = 0
-  for (const lease of truth.inForce) lease.untilUs = Math.min(lease.untilUs, atUs + ttlUs)
+  for (const lease of truth.inForce) {
+    if (ttlUs === 0 && lease.untilUs > atUs) truth.forgotten[lease.worker] = lease.token
+    lease.untilUs = Math.min(lease.untilUs, atUs + ttlUs)
+  }
 }
 
 /** Drops what has run out on the server's clock. */
@@ -52,6 +55,7 @@ function onGrant(truth: Truth, world: WorldView, node: NodeView<'lock'>, said: S
   judge(truth, said, report)
   truth.newestToken = Math.max(truth.newestToken, token)
   truth.grantedUs = world.nowUs
+  delete truth.forgotten[worker]
   if (truth.idle.sinceUs >= 0) truth.idle.us += world.nowUs - truth.idle.sinceUs
   truth.idle.sinceUs = -1
   granted(truth, { worker, token, atUs: world.nowUs, untilUs: said.untilUs })

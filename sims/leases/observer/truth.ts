@@ -63,6 +63,8 @@ export interface Truth {
   /** A clock was set or ran at its own pace: from then on no two need agree. */
   areClocksApart: boolean
   inForce: InForce[]
+  /** By worker: the token of a lease that the server restarted without waiting out. */
+  forgotten: Record<NodeId, number>
   /** Of what the lock server said, how much was looked at; -1 while it is down. */
   heard: number
   newestToken: number

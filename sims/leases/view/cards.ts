@@ -157,7 +157,7 @@ function drawStorage(node: Node<'storage'>, scene: Scene): DrawnNode {
   }
 }
 
-/** The latest accepted writes, the newest first. A recently overwritten one keeps the last line. */
+/** The latest accepted writes, the newest first. A recent overwrite keeps the last line. */
 function drawWrites({ disk: { log }, syncedLengths }: Node<'storage'>): NodePart {
   const latest = log.slice(-WRITES_SEARCHED)
   const rows = latest.map((entry, i): RowPicture => {
@@ -173,8 +173,15 @@ function drawWrites({ disk: { log }, syncedLengths }: Node<'storage'>): NodePart
       ...(isOverwritten && { state: 'lost' }),
     }
   })
+  const overwrite = latest.findLastIndex((entry, i) =>
+    latest
+      .slice(0, i)
+      .some((earlier, j) => entry.base < log.length - latest.length + j + 1 && !isSameWrite(entry, earlier)),
+  )
+  // Next to a later, valid write, the overwritten one would put the blame on that write.
+  const culprit = overwrite < rows.length - 1 ? rows[overwrite] : undefined
   const [newest, ...older] = rows.reverse()
-  const second = older.find(({ state }) => state === 'lost') ?? older[0]
+  const second = culprit ?? older.find(({ state }) => state === 'lost') ?? older[0]
   return {
     kind: 'table',
     title: 'accepted writes',

@@ -63,10 +63,16 @@ function explainWorker(node: Node<'worker'>, view: PictureView): string | null {
   const { id, memory } = node
   if (memory === null) return null
   const { held, phase } = memory
-  if (held !== null && !view.truth.inForce.some(({ worker, token }) => worker === id && token === held.token))
-    return phase === 'poised'
-      ? `${id}’s lease is over, but ${id} will not check it again before it writes`
-      : `${id}’s lease is over at the lock server, but ${id} has not found out yet`
+  if (
+    held !== null &&
+    !view.truth.inForce.some(({ worker, token }) => worker === id && token === held.token)
+  ) {
+    const isForgotten = view.truth.forgotten[id] === held.token
+    const ended = isForgotten
+      ? `The lock server lost ${id}’s lease with its disk`
+      : `${id}’s lease is over at the lock server`
+    return `${ended}, but ${id} ${phase === 'poised' ? 'will not check it again before it writes' : 'has not found out yet'}`
+  }
   if (node.paused || phase === 'idle') return null
   const server = findNode(view, phase === 'asks' ? 'lock' : 'storage')
   const lock = findNode(view, 'lock')

@@ -2,6 +2,7 @@
 
 import type { EventRef, NodeId } from '../../../src/kit/index.ts'
 import type { ClientMemory } from '../client.ts'
+import type { Standing } from '../messages.ts'
 import type { Wish } from '../requests.ts'
 import type { TransactionSettings } from '../settings.ts'
 import { type LogRecord, settingsOf } from '../state.ts'
@@ -21,6 +22,17 @@ export interface LogChange extends EventRef {
   readonly record: LogRecord | null
 }
 
+/** A 3PC participant's attempt to finish a transaction without its coordinator. */
+export interface Takeover {
+  readonly tx: string
+  readonly coordinator: NodeId
+  readonly atUs: number
+  /** The first participant that it knew to have the pre-commit, which can be itself. */
+  readonly preCommitAt: NodeId | undefined
+  /** The states that its peers reported. */
+  readonly standings: Readonly<Record<NodeId, Standing>>
+}
+
 export interface Ledger {
   /** By operation id. */
   readonly requests: Requested[]
@@ -28,6 +40,8 @@ export interface Ledger {
   readonly lengths: Record<NodeId, number>
   /** By participant: the oldest transaction whose work its latest crash erased. */
   readonly lostWork: Record<NodeId, { readonly tx: string; readonly atUs: number }>
+  /** Each participant's latest takeover. */
+  readonly takeovers: Record<NodeId, Takeover>
   readonly first: Record<'parted' | 'doubleCharge' | 'oversold', EventRef | null>
 }
 
@@ -37,6 +51,7 @@ export function emptyLedger(): Ledger {
     changes: [],
     lengths: {},
     lostWork: {},
+    takeovers: {},
     first: { parted: null, doubleCharge: null, oversold: null },
   }
 }
@@ -46,6 +61,8 @@ export function updateLedger(truth: Truth, world: WorldView, node: NodeView): vo
   const { row, nowUs: atUs } = world
   if (node.process === 'participant') recordChanges(ledger, world, node)
   else if (node.process === 'client' && node.memory !== null) recordRequest(ledger, world, node.memory)
+  if (node.process === 'participant' && settingsOf(world).protocol === 'threePhase')
+    recordTakeover(ledger, atUs, node)
   if (truth.parted > 0) ledger.first.parted ??= { row, atUs }
   if (truth.doubleCharges > 0) ledger.first.doubleCharge ??= { row, atUs }
   if (oversold(truth) > 0) ledger.first.oversold ??= { row, atUs }
@@ -71,4 +88,15 @@ function recordChanges(
   for (let at = seen; at < log.length; at++)
     changes.push(Object.freeze({ row, atUs, site, length: at + 1, record: log[at]! }))
   lengths[site] = log.length
+}
+
+function recordTakeover({ takeovers }: Ledger, nowUs: number, { id, memory }: NodeView<'participant'>): void {
+  const task = Object.values(memory?.tasks ?? {}).find(({ standings }) => standings !== null)
+  if (task === undefined) return
+  const { tx, coordinator, isPre } = task
+  const standings = { ...task.standings }
+  const earlier = takeovers[id]?.tx === tx ? takeovers[id] : undefined
+  const preCommitAt =
+    earlier?.preCommitAt ?? (isPre ? id : Object.keys(standings).find((peer) => standings[peer] === 'pre'))
+  takeovers[id] = Object.freeze({ tx, coordinator, atUs: earlier?.atUs ?? nowUs, preCommitAt, standings })
 }

@@ -30,13 +30,19 @@ export function explainDamage(view: PictureView, sites: readonly Site[]): Map<No
   for (const site of sites) {
     const reason =
       site.node.process === 'participant'
-        ? (explainSplit(site, split) ?? explainWipe(site))
+        ? (explainSplit(site, split) ?? explainErasedStep(site, view))
         : (explainRerun(site, truth, nowUs) ?? explainOrphan(site, sites, orphans))
     if (reason !== undefined) reasons.set(site.node.id, reason)
   }
   const total = describeTotal(participants, truth, orphans)
+  const wiped = participants.filter(isWiped)
+  for (const site of wiped) {
+    const { id } = site.node
+    const sentences = [reasons.get(id), explainWipe(site, site === wiped[0] ? total : undefined)]
+    reasons.set(id, sentences.filter(Boolean).join('. '))
+  }
   const free = participants.find(({ node }) => !reasons.has(node.id))
-  if (total !== undefined && free !== undefined) {
+  if (total !== undefined && free !== undefined && wiped.length === 0) {
     const cause = describeCause(participants, view, split, orphans)
     reasons.set(free.node.id, cause === undefined ? total : `${total}: ${cause}`)
   }
@@ -63,10 +69,32 @@ function isWiped({ node }: Site): boolean {
   return Object.keys(node.disk.rows).length === 0
 }
 
-function explainWipe(site: Site): string | undefined {
-  return isWiped(site)
-    ? `${nodeName(site, site.node.id)}’s disk had the only copy of its rows. They are gone, and a missing row reads as 0`
-    : undefined
+function explainWipe(site: Site, total: string | undefined): string {
+  const self = nodeName(site, site.node.id)
+  return total === undefined
+    ? `${self}’s disk had the only copy of its rows. They are gone, and a missing row reads as 0`
+    : `${total}: ${self}’s wiped balances had no other copy, and count from $0 again`
+}
+
+/** A service that has lost the record of a step cannot tell it from a step that never arrived. */
+function explainErasedStep(site: Site, { truth, nowUs }: PictureView): string | undefined {
+  const own = truth.ledger.changes.slice(-RECENT_CHANGES).filter((change) => change.site === site.node.id)
+  for (const { atUs, record } of own.toReversed()) {
+    if (!isRecent(atUs, nowUs)) break
+    if (record?.role !== 'step' || record.kind !== 'undone' || record.effects.length > 0) continue
+    const { tx, name } = record
+    const done = own.find(
+      ({ record: each }) => each?.role === 'step' && each.kind === 'done' && each.name === name,
+    )
+    const loss =
+      done && own.find((each) => each.record === null && each.row > done.row && each.length < done.length)
+    if (loss === undefined || loss.atUs > atUs) continue
+    const step = Number(name.split('/')[1])
+    const op = truth.sagas[tx]?.parts[step - 1]?.ops[0]
+    const cause = isWiped(site) && loss.length === 0 ? 'wipe' : 'crash'
+    return `${nodeName(site, site.node.id)} ran step ${step} of ${tx}${op ? ` (${opText(op)})` : ''}, but the ${cause} at ${formatTime(loss.atUs)} erased it and its record, so the compensation found nothing to undo`
+  }
+  return undefined
 }
 
 function explainRerun(site: Site, truth: Truth, nowUs: number): string | undefined {
@@ -165,8 +193,6 @@ function describeCause(
     listNodes(
       participants.filter((site) => isOne(site.node.id, site)).map((site) => nodeName(site, site.node.id)),
     )
-  if (participants.some(isWiped))
-    return `the balances at ${names((_, site) => isWiped(site))} were wiped, and count from $0 again`
   const hasLied = (id: NodeId) =>
     faults.some(({ command }) => command.kind === 'lyingDisk' && command.node === id) &&
     truth.ledger.changes.some(({ site, record }) => site === id && record === null)

@@ -9,6 +9,7 @@ import { decisionPart, describeCoordinator } from './coordinatorCard.ts'
 import { hueOfFinished, hueOfName } from './hue.ts'
 import { rowName } from './names.ts'
 import { describeOrchestrator } from './orchestratorCard.ts'
+import { pinnedFor, takeWithPinned } from './pinned.ts'
 import { changeText, mainValue, rowLines, rowsPart } from './rowsPart.ts'
 import { describeCompensation, describeService, serviceParts } from './serviceCard.ts'
 import { deadlinePart, nodeName, type Site } from './siteState.ts'
@@ -48,7 +49,7 @@ export function participantCard(site: Site): DrawnNode {
 /** A co-located coordinator's decision takes the place of the timer. */
 function commitParts(site: Site, tasks: readonly Task[]): NodePart[] {
   const lines = 3 - rowLines(site)
-  const rows = [...tasks.map((task) => drawTask(site, task)), ...listOutcomes(site, lines - tasks.length)]
+  const rows = [...tasks.map((task) => drawTask(site, task)), ...listOutcomes(site, lines, tasks.length)]
   const last = site.settings.place === 'beside' ? decisionPart(site) : timeoutPart(site, tasks[0])
   return [tablePart('transactions', lines, rows), last]
 }
@@ -70,10 +71,13 @@ function taskText({ state: { locks }, isUp }: Site, { tx, phase, ops, isPre }: T
   return `${isPre ? 'pre-commit' : 'voted yes'}, ${lock === undefined ? 'no lock' : 'locked'}`
 }
 
-function listOutcomes(site: Site, count: number): RowPicture[] {
+function listOutcomes(site: Site, lines: number, taken: number): RowPicture[] {
+  const count = lines - taken
+  const pinned = pinnedFor(site, lines)
   const rows: RowPicture[] = []
   site.recent.forEach(({ record: { role, kind, tx }, isVolatile }, age) => {
-    if (rows.length >= count || role !== 'participant' || kind === 'prepared') return
+    if ((rows.length >= count && !pinned.includes(tx)) || role !== 'participant' || kind === 'prepared')
+      return
     if (tx in site.state.tasks || rows.some(({ key }) => key === tx)) return
     const text = kind === 'commit' ? `${changeText(site, age)} committed`.trim() : 'aborted'
     rows.push({
@@ -84,7 +88,7 @@ function listOutcomes(site: Site, count: number): RowPicture[] {
       isVolatile,
     })
   })
-  return rows
+  return takeWithPinned(rows, count, pinned, ({ key }) => key)
 }
 
 /** After a yes vote, a timeout only makes it ask again, except in three-phase commit. */

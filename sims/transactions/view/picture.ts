@@ -17,10 +17,12 @@ import { explainCompensations, explainDamage, isRecent } from './damage.ts'
 import { explainFaults } from './faults.ts'
 import { hueOfName } from './hue.ts'
 import { rowName } from './names.ts'
+import { listPinned } from './pinned.ts'
 import { providerRow } from './providerPicture.ts'
 import { explainClientWait, explainWait } from './reasons.ts'
 import { chartsOf } from './rolePicture.ts'
 import { type Context, readSite } from './siteState.ts'
+import { explainTakeover } from './takeovers.ts'
 import { transactionsOf } from './transactionsPicture.ts'
 
 type Node<P = string> = PictureView['nodes'][number] & { readonly process: P }
@@ -54,6 +56,7 @@ function drawNodes(view: PictureView): DrawnNode[] {
       return (
         (site && explainWait(site, view)) ??
         damage.get(node.id) ??
+        (site && explainTakeover(site, view)) ??
         faults.get(node.id) ??
         (site && explainAbort(site, sites, view)) ??
         compensations.get(node.id)
@@ -85,6 +88,7 @@ function contextOf(view: PictureView): Context {
       .slice(-MAX_RECENT_REQUESTS)
       .map(({ request }) => request)
       .reverse(),
+    pinned: listPinned(view),
     awaited: nodes.filter(isSite).flatMap(({ disk }) => {
       const last = disk.log.at(-1)
       return last?.role === 'participant' && last.kind !== 'commit' ? [last] : []

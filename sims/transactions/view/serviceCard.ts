@@ -8,6 +8,7 @@ import { keysOf } from '../site/rows.ts'
 import { isUndo, opsOf } from '../site/step.ts'
 import type { Outgoing, PendingStep, StepRecord } from '../state.ts'
 import { hueOfFinished, hueOfName } from './hue.ts'
+import { pinnedFor, takeWithPinned } from './pinned.ts'
 import { changeText, rowLines } from './rowsPart.ts'
 import { nodeName, type Site } from './siteState.ts'
 
@@ -42,7 +43,7 @@ function listSteps(site: Site, lines: number): RowPicture[] {
       const { tx } = step.message
       return { key: runningName(step), text: runningText(site, step), state: 'pending', hue: hueOfName(tx) }
     })
-  const finished = listRecords(site, lines - running.length).map(({ row }) => row)
+  const finished = listRecords(site, lines - running.length, pinnedFor(site, lines)).map(({ row }) => row)
   return [...running, ...finished.filter(({ key }) => running.every((each) => each.key !== key))]
 }
 
@@ -64,10 +65,11 @@ interface Processed {
 }
 
 /** The latest steps and compensations, the newest first. A step that was applied again is listed once. */
-function listRecords(site: Site, count: number): Processed[] {
+function listRecords(site: Site, count: number, pinned: readonly string[] = []): Processed[] {
   const listed: Processed[] = []
   site.recent.forEach(({ record, isVolatile }, age) => {
-    if (listed.length >= count || record.role !== 'step' || record.kind === 'sent') return
+    if (listed.length >= count && !pinned.includes(record.tx)) return
+    if (record.role !== 'step' || record.kind === 'sent') return
     const { tx, kind, name } = record
     const key = `${tx} ${kind === 'undone' ? 'undo' : 'step'} ${name.split('/')[1]}`
     if (listed.some(({ row }) => row.key === key)) return
@@ -78,7 +80,7 @@ function listRecords(site: Site, count: number): Processed[] {
     const row = { key, text, state: stands ? 'committed' : 'stale', hue, isVolatile } as const
     listed.push({ record, row, change })
   })
-  return listed
+  return takeWithPinned(listed, count, pinned, ({ record }) => record.tx)
 }
 
 function recordText(
@@ -147,7 +149,7 @@ export function describeCompensation(site: Site): string | null {
   if (undone === undefined) return null
   const { record, change } = undone
   return record.effects.length === 0
-    ? `${record.tx} was undone before it ran`
+    ? `found nothing of ${record.tx} to undo`
     : `compensated ${record.tx}${change && `: ${change}`}`
 }
 

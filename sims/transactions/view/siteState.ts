@@ -20,6 +20,8 @@ export interface Context {
   readonly requests: readonly string[]
   /** Each participant's last record, if it is a yes vote or an abort. Its coordinator's card shows that transaction. */
   readonly awaited: readonly ParticipantRecord[]
+  /** Transactions that keep a line on a participant's card, the most important first. */
+  readonly pinned?: readonly string[]
 }
 
 export interface RecentRecord {

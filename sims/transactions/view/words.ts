@@ -67,7 +67,7 @@ export const notes = {
   'cannotCommit(tx, from)':
     '{from} says that {tx} is committed, but {node} no longer has its changes, so it records an abort',
   'knowsAlready(tx, outcome)':
-    '{node} has already logged “{outcome} {tx}”, so hearing the outcome again changes nothing',
+    '{node} has already logged “{outcome} {tx}”, which is final, so a later decision changes nothing',
   'heardAck(from, tx, left)':
     '{from} acknowledges the outcome of {tx}. Acknowledgments still missing: {left}',
   'forgets(tx, outcome)': '{node} can forget {tx} now: no participant still needs its outcome',
@@ -112,7 +112,7 @@ export const notes = {
   'tellsStanding(from, tx, status)': '{from} asks {node} for its state of {tx}: {status:reason}',
   'heardStanding(from, tx, status)': '{from} reports its state of {tx}: {status:reason}',
   'finishesAlone(tx, outcome)':
-    '{node} decides to {outcome} {tx} and tells its peers. In 3PC, {node} commits only if it or a peer that answered has the pre-commit',
+    '{node} decides to {outcome} {tx} without the coordinator, and tells its peers',
   'learns(tx, outcome, from)':
     '{from} tells {node} the outcome of {tx}, decided while it was down: {outcome}',
   'allWereDown(tx, sites)':
@@ -171,9 +171,9 @@ export const notes = {
   'refusesStep(name, why)': '{node} cannot run step {name}: {why:reason}',
   'undoFails(name)': 'The compensation of {name} fails at {node} this time',
   'tombstone(name)':
-    '{node} must compensate {name}, which has not arrived yet. It leaves a tombstone, so that {name} never takes effect',
+    '{node} has no record that step {name} ran, so it undoes nothing. It leaves a tombstone to reject a late arrival',
   'stepRefused(tx, step, why)': 'Step {step} of {tx} was rejected: {why:reason}',
-  'turnsBack(tx, step)': '{tx} has failed: {node} compensates step {step}, then any earlier steps',
+  'turnsBack(tx, step)': '{tx} has failed: {node} compensates in reverse order, starting with step {step}',
   'triesLater(tx, step, waitUs)': 'Step {step} of {tx} has failed, so {node} retries it after {waitUs:ms}',
   'noAnswer(tx, step, attempt)':
     'Step {step} of {tx} is out of retries with no response. It may have run, so it is compensated too',

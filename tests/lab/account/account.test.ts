@@ -78,7 +78,7 @@ describe('each system', () => {
       [
         "You crashed n2 → 27 of 127 keys could not be read or written without n2",
         "You removed n2 → dir published a new cluster map → Rebalancing waited for n2, which was down",
-        "You restarted n2 → dir published a new cluster map → No key changed its owner → No client was affected",
+        "You restarted n2 → dir published a new cluster map → Every key ends up with its owner from before this rebalancing → No client was affected",
       ]
     `)
   })

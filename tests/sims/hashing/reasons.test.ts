@@ -125,3 +125,23 @@ test('after two wipes, keys that survive elsewhere are told apart from lost keys
     `"There is no background repair: B gets mint back only on a read (read repair) or a write. No node has mango and 4 more: only a new write recreates a lost key"`,
   )
 })
+
+test.each<[string, Command, string]>([
+  ['B', { kind: 'tell', node: 'C', order: { name: 'leave' } }, 'C asked to leave at 2.0 s'],
+  [
+    'C',
+    { kind: 'tell', node: 'dir', order: { name: 'remove', node: 'C' } },
+    'C was removed by hand at 2.0 s',
+  ],
+])('with %s down, the directory tells leaving from removal', async (down, command, reason) => {
+  await run('', [2_000, crash(down)], [2_000, command])
+  expect((await cardsAt(15_000)).dir!.reason).toContain(reason)
+})
+
+test('a spare that was told to join is joining at once, so “Add a node” takes the next one', async () => {
+  await run('')
+  await cardsAt(2_900)
+  const { frame } = await lab.inject({ kind: 'tell', node: 'D', order: { name: 'join' } })
+  const joining = frame.cluster.nodes.filter(({ role }) => role === 'joining')
+  expect(joining.map(({ id }) => id)).toEqual(['D'])
+})

@@ -68,7 +68,7 @@ test('a partition under 3PC shows each timeout rule, and the wrong total stays',
     'BankB has no pre-commit of c1.2. After a timeout it aborts, unless it reaches a peer that has one',
   ])
   expect(await calloutAt(4_500, 'BankB')).toContain(
-    'BankB decides to abort c1.2 and tells its peers. In 3PC, BankB commits only if it or a peer that answered has the pre-commit',
+    'BankB decides to abort c1.2 without the coordinator, and tells its peers',
   )
   expect((await cardsAt(12_000)).find(({ id }) => id === 'BankA')!.detail).toBe(
     'committed c1.2, others aborted',
@@ -189,4 +189,44 @@ test('a participant that crashes as it votes explains both aborts', async () => 
   expect(await calloutAt(4_990, 'BankB')).toContain(
     'c2.2 timed out at 3.5 s waiting for a lock at BankB: c1.2 held it and had not finished',
   )
+})
+
+test('a takeover names who had the pre-commit, for as long as its outcome is shown', async () => {
+  await lab.open(
+    '#/transactions/sandbox-2?dice=2&set=protocol:threePhase&x=zi46OVkpMK0ktCssvSS12MDIwtrQ0NFPSMTIwNTawtNQx1DHQUco2VIqN1amu1YmO1YkGashNzMxT0tEFyRmAxKqVilNLSjLz0ouVrKpra4GKlILLM0uSMxRK8hWMA5yVgMqgJgPNMYyNBQA&v=3',
+  )
+  const callout = await calloutAt(6_900, 'BankA')
+  expect(callout).toMatchInlineSnapshot(`
+    [
+      "BankA timed out on k1 at 2.7 s, took over c2.1 and committed it: BankA had received k1’s pre-commit, which means that all voted yes",
+    ]
+  `)
+  expect(await calloutAt(20_000, 'BankA')).toEqual(callout)
+})
+
+test('a wiped service says that it lost a step, and why the total is wrong', async () => {
+  await run(
+    'orchestrated',
+    [2_200, OVERDRAW],
+    [2_280, { kind: 'crash', node: 'BankA', loseDisk: true }],
+    [2_700, { kind: 'restart', node: 'BankA' }],
+  )
+  expect(await calloutAt(3_700, 'BankA')).toMatchInlineSnapshot(`
+    [
+      "BankA has no record that step c1.2/1 ran, so it undoes nothing. It leaves a tombstone to reject a late arrival",
+      "BankA ran step 1 of c1.2 (Alice +$500), but the wipe at 2.3 s erased it and its record, so the compensation found nothing to undo. The accounts add up to $133 instead of $200: BankA’s wiped balances had no other copy, and count from $0 again",
+    ]
+  `)
+  expect((await calloutAt(3_700, 'BankB')).join()).not.toContain('wiped')
+})
+
+test('a compensated saga keeps a line on the card while newer steps arrive', async () => {
+  await run('orchestrated', [2_200, OVERDRAW])
+  const steps = (await cardsAt(8_000)).find(({ id }) => id === 'BankA')!.parts![1]!
+  expect(steps.kind === 'table' && steps.rows.map(({ key }) => key)).toMatchInlineSnapshot(`
+    [
+      "c1.6 step 1",
+      "c1.2 undo 1",
+    ]
+  `)
 })

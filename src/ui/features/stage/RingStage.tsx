@@ -1,6 +1,7 @@
 // The stage of a sharded store: the ring, which explains placement, and the cards, which show what each node does.
 
 import { type CSSProperties, useMemo, useRef, useState } from 'react'
+import type { ClusterPicture } from '../../../kit/pictures/picture.ts'
 import { describeHeadline, listTableKeys } from '../../figures/ring/holdings.ts'
 import { type RingModel, ringModel } from '../../figures/ring/model.ts'
 import { hasNamedKeys } from '../../figures/ring/namedKeys.ts'
@@ -45,7 +46,7 @@ function RingAndCards({ model, ...props }: FigureProps & { readonly model: RingM
   const layout = chooseRingLayout(model.picture, frame.cluster, size, { prefersCards: isSandbox, isLarge })
   const isShown = (each: Pane) => size.width > 0 && (layout.kind !== 'single' || pane === each)
   const onSelect = handlers?.onSelect
-  const spare = isSandbox ? findSpare(model) : undefined
+  const spare = isSandbox ? findSpare(model, frame.cluster) : undefined
   const { title, note } = describeHeadline(model)
   return (
     <div
@@ -70,8 +71,11 @@ function RingAndCards({ model, ...props }: FigureProps & { readonly model: RingM
   )
 }
 
-function findSpare({ picture }: RingModel): string | undefined {
-  return picture.nodes.find(({ isMember, isUp }) => !isMember && isUp)?.id
+/** A node that is already joining is not in the ring yet, and must not be added twice. */
+function findSpare({ picture }: RingModel, { nodes }: ClusterPicture): string | undefined {
+  return picture.nodes.find(
+    ({ id, isMember, isUp }) => !isMember && isUp && nodes.find((node) => node.id === id)?.role !== 'joining',
+  )?.id
 }
 
 function PaneSwitch({

@@ -1,0 +1,49 @@
+// Keeps a stuck, blocked, split or compensated transaction on the participants' cards while newer ones arrive.
+
+import { isHalfDone } from '../observer/sagas.ts'
+import { isParted } from '../observer/truth.ts'
+import type { PictureView } from '../system.ts'
+import { isRecent } from './damage.ts'
+import type { Site } from './siteState.ts'
+
+/** Bounds the cost of a frame. */
+const MAX_SEARCHED = 40
+/** A healthy transaction is over well before this. */
+const STUCK_US = 1_000_000
+
+/** The most important first. */
+export function listPinned({ truth, nowUs }: PictureView): string[] {
+  const fates = truth.names.slice(-MAX_SEARCHED).map((tx) => truth.fates[tx]!)
+  const sagas = truth.sagaNames.slice(-MAX_SEARCHED).map((tx) => truth.sagas[tx]!)
+  return [
+    ...fates.filter((fate) => isParted(fate) && isRecent(fate.movedUs, nowUs)),
+    ...sagas.filter((saga) => isHalfDone(saga) && nowUs - saga.sinceUs > STUCK_US),
+    ...Object.values(truth.ledger.takeovers).filter(({ atUs }) => isRecent(atUs, nowUs)),
+    ...truth.past.filter(
+      ({ kind, fromUs, untilUs }) =>
+        kind === 'doubts' && untilUs - fromUs > STUCK_US && isRecent(untilUs, nowUs),
+    ),
+    ...sagas
+      .filter(({ undone, movedUs }) => Object.keys(undone).length > 0 && isRecent(movedUs, nowUs))
+      .reverse(),
+  ].map(({ tx }) => tx)
+}
+
+/** A table with a single line shows only the latest transaction. */
+export function pinnedFor({ pinned = [] }: Site, lines: number): readonly string[] {
+  return lines > 1 ? pinned : []
+}
+
+/** The first `count` items. If the most important pinned one is not among them, it takes the last place. */
+export function takeWithPinned<T>(
+  items: readonly T[],
+  count: number,
+  pinned: readonly string[],
+  txOf: (item: T) => string,
+): T[] {
+  const shown = items.slice(0, Math.max(0, count))
+  const kept = pinned.map((tx) => items.find((item) => txOf(item) === tx)).find((item) => item !== undefined)
+  return kept === undefined || shown.length === 0 || shown.includes(kept)
+    ? shown
+    : [...shown.slice(0, -1), kept]
+}

@@ -1,0 +1,39 @@
+// Why a 3PC participant committed or aborted a transaction without its coordinator.
+
+import type { Takeover } from '../observer/ledger.ts'
+import type { Outcome } from '../state.ts'
+import type { PictureView } from '../system.ts'
+import { formatTime, isRecent } from './damage.ts'
+import { nodeName, type Site } from './siteState.ts'
+
+/** Shown while the takeover is recent, and for as long as its outcome is the participant's last record. */
+export function explainTakeover(site: Site, { truth, nowUs }: PictureView): string | undefined {
+  const takeover = truth.ledger.takeovers[site.node.id]
+  if (takeover === undefined) return undefined
+  const { tx, coordinator, atUs } = takeover
+  const outcome = truth.fates[tx]?.ended[site.node.id]
+  if (outcome === undefined || !(isRecent(atUs, nowUs) || site.recent[0]?.record.tx === tx)) return undefined
+  const grounds = describeGrounds(site, takeover, outcome)
+  const verb = outcome === 'commit' ? 'committed' : 'aborted'
+  return (
+    grounds &&
+    `${nodeName(site, site.node.id)} timed out on ${nodeName(site, coordinator)} at ${formatTime(atUs)}, took over ${tx} and ${verb} it: ${grounds}`
+  )
+}
+
+/** Undefined if the outcome does not follow from what it knew, as when the coordinator answered after all. */
+function describeGrounds(
+  site: Site,
+  { coordinator, preCommitAt, standings }: Takeover,
+  outcome: Outcome,
+): string | undefined {
+  const peers = Object.keys(standings)
+  const finished = peers.find((peer) => standings[peer] === outcome)
+  if (finished !== undefined) return `${nodeName(site, finished)} had already done so`
+  if (preCommitAt !== undefined)
+    return outcome === 'commit'
+      ? `${nodeName(site, preCommitAt)} had received ${nodeName(site, coordinator)}’s pre-commit, which means that all voted yes`
+      : undefined
+  if (outcome === 'commit') return undefined
+  return `it had no pre-commit, and ${peers.length === 0 ? 'no peer answered' : 'no peer that answered had one'}`
+}
