@@ -22,7 +22,8 @@ function countBlankFrames(): void {
     [...document.querySelectorAll(selector)].some((each) => each.checkVisibility())
   const watch = () => {
     const root = document.querySelector<HTMLElement>('#root')
-    const isFilled = isShown('progress, main :is(svg, a, table)') && root?.textContent.includes('Netsplit')
+    const isFilled =
+      isShown('progress, main :is(svg, a, table, li)') && root?.textContent.includes('Netsplit')
     const { dataset } = document.documentElement
     if (root !== null && !isFilled) dataset.blankFrames = String(Number(dataset.blankFrames ?? 0) + 1)
     requestAnimationFrame(watch)

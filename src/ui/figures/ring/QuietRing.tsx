@@ -9,7 +9,7 @@ import { listHints, listKeyNotes, listTableKeys } from './holdings.ts'
 import { KeyList } from './KeyList.tsx'
 import type { RingModel } from './model.ts'
 import { NodeBars } from './NodeBars.tsx'
-import { hasNamedKeys, hasReplicas } from './namedKeys.ts'
+import { hasNamedKeys, hasReplicas, listsReplicas } from './namedKeys.ts'
 import { colorOf } from './nodeColor.ts'
 import {
   arcPath,
@@ -48,7 +48,11 @@ export function QuietRing(props: QuietRingProps) {
   const layout = arcs === null ? 'rule' : isListLong ? 'circle and list' : 'circle'
   return (
     <figure className="quiet-ring">
-      <div className="quiet-ring-parts" data-layout={layout}>
+      <div
+        className="quiet-ring-parts"
+        data-layout={layout}
+        data-has-dense-list={(hasList && listsReplicas(picture)) || undefined}
+      >
         {arcs === null ? (
           explanation
         ) : (
