@@ -108,3 +108,13 @@ test.each<[string, string, Step[], number]>([
 ])('the trigger outlasts its note: “%s”', async (reason, settings, steps, atMs) => {
   expect(await reasonsAfter(LINK + settings, steps, atMs)).toContain(reason)
 })
+
+test('a write that its client retries at the new primary is not lost, even at its old index', async () => {
+  const unheard = ['n2', 'n3', 'm', 'Alice', 'Bob'].map((to) => ['n1', to] as const)
+  const frame = await frameAfter(
+    LINK,
+    [[2_392, { kind: 'cut', name: 'n1 not heard', links: unheard }]],
+    6_000,
+  )
+  expect(frame.clients!.outcome.lostWrites).toBe(0)
+})

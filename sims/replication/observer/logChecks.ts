@@ -118,7 +118,9 @@ function watchCommitted(
     if (isLost(truth, name) && entry.epoch < truth.chiefEpoch && !isInChiefLog(truth, world, entry, index))
       continue
     truth.committed[index - 1] = name
-    if (first !== name) takeEffect(truth, world, entry, index, report)
+    // A client's retry can put a lost write at the same index of the new primary's log.
+    const isRewritten = isLost(truth, name) && isInChiefLog(truth, world, entry, index)
+    if (first !== name || isRewritten) takeEffect(truth, world, entry, index, report)
   }
 }
 
