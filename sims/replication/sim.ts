@@ -23,7 +23,8 @@ import { settings } from './settings.ts'
 import type { ReplicationSystem } from './system.ts'
 import { arrival, describe, look } from './view/describe.ts'
 import { metrics } from './view/metrics.ts'
-import { answer, label, picture } from './view/picture.ts'
+import { label } from './view/operationText.ts'
+import { answer, picture } from './view/picture.ts'
 import { words } from './view/words.ts'
 
 /** A failover within a few messages, on a network and disks that allow it. */

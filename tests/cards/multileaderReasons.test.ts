@@ -1,6 +1,7 @@
 // The reasons on the stage of multi-leader replication.
 
 import { expect, test } from 'vitest'
+import { between } from '../../src/kit/chaos/partitions.ts'
 import { expectNoReasons, reasonsAfter, type Step } from './experiment.ts'
 
 const LINK = '#/multileader/sandbox?dice=2&v=3'
@@ -19,7 +20,7 @@ test.each<[string, string, Step[], number]>([
   ],
   ['EU discards x=11 and keeps x=13, because 4,492 ms is earlier than 6,101 ms', '', SKEW, 6_900],
   [
-    'c2’s acked “x=11” is lost. Clock skew gave it a lower timestamp than the write that it should have replaced',
+    'c2’s “x=11”, acked at 6.5 s, is lost. Clock skew gave it a lower timestamp than the write that it should have replaced',
     '',
     SKEW,
     12_000,
@@ -32,4 +33,19 @@ test.each<[string, string, Step[], number]>([
   ],
 ])('“%s”', async (reason, settings, steps, atMs) => {
   expect(await reasonsAfter(LINK + settings, steps, atMs)).toContain(reason)
+})
+
+test('a write that a cut delayed displaces a loss from before the cut', async () => {
+  const links = between(['EU'], ['US', 'Asia', 'c1', 'c2', 'c3'])
+  const write = (node: string, value: number) =>
+    ({ kind: 'tell', node, order: { name: 'write', key: 'x', value } }) as const
+  const steps: Step[] = [
+    [2_392, { kind: 'cut', name: 'partition', links }],
+    [2_392, write('c1', 6)],
+    [2_690, write('c2', 7)],
+    [3_190, { kind: 'heal' }],
+  ]
+  expect(await reasonsAfter(LINK, steps, 4_180)).toContain(
+    'c1 first sent “x=6” at 2.3 s, but it was acked only at 3.6 s. Writes are stamped on arrival, so it overwrote c2’s later “x=7”',
+  )
 })

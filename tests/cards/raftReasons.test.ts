@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest'
 import { between } from '../../src/kit/chaos/partitions.ts'
 import { deaf } from '../../src/kit/index.ts'
-import { crash, expectNoReasons, reasonsAfter, type Step } from './experiment.ts'
+import { crash, expectNoReasons, reasonsAfter, restart, type Step } from './experiment.ts'
 
 const LINK = '#/raft/sandbox-2?dice=2&v=3'
 
@@ -83,5 +83,32 @@ test('an old leader that no client can reach is not said to serve reads', async 
   const steps: Step[] = [[2_400, cut(['n1'], ['n2', 'n3', 'n4', 'n5', 'Alice', 'Bob'])]]
   expect(await reasonsAfter(`${LINK}&set=reads:local`, steps, 5_600)).toContainEqual(
     expect.stringContaining('still acts as leader, but no client can reach it, so it serves no stale reads'),
+  )
+})
+
+/** “Crash the leader in the middle of its next write”, which fires on Alice's x=1. */
+const MID_WRITE = `${LINK}&x=zLY09CsMwDIWvIjSrYLshIVuhh-ggNBisEkHqgmNooPTutUPG9_c9ZsaXpUexqrdwncMQJqQwj5MbRvLkCLNHEfr-iIW416NlpEvPXHPwXuK2QF0UVo1JC1g-VMOmVeH9BKsbZN0rfPoNtuH51Lhe5A8`
+
+test.each([
+  [3_300, 'No other log has x=1'],
+  [5_490, 'A client retry added x=1 as #6: the log order is the order of arrival at n4'],
+])('a crash names the unsynced write that it lost, at %i ms', async (atMs, fate) => {
+  expect(await reasonsAfter(MID_WRITE, [], atMs)).toContain(
+    `n1 had appended x=1 in memory but crashed before the disk sync, so it lost it. ${fate}`,
+  )
+})
+
+test('a write to a crashed leader was never received', async () => {
+  expect(await reasonsAfter(MID_WRITE, [], 3_300)).toContain(
+    'n1 was already down and never received x=6. Bob waits out a 500 ms timeout',
+  )
+})
+
+test('a restarted server without a leader says why it has applied nothing', async () => {
+  const crashes = ['n1', 'n2', 'n3', 'n4'].map((id): Step => [2_400, crash(id)])
+  expect(await reasonsAfter(LINK, [...crashes, [3_000, restart('n2')]], 6_000)).toContainEqual(
+    expect.stringContaining(
+      'The commit index is not saved on disk, so n2 cannot apply its log until a leader sends it',
+    ),
   )
 })

@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest'
 import { between } from '../../src/kit/chaos/partitions.ts'
 import { deaf } from '../../src/kit/index.ts'
-import { crash, expectNoReasons, frameAfter, reasonsAfter, type Step } from './experiment.ts'
+import { crash, expectNoReasons, frameAfter, reasonsAfter, restart, type Step } from './experiment.ts'
 
 const LINK = '#/replication/sandbox-2?dice=2&v=3'
 
@@ -35,12 +35,7 @@ test.each<[string, string, Step[], number]>([
     7_600,
   ],
   ['n1’s lease has expired, so it cannot act as the primary when it resumes', '', PAUSE, 5_400],
-  [
-    'Alice’s request arrives while n1 has no lease, so n1 rejects it: it may have missed writes',
-    '',
-    [...PAUSE, [5_400, { kind: 'resume', node: 'n1' }]],
-    5_700,
-  ],
+  ['n1 rejects Alice’s request: without a lease, it must not serve writes or consistent reads', '', [...PAUSE, [5_400, { kind: 'resume', node: 'n1' }]], 5_700],
   [
     'n2 had every acked write when it took over: a write is acked only after it is replicated',
     '&set=acks:all',
@@ -117,4 +112,36 @@ test('a write that its client retries at the new primary is not lost, even at it
     6_000,
   )
   expect(frame.clients!.outcome.lostWrites).toBe(0)
+})
+
+test('a restarted replica says why its value went back', async () => {
+  const steps: Step[] = [
+    [2_400, crash('n2')],
+    [2_400, crash('n3')],
+    [4_000, crash('n1')],
+    [4_050, restart('n2')],
+  ]
+  expect(await reasonsAfter(`${LINK}&set=acks:one`, steps, 7_000)).toContain(
+    'n2 restarted, and the commit index on its disk is 1: it is saved only with the next write. So x=4 (#2) stays unapplied until a primary confirms it',
+  )
+})
+
+test('a local read names the replica that it waits for', async () => {
+  const steps: Step[] = [
+    [2_392, { kind: 'slow', node: 'n3', serviceUs: 70_000 }],
+    [2_392, cut(['n2'], ['n1', 'n3', 'm', 'Alice', 'Bob'])],
+  ]
+  expect(await reasonsAfter(`${LINK}&set=reads:anywhere`, steps, 5_490)).toEqual(
+    expect.arrayContaining([
+      'Alice’s local read went to n2, which is cut off. A client tries the next node only after a 600 ms timeout',
+      expect.stringContaining('not renewed in time, so it refuses writes. Local reads need no lease'),
+    ]),
+  )
+})
+
+test('a primary that no client can reach is not said to accept writes', async () => {
+  const steps: Step[] = [[2_400, cut(['n1'], ['n2', 'n3', 'm', 'Alice', 'Bob'])]]
+  expect(await reasonsAfter(`${LINK}&set=whenCutOff:answer`, steps, 5_900)).toContain(
+    'In AP mode n1 would accept writes without a lease, but no client can reach it, so it has none to merge',
+  )
 })

@@ -5,11 +5,16 @@ import { cellOf, isLastWriteWins } from '../resolution.ts'
 import { optionsOf } from '../settings.ts'
 import type { ClientView, PictureView, RegionView } from '../system.ts'
 import { formatTask } from '../text.ts'
-import { BALANCE, countMissing, type Task } from '../writes.ts'
+import { BALANCE, countMissing, hasSeen, type Task } from '../writes.ts'
 
 const LOSS_SHOWN_US = 10_000_000
 /** A loss older than this gives way to the client's newer trouble. */
 const NEWS_US = 2_500_000
+const LATE_WRITE_SHOWN_US = 5_000_000
+/** Keeps the cost of a frame constant. */
+const MAX_SCANNED = 32
+
+type Loss = ReturnType<typeof kit.recentWrongAnswers>[number]
 
 export function explainRegion(node: RegionView, view: PictureView): string | null {
   const { id, memory } = node
@@ -69,21 +74,62 @@ function explainMessageLoss({ faults }: PictureView): string | null {
 }
 
 export function explainClient(node: ClientView, view: PictureView): string | null {
-  return (
-    explainLoss(node.id, view, NEWS_US) ??
-    explainRequest(node, view) ??
-    explainLoss(node.id, view, LOSS_SHOWN_US)
-  )
+  const loss = kit
+    .recentWrongAnswers(view, LOSS_SHOWN_US)
+    .findLast(({ word, request }) => word === 'lost' && request.client === node.id)
+  const late = explainLateWrite(node, view)
+  if (loss !== undefined && isNews(loss, late?.atUs ?? 0, view)) return describeLoss(loss)
+  return explainRequest(node, view) ?? late?.text ?? (loss ? describeLoss(loss) : null)
 }
 
-function explainLoss(id: kit.NodeId, view: PictureView, withinUs: number): string | null {
-  const loss = kit
-    .recentWrongAnswers(view, withinUs)
-    .findLast(({ word, request }) => word === 'lost' && request.client === id)
-  if (loss === undefined) return null
-  const { f, key, value } = loss.request
-  const harm = `${id}’s acked “${formatTask({ op: f, key, arg: value } as Task)}” is lost`
-  return loss.incident.explanation === null ? harm : `${harm}. ${loss.incident.explanation.slice(0, -1)}`
+/** A write from before the current fault gives way to that fault's effects, unless a crash may have destroyed it. */
+function isNews({ incident, request }: Loss, sinceUs: number, { faults, nowUs }: PictureView): boolean {
+  const predatesFault = faults.some(
+    (fault) => fault.command.kind !== 'crash' && fault.sinceUs > (request.completedUs ?? nowUs),
+  )
+  return !predatesFault && incident.atUs >= Math.max(sinceUs, nowUs - NEWS_US)
+}
+
+function describeLoss({ request, incident }: Loss): string {
+  const acked = formatTime(request.completedUs ?? incident.atUs)
+  const harm = `${request.client}’s “${formatRequest(request)}”, acked at ${acked}, is lost`
+  return incident.explanation === null ? harm : `${harm}. ${incident.explanation.slice(0, -1)}`
+}
+
+function formatRequest({ f, key, value }: kit.Operation): string {
+  return formatTask({ op: f, key, arg: value } as Task)
+}
+
+function formatTime(us: number): string {
+  return `${(Math.floor(us / 100_000) / 10).toFixed(1)} s`
+}
+
+/** For a delayed write that replaced one that was issued after it. */
+function explainLateWrite(
+  { id, memory }: ClientView,
+  view: PictureView,
+): { readonly text: string; readonly atUs: number } | null {
+  const region = kit.nodesRunning(view.nodes, 'leader').find((each) => each.id === memory?.region)
+  const writes = region?.disk.log.slice(-MAX_SCANNED).filter(({ op }) => op === 'write') ?? []
+  const isByWallClock = optionsOf(view).resolution === 'wallClock'
+  for (const write of writes.toReversed()) {
+    const request = view.history[write.id]!
+    const { client, invokedUs, completedUs, outcome } = request
+    if (client !== id || outcome !== 'ok' || view.nowUs - completedUs! > LATE_WRITE_SHOWN_US) continue
+    const replaced = writes.findLast(
+      (other) =>
+        other.key === write.key &&
+        view.history[other.id]!.invokedUs > invokedUs &&
+        hasSeen(write.vector, other) &&
+        (!isByWallClock || other.wallUs < write.wallUs),
+    )
+    if (replaced === undefined) continue
+    const rival = view.history[replaced.id]!
+    const delay = `${id} first sent “${formatRequest(request)}” at ${formatTime(invokedUs)}, but it was acked only at ${formatTime(completedUs!)}`
+    const effect = `Writes are stamped on arrival, so it overwrote ${rival.client}’s later “${formatRequest(rival)}”`
+    return { text: `${delay}. ${effect}`, atUs: completedUs! }
+  }
+  return null
 }
 
 function explainRequest({ id, memory }: ClientView, view: PictureView): string | null {

@@ -17,3 +17,7 @@ export function entryText({ op, key, value, expect }: Entry): string {
   if (op === 'register') return 'session'
   return label({ f: op, key, value: op === 'cas' ? [expect, value] : value })
 }
+
+export function isSameRequest(a: Pick<Entry, 'clientId' | 'sequenceNum'>, b: Entry): boolean {
+  return a.clientId === b.clientId && a.sequenceNum === b.sequenceNum
+}

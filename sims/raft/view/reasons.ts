@@ -11,6 +11,7 @@ import {
 import { isBarred, majorityOf } from '../configuration.ts'
 import { isRunning } from '../state.ts'
 import type { NodeView, PictureView, RunningServer, ServerView } from '../system.ts'
+import { explainUnappliedLog, explainUnreceivedWrite, explainUnsyncedWrites } from './crashReasons.ts'
 import { explainCandidate, explainFollower, explainSafeFailover, hearsMajority } from './electionReasons.ts'
 import { label } from './entryText.ts'
 import { explainDivergence, explainReplaced } from './logReasons.ts'
@@ -26,7 +27,10 @@ export function explainServer(node: ServerView, view: PictureView): string | nul
   const { id, disk, plan } = node
   const loss = explainLoss(node, view)
   if (loss !== null) return loss
-  if (!isRunning(node)) return explainSafeFailover(node, view) ?? explainDivergence(node, view)
+  if (!isRunning(node))
+    return (
+      explainUnsyncedWrites(node, view) ?? explainSafeFailover(node, view) ?? explainDivergence(node, view)
+    )
   const { role } = node.memory
   if (isBarred(disk, { plan, broken: view.broken }))
     return `${id} lost its votes and its log with its disk, so it cannot take part under this ID`
@@ -41,8 +45,13 @@ export function explainServer(node: ServerView, view: PictureView): string | nul
     if (full !== null) return full
   }
   if (role === 'leader') return explainLeader(node, view) ?? explainOwnFault(node, view)
+  const election = role === 'candidate' ? explainCandidate(node, view) : explainFollower(node, view)
+  const unapplied = explainUnappliedLog(node, view)
+  if (election !== null && unapplied !== null) return `${election}. ${unapplied}`
   return (
-    (role === 'candidate' ? explainCandidate(node, view) : explainFollower(node, view)) ??
+    election ??
+    explainUnsyncedWrites(node, view) ??
+    unapplied ??
     explainDivergence(node, view) ??
     explainReplaced(node, view) ??
     explainOwnFault(node, view)
@@ -167,7 +176,9 @@ function explainOwnFault({ id, memory }: RunningServer, view: PictureView): stri
 }
 
 export function explainClient(node: NodeView<'client'>, view: PictureView): string | null {
-  return explainStaleRead(node, view) ?? explainUnreachableLeader(node, view)
+  return (
+    explainStaleRead(node, view) ?? explainUnreachableLeader(node, view) ?? explainUnreceivedWrite(node, view)
+  )
 }
 
 function explainUnreachableLeader({ id, memory }: NodeView<'client'>, view: PictureView): string | null {

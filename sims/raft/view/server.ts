@@ -16,7 +16,7 @@ import type { AckedWrite } from '../observer/truth.ts'
 import type { Entry, Role } from '../state.ts'
 import { isRunning } from '../state.ts'
 import type { PictureView, ServerView } from '../system.ts'
-import { entryText } from './entryText.ts'
+import { entryText, isSameRequest } from './entryText.ts'
 import { serversIn, standingOf } from './members.ts'
 import { describeReceiving, describeStatus, isRemovedUnawares } from './status.ts'
 
@@ -89,10 +89,6 @@ function isDuplicate(log: readonly Entry[], offset: number): boolean {
   return isWrite(entry) && earlier.some((each) => isSameRequest(each, entry))
 }
 
-function isSameRequest(a: Pick<Entry, 'clientId' | 'sequenceNum'>, b: Entry): boolean {
-  return a.clientId === b.clientId && a.sequenceNum === b.sequenceNum
-}
-
 /** What a local read would return for x, or else for the last key written. */
 function appliedValue({ disk, memory }: View): string | null {
   if (memory === null) return null
@@ -105,7 +101,10 @@ function appliedValue({ disk, memory }: View): string | null {
 function drawRole(node: View, view: PictureView): DrawnNode {
   const { currentTerm } = node.disk
   const hue = hueOf(currentTerm)
-  if (!isRunning(node)) return { ...BARE, hue, role: 'crashed', caption: 'crashed' }
+  if (!isRunning(node)) {
+    const detail = lastLogIndex(node.disk) > 0 ? 'log on disk; applied state lost' : null
+    return { ...BARE, hue, role: 'crashed', caption: 'crashed', detail }
+  }
   const { memory } = node
   const standing = memory.role === 'follower' ? standingOf(node, serversIn(view.nodes), view.broken) : 'voter'
   if (standing === 'joining') {

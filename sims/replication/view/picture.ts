@@ -5,11 +5,13 @@ import { REFUSED } from '../client.ts'
 import { shown } from '../machine.ts'
 import { replicasIn } from '../replicas.ts'
 import type { PictureView } from '../system.ts'
+import { explainClient } from './clientReasons.ts'
 import { keysShown } from './keysShown.ts'
 import { logTable } from './logTable.ts'
 import { drawManager } from './managerCard.ts'
 import { explainManager } from './managerReasons.ts'
-import { explainClient, explainReplica } from './reasons.ts'
+import { label } from './operationText.ts'
+import { explainReplica } from './reasons.ts'
 import { drawReplica } from './replicaCard.ts'
 import { chartOf } from './roleChart.ts'
 
@@ -40,21 +42,6 @@ function client({ memory }: View<'client'>, view: PictureView): DrawnNode {
   if (task === null) return { ...CLIENT, ...told(finished, view, label, answer) }
   const { op: f, key, value } = task
   return { ...CLIENT, caption: waiting(label({ f, key, value }), operation, queue.length, view) }
-}
-
-interface Asked {
-  readonly f: string
-  readonly key: string
-  readonly value: Parameters<typeof shown>[0]
-}
-
-/** "x=7", "read x", "delete all" */
-export function label({ f, key, value }: Asked): string {
-  if (f === 'read') return `read ${key}`
-  if (f === 'append') return `${key}+=${shown(value)}`
-  if (f === 'wipe') return 'delete all'
-  if (f === 'snapshot' || f === 'restore') return f
-  return `${key}=${shown(value)}`
 }
 
 export function answer({ f, outcome, result }: Pick<Operation, 'f' | 'outcome' | 'result'>): string {

@@ -1,11 +1,8 @@
-// The rule behind a replica's lasting unusual state, or behind a client's stale read, shown beside the card.
+// The rule behind a replica's lasting unusual state, shown beside the card.
 
 import {
   ALL_COPIES_LOST,
   counted,
-  describeStaleRead,
-  haltOf,
-  isApart,
   listNodes,
   milliseconds,
   recentWrongAnswers,
@@ -16,13 +13,14 @@ import type { Configuration } from '../messages.ts'
 import { hasSlowLink, isLeaseExpired, type LiveReplica, type Replica, replicasIn } from '../replicas.ts'
 import { settingsOf } from '../settings.ts'
 import { configurationOf, isFirst, membersAfter } from '../state.ts'
-import type { NodeView, PictureView } from '../system.ts'
+import type { PictureView } from '../system.ts'
+import { shortEntryText } from './logTable.ts'
 import { lateAfterUs } from './managerCard.ts'
+import { isOutOfClientReach } from './replicaStatus.ts'
 import { describeRemoval } from './triggers.ts'
 import { describeSoleCopies, recentLosses } from './verdicts.ts'
 
 const MERGE_SHOWN_US = 2_500_000
-const STALE_READ_SHOWN_US = 5_000_000
 const STALE_READ_NEWS_US = 2_500_000
 const BACKUP_SHOWN_US = 5_000_000
 const FAILOVER_SHOWN_US = 10_000_000
@@ -35,8 +33,9 @@ export function explainReplica(node: Replica, view: PictureView): string | null 
     return loss ?? explainSoleCopies(node, view) ?? explainPause(node, view)
   const live = node as LiveReplica
   const configuration = configurationOf(live)
-  if (isLeaseExpired(node)) return explainExpiredLease(live, view)
-  if (loss !== null) return loss
+  const replay = explainPartialReplay(live)
+  if (isLeaseExpired(node)) return replay ?? explainExpiredLease(live, view)
+  if (loss !== null || replay !== null) return loss ?? replay
   if (disk.isWiped)
     return disk.log.length === 0
       ? `${id} restarted with an empty disk, so it rejects new entries until the log is resent from entry 1`
@@ -51,6 +50,15 @@ export function explainReplica(node: Replica, view: PictureView): string | null 
       ? explainPrimary(live, configuration, view)
       : explainSlowLink(id, configuration, view))
   )
+}
+
+/** For a restarted replica that is still at the commit index on its disk, and has no primary to advance it. */
+function explainPartialReplay({ id, disk, memory }: LiveReplica): string | null {
+  const { bootEpoch, matched, commitIndex } = memory
+  if (bootEpoch === 0 || disk.verifiedEpoch > bootEpoch || matched >= 0) return null
+  const next = disk.log[commitIndex]
+  if (next === undefined || commitIndex !== disk.committed || memory.inherited > 0) return null
+  return `${id} restarted, and the commit index on its disk is ${commitIndex}: it is saved only with the next write. So ${shortEntryText(next)} (#${commitIndex + 1}) stays unapplied until a primary confirms it`
 }
 
 function explainSpare(id: string, view: PictureView): string {
@@ -161,12 +169,22 @@ function explainExpiredLease(node: LiveReplica, view: PictureView): string | nul
   const { id, disk, memory } = node
   const { whenCutOff, reads } = settingsOf(view)
   if (view.broken.ignoresLease) return null
-  if (whenCutOff === 'answer')
-    return `Without a lease, ${id} keeps new writes outside its log, and later merges each key’s latest value`
-  const refused = reads === 'anywhere' ? 'writes' : 'requests'
+  if (whenCutOff === 'answer') return explainLocalWrites(node, view)
+  const refused = reads === 'anywhere' ? 'writes. Local reads need no lease' : 'requests'
   if (configurationOf(node) === null && memory.bootEpoch !== disk.epoch)
     return `${id} is fenced and gets no lease until the manager announces epoch ${disk.epoch}’s members, so it refuses ${refused}`
-  return `${id}’s lease was not renewed, so it cannot tell who is the primary now and refuses ${refused}`
+  const slowness = explainSlowness(id, view)
+  return slowness === null
+    ? `${id}’s lease was not renewed, so it cannot tell who is the primary now and refuses ${refused}`
+    : `${slowness}. Its lease was not renewed in time, so it refuses ${refused}`
+}
+
+function explainLocalWrites({ id, disk }: LiveReplica, view: PictureView): string {
+  if (disk.alone.length > 0)
+    return `Without a lease, ${id} keeps new writes outside its log, and later merges each key’s latest value`
+  return isOutOfClientReach(id, view)
+    ? `In AP mode ${id} would accept writes without a lease, but no client can reach it, so it has none to merge`
+    : `In AP mode ${id} may answer from its own copy without a lease. It holds no local writes to merge`
 }
 
 function explainMissingAcks(
@@ -218,35 +236,6 @@ function explainOwnFault(id: string, { faults }: PictureView): string | null {
         : `${id}’s clock runs ${command.driftPpm > 0 ? 'fast, so its lease ends early' : 'slow, so it trusts its lease for too long'}`
   }
   return null
-}
-
-export function explainClient(node: NodeView<'client'>, view: PictureView): string | null {
-  return explainStaleRead(node.id, view) ?? explainWrongServer(node, view)
-}
-
-function explainWrongServer({ id, memory }: NodeView<'client'>, view: PictureView): string | null {
-  if (!memory?.task || memory.level !== 'strong' || settingsOf(view).protocol === 'chain') return null
-  const { chief, promotedUs } = view.truth
-  if (chief !== '' && isApart(view, id, chief))
-    return `Only the primary can serve this request, and ${id} is cut off from ${chief}`
-  return promotedUs >= 0 && memory.server !== chief && haltOf(view, memory.server) !== null
-    ? `Clients are not told about a failover, so ${id} tries ${memory.server} until that attempt times out`
-    : null
-}
-
-function explainStaleRead(id: string, view: PictureView): string | null {
-  const stale = recentWrongAnswers(view, STALE_READ_SHOWN_US).findLast(
-    ({ word, request }) => word === 'stale' && request.client === id,
-  )
-  if (stale === undefined) return null
-  const missed = describeStaleRead(stale.request, stale.truth)
-  const served = view.truth.clients[view.nodes.findIndex((node) => node.id === id)]?.stale
-  const replica = served?.operation === stale.operation ? served.replica : 'a replica'
-  if (stale.request.level === 'eventual')
-    return `${missed}: ${replica} had not applied it yet, and answered from its own copy without asking the primary`
-  return stale.request.level === 'available'
-    ? `${missed}: ${replica} did not have it. In AP mode, nodes keep answering while their copies diverge`
-    : `${missed}: ${replica} answered without having that write`
 }
 
 /** The stage has room for few callouts, so those about what still works give way to a stale read. */

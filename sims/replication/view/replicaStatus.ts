@@ -1,6 +1,6 @@
 // The last line of a replica's card: what it waits for, or why it refuses requests.
 
-import { counted } from '../../../src/kit/index.ts'
+import { counted, isCut } from '../../../src/kit/index.ts'
 import { entryAt } from '../log.ts'
 import { isSiblings } from '../machine.ts'
 import type { Configuration } from '../messages.ts'
@@ -51,10 +51,16 @@ function describeLease(node: LiveReplica, rules: Rules, observed: PictureView | 
   if (rules.broken.ignoresLease && isPrimary) return `${label}: keeps serving anyway`
   if (local !== undefined) return `${label}: accepted ${shortEntryText(local)} locally`
   const { whenCutOff, reads } = settingsOf(rules)
-  if (whenCutOff === 'answer') return `${label}: serves its own copy`
+  if (observed !== null && isOutOfClientReach(node.id, observed)) return `${label}: no client reaches it`
+  if (whenCutOff === 'answer') return `${label}: may serve its copy`
   // A single request can ask for a local read, whatever the setting.
   const hasLocalReads = reads === 'anywhere' || observed?.history.at(-1)?.level === 'eventual'
-  return hasLocalReads ? 'no lease: serves only local reads' : 'no lease, so it refuses requests'
+  return hasLocalReads ? 'no lease: allows only local reads' : 'no lease, so it refuses requests'
+}
+
+export function isOutOfClientReach(id: string, view: PictureView): boolean {
+  const clients = view.nodes.filter(({ process }) => process === 'client')
+  return clients.length > 0 && clients.every((client) => isCut(view, client.id, id))
 }
 
 function describeUnassigned({ disk }: LiveReplica): string {

@@ -28,6 +28,6 @@ export function describeFailoverTrigger({ truth }: PictureView): string {
   return failover.why === 'restarted' ? ` after ${primary} restarted` : ''
 }
 
-function describeTime({ atUs }: Trigger): string {
+export function describeTime({ atUs }: Pick<Trigger, 'atUs'>): string {
   return `at ${(Math.floor(atUs / 100_000) / 10).toFixed(1)} s`
 }

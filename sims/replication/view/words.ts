@@ -30,7 +30,7 @@ export const notes = {
     '{from} is in epoch {epoch} and rejects {node}, whose epoch {ownEpoch} has ended',
   'asksForPromotion(epoch)': '{node} asks the failover manager to promote it, as you requested',
   'restarted(epoch, length, committed)':
-    '{node} recovers from disk: epoch {epoch}, {length:entries}, {committed} known to be committed',
+    '{node} recovers from disk: epoch {epoch}, {length:entries}, of which it replays the {committed} known to be committed',
   'leaseOut(epoch, silentUs)':
     '{node}’s lease expires after {silentUs:ms} without contact with the failover manager',
   'cutOff(epoch, silentUs)':
@@ -76,7 +76,7 @@ export const notes = {
   'readOn(client, key)': '{node} has caught up with {client}’s session token and serves its read of {key}',
   'readAlone(client, key)': '{node} has no lease but stays available, so {client} may get a stale {key}',
   'refused(client)':
-    '{client}’s request arrives while {node} has no lease, so {node} rejects it: it may have missed writes',
+    '{node} rejects {client}’s request: without a lease, it must not serve writes or consistent reads',
   'notReady(client)': '{node} knows of no active primary, so it rejects {client}’s request',
   'pointedOn(client, hint)': '{node} redirects {client} to {hint}',
 
