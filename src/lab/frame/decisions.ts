@@ -9,18 +9,23 @@ const DECISION_US = 2_500_000
 const MAX_PER_NODE = 2
 /** Keeps the cost of a frame constant in a busy run. */
 const MAX_SCANNED_ROWS = 3_000
+const MAX_SCANNED_OPERATIONS = 50
 
 /** Each node gets its most important decisions after `sinceRow`, the oldest first. */
 export function withDecisions(
   nodes: readonly NodePicture[],
   narrated: Narrated,
-  world: Pick<World, 'rows' | 'nowUs'>,
+  world: Pick<World, 'rows' | 'nowUs' | 'history'>,
   sinceRow: number,
 ): NodePicture[] {
   const { sim, trace } = narrated
   const found = sim.decisions.length === 0 ? [] : findLatest(narrated, world, sinceRow)
+  const recent = world.history.slice(-MAX_SCANNED_OPERATIONS)
   return nodes.map((node, i) => {
-    const own = found.filter((each) => each.node === i)
+    // A client's failures and retries would seem to describe a later request that succeeded.
+    const recoveredUs =
+      recent.findLast(({ client, outcome }) => client === node.id && outcome === 'ok')?.invokedUs ?? -1
+    const own = found.filter((each) => each.node === i && each.atUs > recoveredUs)
     const kept = own.sort((a, b) => a.rank - b.rank).slice(0, MAX_PER_NODE - (node.reason ? 1 : 0))
     const decisions = kept
       .sort((a, b) => a.note - b.note)

@@ -141,3 +141,11 @@ test('a refusal shows its age, because its sender may have changed since', async
   const { arrows } = (await open(LINKS.resumedPrimary)).frame.cluster
   expect(arrows!.map(arrowText)).toContain('refused: no lease (0.3 s ago)')
 })
+
+test('a client stops explaining a retry once a later request has succeeded', async () => {
+  const { lab } = await open(LINKS.resumedPrimary)
+  const countAt = async (us: number) =>
+    (await lab.seek({ us })).frame.cluster.nodes.find(({ id }) => id === 'Bob')!.decisions?.length ?? 0
+  expect(await countAt(3_900_000)).toBeGreaterThan(0)
+  expect(await countAt(5_795_000)).toBe(0)
+})

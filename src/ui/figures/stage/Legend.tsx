@@ -43,7 +43,10 @@ export const Legend = memo(function Legend({ texts, hasSamples = true }: Props) 
         </li>
       )}
       <li>
-        <b aria-hidden>✕</b> message dropped
+        <i className="stage-in-flight" /> in flight
+      </li>
+      <li>
+        <b aria-hidden>✕</b> dropped
       </li>
     </ul>
   )
