@@ -77,6 +77,12 @@ test('a long outage is reported by its length, although availability is still hi
   expect(new Set(frame.clientStatus[0]!.slots)).toEqual(new Set(['waiting', 'failed']))
 })
 
+test('unavailable keys are reported before a client happens to ask for one', async () => {
+  const { lab } = await open('hashing/sandbox')
+  const { frame } = await lab.inject({ kind: 'crash', node: 'B' })
+  expect(describeClients(frame)).toEqual({ text: 'Some keys are unavailable', isHarmed: true })
+})
+
 test('only the client that is cut off is reported, and only until it is answered again', async () => {
   const { lab, frame } = await open('raft/sandbox-2')
   const textAt = async (us: number) => describeClients((await lab.seek({ us })).frame).text

@@ -10,7 +10,8 @@ const GROUP_IDLE_SLOTS = 6
 export function describeClients({
   clientStatus: clients,
   flow,
-}: Pick<Frame, 'clientStatus'> & Partial<Pick<Frame, 'flow'>>): {
+  ring,
+}: Pick<Frame, 'clientStatus'> & Partial<Pick<Frame, 'flow' | 'ring'>>): {
   text: string
   isHarmed: boolean
 } {
@@ -22,6 +23,7 @@ export function describeClients({
   if (wrong) return harmed(`${wrong.name} just got a wrong answer${kind}`)
   const failed = clients.find(({ failure }) => failure !== null)
   if (failed) return harmed(`${failed.name}: ${failed.failure}`)
+  if (ring?.keys.some(({ fault }) => fault === 'unavailable')) return harmed('Some keys are unavailable')
   if (flow?.hasStaleReads) return harmed('Requests succeed, but some reads are stale')
   if (clients.length === 0) return { text: 'This cluster has no clients', isHarmed: false }
   const isIdle = clients.every(({ slots, isGroup }) =>
