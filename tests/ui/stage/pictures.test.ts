@@ -77,6 +77,12 @@ test('a long outage is reported by its length, although availability is still hi
   expect(new Set(frame.clientStatus[0]!.slots)).toEqual(new Set(['waiting', 'failed']))
 })
 
+test('unavailable keys are reported before a client happens to ask for one', async () => {
+  const { lab } = await open('hashing/sandbox')
+  const { frame } = await lab.inject({ kind: 'crash', node: 'B' })
+  expect(describeClients(frame)).toEqual({ text: 'Some keys are unavailable', isHarmed: true })
+})
+
 test('only the client that is cut off is reported, and only until it is answered again', async () => {
   const { lab, frame } = await open('raft/sandbox-2')
   const textAt = async (us: number) => describeClients((await lab.seek({ us })).frame).text
@@ -140,4 +146,12 @@ test('reasons name their node, and make way for messages while the run is paused
 test('a refusal shows its age, because its sender may have changed since', async () => {
   const { arrows } = (await open(LINKS.resumedPrimary)).frame.cluster
   expect(arrows!.map(arrowText)).toContain('refused: no lease (0.3 s ago)')
+})
+
+test('a client stops explaining a retry once a later request has succeeded', async () => {
+  const { lab } = await open(LINKS.resumedPrimary)
+  const countAt = async (us: number) =>
+    (await lab.seek({ us })).frame.cluster.nodes.find(({ id }) => id === 'Bob')!.decisions?.length ?? 0
+  expect(await countAt(3_900_000)).toBeGreaterThan(0)
+  expect(await countAt(5_795_000)).toBe(0)
 })
