@@ -35,7 +35,12 @@ test.each<[string, string, Step[], number]>([
     7_600,
   ],
   ['n1’s lease has expired, so it cannot act as the primary when it resumes', '', PAUSE, 5_400],
-  ['n1 rejects Alice’s request: without a lease, it must not serve writes or consistent reads', '', [...PAUSE, [5_400, { kind: 'resume', node: 'n1' }]], 5_700],
+  [
+    'n1 rejects Alice’s request: without a lease, it must not serve writes or consistent reads',
+    '',
+    [...PAUSE, [5_400, { kind: 'resume', node: 'n1' }]],
+    5_700,
+  ],
   [
     'n2 had every acked write when it took over: a write is acked only after it is replicated',
     '&set=acks:all',

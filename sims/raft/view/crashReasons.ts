@@ -3,7 +3,7 @@
 import { listNodes, milliseconds } from '../../../src/kit/index.ts'
 import { compactedIndex, entryAt, type Log, lastLogIndex } from '../log.ts'
 import { isWrite } from '../machine.ts'
-import { type Entry, isRunning, settingsOf } from '../state.ts'
+import { type Entry, settingsOf } from '../state.ts'
 import type { NodeView, PictureView, RunningServer, ServerView } from '../system.ts'
 import { entryText, isSameRequest, label } from './entryText.ts'
 import { serversIn } from './members.ts'
@@ -66,7 +66,7 @@ function findRequest(log: Log, write: Entry, fromIndex: number): number | null {
 /** Only the first server with committed entries that it has not reapplied says so. */
 export function explainUnappliedLog({ id }: RunningServer, { nodes, truth }: PictureView): string | null {
   const first = serversIn(nodes).find((server) => {
-    if (!isRunning(server) || server.paused || server.memory.role === 'leader') return false
+    if (server.memory === null || server.paused || server.memory.role === 'leader') return false
     const { disk, memory } = server
     const restored = Math.max(disk.snapshot?.lastIndex ?? 0, compactedIndex(disk))
     const isBehind = Math.min(truth.committed.length, lastLogIndex(disk)) > restored
