@@ -91,7 +91,7 @@ function describeDeparture({ now, was }: View, view: PictureView): string | unde
   if (latest === undefined) return undefined
   const [id, { atUs, hasAsked }] = latest
   const time = `${(atUs / 1_000_000).toFixed(1)} s`
-  if (hasAsked) return `${id} asked to leave at ${time}`
+  if (hasAsked) return `${id} asked to leave, and was taken off the map at ${time}`
   return settingsOf(view).removeAfterUs === 0
     ? `${id} was removed by hand at ${time}`
     : `${id} was removed at ${time} without asking to leave`

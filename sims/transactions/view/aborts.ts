@@ -4,6 +4,7 @@ import type { Span } from '../observer/truth.ts'
 import { isSagaIn } from '../state.ts'
 import type { PictureView } from '../system.ts'
 import { formatTime } from './damage.ts'
+import { describePastLoss } from './lostRequests.ts'
 import { isLate } from './reasons.ts'
 import { nodeName, type Site } from './siteState.ts'
 
@@ -44,11 +45,19 @@ function listAborted({ requests, state }: Site, ...whys: string[]) {
   return requests.flatMap((request) => state.requests[request] ?? []).filter(({ why }) => whys.includes(why))
 }
 
-function explainTimeout(site: Site, { truth, nowUs }: PictureView): string | undefined {
+function explainTimeout(site: Site, view: PictureView): string | undefined {
+  const { truth, nowUs } = view
   if (!site.isUp || site.broken.impatient || site.settings.protocol === 'paxosCommit') return undefined
   const [aborted] = listAborted(site, 'noVote', 'tooSlow')
-  const atUs = truth.fates[aborted?.tx ?? '']?.decidedUs ?? -1
-  if (aborted === undefined || atUs < 0 || nowUs - atUs > SHOWN_US) return undefined
+  const fate = truth.fates[aborted?.tx ?? '']
+  if (aborted === undefined || fate === undefined) return undefined
+  // The observer records no decision time for an abort before the vote.
+  const atUs =
+    aborted.why === 'tooSlow' ? Math.min(nowUs, fate.sinceUs + site.settings.voteTimeoutUs) : fate.decidedUs
+  if (atUs < 0 || nowUs - atUs > SHOWN_US) return undefined
+  const loss = aborted.why === 'tooSlow' ? describePastLoss(site, aborted.tx, view) : undefined
+  if (loss !== undefined)
+    return `${loss}. ${nodeName(site, site.node.id)} never resends it, so ${aborted.tx} timed out at ${formatTime(atUs)}`
   const [awaited, request] = aborted.why === 'noVote' ? ['vote', 'prepare'] : ['reply', 'the operations']
   return `${nodeName(site, site.node.id)} aborted ${aborted.tx} at ${formatTime(atUs)}: a ${awaited} was still missing at the timeout, and it never resends ${request}`
 }

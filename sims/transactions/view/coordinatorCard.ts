@@ -229,7 +229,7 @@ function describeOpen(site: Site, open: Transaction): string {
   if (phase === 'tells')
     return queue.length > 0
       ? `has not told ${nodeNames(site, queue)} yet`
-      : `needs an ack from ${missing(acks, tell)}`
+      : `needs ${outcome} ack from ${missing(acks, tell)}`
   return council === undefined ? `needs a vote from ${missing(votes)}` : describeBallot(open)
 }
 

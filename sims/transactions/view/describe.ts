@@ -1,7 +1,7 @@
 // How each message is described and drawn.
 
 import { describeMessages, type Message, type NodeId } from '../../../src/kit/index.ts'
-import type { Answer, Op, Order, Stepped, TransactionMessage, Worked } from '../messages.ts'
+import type { Ack, Answer, Op, Order, Stepped, TransactionMessage, Worked } from '../messages.ts'
 import * as raft from '../raft.ts'
 import { isAccount, total } from '../requests.ts'
 import { hueOfName } from './hue.ts'
@@ -30,9 +30,17 @@ function orderCaption({ request, parts }: Order): string {
 }
 
 function answerCaption({ outcome, why, values }: Answer): string {
+  if (why === 'tooSlow') return 'aborted: timeout'
+  if (why === 'noStep') return 'undone: timeout'
   if (outcome === 'abort') return why === 'duplicate' ? 'duplicate ID' : failureText(why)
   // A saga that changes a row reads at most that one.
   return values.length > 1 ? `total $${total(values)}` : 'OK'
+}
+
+/** An ack does not carry the decision, so it is named after the message that it answers. */
+function ackCaption({ tx, outcome }: Ack, trigger?: Message): string {
+  if (outcome === 'commit' || trigger?.type === 'Commit') return `commit ack ${tx}`
+  return trigger?.type === 'Abort' ? `abort ack ${tx}` : `ack ${tx}`
 }
 
 function stepResult({ isDone, isUndo, step: index, why }: Stepped): string {
@@ -90,7 +98,7 @@ const own = describeMessages<TransactionMessage>(
     },
     Commit: { caption: about('commit'), mark: 'request', details: presumed },
     Abort: { caption: about('abort'), mark: 'refusal', details: presumed },
-    Ack: { caption: about('ack'), mark: 'reply' },
+    Ack: { caption: about('ack'), fullCaption: ackCaption, mark: 'reply' },
     Inquiry: {
       caption: (m) => `${m.tx} decided?`,
       mark: 'request',
@@ -105,7 +113,7 @@ const own = describeMessages<TransactionMessage>(
     },
     GiveWay: { caption: about('abort'), mark: 'refusal', label: 'AbortVictim' },
     PreCommit: { caption: about('pre-commit'), mark: 'vote' },
-    PreAck: { caption: about('ack'), mark: 'reply' },
+    PreAck: { caption: about('ack'), fullCaption: about('pre-commit ack'), mark: 'reply' },
     StateAsk: { caption: (m) => `state of ${m.tx}?`, mark: 'request' },
     StateTell: {
       caption: (m) => (m.standing === 'pre' ? 'pre-committed' : m.standing),

@@ -142,7 +142,7 @@ export function label({ f, key, value }: Asked): string {
 
 const ABORTED: Readonly<Record<string, string>> = {
   tooFew: 'not enough left',
-  noStep: 'undone, no response',
+  noStep: 'undone, step timed out',
   lockTimeout: 'lock timeout',
   deadlock: 'aborted, deadlock',
   noVote: 'aborted, no vote',

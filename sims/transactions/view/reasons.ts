@@ -6,6 +6,7 @@ import { majorityOf } from '../paxosCommit/acceptorGroup.ts'
 import type { Saga, Task, Transaction } from '../state.ts'
 import type { PictureView } from '../system.ts'
 import { isOnlyReceiving } from './faults.ts'
+import { explainLostRequest } from './lostRequests.ts'
 import { isUndoingTimeout } from './orchestratorCard.ts'
 import { nodeName, nodeNames, type Site } from './siteState.ts'
 
@@ -65,6 +66,8 @@ function explainCoordinator(site: Site, transaction: Transaction, view: PictureV
   const isOverdue = isLate(site, dueUs - voteTimeoutUs)
   const timeout = `${voteTimeoutUs / 1_000_000} s`
   if (phase === 'works') {
+    const lost = explainLostRequest(site, transaction, view)
+    if (lost !== undefined) return lost
     // A participant that has to wait for a lock is not late.
     const isLocked = [...openSpans(view.truth), ...view.truth.past].some(
       (span) => span.tx === tx && span.kind === 'waits',
@@ -78,7 +81,7 @@ function explainCoordinator(site: Site, transaction: Transaction, view: PictureV
   if (phase === 'votes')
     return `A commit needs every yes. ${self} sends prepare only once, and aborts ${tx} after ${timeout} without a vote from ${silent(votes)}`
   return phase === 'precommits'
-    ? `3PC takes silence for a crash: at the timeout, ${self} commits ${tx} even without an ack from ${silent(acks)}`
+    ? `3PC takes silence for a crash: at the timeout, ${self} commits ${tx} even without a pre-commit ack from ${silent(acks)}`
     : undefined
 }
 

@@ -205,7 +205,8 @@ export interface SimMessages {
     readonly label: string
     /** The text on its arrow in a lesson; null for background traffic. Default: the label. */
     readonly caption?: string | null
-    readonly fullCaption?: (completeMessage: Message) => string
+    /** `trigger` is the recorded message that the sender was handling, if any. */
+    readonly fullCaption?: (completeMessage: Message, trigger?: Message) => string
   }
   /** Sentence for the arrival of a message when no note says more. */
   readonly arrival: (message: Message, from: NodeId, to: NodeId) => string

@@ -16,7 +16,7 @@ export interface MessageRow<M> {
   /** For a learner, in at most 16 characters: "replicate x=2". Null or left out for background traffic. */
   readonly caption?: string | ((message: M) => string | null)
   /** Replaces the caption on the stage. It gets the message as sent, with its lists and records: "append x=5". */
-  readonly fullCaption?: (message: M) => string
+  readonly fullCaption?: (message: M, trigger?: Message) => string
   /** Narrates an arrival that caused no note. Default: "n2 hears from n1: " and the description. */
   readonly arrival?: (message: M, from: NodeId, to: NodeId) => string
 }

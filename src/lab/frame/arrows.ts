@@ -82,7 +82,9 @@ export function withFullCaptions(
   for (const id of arrows.map((arrow) => arrow.id).sort((a, b) => a - b)) {
     const { fullCaption } = sim.look(trace.messageAt(id).message)
     const message = fullCaption && recentPast.completeMessage(id)
-    if (fullCaption && message) captions.set(id, fullCaption(message))
+    if (!fullCaption || !message) continue
+    const trigger = trace.message(trace.sentBy(id))
+    captions.set(id, fullCaption(message, trigger < 0 ? undefined : trace.messageAt(trigger).message))
   }
   return arrows.map((arrow) => ({ ...arrow, caption: captions.get(arrow.id) ?? arrow.caption }))
 }

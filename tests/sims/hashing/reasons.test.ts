@@ -127,7 +127,11 @@ test('after two wipes, keys that survive elsewhere are told apart from lost keys
 })
 
 test.each<[string, Command, string]>([
-  ['B', { kind: 'tell', node: 'C', order: { name: 'leave' } }, 'C asked to leave at 2.0 s'],
+  [
+    'B',
+    { kind: 'tell', node: 'C', order: { name: 'leave' } },
+    'C asked to leave, and was taken off the map at 2.0 s',
+  ],
   [
     'C',
     { kind: 'tell', node: 'dir', order: { name: 'remove', node: 'C' } },

@@ -62,7 +62,7 @@ test('a partition under 3PC shows each timeout rule, and the wrong total stays',
   ])
   await run('threePhase', [3_010, { kind: 'cut', name: 'BankB cut off', links }], [5_900, { kind: 'heal' }])
   expect(await calloutAt(3_400, 'k1')).toEqual([
-    '3PC takes silence for a crash: at the timeout, k1 commits c1.2 even without an ack from BankB',
+    '3PC takes silence for a crash: at the timeout, k1 commits c1.2 even without a pre-commit ack from BankB',
   ])
   expect(await calloutAt(3_400, 'BankB')).toEqual([
     'BankB has no pre-commit of c1.2. After a timeout it aborts, unless it reaches a peer that has one',
@@ -229,4 +229,25 @@ test('a compensated saga keeps a line on the card while newer steps arrive', asy
       "c1.2 undo 1",
     ]
   `)
+})
+
+test('a request that was dropped at a crashed bank is named while it waits and after the abort', async () => {
+  await run('twoPhase', [2_500, { kind: 'crash', node: 'BankA', loseDisk: true }])
+  expect((await calloutAt(2_990, 'k1')).join()).toContain('request to BankA was dropped while BankA was down')
+  await lab.inject({ kind: 'restart', node: 'BankA' })
+  const loss =
+    'c1.2’s request to BankA was dropped after BankA crashed at 2.5 s. k1 never resends it, so c1.2'
+  expect(await calloutAt(3_010, 'k1')).toContain(`${loss} waits out its 1.5 s timeout and aborts`)
+  expect(await calloutAt(4_600, 'k1')).toContain(`${loss} timed out at 4.4 s`)
+})
+
+test('acks say what they acknowledge', async () => {
+  await run('threePhase')
+  const captions = new Set<string>()
+  for (let ms = 3_200; ms < 3_500; ms += 20) {
+    const { frame } = await lab.seek({ us: ms * 1000 })
+    for (const [caption] of JSON.stringify(frame).matchAll(/(?<="caption":")[a-z -]*\back c2\.2/g))
+      captions.add(caption)
+  }
+  expect([...captions]).toEqual(['pre-commit ack c2.2', 'commit ack c2.2'])
 })
