@@ -74,7 +74,7 @@ test('a failover is explained for a while, and the writes that it lost for good'
 })
 
 test.each([
-  [3_000, 'api2 is down, but lb keeps calling it until it fails 3 health checks, 500 ms apart'],
+  [3_000, 'api2 is down, but calls from lb still go to it until it fails 3 health checks, 500 ms apart'],
   [6_000, 'api2 failed 3 health checks in a row, so lb uses the other servers'],
 ])('%i ms into a run in which api2 crashes: “%s”', async (atMs, reason) => {
   expect(await reasonsAfter(linkTo('async'), [[2_000, crash('api2')]], atMs)).toContain(reason)

@@ -141,8 +141,8 @@ function explainRouting(view: PictureView, caller: NodeId, call: Call, plan: Cal
   const until =
     checkUs > 0
       ? `until it fails ${counted(fall, 'health check')}, ${milliseconds(checkUs)} ms apart`
-      : 'because it has no health checks'
-  return `${absent} is ${absence(view, absent)}, but ${caller} keeps calling it ${until}`
+      : 'because there are no health checks'
+  return `${absent} is ${absence(view, absent)}, but calls from ${caller} still go to it ${until}`
 }
 
 function nameOrigin({ nodes }: PictureView, caller: NodeId): string {
