@@ -112,7 +112,7 @@ function explainLateWrite(
   const region = kit.nodesRunning(view.nodes, 'leader').find((each) => each.id === memory?.region)
   const writes = region?.disk.log.slice(-MAX_SCANNED).filter(({ op }) => op === 'write') ?? []
   const isByWallClock = optionsOf(view).resolution === 'wallClock'
-  for (const write of writes.toReversed()) {
+  for (const write of [...writes].reverse()) {
     const request = view.history[write.id]!
     const { client, invokedUs, completedUs, outcome } = request
     if (client !== id || outcome !== 'ok' || view.nowUs - completedUs! > LATE_WRITE_SHOWN_US) continue

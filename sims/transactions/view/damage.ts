@@ -79,7 +79,7 @@ function explainWipe(site: Site, total: string | undefined): string {
 /** A service that has lost the record of a step cannot tell it from a step that never arrived. */
 function explainErasedStep(site: Site, { truth, nowUs }: PictureView): string | undefined {
   const own = truth.ledger.changes.slice(-RECENT_CHANGES).filter((change) => change.site === site.node.id)
-  for (const { atUs, record } of own.toReversed()) {
+  for (const { atUs, record } of [...own].reverse()) {
     if (!isRecent(atUs, nowUs)) break
     if (record?.role !== 'step' || record.kind !== 'undone' || record.effects.length > 0) continue
     const { tx, name } = record
