@@ -126,7 +126,7 @@ function explainTransfer({ id, disk: { view }, memory }: NodeView<'store'>): str
     silent.length <= length - needed
       ? `${id} asked for keys that have not arrived`
       : `${id} cannot finish without the key list of ${needed === length ? 'every old member' : `${needed} of ${length} old members`}`
-  return `${need}. It asks again only on a timer, with exponential backoff`
+  return `${need}. It retries only on a timer, with exponential backoff`
 }
 
 function explainMissingCopies(

@@ -145,7 +145,7 @@ function describeFailure(sites: readonly Site[], { tx, parts }: SagaFate): strin
   const name = (index: number) => nodeName(sites[0]!, parts[index]!.site)
   if (why === 'noStep' || why === 'lockTimeout')
     return `, because step ${step + 1} failed at ${name(step)}: ${failureText(why)}`
-  // A service that is asked again remembers that it refused, but not why.
+  // On a retry, a service remembers that it refused the step, but not why.
   const detail = failureText(why) === 'refused' ? '' : `: ${failureText(why)}`
   return `, because ${name(step + 1)} refused step ${step + 2} (${opText(parts[step + 1]!.ops[0]!)})${detail}`
 }

@@ -41,7 +41,7 @@ test('a joining node counts down to the retry that ends its wait', async () => {
   )
   const { D } = await cardsAt(9_400)
   expect(D!.reason).toBe(
-    'D cannot finish without the key list of every old member. It asks again only on a timer, with exponential backoff',
+    'D cannot finish without the key list of every old member. It retries only on a timer, with exponential backoff',
   )
   const retryMs = 9_400 + 1000 * Number(/^asks B again in (.+) s$/.exec(D!.detail!)![1])
   expect((await cardsAt(retryMs - 150)).D!.detail).toMatch(/^asks B again/)
