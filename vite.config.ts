@@ -47,6 +47,8 @@ export default defineConfig({
     isolate: false,
     // Runs make many short-lived objects: a larger young generation is collected less often.
     execArgv: ['--import', './dev/stripTypes.js', '--max-semi-space-size=64', ...JIT_FLAGS],
-    server: { deps: { external: [/(?<!\/tests)\/(sims|src\/(engine|check|kit|document|lab))\/.*\.ts$/] } },
+    server: {
+      deps: { external: [/(?<!\/tests)\/(sims|src\/(engine|check|kit|design|document|lab))\/.*\.ts$/] },
+    },
   },
 })

@@ -108,7 +108,7 @@ function workerChunkName(id: string, graph: Rolldown.ChunkingContext): string | 
   if (/^sims\/load\/(grade\/|challenges\/(?!index))/.test(paths[0]!)) return 'challenges'
   if (system !== undefined) return `system-${system}`
   // Only systems under load have designs.
-  if (paths[0]!.startsWith('src/kit/design/')) return 'system-load'
+  if (paths[0]!.startsWith('src/design/')) return 'system-load'
   if (isNeededBy('sims/')) return 'start'
   return isNeededBy('src/lab/') ? 'tools' : null
 }

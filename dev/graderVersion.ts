@@ -5,7 +5,15 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 
 /** Everything that can change a scorecard or its links. Databases run the protocols of the other systems. */
-const SOURCES = ['sims', 'src/engine', 'src/kit', 'src/document', 'src/lab/grade']
+const SOURCES = [
+  'sims',
+  'src/engine',
+  'src/kit',
+  'src/design',
+  'src/document',
+  'src/lab/tools/grade',
+  'src/lab/tools/pool',
+]
 
 export function hashGraderSources(): string {
   const hash = createHash('sha256')

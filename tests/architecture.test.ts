@@ -1,20 +1,22 @@
-// The rules of the house that a compiler does not check: who may import whom, which words would make a run differ
-// from one machine to the next, and that files stay short and say why they exist.
+// Rules that the compiler does not check: import layers, file layout and file length.
 
-import { readdirSync, readFileSync } from 'node:fs'
-import { expect, test } from 'vitest'
+import { readdirSync } from 'node:fs'
+import { describe, expect, test } from 'vitest'
+import { codeOf, type File, layerOf, readFolder, sources } from './sourceFiles.ts'
 
 /** What a layer may import besides itself. `*` is everything. */
 const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
   'src/engine': ['seedrandom'],
   'src/check': ['src/engine'],
   'src/kit': ['src/engine', 'src/check'],
+  'src/design': ['src/kit'],
   'src/document': ['src/engine', 'src/kit', 'fflate', 'valibot'],
-  'src/lab': ['src/engine', 'src/check', 'src/kit', 'src/document', 'immer', 'xstate'],
+  'src/lab': ['src/engine', 'src/check', 'src/kit', 'src/design', 'src/document', 'immer', 'xstate'],
   'src/catalog': ['src/kit'],
   'src/ui': [
     'src/catalog',
     'src/kit',
+    'src/design',
     'src/document',
     'src/lab',
     'react',
@@ -34,10 +36,10 @@ const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
   ],
   'src/app': ['*'],
   'src/cli': [
-    'src/check',
     'src/engine',
     'src/check',
     'src/kit',
+    'src/design',
     'src/document',
     'src/lab',
     'src/app/registry.ts',
@@ -58,13 +60,16 @@ const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
     'valibot',
     'dev/stripTypes.js',
   ],
-  sims: ['src/kit/index.ts', 'src/kit/catalog/index.ts', 'src/kit/design/index.ts'],
+  sims: ['src/kit/index.ts', 'src/kit/catalog/index.ts'],
 }
 
-/** The layers of `src/ui`, lowest first. Type imports and dynamic imports count too. */
-const UI_LAYERS = ['base', 'state', 'figures', 'actions', 'features', 'shell']
+/** Layers inside a folder, lowest first. Type imports and dynamic imports count too. */
+const SUBLAYERS = {
+  'src/lab': ['run', 'explain', 'session', 'tools', 'remote'],
+  'src/ui': ['base', 'state', 'figures', 'actions', 'features', 'shell'],
+}
 
-/** A system that runs another one's processes says so here, and takes them in by one door. */
+/** The only files through which a system may import another system. */
 const STANDS_ON: Readonly<Record<string, RegExp>> = {
   'sims/transactions/raft.ts': /^sims\/raft\//,
   'sims/load/database/protocols.ts': /^sims\/\w+\/hosted\.ts$/,
@@ -73,40 +78,9 @@ const STANDS_ON: Readonly<Record<string, RegExp>> = {
 /** The one file outside `sims` that may name them. */
 const REGISTRY = 'src/app/systems.ts'
 
-/** Where runs are made, and every machine has to make the same one. */
-const DETERMINISTIC = ['src/engine', 'src/check', 'sims']
-
-const EXACT = 'abs|ceil|floor|fround|imul|clz32|max|min|round|sign|sqrt|trunc'
-const BANNED: readonly (readonly [pattern: RegExp, instead: string])[] = [
-  [/\bMath\.random\b/, 'ctx.random or a stream of world.streams'],
-  [
-    new RegExp(`\\bMath\\.(?!(?:${EXACT}|random)\\b)\\w+`),
-    'ln and exp of src/engine/ln.ts, or a table of integers',
-  ],
-  [/\*\*/, 'a product, or the number written out'],
-  [/\bDate\b|\bperformance\b|\bTemporal\b/, 'ctx.now or world.nowUs'],
-  [/\bset(?:Timeout|Interval|Immediate)\b|\brequestAnimationFrame\b|\bqueueMicrotask\b/, 'ctx.setTimer'],
-  [/\basync\b|\bawait\b|\bPromise\b/, 'an event: a run is synchronous'],
-  [/\blocaleCompare\b/, 'a comparison with < and >'],
-  [/\bIntl\b|\btoLocale\w*/, 'String, or the words of the page'],
-  [/\bcrypto\b/, 'ctx.random'],
-]
-
-/** Files that are still too long. An entry may shrink or go; none may be added or grow. */
-const DEBT: Readonly<Record<string, number>> = {}
 const MAX_LINES = 400
 
-interface File {
-  readonly path: string
-  readonly text: string
-}
-
-const sources = [...readFolder('src'), ...readFolder('sims')]
 const tests = readFolder('tests')
-const uiFiles = sources.filter(({ path }) => layerOf(path) === 'src/ui')
-const uiImports = uiFiles
-  .flatMap((file) => importsOf(file).map((target): Arrow => [file.path, target]))
-  .filter(([, target]) => layerOf(target) === 'src/ui')
 
 test('there are files to read in every layer', () => {
   const layers = [
@@ -175,20 +149,29 @@ test('an import that breaks the layers is seen', () => {
   expect(bad('src/cli/a.ts', "import { SIMS } from '../app/registry.ts'")).toEqual([])
 })
 
-test('every UI file is in a UI layer and imports only from that layer or lower ones', () => {
-  const rank = (path: string) => UI_LAYERS.indexOf(path.split('/')[2]!)
-  expect(uiFiles.map(({ path }) => path).filter((path) => rank(path) < 0)).toEqual([])
-  expect(uiImports.length).toBeGreaterThan(500)
-  expect(uiImports.filter(([from, to]) => rank(from) < rank(to))).toEqual([])
-})
+describe.each(Object.entries(SUBLAYERS))('%s', (root, layers) => {
+  const files = sources.filter(({ path }) => layerOf(path) === root)
+  const imports = files
+    .flatMap((file) => importsOf(file).map((target): Arrow => [file.path, target]))
+    .filter(([, target]) => layerOf(target) === root)
 
-test('the folders inside the UI layers form no import cycle', () => {
-  const folder = (path: string) => /^src\/ui\/\w+\/\w+\//.exec(path)?.[0] ?? ''
-  const arrows = uiImports
-    .map(([from, to]): Arrow => [folder(from), folder(to)])
-    .filter(([from, to]) => from !== '' && to !== '' && from !== to)
-  expect(arrows).toContainEqual(['src/ui/features/gallery/', 'src/ui/features/courses/'])
-  expect(circles(arrows)).toEqual([])
+  test('every file is in a layer and imports only from that layer or lower ones', () => {
+    const rank = (path: string) => layers.indexOf(path.split('/')[2]!)
+    expect(files.map(({ path }) => path).filter((path) => rank(path) < 0)).toEqual([])
+    expect(imports.length).toBeGreaterThan(300)
+    expect(imports.filter(([from, to]) => rank(from) < rank(to))).toEqual([])
+  })
+
+  test('its folders form no import cycle', () => {
+    // The files directly inside a UI layer both serve its folders and combine them, so they are left out.
+    const pattern = root === 'src/ui' ? /^src\/ui\/\w+\/\w+\// : /^.*\//
+    const folder = (path: string) => pattern.exec(path)?.[0] ?? ''
+    const arrows = imports
+      .map(([from, to]): Arrow => [folder(from), folder(to)])
+      .filter(([from, to]) => from !== '' && to !== '' && from !== to)
+    expect(arrows.length).toBeGreaterThan(50)
+    expect(circles(arrows)).toEqual([])
+  })
 })
 
 test('inside a system no file and no folder imports itself by way of others', () => {
@@ -212,46 +195,31 @@ test('a circle is seen, and types make none', () => {
   expect(arrows('sims/a/c/two.ts', "import type { One } from '../b/one.ts'")).toEqual([])
 })
 
+test('every system uses the same file names for the same jobs', () => {
+  const required = [
+    'sim.ts',
+    'system.ts',
+    'settings.ts',
+    'guarantees.ts',
+    'sandbox.ts',
+    'account.ts',
+    'catalog.ts',
+  ]
+  const folders = ['protocol', 'observer', 'view', 'scenarios']
+  const systems = readdirSync('sims').filter((id) => id !== 'skeleton')
+  const missing = systems.flatMap((id) => {
+    const names = readdirSync(`sims/${id}`)
+    return [...required, ...folders].filter((name) => !names.includes(name)).map((name) => `${id}/${name}`)
+  })
+  expect(systems.length).toBeGreaterThan(10)
+  expect(missing).toEqual([])
+})
+
 test('no system reads note parameters by position', () => {
   const files = sources.filter(({ path }) => path.startsWith('sims/'))
   const byPosition = /\bparams(?:\[|[?!]?\.)|\.params\b|\] = params\b|\bparams: \[[\w, ]*\] \}\) =>/
   expect(files).not.toEqual([])
   expect(files.filter(({ text }) => byPosition.test(codeOf(text))).map(({ path }) => path)).toEqual([])
-})
-
-test('nothing in a run depends on the machine it runs on', () => {
-  const files = sources.filter(({ path }) => DETERMINISTIC.includes(layerOf(path)))
-  expect(files.flatMap(bannedWords)).toEqual([])
-})
-
-test('a banned word is seen in code, and only there', () => {
-  const seen = (text: string) => bannedWords({ path: 'f', text }).length > 0
-  const bad = [
-    'Math.random()',
-    'Math.log(x)',
-    'Math.hypot(x, y)',
-    'x ** 2',
-    'Date.now()',
-    'new Date()',
-    'performance.now()',
-    'setTimeout(f)',
-    'new Intl.Collator()',
-    'a.localeCompare(b)',
-    'n.toLocaleString()',
-    'async () => {}',
-    '`${Math.cos(x)} text`',
-  ]
-  for (const code of bad) expect(seen(code), code).toBe(true)
-  const good = [
-    '// Math.random is banned',
-    '/* Date,\n Intl */',
-    "'setTimeout'",
-    '`a Date`',
-    'Math.floor(x)',
-    'const update = 1',
-    "note('it\\'s a Date')",
-  ]
-  for (const code of good) expect(seen(code), code).toBe(false)
 })
 
 test('every file opens with why it exists', () => {
@@ -260,29 +228,10 @@ test('every file opens with why it exists', () => {
 })
 
 test(`no file is longer than ${MAX_LINES} lines`, () => {
-  const isLong = ({ path, text }: File) => linesOf(text) > (DEBT[path] ?? MAX_LINES)
+  const isLong = ({ text }: File) => linesOf(text) > MAX_LINES
   const long = [...sources, ...tests].filter(isLong).map(({ path, text }) => `${path}: ${linesOf(text)}`)
   expect(long).toEqual([])
 })
-
-test('what was too long and is not any more has left the list', () => {
-  const lengths = Object.fromEntries([...sources, ...tests].map(({ path, text }) => [path, linesOf(text)]))
-  expect(Object.keys(DEBT).filter((path) => (lengths[path] ?? 0) <= MAX_LINES)).toEqual([])
-})
-
-function readFolder(folder: string): File[] {
-  return readdirSync(folder, { recursive: true, encoding: 'utf8' })
-    .filter((name) => /\.tsx?$/.test(name))
-    .map((name) => `${folder}/${name.replaceAll('\\', '/')}`)
-    .sort()
-    .map((path) => ({ path, text: readFileSync(path, 'utf8') }))
-}
-
-/** `src/engine`, `src/ui` …; all sims are one layer. */
-function layerOf(path: string): string {
-  const [first = '', second = ''] = path.split('/')
-  return first === 'src' ? `${first}/${second}` : first
-}
 
 /** Paths inside the repository, or names of packages. */
 function importsOf({ path, text }: File): string[] {
@@ -313,6 +262,7 @@ function mayImport(path: string, target: string): boolean {
   if (layerOf(target) === 'sims')
     return path === REGISTRY || isSameSim(path, target) || isFoundation(path, target)
   if (layerOf(target) === layer) return true
+  if (path.startsWith('sims/load/') && layerOf(target) === 'src/design') return true
   const allowed = MAY_IMPORT[layer] ?? []
   return allowed.some((name) => name === '*' || target === name || target.startsWith(`${name}/`))
 }
@@ -354,26 +304,6 @@ function circles(arrows: readonly Arrow[]): string[] {
   const to = new Set(arrows.map(([, end]) => end))
   const left = arrows.filter(([start, end]) => to.has(start) && from.has(end))
   return left.length < arrows.length ? circles(left) : [...new Set(left.map((arrow) => arrow.join(' → ')))]
-}
-
-function bannedWords({ path, text }: File): string[] {
-  return codeOf(text)
-    .split('\n')
-    .flatMap((line, i) =>
-      BANNED.filter(([pattern]) => pattern.test(line)).map(
-        ([pattern, instead]) => `${path}:${i + 1}: ${pattern.exec(line)?.[0]}; use ${instead}`,
-      ),
-    )
-}
-
-/** The text without comments and strings, line for line; of a template only what it computes. */
-function codeOf(text: string): string {
-  const ignored = /\/\*[\s\S]*?\*\/|\/\/.*|'(?:\\.|[^'\\\n])*'|"(?:\\.|[^"\\\n])*"|`(?:\\.|[^`\\])*`/g
-  return text.replace(ignored, (part) => {
-    const lines = '\n'.repeat(part.split('\n').length - 1)
-    if (!part.startsWith('`')) return lines
-    return [...part.matchAll(/\$\{([^}]*)\}/g)].map((match) => match[1]).join(' ') + lines
-  })
 }
 
 function linesOf(text: string): number {

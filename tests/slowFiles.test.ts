@@ -14,7 +14,7 @@ test.each([
   ['run', { LONG: '1' }, []],
   ['run --update=all', { REWRITE: '1' }, []],
   ['run tests/stories', {}, []],
-  ['related sims/raft/raft.ts', {}, []],
+  ['related sims/raft/protocol/raft.ts', {}, []],
 ])('vitest %s, with %j', (args, env, skipped) => {
   expect(skippedFiles(args.split(' '), env)).toEqual(skipped)
 })

@@ -1,7 +1,7 @@
 // What a person can tell a node: a client to write or read, a projector to drop its model or to go on.
 
 import { asProcess, forClients } from '../../src/kit/index.ts'
-import type { ProjectorDisk } from './state.ts'
+import type { ProjectorDisk } from './protocol/state.ts'
 import type { ActionSpec, NodeView } from './system.ts'
 
 const isProjector = (node: NodeView) => node.process === 'projector' && node.up

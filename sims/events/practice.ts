@@ -1,7 +1,7 @@
 // Tasks on the runs of the stories about event sourcing and CQRS.
 
 import { broken, type Row } from '../../src/kit/index.ts'
-import { invariants } from './promises.ts'
+import { invariants } from './guarantees.ts'
 import { logOf, MS, operation } from './scenarios/cluster.ts'
 import type { Practice, Story } from './system.ts'
 

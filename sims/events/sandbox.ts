@@ -1,7 +1,7 @@
 // The event sourcing sandbox: where reads go, and when a consumer commits its offset.
 
 import { crashIf, type Sandbox, type SettingControl, type Settings } from '../../src/kit/index.ts'
-import { whyMayDouble, whyMayLose } from './promiseLimits.ts'
+import { whyMayDouble, whyMayLose } from './guaranteeLimits.ts'
 import { type Level, settingsOf } from './settings.ts'
 import type { EventsSystem } from './system.ts'
 

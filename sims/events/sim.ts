@@ -2,12 +2,13 @@
 
 import { defineSim, soleLeader, withOwn } from '../../src/kit/index.ts'
 import { actions } from './actions.ts'
-import { client, isAnswered } from './client.ts'
+import { own } from './cluster.ts'
+import { invariants } from './guarantees.ts'
 import { observer } from './observer/observer.ts'
 import { outcome } from './outcome.ts'
-import { own } from './own.ts'
-import { projector } from './projector.ts'
-import { invariants } from './promises.ts'
+import { client, isAnswered } from './protocol/client.ts'
+import { projector } from './protocol/projector.ts'
+import { writer } from './protocol/writer.ts'
 import { rules } from './rules.ts'
 import { topology } from './scenarios/cluster.ts'
 import { scenarios } from './scenarios/index.ts'
@@ -18,7 +19,6 @@ import { lagLevels } from './view/lag.ts'
 import { metrics } from './view/metrics.ts'
 import { answer, label, picture } from './view/picture.ts'
 import { lane, words } from './view/words.ts'
-import { writer } from './writer.ts'
 
 export const sim = defineSim<EventsSystem>({
   id: 'events',

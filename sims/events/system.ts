@@ -1,14 +1,14 @@
 // This system's names and types, and the kit's types bound to them.
 
 import type * as kit from '../../src/kit/index.ts'
-import type { ClientMemory, Task } from './client.ts'
-import type { EventsMessage } from './messages.ts'
+import type { invariants } from './guarantees.ts'
 import type { Truth } from './observer/truth.ts'
-import type { invariants } from './promises.ts'
+import type { ClientMemory, Task } from './protocol/client.ts'
+import type { EventsMessage } from './protocol/messages.ts'
+import type { ProjectorDisk, ProjectorMemory } from './protocol/state.ts'
+import type { WriterDisk, WriterMemory } from './protocol/writer.ts'
 import type { rules } from './rules.ts'
-import type { ProjectorDisk, ProjectorMemory } from './state.ts'
 import type { notes, reasons } from './view/words.ts'
-import type { WriterDisk, WriterMemory } from './writer.ts'
 
 /** The fields of notes and violations that are not numbers. */
 interface Fields extends Record<'client' | 'model' | 'server' | 'previous', kit.NodeId> {

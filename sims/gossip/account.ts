@@ -17,7 +17,7 @@ import {
   strandedClients,
   stuck,
 } from '../../src/kit/index.ts'
-import { awaitedBy } from './client.ts'
+import { awaitedBy } from './protocol/client.ts'
 import { settingsOf } from './settings.ts'
 import type { System } from './system.ts'
 

@@ -1,11 +1,11 @@
 // SWIM membership and service discovery as the lab runs them.
 
 import * as kit from '../../src/kit/index.ts'
-import { client } from './client.ts'
-import { actions, describeOrder, listProbes, orderProblem } from './controls.ts'
+import { actions, describeOrder, listProbes, orderProblem } from './actions.ts'
 import { invariants, rules } from './guarantees.ts'
-import { member } from './member.ts'
-import { observer, outcome } from './observer.ts'
+import { observer, outcome } from './observer/observer.ts'
+import { client } from './protocol/client.ts'
+import { member } from './protocol/member.ts'
 import { brokenLink } from './scenarios/brokenLink.ts'
 import { intro } from './scenarios/intro.ts'
 import { slowOrDead } from './scenarios/slowOrDead.ts'

@@ -2,7 +2,7 @@
 
 import type * as kit from '../../src/kit/index.ts'
 import type { invariants, rules } from './guarantees.ts'
-import type { Truth } from './observer.ts'
+import type { Truth } from './observer/observer.ts'
 import type { notes } from './view/words.ts'
 
 export type Status = 'alive' | 'suspect' | 'dead'

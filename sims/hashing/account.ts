@@ -18,7 +18,7 @@ import {
   safe,
   stuck,
 } from '../../src/kit/index.ts'
-import { copiesIn, isMember, keysOf, type Layout, needed, ownersOf } from './layout.ts'
+import { copiesIn, isMember, keysOf, type Layout, needed, ownersOf } from './protocol/layout.ts'
 import { countReached, listEntryNodes } from './reach.ts'
 import type { HashingSystem } from './system.ts'
 

@@ -2,9 +2,9 @@
 // directory to decide, so that is told there, from the menu of the node it is about.
 
 import { forClients } from '../../src/kit/index.ts'
-import { namedKeys, postName } from './keys.ts'
-import { isMember, keysOf, type Layout, placedText } from './layout.ts'
-import { rangeOf } from './placement/ranges.ts'
+import { namedKeys, postName } from './protocol/keys.ts'
+import { isMember, keysOf, type Layout, placedText } from './protocol/layout.ts'
+import { rangeOf } from './protocol/placement/ranges.ts'
 import type { ActionSpec, HashingSystem, NodeView } from './system.ts'
 
 const isIn = ({ id, disk }: NodeView<'store'>) => {

@@ -13,7 +13,7 @@ import {
 } from '../../src/kit/index.ts'
 import { listLostKeys } from './observer/lostKeys.ts'
 import type { Truth } from './observer/truth.ts'
-import { halfDone } from './pairs.ts'
+import { halfDone } from './protocol/pairs.ts'
 import type { HashingSystem } from './system.ts'
 
 export function outcome(view: OutcomeView<Truth, HashingSystem>): Findings {

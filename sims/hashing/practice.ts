@@ -1,10 +1,10 @@
 // Tasks on the runs of the stories about sharding.
 
 import { MS, nodeNamed, until } from '../../src/kit/index.ts'
-import type { DirectoryDisk } from './directory.ts'
-import { placementOf } from './layout.ts'
-import { evenness } from './placement/measure.ts'
-import { type Ring, ringShares } from './placement/ring.ts'
+import type { DirectoryDisk } from './protocol/directory.ts'
+import { placementOf } from './protocol/layout.ts'
+import { evenness } from './protocol/placement/measure.ts'
+import { type Ring, ringShares } from './protocol/placement/ring.ts'
 import { latencies, shareOf } from './scenarios/cluster.ts'
 import type { Practice, Story } from './system.ts'
 import { evennessOf } from './view/balanceMetrics.ts'

@@ -1,10 +1,10 @@
 // The sharding sandbox: the placement scheme, virtual nodes and replicas.
 
 import { countControl, type Sandbox, type SettingControl, type Settings } from '../../src/kit/index.ts'
-import { needed } from './layout.ts'
-import { whyNotLeast } from './promiseLimits.ts'
+import { whyNotLeast } from './guaranteeLimits.ts'
+import { needed } from './protocol/layout.ts'
+import { settingsOf } from './protocol/state.ts'
 import { MOD_N, RING } from './scenarios/tradeoffs.ts'
-import { settingsOf } from './state.ts'
 import type { HashingSystem } from './system.ts'
 
 const PLACEMENT: SettingControl = {

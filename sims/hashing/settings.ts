@@ -2,11 +2,11 @@
 // and what its clients do. How keys are placed, the directory takes up within a moment and announces.
 
 import { common, type SettingSpec, type Settings } from '../../src/kit/index.ts'
-import type { PartitionBy, QueryBy } from './keys.ts'
-import type { Policy } from './layout.ts'
-import type { Apart } from './placement/copies.ts'
-import type { SchemeId } from './placement/placement.ts'
-import { SCHEMES } from './placement/schemes.ts'
+import type { PartitionBy, QueryBy } from './protocol/keys.ts'
+import type { Policy } from './protocol/layout.ts'
+import type { Apart } from './protocol/placement/copies.ts'
+import type { SchemeId } from './protocol/placement/placement.ts'
+import { SCHEMES } from './protocol/placement/schemes.ts'
 
 export interface StoreSettings {
   readonly scheme: SchemeId

@@ -2,22 +2,22 @@
 
 import { defineSim, soleLeader, withOwn } from '../../src/kit/index.ts'
 import { actions } from './actions.ts'
-import { cache } from './cache.ts'
-import { chaosCommands } from './chaosCommands.ts'
-import { client } from './client.ts'
-import { database } from './database.ts'
-import { directory } from './directory.ts'
+import { chaosCommands } from './chaos.ts'
+import { own } from './cluster.ts'
+import { invariants } from './guarantees.ts'
 import { observer } from './observer/observer.ts'
 import { outcome } from './outcome.ts'
-import { own } from './own.ts'
-import { singles } from './pairs.ts'
-import { invariants } from './promises.ts'
+import { cache } from './protocol/cache.ts'
+import { client } from './protocol/client.ts'
+import { database } from './protocol/database.ts'
+import { directory } from './protocol/directory.ts'
+import { singles } from './protocol/pairs.ts'
+import { FIRST } from './protocol/state.ts'
+import { store } from './protocol/store.ts'
 import { rules } from './rules.ts'
 import { cacheTopology, topology } from './scenarios/cluster.ts'
 import { scenarios } from './scenarios/index.ts'
 import { settings, swarm, traffic } from './settings.ts'
-import { FIRST } from './state.ts'
-import { store } from './store.ts'
 import type { HashingSystem } from './system.ts'
 import { latestMap } from './view/copies.ts'
 import { decisions } from './view/decisions.ts'
@@ -84,7 +84,7 @@ export const sim = defineSim<HashingSystem>({
     },
     picture: (view) => ({ ...picture(view), ring: ringOf(view, latestMap(view.nodes)) }),
     knowing: () => import('./view/knowing.ts').then(({ knowing }) => knowing),
-    placing: () => import('./placing.ts').then(({ placing }) => placing),
+    placing: () => import('./view/comparePlacements.ts').then(({ placing }) => placing),
     lane,
     operation: (operation) => ({ label: label(operation), answer: answer(operation) }),
   },

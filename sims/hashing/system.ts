@@ -1,15 +1,15 @@
 // This system's names and types, and the kit's types bound to them.
 
 import type * as kit from '../../src/kit/index.ts'
-import type { CacheMemory } from './cache.ts'
-import type { ClientMemory } from './clientState.ts'
-import type { DatabaseDisk, DatabaseMemory } from './database.ts'
-import type { DirectoryDisk, DirectoryMemory } from './directory.ts'
-import type { StoreMessage } from './messages.ts'
+import type { invariants } from './guarantees.ts'
 import type { Truth } from './observer/truth.ts'
-import type { invariants } from './promises.ts'
+import type { CacheMemory } from './protocol/cache.ts'
+import type { ClientMemory } from './protocol/clientState.ts'
+import type { DatabaseDisk, DatabaseMemory } from './protocol/database.ts'
+import type { DirectoryDisk, DirectoryMemory } from './protocol/directory.ts'
+import type { StoreMessage } from './protocol/messages.ts'
+import type { Disk, Memory } from './protocol/state.ts'
 import type { rules } from './rules.ts'
-import type { Disk, Memory } from './state.ts'
 import type { notes, reasons } from './view/words.ts'
 
 /** The fields of notes and violations that are not numbers. */

@@ -17,11 +17,11 @@ import {
   stuck,
   waitFor,
 } from '../../src/kit/index.ts'
-import { statementOf } from './client.ts'
 import { parseOrder } from './orders.ts'
 import { outcome, replyOf } from './outcome.ts'
-import { formatRows, type Reply, type SqlError, type Statement } from './sql.ts'
-import { findTransaction } from './store/mvcc.ts'
+import { statementOf } from './protocol/client.ts'
+import { formatRows, type Reply, type SqlError, type Statement } from './protocol/sql.ts'
+import { findTransaction } from './protocol/store/mvcc.ts'
 import type { NodeView, System } from './system.ts'
 
 type View = AccountView<System>

@@ -2,9 +2,9 @@
 
 import type { ActionSpec, NodeAction, NodeActionsView, Order } from '../../src/kit/index.ts'
 import { parseOrder } from './orders.ts'
+import { formatStatement } from './protocol/sql.ts'
+import { isVisible, type Store, takeSnapshot } from './protocol/store/mvcc.ts'
 import { schemaOf } from './settings.ts'
-import { formatStatement } from './sql.ts'
-import { isVisible, type Store, takeSnapshot } from './store/mvcc.ts'
 import type { NodeView, System } from './system.ts'
 
 const MAX_OFFERED_KEYS = 6

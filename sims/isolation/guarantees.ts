@@ -1,8 +1,8 @@
 // What the database guarantees at each level, and one rule switch that breaks each guarantee.
 
 import { defineGuarantees, defineRules } from '../../src/kit/index.ts'
+import { LEVEL_NAMES } from './protocol/sql.ts'
 import { settingsOf } from './settings.ts'
-import { LEVEL_NAMES } from './sql.ts'
 
 const BERENSON = 'Berenson et al. 1995'
 const PORTS = 'Ports and Grittner 2012'

@@ -14,9 +14,9 @@ import {
   type Operation,
   type OutcomeView,
 } from '../../src/kit/index.ts'
-import { MAX_TRANSACTION_ATTEMPTS } from './client.ts'
 import type { Truth } from './observer/observer.ts'
-import type { Reply, SqlError } from './sql.ts'
+import { MAX_TRANSACTION_ATTEMPTS } from './protocol/client.ts'
+import type { Reply, SqlError } from './protocol/sql.ts'
 
 type View = Pick<OutcomeView<Truth>, 'truth' | 'history' | 'nowUs'>
 

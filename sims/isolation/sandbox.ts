@@ -1,7 +1,7 @@
 // The isolation sandbox: the level, the commit mode, and crashes on either side of a commit.
 
 import { crashIf, MS, type Sandbox, type SettingControl } from '../../src/kit/index.ts'
-import type { Level } from './sql.ts'
+import type { Level } from './protocol/sql.ts'
 import type { System } from './system.ts'
 
 const LEVEL: SettingControl = {

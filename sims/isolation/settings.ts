@@ -1,7 +1,7 @@
 // The settings of the database and its clients, and the table that they start with.
 
 import { common, MS, type Plan, type SettingSpec, type Settings } from '../../src/kit/index.ts'
-import type { Level, Row } from './sql.ts'
+import type { Level, Row } from './protocol/sql.ts'
 
 interface IsolationSettings {
   readonly isolation: Level

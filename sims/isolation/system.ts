@@ -1,12 +1,12 @@
 // This system's messages, notes and state, and the kit's types bound to them.
 
 import type * as kit from '../../src/kit/index.ts'
-import type { ClientMemory } from './client.ts'
-import type { DatabaseMemory } from './database.ts'
 import type { invariants, rules } from './guarantees.ts'
 import type { Truth } from './observer/observer.ts'
-import type { Row, SqlError, Statement } from './sql.ts'
-import type { Disk } from './store/wal.ts'
+import type { ClientMemory } from './protocol/client.ts'
+import type { DatabaseMemory } from './protocol/database.ts'
+import type { Row, SqlError, Statement } from './protocol/sql.ts'
+import type { Disk } from './protocol/store/wal.ts'
 import type { notes, reasons } from './view/words.ts'
 
 /** `n` numbers the request. `xid` and `bootUs` identify the transaction, since a crash can cause an xid to be reused. */

@@ -15,9 +15,9 @@ import {
   stuck,
   waitFor,
 } from '../../src/kit/index.ts'
-import { workerOf } from './client.ts'
+import { workerOf } from './protocol/client.ts'
+import type { Phase } from './protocol/worker.ts'
 import type { LeasesSystem } from './system.ts'
-import type { Phase } from './worker.ts'
 
 type View = AccountView<LeasesSystem>
 

@@ -1,7 +1,7 @@
 // Tasks on the runs of the stories about a distributed lock.
 
 import { broken } from '../../src/kit/index.ts'
-import { invariants } from './promises.ts'
+import { invariants } from './guarantees.ts'
 import { believes, MS, of } from './scenarios/cluster.ts'
 import type { Practice } from './system.ts'
 

@@ -8,23 +8,23 @@ import {
   soleLeader,
   withOwn,
 } from '../../src/kit/index.ts'
-import { client } from './client.ts'
-import { lock } from './lockServer.ts'
+import { own } from './cluster.ts'
+import { invariants } from './guarantees.ts'
 import { observer } from './observer/observer.ts'
 import { outcome } from './outcome.ts'
-import { own } from './own.ts'
-import { invariants } from './promises.ts'
+import { client } from './protocol/client.ts'
+import { lock } from './protocol/lockServer.ts'
+import { storage } from './protocol/storage.ts'
+import { worker } from './protocol/worker.ts'
 import { rules } from './rules.ts'
 import { topology } from './scenarios/cluster.ts'
 import { scenarios } from './scenarios/index.ts'
 import { settings, swarm, traffic } from './settings.ts'
-import { storage } from './storage.ts'
 import type { LeasesSystem } from './system.ts'
 import { arrival, describe, look } from './view/describe.ts'
 import { metrics } from './view/metrics.ts'
 import { picture } from './view/picture.ts'
 import { words } from './view/words.ts'
-import { worker } from './worker.ts'
 
 const { matchNotes } = noteReader<LeasesSystem['notes']>(words)
 

@@ -1,15 +1,15 @@
 // This system's names and types, and the kit's types bound to them.
 
 import type * as kit from '../../src/kit/index.ts'
-import type { ClientDisk, ClientMemory } from './client.ts'
-import type { LockDisk, LockMemory } from './lockServer.ts'
-import type { LeaseMessage } from './messages.ts'
+import type { invariants } from './guarantees.ts'
 import type { Truth } from './observer/truth.ts'
-import type { invariants } from './promises.ts'
+import type { ClientDisk, ClientMemory } from './protocol/client.ts'
+import type { LockDisk, LockMemory } from './protocol/lockServer.ts'
+import type { LeaseMessage } from './protocol/messages.ts'
+import type { StorageDisk, StorageMemory } from './protocol/storage.ts'
+import type { WorkerMemory } from './protocol/worker.ts'
 import type { rules } from './rules.ts'
-import type { StorageDisk, StorageMemory } from './storage.ts'
 import type { notes } from './view/words.ts'
-import type { WorkerMemory } from './worker.ts'
 
 /** The fields of notes and violations that are not numbers. */
 interface Fields extends Record<'worker' | 'holder' | 'other' | 'client' | 'storage', kit.NodeId> {

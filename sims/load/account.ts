@@ -1,5 +1,6 @@
 // The words of load and resilience for "What happened".
 
+import { boxPlan } from '../../src/design/plan.ts'
 import {
   type AccountView,
   type AccountWords,
@@ -14,7 +15,6 @@ import {
 import { describeRole, describeShards } from './database/account.ts'
 import { lengthOf } from './parts/fifo.ts'
 import { isQueue, isServer } from './parts/roles.ts'
-import { boxPlan } from './plan.ts'
 import type { LoadSystem, NodeView } from './system.ts'
 
 type View = AccountView<LoadSystem>

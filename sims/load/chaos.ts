@@ -1,8 +1,8 @@
 // Who takes part in random runs, and how boxes go wrong in them. All of these systems have capacity to spare, so that service must
 // come back when every fault is healed.
 
+import { boxes } from '../../src/design/legacy/grammar1/nodes.ts'
 import type { Command, Dice, FaultPlan, NodeId, Plan, ScenarioNode, Step } from '../../src/kit/index.ts'
-import { boxes } from './text/nodes.ts'
 
 export const chaosTopologies: readonly (readonly ScenarioNode[])[] = [
   'users(90/s, 3 tries, 300ms timeout) -> db(2 workers, 10ms, 40 places)',

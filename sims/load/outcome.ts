@@ -1,5 +1,6 @@
 // What the users of a design experienced over the whole run, read from the observer's ledger.
 
+import { boxPlan, usersPlan } from '../../src/design/plan.ts'
 import { counted, type Detail, type Findings, incidentsAt, type OutcomeView } from '../../src/kit/index.ts'
 import { databaseDetails, explainOutage } from './database/findings.ts'
 import type { Audit, QueuedJob } from './ledger/audit.ts'
@@ -7,10 +8,9 @@ import { downstreamOf } from './ledger/design.ts'
 import { classifyJobs, dirtyCopies } from './ledger/losses.ts'
 import { auditLedger, findLosses } from './ledger/partitions.ts'
 import { summarizeTraffic } from './ledger/traffic.ts'
-import type { Truth } from './observer.ts'
+import type { Truth } from './observer/observer.ts'
 import { lengthOf } from './parts/fifo.ts'
 import { isDatabase, isQueue, isReplicated, isServer, isWriteBack } from './parts/roles.ts'
-import { boxPlan, usersPlan } from './plan.ts'
 import { settingsOf } from './settings.ts'
 import type { LoadSystem, NodeView } from './system.ts'
 

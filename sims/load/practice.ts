@@ -1,7 +1,7 @@
 // Tasks on the runs of the stories about load.
 
 import { broken, nodeNamed, until } from '../../src/kit/index.ts'
-import { invariants } from './promises.ts'
+import { invariants } from './guarantees.ts'
 import { queueDisk, runs } from './scenarios/jobs/queued.ts'
 import { answers, degrade, doing, heal, inForce } from './scenarios/measure.ts'
 import type { Practice, Story } from './system.ts'

@@ -7,7 +7,7 @@ import {
   parseDesign,
   serializeDesign,
   setOption,
-} from '../../src/kit/design/index.ts'
+} from '../../src/design/index.ts'
 import {
   crashIf,
   isSameJson,

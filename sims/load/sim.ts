@@ -2,17 +2,9 @@
 //
 // Where to begin: boxes/service.ts, what happens to a request inside a box; call/call.ts, how a box asks others.
 
+import { nodesOf } from '../../src/design/legacy/grammar1/nodes.ts'
+import type { DesignSupport } from '../../src/design/support.ts'
 import { defineSim } from '../../src/kit/index.ts'
-import { cache } from './boxes/cache.ts'
-import { elected } from './boxes/elected.ts'
-import { log } from './boxes/log.ts'
-import { queue } from './boxes/queue.ts'
-import { scaler } from './boxes/scaler.ts'
-import { balancer, service } from './boxes/service.ts'
-import { store } from './boxes/store.ts'
-import { switched } from './boxes/switched.ts'
-import { users } from './boxes/users.ts'
-import { worker } from './boxes/worker.ts'
 import { underLoad } from './capacity/underLoad.ts'
 import { challenges } from './challenges/index.ts'
 import { chaosTopologies, faultPlans } from './chaos.ts'
@@ -22,14 +14,23 @@ import { compileNodes } from './design/compile.ts'
 import { listComponents } from './design/components.ts'
 import { readDesign } from './design/model.ts'
 import { describeUpgrade } from './design/upgrade.ts'
-import { observer } from './observer.ts'
+import { invariants, rules } from './guarantees.ts'
+import { observer } from './observer/observer.ts'
 import { outcome } from './outcome.ts'
-import { invariants, rules } from './promises.ts'
+import { cache } from './protocol/components/cache.ts'
+import { elected } from './protocol/components/elected.ts'
+import { log } from './protocol/components/log.ts'
+import { queue } from './protocol/components/queue.ts'
+import { scaler } from './protocol/components/scaler.ts'
+import { balancer, service } from './protocol/components/service.ts'
+import { store } from './protocol/components/store.ts'
+import { switched } from './protocol/components/switched.ts'
+import { users } from './protocol/components/users.ts'
+import { worker } from './protocol/components/worker.ts'
 import { randomDesigns } from './randomDesigns.ts'
 import { scenarios } from './scenarios/index.ts'
 import { settings } from './settings.ts'
 import type { LoadSystem } from './system.ts'
-import { nodesOf } from './text/nodes.ts'
 import { comeback, timeCharts } from './view/charts.ts'
 import { arrival, describe, look } from './view/describe.ts'
 import { ending } from './view/ending.ts'
@@ -139,7 +140,7 @@ export const sim = defineSim<LoadSystem>({
   },
   measurement: { underLoad, ending, gauges, requestGauges, timeCharts, metrics },
   nodesOf: (line, grammar) => (grammar === 2 ? compileNodes(line) : nodesOf(line)),
-  designs: { read: readDesign, listComponents, describeUpgrade },
+  designs: { read: readDesign, listComponents, describeUpgrade } satisfies DesignSupport,
   challenges,
   practice: () => import('./practice.ts').then(({ practice }) => practice),
   scenarios,

@@ -1,12 +1,12 @@
 // Exact figures for a stretch of a run, such as the time around a failure drill: the difference between two marks.
 
+import { boxPlan } from '../../src/design/plan.ts'
 import type { OutcomeView } from '../../src/kit/index.ts'
 import { latencyAtUs } from './ledger/histogram.ts'
 import { auditLedger, findLosses } from './ledger/partitions.ts'
-import type { Truth } from './observer.ts'
+import type { Truth } from './observer/observer.ts'
 import { isServer } from './parts/roles.ts'
 import { busyUsAt } from './parts/work.ts'
-import { boxPlan } from './plan.ts'
 import type { LoadSystem } from './system.ts'
 
 type Counts = Readonly<

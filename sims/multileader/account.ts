@@ -17,11 +17,11 @@ import {
   stuck,
 } from '../../src/kit/index.ts'
 import type { RegionRecord } from './observer/truth.ts'
-import { isConflict } from './resolution.ts'
+import { isConflict } from './protocol/resolution.ts'
+import { formatValue } from './protocol/text.ts'
+import { BALANCE, CART, countMissing, hasSeen, type Value } from './protocol/writes.ts'
 import { optionsOf } from './settings.ts'
 import type { System } from './system.ts'
-import { formatValue } from './text.ts'
-import { BALANCE, CART, countMissing, hasSeen, type Value } from './writes.ts'
 
 type View = AccountView<System>
 

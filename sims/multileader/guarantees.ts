@@ -1,7 +1,7 @@
 // What multi-leader replication guarantees, and the rule switches that break it.
 
 import { defineGuarantees, defineRules } from '../../src/kit/index.ts'
-import { isLastWriteWins } from './resolution.ts'
+import { isLastWriteWins } from './protocol/resolution.ts'
 import { optionsOf } from './settings.ts'
 
 const CRDTS = 'Shapiro et al. 2011'

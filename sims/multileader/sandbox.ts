@@ -1,7 +1,7 @@
 // The multi-leader sandbox: how conflicts are resolved, on which data, and who approves a withdrawal.
 
 import type { OutcomeFigure, RequestTool, Sandbox, SettingControl, Settings } from '../../src/kit/index.ts'
-import { isLastWriteWins } from './resolution.ts'
+import { isLastWriteWins } from './protocol/resolution.ts'
 import { optionsOf } from './settings.ts'
 import type { System } from './system.ts'
 

@@ -1,20 +1,20 @@
 // Multi-leader replication: all parts of this folder, put together.
 
 import * as kit from '../../src/kit/index.ts'
-import { client } from './client.ts'
+import { actions, describeOrder, nodeActions, orderProblem } from './actions.ts'
 import { invariants, rules } from './guarantees.ts'
 import { observer, outcome } from './observer/observer.ts'
-import { actions, describeOrder, nodeActions, orderProblem } from './orders.ts'
-import { leader } from './region.ts'
+import { client } from './protocol/client.ts'
+import { leader } from './protocol/region.ts'
+import { formatTask } from './protocol/text.ts'
+import { BALANCE, CART } from './protocol/writes.ts'
 import { balance } from './scenarios/balance.ts'
 import { cart } from './scenarios/cart.ts'
 import { concurrent } from './scenarios/concurrent.ts'
 import { intro } from './scenarios/intro.ts'
 import { settings, swarm } from './settings.ts'
 import { type Message, notes, type System } from './system.ts'
-import { formatTask } from './text.ts'
 import { describeOperation, picture } from './view/picture.ts'
-import { BALANCE, CART } from './writes.ts'
 
 const words = kit.defineWords({
   notes,

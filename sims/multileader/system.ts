@@ -4,9 +4,9 @@ import type * as kit from '../../src/kit/index.ts'
 import { CLIENT_NOTES } from '../../src/kit/index.ts'
 import type { invariants, rules } from './guarantees.ts'
 import type { Truth } from './observer/truth.ts'
-import type { Data } from './resolution.ts'
+import type { Data } from './protocol/resolution.ts'
+import type { Task, Value, Vector, Write } from './protocol/writes.ts'
 import type { Resolution } from './settings.ts'
-import type { Task, Value, Vector, Write } from './writes.ts'
 
 /** `id` is the idempotency key. `isForHome` is fixed for all retries, so that only one region can execute the request. */
 export type Request = Task & { type: 'Request'; id: number; client: kit.NodeId; isForHome: boolean }

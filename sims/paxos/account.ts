@@ -15,7 +15,7 @@ import {
   strandedClients,
   stuck,
 } from '../../src/kit/index.ts'
-import { quorumSize } from './proposer.ts'
+import { quorumSize } from './protocol/proposer.ts'
 import { settingsOf } from './settings.ts'
 import type { LogRecord, System } from './system.ts'
 

@@ -1,11 +1,11 @@
 // Single-decree Paxos as the lab runs it.
 
 import * as kit from '../../src/kit/index.ts'
-import { acceptor } from './acceptor.ts'
-import { actions, client, isAnswer, orderProblem } from './client.ts'
 import { invariants, rules } from './guarantees.ts'
-import { observer, outcome } from './observer.ts'
-import { proposer } from './proposer.ts'
+import { observer, outcome } from './observer/observer.ts'
+import { acceptor } from './protocol/acceptor.ts'
+import { actions, client, isAnswer, orderProblem } from './protocol/client.ts'
+import { proposer } from './protocol/proposer.ts'
 import { adopt, powerFailure } from './scenarios/adopt.ts'
 import { topology } from './scenarios/common.ts'
 import { duel } from './scenarios/duel.ts'

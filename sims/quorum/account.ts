@@ -14,8 +14,8 @@ import {
   safe,
   stuck,
 } from '../../src/kit/index.ts'
-import { preferenceList } from './ring.ts'
-import { needsOf, settingsOf, versionsAt } from './state.ts'
+import { preferenceList } from './protocol/ring.ts'
+import { needsOf, settingsOf, versionsAt } from './protocol/state.ts'
 import type { QuorumSystem } from './system.ts'
 
 type View = AccountView<QuorumSystem>

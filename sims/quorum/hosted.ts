@@ -2,11 +2,11 @@
 // reads the key, as this system's client does, and its value is also its stamp.
 
 import type { HostedProtocol } from '../../src/kit/index.ts'
-import type { Get, GetReply, Put, PutReply, QuorumMessage } from './messages.ts'
-import { replica } from './quorum.ts'
+import type { Get, GetReply, Put, PutReply, QuorumMessage } from './protocol/messages.ts'
+import { replica } from './protocol/quorum.ts'
+import { type Disk, type Memory, versionsAt } from './protocol/state.ts'
+import { highestStamp, type Seen } from './protocol/versions.ts'
 import { settings } from './settings.ts'
-import { type Disk, type Memory, versionsAt } from './state.ts'
-import { highestStamp, type Seen } from './versions.ts'
 import { arrival, describe, look } from './view/describe.ts'
 import { words } from './view/words.ts'
 

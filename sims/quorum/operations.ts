@@ -1,8 +1,8 @@
 // How an operation reads: what was asked, at which level, and what came back.
 
 import type { Operation } from '../../src/kit/index.ts'
-import { REFUSED } from './client.ts'
-import { textOf } from './versions.ts'
+import { REFUSED } from './protocol/client.ts'
+import { textOf } from './protocol/versions.ts'
 
 /** "x=7", "read x", "read x at one" */
 export function label({ f, key, value, level }: Pick<Operation, 'f' | 'key' | 'value' | 'level'>): string {

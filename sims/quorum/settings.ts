@@ -7,8 +7,8 @@ import {
   type SettingSpec,
   type Settings,
 } from '../../src/kit/index.ts'
-import { type Fit, legsOf } from './fits.ts'
-import type { Conflicts } from './versions.ts'
+import { type Fit, legsOf } from './latencyFits.ts'
+import type { Conflicts } from './protocol/versions.ts'
 
 export interface QuorumSettings {
   readonly n: number

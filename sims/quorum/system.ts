@@ -1,12 +1,12 @@
 // This system's names and types, and the kit's types bound to them.
 
 import type * as kit from '../../src/kit/index.ts'
-import type { ClientDisk, ClientMemory } from './client.ts'
-import type { QuorumMessage, Why } from './messages.ts'
+import type { invariants } from './guarantees.ts'
 import type { Truth } from './observer/truth.ts'
-import type { invariants } from './promises.ts'
+import type { ClientDisk, ClientMemory } from './protocol/client.ts'
+import type { QuorumMessage, Why } from './protocol/messages.ts'
+import type { Disk, Memory } from './protocol/state.ts'
 import type { rules } from './rules.ts'
-import type { Disk, Memory } from './state.ts'
 import type { notes } from './view/words.ts'
 
 /** The fields of notes and violations that are not numbers. */

@@ -15,9 +15,9 @@ import {
   strandedClients,
   stuck,
 } from '../../src/kit/index.ts'
-import { isBarred, isQuorum, majorityOf } from './configuration.ts'
-import { compactedIndex, entryAt, lastLogIndex } from './log.ts'
-import { isRunning } from './state.ts'
+import { isBarred, isQuorum, majorityOf } from './protocol/configuration.ts'
+import { compactedIndex, entryAt, lastLogIndex } from './protocol/log.ts'
+import { isRunning } from './protocol/state.ts'
 import type { RaftSystem, ServerView } from './system.ts'
 import { configurationOf, latestConfiguration, latestLog, serversIn } from './view/members.ts'
 

@@ -1,11 +1,11 @@
 // Raft behind a database of a design, with the options that production systems such as TiKV use.
 
 import type { HostedProtocol } from '../../src/kit/index.ts'
-import { valueAtKey } from './machine.ts'
-import type { ClientQuery, ClientReply, ClientRequest } from './messages.ts'
-import { raft } from './raft.ts'
+import { valueAtKey } from './protocol/machine.ts'
+import type { ClientQuery, ClientReply, ClientRequest } from './protocol/messages.ts'
+import { raft } from './protocol/raft.ts'
+import { type Disk, type Memory, settingsOf } from './protocol/state.ts'
 import { defaults, MAX_ENTRIES_PER_MESSAGE } from './settings.ts'
-import { type Disk, type Memory, settingsOf } from './state.ts'
 import { arrival, describe, look } from './view/describe.ts'
 import { words } from './view/words.ts'
 

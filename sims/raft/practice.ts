@@ -1,7 +1,7 @@
 // Tasks on the runs of Raft's stories.
 
 import { broken, MS, until } from '../../src/kit/index.ts'
-import { invariants } from './promises.ts'
+import { invariants } from './guarantees.ts'
 import { isServer, leads, termsOf } from './scenarios/cluster.ts'
 import { operationPractice } from './scenarios/operations/practice.ts'
 import type { Practice, Story, StoryNote } from './system.ts'

@@ -1,7 +1,7 @@
 // The rules that can be left out, each with the promise that breaks without it.
 
 import { defineRules } from '../../src/kit/index.ts'
-import { traps } from './traps.ts'
+import { traps } from './moreRules.ts'
 
 export const rules = defineRules([
   {

@@ -1,12 +1,12 @@
 // This system's names and types, and the kit's types bound to them.
 
 import type * as kit from '../../src/kit/index.ts'
-import type { ClientMemory } from './client.ts'
-import type { AdminRequest, RaftMessage } from './messages.ts'
+import type { invariants } from './guarantees.ts'
 import type { Truth } from './observer/truth.ts'
-import type { invariants } from './promises.ts'
+import type { ClientMemory } from './protocol/client.ts'
+import type { AdminRequest, RaftMessage } from './protocol/messages.ts'
+import type { Command, Disk, Memory } from './protocol/state.ts'
 import type { rules } from './rules.ts'
-import type { Command, Disk, Memory } from './state.ts'
 import type { notes, reasons } from './view/words.ts'
 
 export type Reason = kit.CodeOf<keyof typeof reasons>

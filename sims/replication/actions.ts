@@ -1,7 +1,7 @@
 // What a person can tell replicas and clients to do.
 
 import { forClients, nextValue, nodesRunning, type Operation, WRITE } from '../../src/kit/index.ts'
-import { configurationOf } from './state.ts'
+import { configurationOf } from './protocol/state.ts'
 import type { ActionSpec, NodeView } from './system.ts'
 
 function lastKey(history: readonly Operation[]): string {

@@ -1,6 +1,6 @@
 // Explains why a lost disk blocks a failover. The outcome and "Why not?" share the sentence.
 
-import { answersNeeded, canKeepPrimary, countAnswers, fencedMembers } from './failover.ts'
+import { answersNeeded, canKeepPrimary, countAnswers, fencedMembers } from './protocol/failover.ts'
 import type { NodeView } from './system.ts'
 
 /** Null unless the master is waiting for more answers because of a disk loss. */

@@ -1,18 +1,18 @@
 // Primary-replica replication behind a database of a design.
 
 import type { HostedProtocol, NodeState } from '../../src/kit/index.ts'
-import { answersNeeded, canKeepPrimary, countAnswers } from './failover.ts'
-import { sendTo } from './hops.ts'
-import { epochAt } from './log.ts'
-import { cellOf } from './machine.ts'
-import { type MasterDisk, type MasterMemory, master } from './master.ts'
-import type { Reply, Request } from './messages.ts'
-import { replica } from './replica.ts'
+import { answersNeeded, canKeepPrimary, countAnswers } from './protocol/failover.ts'
+import { sendTo } from './protocol/hops.ts'
+import { epochAt } from './protocol/log.ts'
+import { cellOf } from './protocol/machine.ts'
+import { type MasterDisk, type MasterMemory, master } from './protocol/master.ts'
+import type { Reply, Request } from './protocol/messages.ts'
+import { replica } from './protocol/replica.ts'
+import { type Disk, isFirst, type Memory, mayAct, type ReplicaCtx, type State } from './protocol/state.ts'
+import { report } from './protocol/views.ts'
 import { settings, settingsOf } from './settings.ts'
-import { type Disk, isFirst, type Memory, mayAct, type ReplicaCtx, type State } from './state.ts'
 import { arrival, describe, look } from './view/describe.ts'
 import { words } from './view/words.ts'
-import { report } from './views.ts'
 
 /** The host spends the service time. A new primary reports as soon as a replica answers, not at its next heartbeat. */
 const { serviceUs: _, ...untimed } = replica

@@ -8,8 +8,8 @@ import {
   type OutcomeView,
 } from '../../src/kit/index.ts'
 import { explainBlockedFailover } from './diskLoss.ts'
-import { isSiblings } from './machine.ts'
 import type { Truth } from './observer/truth.ts'
+import { isSiblings } from './protocol/machine.ts'
 import type { ReplicationSystem } from './system.ts'
 
 const BOTH_SIDES_WROTE = 'Both sides of a partition accepted writes to the same key.'

@@ -1,6 +1,6 @@
 // What pictures, numbers and answers to "why not?" ask of all replicas at one moment: who acts, who lags.
 
-import { configurationOf, isFirst, type Memory } from './state.ts'
+import { configurationOf, isFirst, type Memory } from './protocol/state.ts'
 import type { PictureView } from './system.ts'
 
 export type Replica = PictureView['nodes'][number] & { readonly process: 'replica' }

@@ -1,7 +1,7 @@
 // The replication sandbox: when a write is acknowledged, and where reads go.
 
 import { crashIf, type Sandbox, type SettingControl, type Settings } from '../../src/kit/index.ts'
-import { whyLogsMayPart } from './promiseLimits.ts'
+import { whyLogsMayPart } from './guaranteeLimits.ts'
 import { settingsOf } from './settings.ts'
 import type { ReplicationSystem } from './system.ts'
 

@@ -1,16 +1,16 @@
 // This system's names and types, and the kit's types bound to them.
 
 import type * as kit from '../../src/kit/index.ts'
-import type { ClientMemory } from './client.ts'
-import type { MasterDisk, MasterMemory } from './master.ts'
-import type { Op, ReplicationMessage } from './messages.ts'
+import type { invariants } from './guarantees.ts'
 import type { Truth } from './observer/truth.ts'
-import type { invariants } from './promises.ts'
+import type { ClientMemory } from './protocol/client.ts'
+import type { MasterDisk, MasterMemory } from './protocol/master.ts'
+import type { Op, ReplicationMessage } from './protocol/messages.ts'
+import type { Disk, Memory } from './protocol/state.ts'
+import type { Place } from './protocol/views.ts'
 import type { rules } from './rules.ts'
 import type { ReplicationSettings } from './settings.ts'
-import type { Disk, Memory } from './state.ts'
 import type { notes, reasons } from './view/words.ts'
-import type { Place } from './views.ts'
 
 export type Reason = kit.CodeOf<keyof typeof reasons>
 

@@ -17,7 +17,7 @@ import {
   stuck,
   waitFor,
 } from '../../src/kit/index.ts'
-import { isSagaIn, isSite, settingsOf } from './state.ts'
+import { isSagaIn, isSite, settingsOf } from './protocol/state.ts'
 import type { TransactionsSystem } from './system.ts'
 import { rowName } from './view/names.ts'
 

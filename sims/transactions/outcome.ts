@@ -12,8 +12,8 @@ import {
 import { auditRequests } from './observer/effects.ts'
 import { longestOf } from './observer/spans.ts'
 import { oversold, requestOf, type Truth } from './observer/truth.ts'
-import { ITEM } from './requests.ts'
-import { isProvider, isSagaIn, settingsOf } from './state.ts'
+import { ITEM } from './protocol/requests.ts'
+import { isProvider, isSagaIn, settingsOf } from './protocol/state.ts'
 import type { TransactionsSystem } from './system.ts'
 
 type View = OutcomeView<Truth, TransactionsSystem>

@@ -1,7 +1,7 @@
 // Tasks on the runs of the stories about distributed transactions.
 
 import { broken, MS, operation, type Row } from '../../src/kit/index.ts'
-import { invariants } from './promises.ts'
+import { invariants } from './guarantees.ts'
 import { isOf, lastOf } from './scenarios/cluster.ts'
 import type { GoalPart, Practice, Story } from './system.ts'
 

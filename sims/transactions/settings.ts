@@ -1,7 +1,7 @@
 // What a person can change about the transactions, their coordinator, the network, the disks and the clients.
 
 import { common, type SettingSpec } from '../../src/kit/index.ts'
-import type { Presumption } from './messages.ts'
+import type { Presumption } from './protocol/messages.ts'
 import { settings as raftSettings } from './raft.ts'
 
 export interface TransactionSettings {

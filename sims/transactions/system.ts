@@ -1,14 +1,14 @@
 // This system's names and types, and the kit's types bound to them.
 
 import type * as kit from '../../src/kit/index.ts'
-import type { ClientDisk, ClientMemory } from './client.ts'
-import type { Choice, TransactionMessage } from './messages.ts'
+import type { invariants } from './guarantees.ts'
 import type { Truth } from './observer/truth.ts'
-import type { ProviderDisk, ProviderMemory } from './payment/provider.ts'
-import type { invariants } from './promises.ts'
+import type { ClientDisk, ClientMemory } from './protocol/client.ts'
+import type { Choice, TransactionMessage } from './protocol/messages.ts'
+import type { ProviderDisk, ProviderMemory } from './protocol/payment/provider.ts'
+import type { Disk, Memory, Outcome } from './protocol/state.ts'
 import type { RaftDisk, RaftMemory, RaftMessage } from './raft.ts'
 import type { rules } from './rules.ts'
-import type { Disk, Memory, Outcome } from './state.ts'
 import type { notes, reasons } from './view/words.ts'
 
 /** The fields of notes and violations that are not numbers. */

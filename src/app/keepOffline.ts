@@ -1,6 +1,6 @@
 // Has the browser keep the lab, once the first picture is there and nothing else waits for the line.
 
-import type { Lab } from '../lab/lab.ts'
+import type { Lab } from '../lab/remote/lab.ts'
 
 const AT_REST_MS = 3000
 

@@ -1,8 +1,8 @@
 // Starts the page: the worker with the run, the lab that speaks to it, the handle for scripts, and React on top.
 
 import { createRoot } from 'react-dom/client'
-import { createHandle, type Netsplit } from '../lab/console/handle.ts'
 import { connectLab } from '../lab/remote/client.ts'
+import { createHandle, type Netsplit } from '../lab/remote/console/handle.ts'
 import { linkHere, openLink } from '../ui/state/openLink.ts'
 import { createWorkspace } from '../ui/state/workspace.ts'
 import '../ui/base/styles/index.css'

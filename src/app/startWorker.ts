@@ -1,7 +1,7 @@
 // Workers of the page, each with a word when it ends. A browser says nothing when it ends one, but then the lock that the
 // worker holds is free.
 
-import type { WorkerWire } from '../lab/remote/wire.ts'
+import type { WorkerWire } from '../lab/tools/wire.ts'
 import { newWorker } from './newWorker.ts'
 import { ALIVE, type Task } from './tasks.ts'
 

@@ -2,10 +2,10 @@
 // one core's share of futures: what is loaded once need not be loaded again. A spare one holds the same run once more.
 // Under the name "search" it looks for failures.
 
-import { serveOdds } from '../lab/batch/oddsWorker.ts'
-import type { Wire } from '../lab/remote/wire.ts'
 import { serveLab } from '../lab/remote/worker.ts'
-import { serveSearch } from '../lab/search/searchWorker.ts'
+import { serveOdds } from '../lab/tools/batch/oddsWorker.ts'
+import { serveSearch } from '../lab/tools/pool/searchWorker.ts'
+import type { Wire } from '../lab/tools/wire.ts'
 import { SYSTEMS } from './systems.ts'
 import { ALIVE } from './tasks.ts'
 

@@ -2,9 +2,9 @@
 
 import { counted, milliseconds } from '../kit/system/words.ts'
 import { quoted } from '../kit/util/result.ts'
-import { formatAccount } from '../lab/account/text.ts'
-import { SANDBOX_ID } from '../lab/sandbox/marker.ts'
-import type { FailureFound, FaultKind, SaferRun, SearchResult, TargetId } from '../lab/search/types.ts'
+import { formatAccount } from '../lab/explain/account/text.ts'
+import { SANDBOX_ID } from '../lab/run/document/sandboxMarker.ts'
+import type { FailureFound, FaultKind, SaferRun, SearchResult, TargetId } from '../lab/tools/search/types.ts'
 import { BadInput } from './badInput.ts'
 import { type BreakQuestion, findFailure } from './breakSearch.ts'
 import { INTERRUPTED, interruptibly, progressLine } from './progress.ts'

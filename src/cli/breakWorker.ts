@@ -2,7 +2,7 @@
 
 import { parentPort } from 'node:worker_threads'
 import { SYSTEMS } from '../app/systems.ts'
-import { serveSearch } from '../lab/search/searchWorker.ts'
+import { serveSearch } from '../lab/tools/pool/searchWorker.ts'
 
 serveSearch(SYSTEMS, {
   postMessage: (message) => parentPort?.postMessage(message),

@@ -1,6 +1,6 @@
 // The `grade` command: runs a design through the drills of its challenge and prints the scorecard.
 
-import type { GradedRequirement, Scorecard } from '../lab/grade/types.ts'
+import type { GradedRequirement, Scorecard } from '../lab/tools/grade/types.ts'
 import { type GradeQuestion, gradeDesign } from './gradeDesign.ts'
 import { INTERRUPTED, interruptibly, progressLine } from './progress.ts'
 

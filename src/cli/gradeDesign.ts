@@ -2,8 +2,8 @@
 
 import { SIMS } from '../app/registry.ts'
 import { scenarioOf } from '../document/document.ts'
-import { askGrade } from '../lab/grade/askGrade.ts'
-import type { GradeControl, Scorecard } from '../lab/grade/types.ts'
+import type { GradeControl, Scorecard } from '../lab/tools/grade/types.ts'
+import { askGrade } from '../lab/tools/pool/askGrade.ts'
 import { withRunners } from './runners.ts'
 import { runNamed } from './source.ts'
 

@@ -11,7 +11,7 @@ import {
   NO_FIXED_RATE,
 } from '../kit/metrics/kneeText.ts'
 import { quoted } from '../kit/util/result.ts'
-import { findKnee } from '../lab/batch/knee.ts'
+import { findKnee } from '../lab/explain/knee.ts'
 import { BadInput } from './badInput.ts'
 import { type ChangeOptions, runNamed, specOf } from './source.ts'
 

@@ -9,10 +9,10 @@ import { describeHarm, describeRequests, describeService, detailMetrics } from '
 import type { Scenario } from '../kit/story/scenario.ts'
 import type { Sim } from '../kit/system/sim.ts'
 import { fill, milliseconds } from '../kit/system/words.ts'
-import { AccountBuilder, loadSystem, lookAheadOf } from '../lab/account/account.ts'
-import { type Account, withoutFuture } from '../lab/account/picture.ts'
-import { formatAccount } from '../lab/account/text.ts'
-import { Timeline } from '../lab/timeline/timeline.ts'
+import { AccountBuilder, loadSystem, lookAheadOf } from '../lab/explain/account/account.ts'
+import { type Account, withoutFuture } from '../lab/explain/account/picture.ts'
+import { formatAccount } from '../lab/explain/account/text.ts'
+import { Timeline } from '../lab/run/timeline/timeline.ts'
 
 export interface Report {
   readonly scenario: string

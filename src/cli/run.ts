@@ -1,6 +1,7 @@
 // One run of a scenario: its story as it came out, its figures, its fingerprint.
 
 import { SIMS } from '../app/registry.ts'
+import { designsOf } from '../design/support.ts'
 import { interventionsOf, scenarioOf } from '../document/document.ts'
 import { Trace } from '../engine/trace.ts'
 import { createWorld } from '../engine/world.ts'
@@ -8,8 +9,8 @@ import { measureOutcome } from '../kit/outcome/measure.ts'
 import { sentencesOf } from '../kit/story/narration.ts'
 import { storyOf } from '../kit/story/story.ts'
 import { milliseconds } from '../kit/system/words.ts'
-import { eventsOf } from '../lab/export/events.ts'
-import { doersOf } from '../lab/words/narrate.ts'
+import { eventsOf } from '../lab/explain/export/events.ts'
+import { doersOf } from '../lab/run/words/narrate.ts'
 import { untilUs } from './choices.ts'
 import { accountOf, printAccount, printEvents, printReport, reportOf } from './report.ts'
 import { noticesOf, runNamed, specOf } from './source.ts'
@@ -37,7 +38,7 @@ export async function run(name: string, options: RunOptions): Promise<number> {
   if (options.json) {
     const interventionOf = doersOf(interventionsOf(document, scenario), scenario.interventions)
     const narrated = { sim, trace, interventionOf, landmarkOf: () => null }
-    const components = sim.designs?.listComponents(scenario, world.truth)
+    const components = designsOf(sim)?.listComponents(scenario, world.truth)
     const notices = document.grammar === undefined ? undefined : noticesOf(document)
     console.log(
       JSON.stringify({

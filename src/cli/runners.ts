@@ -2,9 +2,9 @@
 
 import { availableParallelism } from 'node:os'
 import type { Worker } from 'node:worker_threads'
-import type { Wire } from '../lab/remote/wire.ts'
-import { BadSearchRequest, connectRunner } from '../lab/search/askSearch.ts'
-import type { Runner } from '../lab/search/tasks.ts'
+import { BadSearchRequest, connectRunner } from '../lab/tools/pool/askSearch.ts'
+import type { Runner } from '../lab/tools/pool/tasks.ts'
+import type { Wire } from '../lab/tools/wire.ts'
 import { BadInput } from './badInput.ts'
 import { startWorker } from './workers.ts'
 

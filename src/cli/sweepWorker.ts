@@ -3,8 +3,8 @@
 import { parentPort, workerData } from 'node:worker_threads'
 import { SIMS } from '../app/registry.ts'
 import { isRunTooLarge } from '../engine/stateSize.ts'
-import { runSeed, type SweepJob, seedDocument, seedLink } from '../lab/batch/sweepJob.ts'
-import type { Trial } from '../lab/batch/trial.ts'
+import { runSeed, type SweepJob, seedDocument, seedLink } from '../lab/tools/batch/sweepJob.ts'
+import type { Trial } from '../lab/tools/batch/trial.ts'
 
 const job = workerData as SweepJob
 

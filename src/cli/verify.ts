@@ -2,7 +2,7 @@
 
 import { SIMS } from '../app/registry.ts'
 import { scenarioOf } from '../document/document.ts'
-import { REPLAY_CHECKS, straight } from '../lab/batch/replayChecks.ts'
+import { REPLAY_CHECKS, straight } from '../lab/tools/batch/replayChecks.ts'
 import { reportOf } from './report.ts'
 import { runNamed, specOf } from './source.ts'
 

@@ -245,7 +245,6 @@ export type {
 } from './system/sim.ts'
 export { counted, grouped, milliseconds, percent, type Words } from './system/words.ts'
 export { defaultSettings, worldSpec } from './system/worldSpec.ts'
-export { type Phrase, phrase, readPhrase, writePhrase } from './topology/phrase.ts'
 export {
   type Box,
   MAX_NODES,

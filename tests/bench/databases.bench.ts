@@ -3,7 +3,7 @@
 import { designNodes } from '../../sims/load/design/compile.ts'
 import { sim } from '../../sims/load/sim.ts'
 import { measureOutcome } from '../../src/kit/outcome/measure.ts'
-import { Timeline } from '../../src/lab/timeline/timeline.ts'
+import { Timeline } from '../../src/lab/run/timeline/timeline.ts'
 import { specOf } from '../sims/running.ts'
 import { below, type Figure, processorMs, told, usedMb } from './measure.ts'
 

@@ -2,7 +2,7 @@
 
 import { parentPort } from 'node:worker_threads'
 import { SYSTEMS } from '../../src/app/systems.ts'
-import { serveOdds } from '../../src/lab/batch/oddsWorker.ts'
-import type { Wire } from '../../src/lab/remote/wire.ts'
+import { serveOdds } from '../../src/lab/tools/batch/oddsWorker.ts'
+import type { Wire } from '../../src/lab/tools/wire.ts'
 
 serveOdds(SYSTEMS, parentPort as unknown as Wire)

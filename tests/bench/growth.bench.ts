@@ -1,7 +1,7 @@
 // What an event of Raft costs as the cluster and the run grow, recorded with checkpoints and with every guarantee watched, as
 // in the page. Each length is measured on a stretch that begins after so many events.
 
-import { Timeline } from '../../src/lab/timeline/timeline.ts'
+import { Timeline } from '../../src/lab/run/timeline/timeline.ts'
 import { below, type Figure, median } from './measure.ts'
 import { raftSpec } from './raftWorld.ts'
 

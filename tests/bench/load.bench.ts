@@ -1,11 +1,11 @@
 // A balancer and 20 servers with 10,000 requests a second: recorded, looked at and jumped about in.
 
 import { sim } from '../../sims/load/sim.ts'
-import { boxes } from '../../sims/load/text/nodes.ts'
+import { boxes } from '../../src/design/legacy/grammar1/nodes.ts'
 import { stockDocument } from '../../src/document/document.ts'
 import { createWorld, type WorldSpec } from '../../src/engine/world.ts'
-import { Recording } from '../../src/lab/session/recording.ts'
-import { Timeline } from '../../src/lab/timeline/timeline.ts'
+import { Recording } from '../../src/lab/run/recording/recording.ts'
+import { Timeline } from '../../src/lab/run/timeline/timeline.ts'
 import { specOf } from '../sims/running.ts'
 import { below, type Figure, fractions, processorMs, quantile, told } from './measure.ts'
 

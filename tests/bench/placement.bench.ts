@@ -2,16 +2,16 @@
 // used for it; how long a ring takes to build and to grow; and placing a million keys anew.
 
 import { createRequire } from 'node:module'
-import { murmur3 } from '../../sims/hashing/placement/hash.ts'
-import { jumpHash } from '../../sims/hashing/placement/jump.ts'
-import { hashedKeys, type Keys, movesBetween } from '../../sims/hashing/placement/measure.ts'
+import { murmur3 } from '../../sims/hashing/protocol/placement/hash.ts'
+import { jumpHash } from '../../sims/hashing/protocol/placement/jump.ts'
+import { hashedKeys, type Keys, movesBetween } from '../../sims/hashing/protocol/placement/measure.ts'
 import {
   DEFAULT_OPTIONS,
   type Member,
   type PlacementOptions,
-} from '../../sims/hashing/placement/placement.ts'
-import { placeOnRing } from '../../sims/hashing/placement/ring.ts'
-import { placed, SCHEMES } from '../../sims/hashing/placement/schemes.ts'
+} from '../../sims/hashing/protocol/placement/placement.ts'
+import { placeOnRing } from '../../sims/hashing/protocol/placement/ring.ts'
+import { placed, SCHEMES } from '../../sims/hashing/protocol/placement/schemes.ts'
 import { sim } from '../../sims/hashing/sim.ts'
 import { createLocalLab } from '../../src/lab/remote/local.ts'
 import { ketama, ketamaHash } from '../sims/hashing/placement/ketama.ts'

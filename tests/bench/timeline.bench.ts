@@ -1,7 +1,7 @@
 // A recorded run with its checkpoints: what it holds in memory, and how long it takes to stand at any of its events.
 
-import { Timeline } from '../../src/lab/timeline/timeline.ts'
-import { lastChange } from '../../src/lab/why/lastChange.ts'
+import { lastChange } from '../../src/lab/explain/why/lastChange.ts'
+import { Timeline } from '../../src/lab/run/timeline/timeline.ts'
 import { below, type Figure, fractions, quantile, told, usedMb } from './measure.ts'
 import { raftSpec } from './raftWorld.ts'
 

@@ -1,10 +1,10 @@
 // What the cards of the writer and the read models must show.
 
 import { expect, test } from 'vitest'
-import type { Balances, Event } from '../../sims/events/log.ts'
 import type { Truth } from '../../sims/events/observer/truth.ts'
+import type { Balances, Event } from '../../sims/events/protocol/log.ts'
+import type { ProjectorDisk, ProjectorMemory } from '../../sims/events/protocol/state.ts'
 import { sim } from '../../sims/events/sim.ts'
-import type { ProjectorDisk, ProjectorMemory } from '../../sims/events/state.ts'
 import { sessionWith } from '../../src/lab/session/sessionWith.ts'
 import { testCards } from './checkCards.ts'
 import type { Oracle, Value } from './oracle.ts'

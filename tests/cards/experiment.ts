@@ -2,8 +2,8 @@
 
 import { expect } from 'vitest'
 import type { Command } from '../../src/engine/intervention.ts'
-import type { Frame } from '../../src/lab/frame.ts'
 import { createLocalLab } from '../../src/lab/remote/local.ts'
+import type { Frame } from '../../src/lab/run/frame.ts'
 import { EVERY_SIM } from '../sims/everySim.ts'
 
 export type Step = readonly [atMs: number, command: Command]

@@ -1,8 +1,8 @@
 // What the cards of a sharded store and of a cache tier must show.
 
-import { keysOf, ownersOf, type View } from '../../sims/hashing/layout.ts'
+import { keysOf, ownersOf, type View } from '../../sims/hashing/protocol/layout.ts'
+import type { Disk, Rec } from '../../sims/hashing/protocol/state.ts'
 import { sim } from '../../sims/hashing/sim.ts'
-import type { Disk, Rec } from '../../sims/hashing/state.ts'
 import type { PictureView } from '../../sims/hashing/system.ts'
 import { testCards } from './checkCards.ts'
 import type { Oracle, Value } from './oracle.ts'

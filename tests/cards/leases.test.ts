@@ -1,11 +1,11 @@
 // What the cards of the lock server, the workers and the storage must show.
 
 import { expect, test } from 'vitest'
-import type { LockMemory } from '../../sims/leases/lockServer.ts'
+import type { LockMemory } from '../../sims/leases/protocol/lockServer.ts'
+import type { StorageDisk } from '../../sims/leases/protocol/storage.ts'
+import type { WorkerMemory } from '../../sims/leases/protocol/worker.ts'
 import { sim } from '../../sims/leases/sim.ts'
-import type { StorageDisk } from '../../sims/leases/storage.ts'
-import type { WorkerMemory } from '../../sims/leases/worker.ts'
-import { pictureView } from '../../src/lab/frame/clusterOf.ts'
+import { pictureView } from '../../src/lab/run/frame/clusterOf.ts'
 import { viewAt, worldAt } from '../sims/leases/running.ts'
 import { testCards } from './checkCards.ts'
 import type { Oracle } from './oracle.ts'

@@ -1,9 +1,9 @@
 // What a region's card must show.
 
 import { expect, test } from 'vitest'
+import type { Write } from '../../sims/multileader/protocol/writes.ts'
 import { sim } from '../../sims/multileader/sim.ts'
 import type { RegionMemory } from '../../sims/multileader/system.ts'
-import type { Write } from '../../sims/multileader/writes.ts'
 import { testCards } from './checkCards.ts'
 import { statusesAtSteps } from './lessonCards.ts'
 import type { Oracle, Value } from './oracle.ts'

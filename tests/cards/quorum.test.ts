@@ -2,10 +2,10 @@
 
 import { expect, test } from 'vitest'
 import type { Truth } from '../../sims/quorum/observer/truth.ts'
-import { preferenceList } from '../../sims/quorum/ring.ts'
+import { preferenceList } from '../../sims/quorum/protocol/ring.ts'
+import type { Disk, Memory, Request } from '../../sims/quorum/protocol/state.ts'
+import type { Version } from '../../sims/quorum/protocol/versions.ts'
 import { sim } from '../../sims/quorum/sim.ts'
-import type { Disk, Memory, Request } from '../../sims/quorum/state.ts'
-import type { Version } from '../../sims/quorum/versions.ts'
 import { testCards } from './checkCards.ts'
 import { statusesAtSteps } from './lessonCards.ts'
 import type { Oracle, Value } from './oracle.ts'

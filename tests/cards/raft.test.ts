@@ -1,8 +1,8 @@
 // What a Raft server's card must show.
 
 import type { Truth } from '../../sims/raft/observer/truth.ts'
+import type { Disk, Entry, Memory } from '../../sims/raft/protocol/state.ts'
 import { sim } from '../../sims/raft/sim.ts'
-import type { Disk, Entry, Memory } from '../../sims/raft/state.ts'
 import { testCards } from './checkCards.ts'
 import type { Oracle } from './oracle.ts'
 

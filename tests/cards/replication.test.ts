@@ -1,10 +1,10 @@
 // What the cards of a replica and of the failover manager must show.
 
 import { expect, test } from 'vitest'
-import type { MasterDisk, MasterMemory } from '../../sims/replication/master.ts'
 import type { Truth } from '../../sims/replication/observer/truth.ts'
+import type { MasterDisk, MasterMemory } from '../../sims/replication/protocol/master.ts'
+import type { Disk, Memory } from '../../sims/replication/protocol/state.ts'
 import { sim } from '../../sims/replication/sim.ts'
-import type { Disk, Memory } from '../../sims/replication/state.ts'
 import { testCards } from './checkCards.ts'
 import { statusesAtSteps } from './lessonCards.ts'
 import type { Oracle, Value } from './oracle.ts'

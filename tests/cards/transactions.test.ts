@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest'
 import { sim } from '../../sims/transactions/sim.ts'
 import type { NodePicture } from '../../src/kit/pictures/picture.ts'
-import type { Lab } from '../../src/lab/lab.ts'
+import type { Lab } from '../../src/lab/remote/lab.ts'
 import { createLocalLab } from '../../src/lab/remote/local.ts'
 import { testCards } from './checkCards.ts'
 import { oracle } from './transactionsOracle.ts'

@@ -1,8 +1,14 @@
 // What the cards of the transactions system must show. Balances, outcomes and the outbox are derived from the whole log,
 // although the view reads most of them from memory.
 
-import type { Op } from '../../sims/transactions/messages.ts'
-import type { Disk, LogRecord, Memory, SagaRecord, StepRecord } from '../../sims/transactions/state.ts'
+import type { Op } from '../../sims/transactions/protocol/messages.ts'
+import type {
+  Disk,
+  LogRecord,
+  Memory,
+  SagaRecord,
+  StepRecord,
+} from '../../sims/transactions/protocol/state.ts'
 import type { Oracle, Value } from './oracle.ts'
 
 type Node = Parameters<Oracle>[0]

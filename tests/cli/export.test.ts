@@ -4,8 +4,8 @@ import { mkdtempSync, readFileSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
-import { readEdn } from '../lab/export/ednReader.ts'
-import { clockProblems, readLog } from '../lab/export/shivizReader.ts'
+import { readEdn } from '../lab/explain/export/ednReader.ts'
+import { clockProblems, readLog } from '../lab/explain/export/shivizReader.ts'
 import { netsplit } from './netsplit.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'netsplit-'))

@@ -2,11 +2,11 @@
 
 import { readFileSync } from 'node:fs'
 import { readDesign } from '../../sims/load/design/model.ts'
-import { KINDS, type Kind, nounOf } from '../../src/kit/design/kinds.ts'
-import type { OptionField } from '../../src/kit/design/model.ts'
-import { COMPONENT_GROUPS, CONNECTION_GROUPS } from '../../src/kit/design/options/catalog.ts'
-import type { OptionSpec } from '../../src/kit/design/options/spec.ts'
-import { need } from '../kit/design/designs.ts'
+import { KINDS, type Kind, nounOf } from '../../src/design/kinds.ts'
+import type { OptionField } from '../../src/design/model.ts'
+import { COMPONENT_GROUPS, CONNECTION_GROUPS } from '../../src/design/options/catalog.ts'
+import type { OptionSpec } from '../../src/design/options/spec.ts'
+import { need } from '../design/designs.ts'
 import { page, section } from './pages.ts'
 
 const code = (text: string) => `\`${text}\``

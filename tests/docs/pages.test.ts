@@ -8,7 +8,7 @@ import { SIMS } from '../../src/app/registry.ts'
 import { TABLES } from '../../src/app/systems.ts'
 import { CONSISTENCIES } from '../../src/check/judge.ts'
 import { MODEL_NAMES } from '../../src/check/models/models.ts'
-import { FORMATS } from '../../src/lab/export/format.ts'
+import { FORMATS } from '../../src/lab/explain/export/format.ts'
 import { ownSystemPage } from './designPage.ts'
 import { scenariosPage, systemsPage, withCode } from './pages.ts'
 

@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs'
 import { switchLink } from '../../src/document/links/stockLink.ts'
 import type { Sim } from '../../src/kit/system/sim.ts'
-import { switchesOf } from '../../src/lab/frame/cards.ts'
+import { switchesOf } from '../../src/lab/session/cards.ts'
 
 export function scenariosPage(sims: readonly Sim[]): string {
   const sections = sims.map(({ title, id, scenarios }) => {

@@ -1,12 +1,12 @@
 // The limit that an error states is the real one: that value is accepted, and the next is refused.
 
 import { expect, test } from 'vitest'
-import { nodesOf } from '../../sims/load/text/nodes.ts'
-import { OPTIONS, readOption } from '../../sims/load/text/options.ts'
 import { SIMS } from '../../src/app/registry.ts'
+import { nodesOf } from '../../src/design/legacy/grammar1/nodes.ts'
+import { OPTIONS, readOption } from '../../src/design/legacy/grammar1/options.ts'
+import { writePhrase } from '../../src/design/legacy/grammar1/phrase.ts'
 import { findPlace } from '../../src/document/document.ts'
 import { lineProblem } from '../../src/document/line.ts'
-import { writePhrase } from '../../src/kit/topology/phrase.ts'
 
 const problemOf = (system: string, line: string, grammar: 1 | 2 = 1) =>
   lineProblem(findPlace(SIMS, `${system}/own`)!, line, grammar)

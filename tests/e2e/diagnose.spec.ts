@@ -2,8 +2,8 @@
 
 import type { Page } from '@playwright/test'
 import { SYSTEMS } from '../../src/app/systems.ts'
-import { askIncident } from '../../src/lab/search/askSearch.ts'
-import { createLocalRunner } from '../../src/lab/search/local.ts'
+import { askIncident } from '../../src/lab/tools/pool/askSearch.ts'
+import { createLocalRunner } from '../../src/lab/tools/pool/local.ts'
 import { findings } from './axe.ts'
 import { expect, sentence, test } from './page.ts'
 

@@ -3,8 +3,8 @@
 
 import { readFileSync } from 'node:fs'
 import type { Download, Page } from '@playwright/test'
-import { readEdn } from '../lab/export/ednReader.ts'
-import { clockProblems, readLog } from '../lab/export/shivizReader.ts'
+import { readEdn } from '../lab/explain/export/ednReader.ts'
+import { clockProblems, readLog } from '../lab/explain/export/shivizReader.ts'
 import { expect, labState, moment, openLab, press, settled, test } from './page.ts'
 
 const BROKEN = '{ "v": 1, "sim": "raft", "scen'

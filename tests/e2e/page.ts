@@ -2,7 +2,7 @@
 
 import { type Browser, test as base, expect, type Page } from '@playwright/test'
 import { stockLink } from '../../src/document/links/stockLink.ts'
-import type { LabState } from '../../src/lab/lab.ts'
+import type { LabState } from '../../src/lab/session/state.ts'
 
 export { expect }
 

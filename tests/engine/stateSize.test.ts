@@ -7,8 +7,8 @@ import { scenarioOf, specOfRun, stockDocument } from '../../src/document/documen
 import { checkStateSize, MAX_TRACE_ROWS, stateLimitBytes } from '../../src/engine/stateSize.ts'
 import { Trace } from '../../src/engine/trace.ts'
 import { createWorld, type WorldSpec } from '../../src/engine/world.ts'
-import { Timeline } from '../../src/lab/timeline/timeline.ts'
-import { limitOf } from '../../src/lab/words/limits.ts'
+import { limitOf } from '../../src/lab/run/timeline/limits.ts'
+import { Timeline } from '../../src/lab/run/timeline/timeline.ts'
 import { spawnBuilt } from '../cli/spawn.ts'
 
 const FAN_OUT = 'users(500/s, 1000 jobs each) -> jobs -> worker'

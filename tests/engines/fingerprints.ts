@@ -7,7 +7,7 @@ import { exp, ln } from '../../src/engine/ln.ts'
 import { createStreams } from '../../src/engine/random.ts'
 import { createWorld } from '../../src/engine/world.ts'
 import { startSettings, worldSpec } from '../../src/kit/system/worldSpec.ts'
-import { trial } from '../../src/lab/batch/trial.ts'
+import { trial } from '../../src/lab/tools/batch/trial.ts'
 
 const CHAOS_SEEDS = 20
 const CHAOS_US = 5_000_000

@@ -2,8 +2,8 @@
 import { describe, expect, test } from 'vitest'
 import { between, bridge, deaf, majoritiesRing } from '../../src/kit/chaos/partitions.ts'
 import { metricText } from '../../src/kit/metrics/metric.ts'
-import { wallOf } from '../../src/lab/frame/walls.ts'
 import { createLocalLab } from '../../src/lab/remote/local.ts'
+import { wallOf } from '../../src/lab/run/frame/walls.ts'
 import { sessionWith } from '../../src/lab/session/sessionWith.ts'
 import { ping, pingSim } from './pingSim.ts'
 

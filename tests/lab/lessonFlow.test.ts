@@ -1,7 +1,7 @@
 // What Next and Back do in each phase of a lesson.
 
 import { expect, test } from 'vitest'
-import { findLessonEffect } from '../../src/lab/lessonFlow.ts'
+import { findLessonEffect } from '../../src/lab/session/lessonFlow.ts'
 
 test.each([
   ['story', {}, 'stepForward', 'stepBack'],

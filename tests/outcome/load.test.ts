@@ -2,10 +2,10 @@
 
 import { expect, test } from 'vitest'
 import { sim } from '../../sims/load/sim.ts'
-import { boxes } from '../../sims/load/text/nodes.ts'
+import { boxes } from '../../src/design/legacy/grammar1/nodes.ts'
 import { measureOutcome } from '../../src/kit/outcome/measure.ts'
 import type { PictureView } from '../../src/kit/system/sim.ts'
-import { serviceMetrics } from '../../src/lab/frame/metrics.ts'
+import { serviceMetrics } from '../../src/lab/run/frame/metrics.ts'
 import { running, S } from '../sims/load/running.ts'
 import {
   type Request,

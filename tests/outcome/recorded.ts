@@ -11,7 +11,7 @@ import { measureOutcome } from '../../src/kit/outcome/measure.ts'
 import type { RunOutcome } from '../../src/kit/outcome/outcome.ts'
 import type { Scenario } from '../../src/kit/story/scenario.ts'
 import type { Sim } from '../../src/kit/system/sim.ts'
-import { trialSpec } from '../../src/lab/batch/trial.ts'
+import { trialSpec } from '../../src/lab/tools/batch/trial.ts'
 import { tries } from '../effort.ts'
 
 // biome-ignore lint/suspicious/noExplicitAny: the trace does not know the fields of a system's messages

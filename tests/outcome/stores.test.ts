@@ -6,7 +6,7 @@ import { sim as skeleton } from '../../sims/skeleton/sim.ts'
 import { SIMS } from '../../src/app/registry.ts'
 import { createWorld } from '../../src/engine/world.ts'
 import { measureOutcome } from '../../src/kit/outcome/measure.ts'
-import { trialSpec } from '../../src/lab/batch/trial.ts'
+import { trialSpec } from '../../src/lab/tools/batch/trial.ts'
 import { tries } from '../effort.ts'
 
 const END_US = 4_000_000

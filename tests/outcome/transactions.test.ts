@@ -5,7 +5,7 @@ import { shop, topology } from '../../sims/transactions/scenarios/cluster.ts'
 import { paidTopology } from '../../sims/transactions/scenarios/paid.ts'
 import { sim } from '../../sims/transactions/sim.ts'
 import { measureOutcome } from '../../src/kit/outcome/measure.ts'
-import { trialSpec } from '../../src/lab/batch/trial.ts'
+import { trialSpec } from '../../src/lab/tools/batch/trial.ts'
 import {
   checkRandomRuns,
   countNotes,

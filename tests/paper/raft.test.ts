@@ -2,7 +2,7 @@
 // Algorithm (Extended Version)".
 
 import { describe, expect, test } from 'vitest'
-import type { ClientReply } from '../../sims/raft/messages.ts'
+import type { ClientReply } from '../../sims/raft/protocol/messages.ts'
 import { acknowledge, aLeader, appendEntries, entries, type Lone, logOf, lone } from '../sims/raft/fakeCtx.ts'
 
 const roleOf = (one: Lone) => one.state.memory.role

@@ -4,10 +4,10 @@ import { type Place, specOfRun } from '../../src/document/document.ts'
 import type { Command } from '../../src/kit/engineTypes.ts'
 import type { Practice } from '../../src/kit/story/practice.ts'
 import type { Change } from '../../src/kit/story/scenario.ts'
-import { putContrast } from '../../src/lab/document/contrast.ts'
-import type { PracticePicture } from '../../src/lab/practice/picture.ts'
-import { practiceOf, startOf } from '../../src/lab/practice/practice.ts'
-import { Timeline } from '../../src/lab/timeline/timeline.ts'
+import { putContrast } from '../../src/lab/run/document/contrast.ts'
+import { Timeline } from '../../src/lab/run/timeline/timeline.ts'
+import type { PracticePicture } from '../../src/lab/session/practice/picture.ts'
+import { practiceOf, startOf } from '../../src/lab/session/practice/practice.ts'
 
 type Judged = NonNullable<PracticePicture['current']>
 

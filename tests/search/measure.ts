@@ -16,9 +16,9 @@ import { createWorld, type World } from '../../src/engine/world.ts'
 import { percentile } from '../../src/kit/metrics/metric.ts'
 import { measureOutcome } from '../../src/kit/outcome/measure.ts'
 import type { RuleSwitch, Sim } from '../../src/kit/system/sim.ts'
-import { askSearch } from '../../src/lab/search/askSearch.ts'
-import { createLocalRunner } from '../../src/lab/search/local.ts'
-import type { Failure, SearchRequest, SearchResult, TargetId } from '../../src/lab/search/types.ts'
+import { askSearch } from '../../src/lab/tools/pool/askSearch.ts'
+import { createLocalRunner } from '../../src/lab/tools/pool/local.ts'
+import type { Failure, SearchRequest, SearchResult, TargetId } from '../../src/lab/tools/search/types.ts'
 
 export interface Measurement {
   readonly result: SearchResult

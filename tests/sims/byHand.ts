@@ -8,7 +8,7 @@ import { metricText } from '../../src/kit/metrics/metric.ts'
 import type { Change } from '../../src/kit/story/scenario.ts'
 import type { Sim } from '../../src/kit/system/sim.ts'
 import { milliseconds } from '../../src/kit/system/words.ts'
-import { pictureView } from '../../src/lab/frame/clusterOf.ts'
+import { pictureView } from '../../src/lab/run/frame/clusterOf.ts'
 import { specOf } from './running.ts'
 
 export interface SaidNote extends TraceNote {

@@ -9,7 +9,7 @@ import type { Command, Intervention } from '../../src/engine/intervention.ts'
 import { Trace } from '../../src/engine/trace.ts'
 import { createWorld, type WorldSpec } from '../../src/engine/world.ts'
 import type { Sim } from '../../src/kit/system/sim.ts'
-import { trialSpec } from '../../src/lab/batch/trial.ts'
+import { trialSpec } from '../../src/lab/tools/batch/trial.ts'
 import { tries } from '../effort.ts'
 
 const END_US = 1_200_000

@@ -4,7 +4,7 @@
 import { expect, test } from 'vitest'
 import { SIMS } from '../../src/app/registry.ts'
 import type { Sim } from '../../src/kit/system/sim.ts'
-import { trial } from '../../src/lab/batch/trial.ts'
+import { trial } from '../../src/lab/tools/batch/trial.ts'
 import { SWITCH_END_US } from './switches.ts'
 
 const SEEDS = Number(process.env.SEEDS ?? 30)

@@ -5,7 +5,7 @@
 import { readFileSync, writeFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
 import { SIMS } from '../../src/app/registry.ts'
-import { switchesOf } from '../../src/lab/frame/cards.ts'
+import { switchesOf } from '../../src/lab/session/cards.ts'
 import { ruleSwitchesPage } from '../docs/pages.ts'
 import { EVERY_SIM } from './everySim.ts'
 import { told } from './running.ts'

@@ -3,7 +3,7 @@
 
 import type { Scenario } from '../../src/kit/story/scenario.ts'
 import type { RuleSwitch, Sim } from '../../src/kit/system/sim.ts'
-import { trial } from '../../src/lab/batch/trial.ts'
+import { trial } from '../../src/lab/tools/batch/trial.ts'
 
 export const SWITCH_END_US = 20_000_000
 

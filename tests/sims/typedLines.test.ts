@@ -5,10 +5,11 @@ import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
 import { SIMS } from '../../src/app/registry.ts'
+import { parseDesign } from '../../src/design/legacy/grammar2/parse.ts'
+import { serializeDesign } from '../../src/design/legacy/grammar2/serialize.ts'
+import { designsOf } from '../../src/design/support.ts'
 import { type Dice, diceFrom } from '../../src/kit/chaos/random.ts'
 import { readCluster, writeCluster } from '../../src/kit/cluster/text.ts'
-import { parseDesign } from '../../src/kit/design/parse.ts'
-import { serializeDesign } from '../../src/kit/design/serialize.ts'
 import type { Sim } from '../../src/kit/system/sim.ts'
 import { IS_LONG } from '../effort.ts'
 
@@ -22,7 +23,7 @@ const parse = (sim: Sim, text: string) => (sim.kit ? readCluster(text, sim.kit, 
 
 function describe({ sim, text }: (typeof LINES)[number]): string {
   const nodes = sim.nodesOf!(text, 2)
-  const model = sim.designs?.read(text)
+  const model = designsOf(sim)?.read(text)
   const cluster = sim.kit && readCluster(text, sim.kit, 2)
   const notices = model?.ok ? model.value.notices : (nodes.ok && nodes.notices) || []
   const rows: (readonly [string, string | false | undefined])[] = [

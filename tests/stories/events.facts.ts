@@ -1,7 +1,7 @@
 // What the stories of event log and read models say, sentence by sentence.
 
-import { type Event, folded } from '../../sims/events/log.ts'
-import { type ProjectorDisk, shownBy } from '../../sims/events/state.ts'
+import { type Event, folded } from '../../sims/events/protocol/log.ts'
+import { type ProjectorDisk, shownBy } from '../../sims/events/protocol/state.ts'
 import type { Operation } from '../../src/engine/observer.ts'
 import { always, type Fact, type Facts, type Moment } from './facts.ts'
 

@@ -1,7 +1,7 @@
 // What the stories of placement say, sentence by sentence.
 
-import { allKeys } from '../../sims/hashing/keys.ts'
-import { ownersOf } from '../../sims/hashing/layout.ts'
+import { allKeys } from '../../sims/hashing/protocol/keys.ts'
+import { ownersOf } from '../../sims/hashing/protocol/layout.ts'
 import { always, type Facts } from './facts.ts'
 import {
   busiest,

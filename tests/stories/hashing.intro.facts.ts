@@ -1,8 +1,8 @@
 // What the first consistent hashing lesson says, checked against the keys on each disk and a plain clockwise search.
 
-import { placementOf } from '../../sims/hashing/layout.ts'
-import { murmur3 } from '../../sims/hashing/placement/hash.ts'
-import type { Ring } from '../../sims/hashing/placement/ring.ts'
+import { placementOf } from '../../sims/hashing/protocol/layout.ts'
+import { murmur3 } from '../../sims/hashing/protocol/placement/hash.ts'
+import type { Ring } from '../../sims/hashing/protocol/placement/ring.ts'
 import { always, type Facts, type Moment } from './facts.ts'
 import { has, view } from './hashingMoments.ts'
 

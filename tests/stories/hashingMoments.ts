@@ -1,7 +1,7 @@
 // What the sentences of placement are asked of a moment: who holds what there, who waits, who was told.
 
-import { allKeys } from '../../sims/hashing/keys.ts'
-import { type Layout, ownersOf, type View } from '../../sims/hashing/layout.ts'
+import { allKeys } from '../../sims/hashing/protocol/keys.ts'
+import { type Layout, ownersOf, type View } from '../../sims/hashing/protocol/layout.ts'
 import type { Operation } from '../../src/engine/observer.ts'
 import { always, type Fact, type Facts, type Moment } from './facts.ts'
 

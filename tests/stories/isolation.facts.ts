@@ -1,7 +1,7 @@
 // What the lessons on isolation say, checked against the row versions, locks and log of the database.
 
-import type { Store } from '../../sims/isolation/store/mvcc.ts'
-import type { Disk } from '../../sims/isolation/store/wal.ts'
+import type { Store } from '../../sims/isolation/protocol/store/mvcc.ts'
+import type { Disk } from '../../sims/isolation/protocol/store/wal.ts'
 import { always, type Fact, type Facts, type Moment } from './facts.ts'
 
 const storeOf = (m: Moment): Store => m.node('db').memory.store

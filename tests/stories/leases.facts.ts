@@ -1,6 +1,6 @@
 // What the stories of the lock say, sentence by sentence.
 
-import type { StorageDisk } from '../../sims/leases/storage.ts'
+import type { StorageDisk } from '../../sims/leases/protocol/storage.ts'
 import { always, type Fact, type Facts, type Moment } from './facts.ts'
 
 const MS = 1000

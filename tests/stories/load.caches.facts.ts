@@ -1,9 +1,9 @@
 // What the stories of load say of rate limits and of caches, sentence by sentence.
 
-import type { CacheMemory } from '../../sims/load/boxes/cache.ts'
-import type { StoreMemory } from '../../sims/load/boxes/store.ts'
 import { entryOf } from '../../sims/load/parts/entries.ts'
-import type { CachePlan } from '../../sims/load/plan.ts'
+import type { CacheMemory } from '../../sims/load/protocol/components/cache.ts'
+import type { StoreMemory } from '../../sims/load/protocol/components/store.ts'
+import type { CachePlan } from '../../src/design/plan.ts'
 import { always, type Fact, type Facts, type Moment } from './facts.ts'
 import { box, callOf, failed, isNear, planOf, said, waiting, who } from './loadMoments.ts'
 

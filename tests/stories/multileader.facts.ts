@@ -1,6 +1,6 @@
 // What the multi-leader lessons say, sentence by sentence, checked against the regions' logs and the client history.
 
-import type { Write } from '../../sims/multileader/writes.ts'
+import type { Write } from '../../sims/multileader/protocol/writes.ts'
 import { isSameJson } from '../../src/kit/util/sameJson.ts'
 import { always, type Fact, type Facts, type Moment } from './facts.ts'
 

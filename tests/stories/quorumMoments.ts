@@ -1,7 +1,7 @@
 // Queries on a moment of a quorum story, for its facts.
 
-import type { Disk } from '../../sims/quorum/state.ts'
-import { resultOf } from '../../sims/quorum/versions.ts'
+import type { Disk } from '../../sims/quorum/protocol/state.ts'
+import { resultOf } from '../../sims/quorum/protocol/versions.ts'
 import type { Json } from '../../src/engine/json.ts'
 import type { Operation } from '../../src/engine/observer.ts'
 import type { Fact, Moment } from './facts.ts'

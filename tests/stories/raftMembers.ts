@@ -1,7 +1,7 @@
 // What sentences about members, snapshots and reads are asked of a moment. It is read off the nodes and messages, where the
 // stories mostly go by notes.
 
-import { lastLogIndex } from '../../sims/raft/log.ts'
+import { lastLogIndex } from '../../sims/raft/protocol/log.ts'
 import type { Json } from '../../src/engine/json.ts'
 import type { Fact, Moment } from './facts.ts'
 import { actor, deliveries, indexOf, leads, servers } from './raftMoments.ts'

@@ -1,6 +1,6 @@
 // What the sentences of replication are asked of a moment: who holds what there, who waits, who was told.
 
-import type { Entry } from '../../sims/replication/log.ts'
+import type { Entry } from '../../sims/replication/protocol/log.ts'
 import type { Json } from '../../src/engine/json.ts'
 import type { NodeView, Operation } from '../../src/engine/observer.ts'
 import type { Fact, Moment } from './facts.ts'

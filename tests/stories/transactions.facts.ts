@@ -1,6 +1,6 @@
 // What the stories of commit protocols and locks say, sentence by sentence.
 
-import type { Memory } from '../../sims/transactions/state.ts'
+import type { Memory } from '../../sims/transactions/protocol/state.ts'
 import { always, type Facts } from './facts.ts'
 import {
   asks,

@@ -1,7 +1,7 @@
 // What the sentences of transactions are asked of a moment: who holds what there, who waits, who was told.
 
-import { type ProviderMemory, takenFrom } from '../../sims/transactions/payment/provider.ts'
-import type { Memory, Task } from '../../sims/transactions/state.ts'
+import { type ProviderMemory, takenFrom } from '../../sims/transactions/protocol/payment/provider.ts'
+import type { Memory, Task } from '../../sims/transactions/protocol/state.ts'
 import type { Operation } from '../../src/engine/observer.ts'
 import type { StoryNote } from '../../src/kit/story/scenario.ts'
 import { always, type Fact, type Facts, type Moment } from './facts.ts'

@@ -1,10 +1,10 @@
 // The editor of the Design page over a real lab: gestures as edits, drafts, undo, and the fields of the panel.
 
 import { expect, test } from 'vitest'
-import { renameComponent } from '../../src/kit/design/edit.ts'
-import type { Kind } from '../../src/kit/design/kinds.ts'
-import { parseDesign } from '../../src/kit/design/parse.ts'
-import { serializeDesign } from '../../src/kit/design/serialize.ts'
+import { renameComponent } from '../../src/design/edit.ts'
+import type { Kind } from '../../src/design/kinds.ts'
+import { parseDesign } from '../../src/design/legacy/grammar2/parse.ts'
+import { serializeDesign } from '../../src/design/legacy/grammar2/serialize.ts'
 import type { Thing } from '../../src/ui/base/selectable.ts'
 import { drawDraft } from '../../src/ui/features/design/draftPicture.ts'
 import { type Edit, Editor } from '../../src/ui/features/design/editor.ts'

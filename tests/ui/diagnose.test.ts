@@ -1,7 +1,7 @@
 // The address of an incident, and the charts that are made of its evidence.
 
 import { expect, test } from 'vitest'
-import type { Evidence, NodeEvidence } from '../../src/lab/diagnose/incident.ts'
+import type { Evidence, NodeEvidence } from '../../src/lab/tools/diagnose/incident.ts'
 import { incidentLink, nextSeed, parseIncidentAddress } from '../../src/ui/features/diagnose/address.ts'
 import { listNetworkMetrics, listNodeMetrics } from '../../src/ui/features/diagnose/metrics.ts'
 

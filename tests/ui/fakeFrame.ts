@@ -3,7 +3,7 @@
 
 import { count, duration, harm } from '../../src/kit/metrics/metric.ts'
 import { type FlightPicture, hueOf, type NodePicture } from '../../src/kit/pictures/picture.ts'
-import type { FeedLine, Frame, RunInfo } from '../../src/lab/frame.ts'
+import type { FeedLine, Frame, RunInfo } from '../../src/lab/run/frame.ts'
 
 export const ROWS = 240
 export const STEP_US = 10_000

@@ -1,8 +1,10 @@
 // A lab with no run behind it: it answers every verb at once with hand-made moments. For building the page only.
 
 import type { Command, Intervention } from '../../src/kit/engineTypes.ts'
-import type { MenuItem } from '../../src/lab/frame.ts'
-import type { Lab, LabState, ScenarioCard, SimCard, Target } from '../../src/lab/lab.ts'
+import type { Lab } from '../../src/lab/remote/lab.ts'
+import type { MenuItem } from '../../src/lab/run/frame.ts'
+import type { Target } from '../../src/lab/run/timeline/seek.ts'
+import type { LabState, ScenarioCard, SimCard } from '../../src/lab/session/state.ts'
 import { END_US, FAKE_RUN, type FakeState, fakeFrame, fakeLine, ROWS, STEP_US } from './fakeFrame.ts'
 
 const CARDS: readonly ScenarioCard[] = [

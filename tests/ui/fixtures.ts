@@ -14,7 +14,7 @@ import type {
   WallPicture,
 } from '../../src/kit/pictures/picture.ts'
 import type { CellPicture, TablePicture } from '../../src/kit/pictures/tablePicture.ts'
-import type { Landmark, RunInfo } from '../../src/lab/frame.ts'
+import type { Landmark, RunInfo } from '../../src/lab/run/frame.ts'
 
 export const AT_US = 1_412_000
 

@@ -1,7 +1,7 @@
 // Looking for stories in the gallery: by the words in them, and by the terms that they show.
 
 import { expect, test } from 'vitest'
-import type { GallerySection, ScenarioCard, SimCard } from '../../src/lab/lab.ts'
+import type { GallerySection, ScenarioCard, SimCard } from '../../src/lab/session/state.ts'
 import { answersTo, matching } from '../../src/ui/features/gallery/galleryFilter.ts'
 
 const card = (id: string, title: string, blurb: string) =>

@@ -3,7 +3,7 @@
 import fc from 'fast-check'
 import { beforeAll, describe, expect, test } from 'vitest'
 import { seenIn } from '../../src/document/links/see.ts'
-import type { LabState } from '../../src/lab/lab.ts'
+import type { LabState } from '../../src/lab/session/state.ts'
 import { parsePrefs } from '../../src/ui/state/prefs.ts'
 import { BARS, listTabs, PLACEMENT_VIEWS, TAB_TITLES } from '../../src/ui/state/tabs.ts'
 import { createView, DIAGRAM, OPENING_VIEW, type View } from '../../src/ui/state/view.ts'

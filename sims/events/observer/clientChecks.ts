@@ -1,8 +1,8 @@
 // What clients were told: events that are acknowledged, and reads against what had been acknowledged when they began.
 
 import { nodeNamed, type Operation } from '../../../src/kit/index.ts'
-import type { Finished } from '../client.ts'
-import { balanceIn, effectOf, eventAt } from '../log.ts'
+import type { Finished } from '../protocol/client.ts'
+import { balanceIn, effectOf, eventAt } from '../protocol/log.ts'
 import type { NodeView, Report, WorldView } from '../system.ts'
 import { checkShown, logIn, shouldBe } from './modelChecks.ts'
 import type { ClientMemo, Truth } from './truth.ts'

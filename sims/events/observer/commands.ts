@@ -1,7 +1,7 @@
 // What became of clients' commands in the writer's log: lost, applied twice, or accepted without the funds.
 
 import { completionOf, type Incidents, incidentsAt, type Operation } from '../../../src/kit/index.ts'
-import { effectOf } from '../log.ts'
+import { effectOf } from '../protocol/log.ts'
 import type { Ledger, Stamped } from './ledger.ts'
 
 const UNREPLICATED = 'The event log is not replicated, so it cannot recover what its disk loses.'

@@ -1,9 +1,9 @@
 // When each harm first happened, and which command each client operation sent.
 
 import type { EventRef, NodeView, WorldView } from '../../../src/kit/index.ts'
-import type { ClientMemory } from '../client.ts'
-import type { Event } from '../log.ts'
-import type { WriterDisk } from '../writer.ts'
+import type { ClientMemory } from '../protocol/client.ts'
+import type { Event } from '../protocol/log.ts'
+import type { WriterDisk } from '../protocol/writer.ts'
 import type { Truth } from './truth.ts'
 
 export interface Stamped extends EventRef {

@@ -2,9 +2,9 @@
 // it never has them all; but it may not stand still.
 
 import { atFarthest } from '../../../src/kit/index.ts'
-import { whyMayStall } from '../promiseLimits.ts'
+import { whyMayStall } from '../guaranteeLimits.ts'
+import { isAtStop } from '../protocol/state.ts'
 import { settingsOf } from '../settings.ts'
-import { isAtStop } from '../state.ts'
 import type { Report, WorldView } from '../system.ts'
 import { logIn } from './modelChecks.ts'
 import type { Truth } from './truth.ts'

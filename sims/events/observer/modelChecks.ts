@@ -1,10 +1,10 @@
 // What is in a read model against what the log says: events that are missing, events that took effect twice, and balances
 // that are not what its events make.
 
-import { type Balances, type Event, eventsFrom, folded, isSame, NOTHING } from '../log.ts'
-import { addedTo, flawsOf, type ReadModel, type Stretch } from '../readModel.ts'
+import { type Balances, type Event, eventsFrom, folded, isSame, NOTHING } from '../protocol/log.ts'
+import { addedTo, flawsOf, type ReadModel, type Stretch } from '../protocol/readModel.ts'
+import type { ProjectorDisk, ProjectorMemory } from '../protocol/state.ts'
 import { settingsOf } from '../settings.ts'
-import type { ProjectorDisk, ProjectorMemory } from '../state.ts'
 import type { NodeView, Report, WorldView } from '../system.ts'
 import { freshModel, type ModelMemo, type Truth } from './truth.ts'
 

@@ -1,9 +1,9 @@
 // Checks the promises after every event: the log and what the writer makes of it, what is in each read model, and what
 // clients were told.
 
-import { balanceIn, effectOf, isSame, NOTHING } from '../log.ts'
+import { balanceIn, effectOf, isSame, NOTHING } from '../protocol/log.ts'
+import type { WriterDisk } from '../protocol/writer.ts'
 import type { NodeView, Observer, Report, WorldView } from '../system.ts'
-import type { WriterDisk } from '../writer.ts'
 import { watchClient } from './clientChecks.ts'
 import { emptyLedger, updateLedger } from './ledger.ts'
 import { checkLiveness } from './liveness.ts'

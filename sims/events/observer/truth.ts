@@ -2,8 +2,8 @@
 // what reads should have shown.
 
 import type { NodeId, WrongAnswer } from '../../../src/kit/index.ts'
-import type { Balances } from '../log.ts'
-import type { Stretch } from '../readModel.ts'
+import type { Balances } from '../protocol/log.ts'
+import type { Stretch } from '../protocol/readModel.ts'
 import type { Ledger } from './ledger.ts'
 
 export interface ModelMemo {

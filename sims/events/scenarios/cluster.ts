@@ -12,11 +12,11 @@ import {
   STEADY,
   tell,
 } from '../../../src/kit/index.ts'
-import { type Event, folded } from '../log.ts'
-import type { ReadModel } from '../readModel.ts'
-import { type ProjectorDisk, shownBy } from '../state.ts'
+import { type Event, folded } from '../protocol/log.ts'
+import type { ReadModel } from '../protocol/readModel.ts'
+import { type ProjectorDisk, shownBy } from '../protocol/state.ts'
+import { type WriterDisk, withEvent } from '../protocol/writer.ts'
 import type { Story, StoryNote } from '../system.ts'
-import { type WriterDisk, withEvent } from '../writer.ts'
 
 export {
   breaks,

@@ -10,10 +10,10 @@ import {
   PLAIN,
   queuePart,
 } from '../../../src/kit/index.ts'
-import { type Balances, balanceIn, type Event, eventAt, eventText } from '../log.ts'
 import { flawsNow } from '../observer/modelChecks.ts'
-import { timesIn } from '../readModel.ts'
-import { type ProjectorMemory, shownBy } from '../state.ts'
+import { type Balances, balanceIn, type Event, eventAt, eventText } from '../protocol/log.ts'
+import { timesIn } from '../protocol/readModel.ts'
+import { type ProjectorMemory, shownBy } from '../protocol/state.ts'
 import type { PictureView } from '../system.ts'
 import type { Projector } from './lag.ts'
 import { type Role, roleOf } from './roleChart.ts'

@@ -1,7 +1,7 @@
 // How each message is shown. Only messages that replicate the log have a hue.
 
 import { describeMessages } from '../../../src/kit/index.ts'
-import type { EventsMessage } from '../messages.ts'
+import type { EventsMessage } from '../protocol/messages.ts'
 import { cellText } from './cards.ts'
 
 export const { describe, look, arrival } = describeMessages<EventsMessage>({

@@ -1,10 +1,10 @@
 // What the writer and each read model show of an account: who is behind, and who has lost something or has it twice.
 
 import { agreementOn, type Copy, type KeyPicture } from '../../../src/kit/index.ts'
-import { type Balances, balanceIn } from '../log.ts'
 import { logIn } from '../observer/modelChecks.ts'
-import { type Stretch, timesIn } from '../readModel.ts'
-import { shownBy } from '../state.ts'
+import { type Balances, balanceIn } from '../protocol/log.ts'
+import { type Stretch, timesIn } from '../protocol/readModel.ts'
+import { shownBy } from '../protocol/state.ts'
 import type { NodeView, PictureView } from '../system.ts'
 
 interface Showing {

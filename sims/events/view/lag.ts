@@ -1,7 +1,7 @@
 // How far read models are behind the log: by events, and by the age of the first event that they lack.
 
-import { type Event, eventAt } from '../log.ts'
-import { shownBy } from '../state.ts'
+import { type Event, eventAt } from '../protocol/log.ts'
+import { shownBy } from '../protocol/state.ts'
 import type { Levels, PictureView } from '../system.ts'
 
 export type Projector = PictureView['nodes'][number] & { readonly process: 'projector' }

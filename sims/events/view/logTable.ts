@@ -2,9 +2,9 @@
 // so, and a bar stands after the committed offset.
 
 import { type CellPicture, hueOf, type TablePicture, type TableRowPicture } from '../../../src/kit/index.ts'
-import { type Event, eventAt, shortText } from '../log.ts'
-import { timesIn } from '../readModel.ts'
-import { shownBy } from '../state.ts'
+import { type Event, eventAt, shortText } from '../protocol/log.ts'
+import { timesIn } from '../protocol/readModel.ts'
+import { shownBy } from '../protocol/state.ts'
 import type { PictureView } from '../system.ts'
 import { type Projector, projectorsIn } from './lag.ts'
 

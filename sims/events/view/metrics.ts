@@ -2,9 +2,9 @@
 // and how long a rebuild took.
 
 import { answersTo, count, duration, harm, type Metric, within } from '../../../src/kit/index.ts'
-import { isAnswered } from '../client.ts'
 import { lostCommands } from '../observer/commands.ts'
 import type { Truth } from '../observer/truth.ts'
+import { isAnswered } from '../protocol/client.ts'
 import type { PictureView } from '../system.ts'
 import { type Lag, lagsIn } from './lag.ts'
 

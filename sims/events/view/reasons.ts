@@ -1,10 +1,10 @@
 // Why a read model is stale or wrong, and why the writer lacks events, for as long as that lasts.
 
 import { absence, canTalk, counted } from '../../../src/kit/index.ts'
+import { whyMayDouble, whyMayLose } from '../guaranteeLimits.ts'
 import { flawsNow } from '../observer/modelChecks.ts'
-import { whyMayDouble, whyMayLose } from '../promiseLimits.ts'
+import { isAtStop } from '../protocol/state.ts'
 import { type Level, settingsOf } from '../settings.ts'
-import { isAtStop } from '../state.ts'
 import type { PictureView } from '../system.ts'
 import type { Projector } from './lag.ts'
 

@@ -2,7 +2,7 @@
 // The sweeps hold every change to it.
 
 import type { ChartPicture } from '../../../src/kit/index.ts'
-import { isAtStop } from '../state.ts'
+import { isAtStop } from '../protocol/state.ts'
 import type { NodeView } from '../system.ts'
 
 export type Role = 'down' | 'waits' | 'applies' | 'rebuilds' | 'stands'

@@ -13,11 +13,11 @@ import {
   timerIn,
   type WhyNotQuestion,
 } from '../../../src/kit/index.ts'
-import type { ClientMemory } from '../client.ts'
-import { eventText } from '../log.ts'
-import type { EventsMessage } from '../messages.ts'
-import { timesIn } from '../readModel.ts'
-import { isAtStop, shownBy } from '../state.ts'
+import type { ClientMemory } from '../protocol/client.ts'
+import { eventText } from '../protocol/log.ts'
+import type { EventsMessage } from '../protocol/messages.ts'
+import { timesIn } from '../protocol/readModel.ts'
+import { isAtStop, shownBy } from '../protocol/state.ts'
 import type { PictureView } from '../system.ts'
 import { durableLog, type Projector, projectorsIn } from './lag.ts'
 

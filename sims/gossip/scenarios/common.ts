@@ -1,7 +1,7 @@
 // The timing and the measurements that the gossip lessons share.
 
 import * as kit from '../../../src/kit/index.ts'
-import { messageLoad } from '../observer.ts'
+import { messageLoad } from '../observer/observer.ts'
 import type { Scenario, Story } from '../system.ts'
 
 export const LESSON = {

@@ -1,7 +1,7 @@
 // Detection time and message load of SWIM at several cluster sizes, measured on the real members.
 
 import * as kit from '../../../src/kit/index.ts'
-import { member } from '../member.ts'
+import { member } from '../protocol/member.ts'
 import { settings } from '../settings.ts'
 import type { MemberMemory } from '../system.ts'
 

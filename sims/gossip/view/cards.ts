@@ -1,7 +1,7 @@
 // A member's card shows its membership list and its current probe. A client's card shows its cached list of instances.
 
 import * as kit from '../../../src/kit/index.ts'
-import { awaitedBy } from '../client.ts'
+import { awaitedBy } from '../protocol/client.ts'
 import { settingsOf } from '../settings.ts'
 import type { Entry, MemberMemory, PictureView, Status } from '../system.ts'
 import { nameAll, STATUS_HUES } from './words.ts'

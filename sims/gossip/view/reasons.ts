@@ -1,7 +1,7 @@
 // Why a member is suspected, listed as dead or still trusted, and why a client uses an instance that cannot answer.
 
 import * as kit from '../../../src/kit/index.ts'
-import type { Source } from '../claims.ts'
+import type { Source } from '../observer/claims.ts'
 import { settingsOf } from '../settings.ts'
 import type { Entry, MemberMemory, PictureView } from '../system.ts'
 

@@ -1,7 +1,7 @@
 // Explains why a client has no reply, and why a crashed member is still listed.
 
 import * as kit from '../../../src/kit/index.ts'
-import { awaitedBy } from '../client.ts'
+import { awaitedBy } from '../protocol/client.ts'
 import type { PictureView } from '../system.ts'
 
 type Answer = kit.WhyNotQuestion['answer']

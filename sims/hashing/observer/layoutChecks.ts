@@ -1,13 +1,13 @@
 // What a scheme of placement promises, checked on every layout that is announced: against what the settings ask for,
 // not against what the layout says of itself.
 
-import { copiesIn, keysOf, type Layout, ownersOf, placementOf, type View } from '../layout.ts'
-import { lidsOf } from '../placement/bounded.ts'
-import { domainAt } from '../placement/copies.ts'
-import { leastMoved } from '../placement/measure.ts'
-import { isRing, ringShares } from '../placement/ring.ts'
-import { schemeOf } from '../placement/schemes.ts'
-import { FAIR_TOKENS } from '../promiseLimits.ts'
+import { FAIR_TOKENS } from '../guaranteeLimits.ts'
+import { copiesIn, keysOf, type Layout, ownersOf, placementOf, type View } from '../protocol/layout.ts'
+import { lidsOf } from '../protocol/placement/bounded.ts'
+import { domainAt } from '../protocol/placement/copies.ts'
+import { leastMoved } from '../protocol/placement/measure.ts'
+import { isRing, ringShares } from '../protocol/placement/ring.ts'
+import { schemeOf } from '../protocol/placement/schemes.ts'
 import type { Report } from '../system.ts'
 import type { Asked, Truth } from './truth.ts'
 

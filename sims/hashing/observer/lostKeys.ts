@@ -1,6 +1,6 @@
 // Keys that no store has on disk any more.
 
-import { keysOf, type Layout } from '../layout.ts'
+import { keysOf, type Layout } from '../protocol/layout.ts'
 import type { NodeView } from '../system.ts'
 
 export function listLostKeys(nodes: readonly NodeView[], layout: Layout): string[] {

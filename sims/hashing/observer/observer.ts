@@ -8,11 +8,11 @@ import {
   markWrong,
   type Operation,
 } from '../../../src/kit/index.ts'
-import type { Finished, Task } from '../clientState.ts'
-import { isMember, isOverlapping, keysOf, knowsPlaces, type View } from '../layout.ts'
-import { murmur3 } from '../placement/hash.ts'
-import { whyNotFresh } from '../promiseLimits.ts'
-import { type Rec, settingsOf } from '../state.ts'
+import { whyNotFresh } from '../guaranteeLimits.ts'
+import type { Finished, Task } from '../protocol/clientState.ts'
+import { isMember, isOverlapping, keysOf, knowsPlaces, type View } from '../protocol/layout.ts'
+import { murmur3 } from '../protocol/placement/hash.ts'
+import { type Rec, settingsOf } from '../protocol/state.ts'
 import type { NodeView, Observer, Report, WorldView } from '../system.ts'
 import { checkLayout } from './layoutChecks.ts'
 import { listLostKeys } from './lostKeys.ts'

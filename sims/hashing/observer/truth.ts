@@ -2,9 +2,9 @@
 // each epoch was announced to be.
 
 import type { EventRef, WrongOperation } from '../../../src/kit/index.ts'
-import type { Layout } from '../layout.ts'
+import type { Layout } from '../protocol/layout.ts'
+import type { Rec } from '../protocol/state.ts'
 import type { StoreSettings } from '../settings.ts'
-import type { Rec } from '../state.ts'
 
 /** The newest write of a key that its client was told of. */
 export interface Acked {

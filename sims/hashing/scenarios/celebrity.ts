@@ -1,7 +1,7 @@
 // One post that everybody reads. However many points its node has on the ring, one key is on one node.
 
 import { count, MS, nodeNamed, percent, promisesHold, share } from '../../../src/kit/index.ts'
-import { evenness } from '../placement/measure.ts'
+import { evenness } from '../protocol/placement/measure.ts'
 import type { Scenario, Story } from '../system.ts'
 import { busiestShare, endingWith, newOwners, set, topology, viewOf } from './cluster.ts'
 

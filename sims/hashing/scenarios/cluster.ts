@@ -10,9 +10,9 @@ import {
   type ToldMoment,
   tell,
 } from '../../../src/kit/index.ts'
-import type { Seat } from '../directory.ts'
-import { allKeys } from '../keys.ts'
-import { type Layout, ownersOf, type View } from '../layout.ts'
+import type { Seat } from '../protocol/directory.ts'
+import { allKeys } from '../protocol/keys.ts'
+import { type Layout, ownersOf, type View } from '../protocol/layout.ts'
 import type { Story, StoryNote } from '../system.ts'
 
 export interface Cluster {

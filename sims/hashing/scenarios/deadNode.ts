@@ -2,8 +2,8 @@
 // to everybody.
 
 import { crash, MS, promisesHold, share } from '../../../src/kit/index.ts'
-import { movesOfLayouts } from '../layout.ts'
-import type { Flow } from '../placement/measure.ts'
+import { movesOfLayouts } from '../protocol/layout.ts'
+import type { Flow } from '../protocol/placement/measure.ts'
 import type { Scenario, Story } from '../system.ts'
 import { busiestShare, direct, topology, viewOf } from './cluster.ts'
 import { routingEntries, SINGLE_TOKEN, VIRTUAL_NODES } from './tradeoffs.ts'

@@ -2,7 +2,7 @@
 // its range in the middle hands the heat on as a whole; it must be cut where it is hot.
 
 import { count, MS, percent, promisesHold, share } from '../../../src/kit/index.ts'
-import { nodesFor } from '../layout.ts'
+import { nodesFor } from '../protocol/layout.ts'
 import type { Scenario, Story, StoryNote } from '../system.ts'
 import { busiestShare, direct, endingWith, topology, viewOf } from './cluster.ts'
 import { HASH_SHARDING, RANGE_SHARDING } from './tradeoffs.ts'

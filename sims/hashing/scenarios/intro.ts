@@ -10,9 +10,9 @@ import {
   type ToldMoment,
   withFields,
 } from '../../../src/kit/index.ts'
-import { NAMED_KEYS_PLAN } from '../keys.ts'
-import { hashOf, type Layout, movesOfLayouts, placementOf } from '../layout.ts'
-import { isRing, ringShares } from '../placement/ring.ts'
+import { NAMED_KEYS_PLAN } from '../protocol/keys.ts'
+import { hashOf, type Layout, movesOfLayouts, placementOf } from '../protocol/layout.ts'
+import { isRing, ringShares } from '../protocol/placement/ring.ts'
 import type { Scenario, Story } from '../system.ts'
 import { join, leave, set, viewOf } from './cluster.ts'
 import { MOD_N, RING, routingEntries } from './tradeoffs.ts'

@@ -2,7 +2,7 @@
 
 import type { Row } from '../../../src/kit/index.ts'
 import { count, crash, duration, MS, nodeNamed, promisesHold, restart } from '../../../src/kit/index.ts'
-import { ownersOf } from '../layout.ts'
+import { ownersOf } from '../protocol/layout.ts'
 import type { Scenario, Story } from '../system.ts'
 import { latencies, mean, set, topology, viewOf } from './cluster.ts'
 

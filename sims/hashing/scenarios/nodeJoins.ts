@@ -2,7 +2,7 @@
 // other key moves, and no answer is wrong meanwhile.
 
 import { MS, nodeNamed, promisesHold } from '../../../src/kit/index.ts'
-import { movesOfLayouts, placementOf } from '../layout.ts'
+import { movesOfLayouts, placementOf } from '../protocol/layout.ts'
 import type { Scenario, Story } from '../system.ts'
 import { join, newOwners, topology, viewOf } from './cluster.ts'
 import { keysMoved, MOD_N, RING, routingEntries } from './tradeoffs.ts'

@@ -2,7 +2,7 @@
 // too fine, and a user is right for this query. For another query it would be another.
 
 import { MS, percent, promisesHold } from '../../../src/kit/index.ts'
-import { allKeys } from '../keys.ts'
+import { allKeys } from '../protocol/keys.ts'
 import type { Scenario, Story } from '../system.ts'
 import { endingWith, set, topology, viewOf } from './cluster.ts'
 import { shardsPerQuery } from './tradeoffs.ts'

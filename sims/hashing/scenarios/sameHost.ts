@@ -2,8 +2,8 @@
 // long before: by whether anybody had looked at where the next nodes on the ring stand.
 
 import { breaks, count, MS, promisesHold } from '../../../src/kit/index.ts'
-import { allKeys } from '../keys.ts'
-import { ownersOf } from '../layout.ts'
+import { allKeys } from '../protocol/keys.ts'
+import { ownersOf } from '../protocol/layout.ts'
 import type { Scenario, Story } from '../system.ts'
 import { loseDisk, topology, viewOf } from './cluster.ts'
 import { failedRequests } from './tradeoffs.ts'

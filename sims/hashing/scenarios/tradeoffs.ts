@@ -1,9 +1,9 @@
 // Columns and rows that several trade-off tables share.
 
 import { count } from '../../../src/kit/index.ts'
-import { isAskedFor } from '../keys.ts'
-import { keysOf, ownersOf, placementOf } from '../layout.ts'
-import { isRing } from '../placement/ring.ts'
+import { isAskedFor } from '../protocol/keys.ts'
+import { keysOf, ownersOf, placementOf } from '../protocol/layout.ts'
+import { isRing } from '../protocol/placement/ring.ts'
 import type { Story } from '../system.ts'
 import { viewOf } from './cluster.ts'
 

@@ -3,8 +3,8 @@
 
 import type { Intervention } from '../../../src/kit/index.ts'
 import { count, crash, MS, promisesHold } from '../../../src/kit/index.ts'
-import { postName } from '../keys.ts'
-import { halfDone } from '../pairs.ts'
+import { postName } from '../protocol/keys.ts'
+import { halfDone } from '../protocol/pairs.ts'
 import type { Scenario, Story } from '../system.ts'
 import { endingWith, topology } from './cluster.ts'
 

@@ -1,9 +1,9 @@
 // Ten nodes with one point each on the ring. A hash spreads points at random, and random is not even.
 
 import { count, MS, promisesHold } from '../../../src/kit/index.ts'
-import { placementOf } from '../layout.ts'
-import { evenness } from '../placement/measure.ts'
-import { isRing, ringShares } from '../placement/ring.ts'
+import { placementOf } from '../protocol/layout.ts'
+import { evenness } from '../protocol/placement/measure.ts'
+import { isRing, ringShares } from '../protocol/placement/ring.ts'
 import type { Scenario, Story } from '../system.ts'
 import { evennessOf } from '../view/balanceMetrics.ts'
 import { endingWith, topology, viewOf } from './cluster.ts'

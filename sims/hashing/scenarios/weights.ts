@@ -2,7 +2,7 @@
 // moves but away from it.
 
 import { duration, MS, percent, promisesHold, share } from '../../../src/kit/index.ts'
-import { movesOfLayouts } from '../layout.ts'
+import { movesOfLayouts } from '../protocol/layout.ts'
 import type { Scenario, Story } from '../system.ts'
 import { direct, endingWith, latencies, mean, newOwners, shareOf, slow, topology, viewOf } from './cluster.ts'
 import { keysMoved } from './tradeoffs.ts'

@@ -1,8 +1,8 @@
 // Nine nodes in three zones, three copies of each key on three hosts. Three hosts can still be one zone.
 
 import { MS, percent, promisesHold, share } from '../../../src/kit/index.ts'
-import { allKeys } from '../keys.ts'
-import { ownersOf } from '../layout.ts'
+import { allKeys } from '../protocol/keys.ts'
+import { ownersOf } from '../protocol/layout.ts'
 import type { Scenario, Story } from '../system.ts'
 import { endingWith, loseDisk, topology, viewOf } from './cluster.ts'
 import { failedRequests } from './tradeoffs.ts'

@@ -2,11 +2,11 @@
 // of nv points has a share that is Beta(v, (n-1)v) distributed, and a newcomer's share is 1/(n+1) on average.
 
 import type { Table, TableRow } from '../../../src/kit/index.ts'
-import { jump } from '../placement/jump.ts'
-import { evenness, hashedKeys, type Keys, movesBetween } from '../placement/measure.ts'
-import { modulo } from '../placement/modulo.ts'
-import { DEFAULT_OPTIONS, type Member, type Scheme } from '../placement/placement.ts'
-import { placeOnRing, type Ring, ringShares } from '../placement/ring.ts'
+import { jump } from '../protocol/placement/jump.ts'
+import { evenness, hashedKeys, type Keys, movesBetween } from '../protocol/placement/measure.ts'
+import { modulo } from '../protocol/placement/modulo.ts'
+import { DEFAULT_OPTIONS, type Member, type Scheme } from '../protocol/placement/placement.ts'
+import { placeOnRing, type Ring, ringShares } from '../protocol/placement/ring.ts'
 
 /** What the averages over many rings should be: for one point a node, 1 + 1/2 + … + 1/10. */
 const FULLEST = { 1: 2.929, 10: 1.53, 100: 1.16 } as const

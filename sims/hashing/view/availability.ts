@@ -1,7 +1,7 @@
 // Which keys no request can read or write under the faults in effect.
 
 import { counted, listNodes, type NodeId, nodesRunning } from '../../../src/kit/index.ts'
-import { allOwners, copiesIn, keysOf, type Layout, needed, ownersOf, type View } from '../layout.ts'
+import { allOwners, copiesIn, keysOf, type Layout, needed, ownersOf, type View } from '../protocol/layout.ts'
 import { countReached, listEntryNodes } from '../reach.ts'
 import type { PictureView } from '../system.ts'
 

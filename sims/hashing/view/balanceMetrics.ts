@@ -1,11 +1,11 @@
 // How evenly keys and requests lie on the nodes, beside what theory expects, and what the latest change moves.
 
 import { count, harm, type Metric, share } from '../../../src/kit/index.ts'
-import { keysOf, type Layout, movesOfLayouts, ownersOf, type View } from '../layout.ts'
 import { listLostKeys } from '../observer/lostKeys.ts'
 import { totalOf } from '../observer/observer.ts'
-import { servedLately } from '../pace.ts'
-import { type Evenness, evenness, heirsShare, leastMoved } from '../placement/measure.ts'
+import { keysOf, type Layout, movesOfLayouts, ownersOf, type View } from '../protocol/layout.ts'
+import { servedLately } from '../protocol/pace.ts'
+import { type Evenness, evenness, heirsShare, leastMoved } from '../protocol/placement/measure.ts'
 import type { PictureView } from '../system.ts'
 import { isKeeper } from './picture.ts'
 

@@ -1,8 +1,8 @@
 // Compares a store's disk with its cluster map: which keys it has and in what role, and which it should have but lacks.
 
 import type { NodeId } from '../../../src/kit/index.ts'
-import { keysOf, type Layout, ownersOf, type View } from '../layout.ts'
-import { type Disk, isNewer, type Rec } from '../state.ts'
+import { keysOf, type Layout, ownersOf, type View } from '../protocol/layout.ts'
+import { type Disk, isNewer, type Rec } from '../protocol/state.ts'
 import type { NodeView, PictureView } from '../system.ts'
 
 /** Ordered by how much each needs attention. A `leftover` is on a disk whose map assigns it to other nodes. */

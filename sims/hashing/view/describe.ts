@@ -1,7 +1,7 @@
 // How each message is drawn and described.
 
 import { counted, describeMessages, type NodeId } from '../../../src/kit/index.ts'
-import type { Store, StoreMessage } from '../messages.ts'
+import type { Store, StoreMessage } from '../protocol/messages.ts'
 
 type Batch = Extract<StoreMessage, { type: 'Digest' | 'Want' | 'Data' }>
 

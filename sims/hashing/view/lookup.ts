@@ -1,9 +1,9 @@
 // Explains how a layout finds a key's node: in general, and for the request in progress.
 
 import { counted, type RingPicture } from '../../../src/kit/index.ts'
-import { copiesIn, hashOf, type Layout, ownersOf, placementOf } from '../layout.ts'
-import { isRing } from '../placement/ring.ts'
-import { schemeOf } from '../placement/schemes.ts'
+import { copiesIn, hashOf, type Layout, ownersOf, placementOf } from '../protocol/layout.ts'
+import { isRing } from '../protocol/placement/ring.ts'
+import { schemeOf } from '../protocol/placement/schemes.ts'
 import type { PictureView } from '../system.ts'
 
 const MAX_LISTED_RANGES = 6

@@ -12,10 +12,10 @@ import {
   share,
   within,
 } from '../../../src/kit/index.ts'
-import type { CacheMemory } from '../cache.ts'
 import { totalOf } from '../observer/observer.ts'
-import { lately, perSecond } from '../pace.ts'
-import { halfDone } from '../pairs.ts'
+import type { CacheMemory } from '../protocol/cache.ts'
+import { lately, perSecond } from '../protocol/pace.ts'
+import { halfDone } from '../protocol/pairs.ts'
 import type { PictureView } from '../system.ts'
 import { balanceMetrics, lossMetrics, spreadMetrics, transferMetrics } from './balanceMetrics.ts'
 import { viewIn } from './picture.ts'

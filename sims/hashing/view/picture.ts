@@ -17,10 +17,10 @@ import {
   told,
   waiting,
 } from '../../../src/kit/index.ts'
-import { namedKeys } from '../keys.ts'
-import { copiesIn, hashOf, type Layout, ownersOf, placedText, type View } from '../layout.ts'
-import { partOf } from '../placement/bounded.ts'
-import { settingsOf } from '../state.ts'
+import { namedKeys } from '../protocol/keys.ts'
+import { copiesIn, hashOf, type Layout, ownersOf, placedText, type View } from '../protocol/layout.ts'
+import { partOf } from '../protocol/placement/bounded.ts'
+import { settingsOf } from '../protocol/state.ts'
 import type { NodeView, PictureView } from '../system.ts'
 import { latestMap, verdictsOf } from './copies.ts'
 import { explain } from './reasons.ts'

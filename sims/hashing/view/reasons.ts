@@ -9,9 +9,9 @@ import {
   type NodeId,
   nodesRunning,
 } from '../../../src/kit/index.ts'
-import { copiesIn, fence, isMember, type View } from '../layout.ts'
+import { copiesIn, fence, isMember, type View } from '../protocol/layout.ts'
+import { settingsOf } from '../protocol/state.ts'
 import { listEntryNodes } from '../reach.ts'
-import { settingsOf } from '../state.ts'
 import type { NodeView, PictureView } from '../system.ts'
 import { quorumOf } from './availability.ts'
 import { type CopyState, latestMap, listCopies, type Verdicts } from './copies.ts'

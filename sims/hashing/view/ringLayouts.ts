@@ -2,7 +2,7 @@
 // which keys have another owner, and what each of the other schemes would have made of the same keys and the same change.
 
 import type { ArcsPicture, RingPicture, RingSchemePicture } from '../../../src/kit/index.ts'
-import { evenStarts } from '../keys.ts'
+import { evenStarts } from '../protocol/keys.ts'
 import {
   hashOf,
   keysOf,
@@ -12,8 +12,8 @@ import {
   ownersOf,
   placedText,
   placementOf,
-} from '../layout.ts'
-import { lidsOf } from '../placement/bounded.ts'
+} from '../protocol/layout.ts'
+import { lidsOf } from '../protocol/placement/bounded.ts'
 import {
   countsOf,
   evenness,
@@ -21,10 +21,10 @@ import {
   leastMoved,
   movesBetween,
   ownersOf as ownersOfKeys,
-} from '../placement/measure.ts'
-import type { Placement, SchemeId } from '../placement/placement.ts'
-import { isRing } from '../placement/ring.ts'
-import { placed, SCHEMES, schemeOf } from '../placement/schemes.ts'
+} from '../protocol/placement/measure.ts'
+import type { Placement, SchemeId } from '../protocol/placement/placement.ts'
+import { isRing } from '../protocol/placement/ring.ts'
+import { placed, SCHEMES, schemeOf } from '../protocol/placement/schemes.ts'
 
 /** The parts of the picture that no event changes, only another layout. */
 export type Laid = Pick<

@@ -7,9 +7,9 @@ import type {
   RingNodePicture,
   RingPicture,
 } from '../../../src/kit/index.ts'
-import { isMember, type Layout, ownersOf, type View } from '../layout.ts'
-import type { StoreMessage } from '../messages.ts'
-import { servedLately } from '../pace.ts'
+import { isMember, type Layout, ownersOf, type View } from '../protocol/layout.ts'
+import type { StoreMessage } from '../protocol/messages.ts'
+import { servedLately } from '../protocol/pace.ts'
 import type { StoreSettings } from '../settings.ts'
 import type { NodeView, PictureView } from '../system.ts'
 import { findOutage, type Outage } from './availability.ts'

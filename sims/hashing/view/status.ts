@@ -1,10 +1,10 @@
 // The last line of each card: what the node is waiting for, or what is wrong with its data.
 
 import { counted, listNodes, type NodeId } from '../../../src/kit/index.ts'
-import type { ClientMemory } from '../clientState.ts'
-import { allOwners, isMember, type View } from '../layout.ts'
-import { targetOf } from '../routing.ts'
-import { type Disk, isNewer, type Memory, type Pull } from '../state.ts'
+import type { ClientMemory } from '../protocol/clientState.ts'
+import { allOwners, isMember, type View } from '../protocol/layout.ts'
+import { targetOf } from '../protocol/routing.ts'
+import { type Disk, isNewer, type Memory, type Pull } from '../protocol/state.ts'
 import type { NodeView } from '../system.ts'
 import type { Copy, CopyState, Verdicts } from './copies.ts'
 

@@ -11,8 +11,8 @@ import {
   percent,
   queuePart,
 } from '../../../src/kit/index.ts'
-import { isMember, type Layout, placementOf } from '../layout.ts'
-import { isRing, ringShares } from '../placement/ring.ts'
+import { isMember, type Layout, placementOf } from '../protocol/layout.ts'
+import { isRing, ringShares } from '../protocol/placement/ring.ts'
 import type { NodeView } from '../system.ts'
 import { COPY_STATES, type Copy, type CopyState, listCopies } from './copies.ts'
 import { describeStoreStatus, type Surroundings } from './status.ts'

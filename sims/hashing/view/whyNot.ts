@@ -14,12 +14,12 @@ import {
   timerIn,
   type WhyNotQuestion,
 } from '../../../src/kit/index.ts'
-import type { ClientMemory, Task } from '../clientState.ts'
-import { allOwners, isMember, needed, type View } from '../layout.ts'
-import type { StoreMessage } from '../messages.ts'
-import { settingsOf } from '../state.ts'
+import type { ClientMemory, Task } from '../protocol/clientState.ts'
+import { allOwners, isMember, needed, type View } from '../protocol/layout.ts'
+import type { StoreMessage } from '../protocol/messages.ts'
+import { settingsOf } from '../protocol/state.ts'
+import { slack } from '../protocol/transfer.ts'
 import type { PictureView } from '../system.ts'
-import { slack } from '../transfer.ts'
 import { isKeeper, viewIn } from './picture.ts'
 
 type Answer = WhyNotQuestion['answer']

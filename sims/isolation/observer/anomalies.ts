@@ -1,7 +1,7 @@
 // Finds the anomaly that a commit completes: a cycle through it in the dependency graph (Adya 1999). It works on a window
 // of recent commits, so it can run at every commit. The tests compare it with the whole-history checker in src/check.
 
-import { covers, type Level, type Range, type Row } from '../sql.ts'
+import { covers, type Level, type Range, type Row } from '../protocol/sql.ts'
 
 export type AnomalyKind = 'lost update' | 'non-repeatable read' | 'phantom read' | 'read skew' | 'write skew'
 

@@ -1,7 +1,7 @@
 // Says how the transactions on a dependency cycle formed an anomaly: who read and wrote what.
 
 import { counted } from '../../../src/kit/index.ts'
-import { covers, formatRange, nameRange } from '../sql.ts'
+import { covers, formatRange, nameRange } from '../protocol/sql.ts'
 import { type Anomaly, buildsOn, type Finished, findChangedRead, type Read, type Write } from './anomalies.ts'
 
 const MAX_EDGES = 3

@@ -9,10 +9,10 @@ import {
   type Observer,
   recordIncident,
 } from '../../../src/kit/index.ts'
-import { statementOf } from '../client.ts'
-import { covers, formatRows, isWrite, LEVEL_NAMES, type Level, type Row, withRow } from '../sql.ts'
-import type { Effect } from '../store/mvcc.ts'
-import { type Disk, listCommitted } from '../store/wal.ts'
+import { statementOf } from '../protocol/client.ts'
+import { covers, formatRows, isWrite, LEVEL_NAMES, type Level, type Row, withRow } from '../protocol/sql.ts'
+import type { Effect } from '../protocol/store/mvcc.ts'
+import { type Disk, listCommitted } from '../protocol/store/wal.ts'
 import type { NodeView, Report, System, WorldView } from '../system.ts'
 import {
   type Anomaly,

@@ -1,7 +1,7 @@
 // Why a statement aborted, waited or read an old version. The causes are gone once the transactions end, so the observer
 // writes them down when the statement runs.
 
-import { covers, isWrite, nameRange, type Range, type SqlError, type Statement } from '../sql.ts'
+import { covers, isWrite, nameRange, type Range, type SqlError, type Statement } from '../protocol/sql.ts'
 
 /** An open or a committed transaction. */
 export interface Party {

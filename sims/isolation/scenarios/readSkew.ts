@@ -2,7 +2,7 @@
 
 import { count, type Metric, promisesHold } from '../../../src/kit/index.ts'
 import { replyOf } from '../outcome.ts'
-import { isVisible } from '../store/mvcc.ts'
+import { isVisible } from '../protocol/store/mvcc.ts'
 import type { Scenario, Story } from '../system.ts'
 import {
   abortsRow,

@@ -10,9 +10,9 @@ import {
   tell,
 } from '../../../src/kit/index.ts'
 import { listAborts } from '../outcome.ts'
+import type { Level, Row } from '../protocol/sql.ts'
+import { diskWith } from '../protocol/store/wal.ts'
 import type { Schema } from '../settings.ts'
-import type { Level, Row } from '../sql.ts'
-import { diskWith } from '../store/wal.ts'
 import type { Beat, Scenario, Story } from '../system.ts'
 import { describeOperation } from '../view/picture.ts'
 

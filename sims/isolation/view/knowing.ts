@@ -11,7 +11,7 @@ import {
   type RowPicture,
   tablePart,
 } from '../../../src/kit/index.ts'
-import { findTransaction, type Store, type VersionedRow } from '../store/mvcc.ts'
+import { findTransaction, type Store, type VersionedRow } from '../protocol/store/mvcc.ts'
 import type { System } from '../system.ts'
 import { describeOperation } from './picture.ts'
 

@@ -11,12 +11,18 @@ import {
   type StatementPicture,
   type VersionedRowPicture,
 } from '../../../src/kit/index.ts'
-import { statementOf } from '../client.ts'
 import { replyOf } from '../outcome.ts'
+import { statementOf } from '../protocol/client.ts'
+import { formatReply, formatRows, formatStatement, LEVEL_NAMES } from '../protocol/sql.ts'
+import {
+  findTransaction,
+  isVisible,
+  type Store,
+  takeSnapshot,
+  type VersionedRow,
+} from '../protocol/store/mvcc.ts'
+import { listCommitted } from '../protocol/store/wal.ts'
 import { schemaOf, settingsOf } from '../settings.ts'
-import { formatReply, formatRows, formatStatement, LEVEL_NAMES } from '../sql.ts'
-import { findTransaction, isVisible, type Store, takeSnapshot, type VersionedRow } from '../store/mvcc.ts'
-import { listCommitted } from '../store/wal.ts'
 import type { NodeView, PictureView } from '../system.ts'
 import { explainDamage, explainStatement, explainWait } from './reasons.ts'
 

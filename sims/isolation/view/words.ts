@@ -1,7 +1,7 @@
 // The sentences for notes, and how messages are shown.
 
 import { CLIENT_NOTES, defineWords, describeMessages, hueOf } from '../../../src/kit/index.ts'
-import { ERRORS, formatStatement } from '../sql.ts'
+import { ERRORS, formatStatement } from '../protocol/sql.ts'
 import type { Message } from '../system.ts'
 
 export const notes = {

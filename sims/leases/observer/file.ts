@@ -1,7 +1,7 @@
 // The file: whether each write was made from what it replaces, by the newest holder, and stays once it was answered.
 
+import { type Entry, fileIn } from '../protocol/storage.ts'
 import { settingsOf } from '../settings.ts'
-import { type Entry, fileIn } from '../storage.ts'
 import type { NodeView, Report, WorldView } from '../system.ts'
 import { grantOf, type Truth } from './truth.ts'
 

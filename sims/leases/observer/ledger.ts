@@ -1,9 +1,9 @@
 // Every version the file ever had and the version it was made from, including versions that its disk has since lost.
 
 import type { EventRef, NodeView, WorldView } from '../../../src/kit/index.ts'
-import type { ClientMemory } from '../client.ts'
+import type { ClientMemory } from '../protocol/client.ts'
+import type { Entry, StorageDisk } from '../protocol/storage.ts'
 import { settingsOf } from '../settings.ts'
-import type { Entry, StorageDisk } from '../storage.ts'
 
 export interface Version extends EventRef {
   readonly entry: Entry

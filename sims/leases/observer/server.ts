@@ -1,7 +1,7 @@
 // What the lock server has said, and whether it may have said so: a list of the leases in force, kept from its words and
 // with its clock, against which each new word is held.
 
-import type { LockDisk, Said } from '../lockServer.ts'
+import type { LockDisk, Said } from '../protocol/lockServer.ts'
 import type { NodeView, Report, WorldView } from '../system.ts'
 import { begin, end, granted, grantOf, type Truth } from './truth.ts'
 

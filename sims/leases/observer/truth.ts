@@ -2,8 +2,8 @@
 // believed it at once, and what that cost.
 
 import type { NodeId } from '../../../src/kit/index.ts'
-import type { Entry } from '../storage.ts'
-import type { Phase } from '../worker.ts'
+import type { Entry } from '../protocol/storage.ts'
+import type { Phase } from '../protocol/worker.ts'
 import type { Ledger } from './ledger.ts'
 
 /** A lease in force, by the word and the clock of the lock server. */

@@ -1,8 +1,8 @@
 // Who believes that it has the lock: since when, and whether another believes so too. A worker believes as long as it has
 // not noticed that its lease is over, and one that stands still notices nothing.
 
+import type { WorkerMemory } from '../protocol/worker.ts'
 import type { NodeView, Report, WorldView } from '../system.ts'
-import type { WorkerMemory } from '../worker.ts'
 import { begin, end, grantOf, type Truth, type WorkerMemo, waited } from './truth.ts'
 
 export function watchWorker(

@@ -12,8 +12,8 @@ import {
   tell,
   withFields,
 } from '../../../src/kit/index.ts'
-import type { LockDisk } from '../lockServer.ts'
-import { fileIn } from '../storage.ts'
+import type { LockDisk } from '../protocol/lockServer.ts'
+import { fileIn } from '../protocol/storage.ts'
 import type { Beat, LeasesSystem, NoteCode, Story, StoryNote } from '../system.ts'
 
 export { breaks, isOk, MS, nodeNamed, operation, promisesHold, STEADY } from '../../../src/kit/index.ts'

@@ -12,10 +12,10 @@ import {
 } from '../../../src/kit/index.ts'
 import { isSameWrite } from '../observer/file.ts'
 import type { Truth } from '../observer/truth.ts'
+import { fileIn } from '../protocol/storage.ts'
+import type { WorkerMemory } from '../protocol/worker.ts'
 import { settingsOf } from '../settings.ts'
-import { fileIn } from '../storage.ts'
 import type { PictureView } from '../system.ts'
-import type { WorkerMemory } from '../worker.ts'
 
 type Node<P> = PictureView['nodes'][number] & { readonly process: P }
 type Server = Node<'lock' | 'worker' | 'storage'>

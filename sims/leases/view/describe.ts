@@ -1,7 +1,7 @@
 // How each message is shown. A message that carries a token has the hue of that token.
 
 import { describeMessages, hueOf } from '../../../src/kit/index.ts'
-import type { LeaseMessage } from '../messages.ts'
+import type { LeaseMessage } from '../protocol/messages.ts'
 
 export const { describe, look, arrival } = describeMessages<LeaseMessage>(
   {

@@ -3,8 +3,8 @@
 // every change to this.
 
 import type { ChartPicture } from '../../../src/kit/index.ts'
+import type { Phase } from '../protocol/worker.ts'
 import type { NodeView } from '../system.ts'
-import type { Phase } from '../worker.ts'
 
 export type Role = Phase | 'down'
 

@@ -2,7 +2,7 @@
 
 import { type CellPicture, hueOf, type TablePicture, type TableRowPicture } from '../../../src/kit/index.ts'
 import type { Grant, Truth } from '../observer/truth.ts'
-import { fileIn } from '../storage.ts'
+import { fileIn } from '../protocol/storage.ts'
 import type { PictureView } from '../system.ts'
 import { roleOf, TITLES } from './roleChart.ts'
 

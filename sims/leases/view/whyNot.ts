@@ -12,10 +12,10 @@ import {
   timerIn,
   type WhyNotQuestion,
 } from '../../../src/kit/index.ts'
-import { workerOf } from '../client.ts'
-import type { LeaseMessage } from '../messages.ts'
+import { workerOf } from '../protocol/client.ts'
+import type { LeaseMessage } from '../protocol/messages.ts'
+import type { WorkerMemory } from '../protocol/worker.ts'
 import type { PictureView } from '../system.ts'
-import type { WorkerMemory } from '../worker.ts'
 
 type Answer = WhyNotQuestion['answer']
 

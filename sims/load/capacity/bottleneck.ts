@@ -1,8 +1,8 @@
 // Finds growing backlogs, and ranks components by how well they explain an overload.
 
+import { boxPlan } from '../../../src/design/plan.ts'
 import { type ComponentLoad, type LoadPoint, MAX_ERROR_RATE } from '../../../src/kit/index.ts'
 import { isQueue, isServer } from '../parts/roles.ts'
-import { boxPlan } from '../plan.ts'
 import type { NodeView } from '../system.ts'
 import { boxBetween, placesOf } from '../view/gauges.ts'
 import { downstreamOf } from './callGraph.ts'

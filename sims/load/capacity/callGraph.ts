@@ -1,6 +1,6 @@
 // Which components depend on which.
 
-import { boxPlan, type CallPlan } from '../plan.ts'
+import { boxPlan, type CallPlan } from '../../../src/design/plan.ts'
 import type { NodeView } from '../system.ts'
 
 /** The given components and all that they reach through calls that `follows` accepts. */

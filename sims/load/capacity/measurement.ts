@@ -1,10 +1,10 @@
 // Watches a run for one window: counters at both ends, and samples of what has no counter.
 
+import { boxPlan } from '../../../src/design/plan.ts'
 import type { LoadRun } from '../../../src/kit/index.ts'
 import { nodeNamed } from '../../../src/kit/index.ts'
 import { inside } from '../parts/jobs.ts'
 import { isServer } from '../parts/roles.ts'
-import { boxPlan } from '../plan.ts'
 import type { NodeView } from '../system.ts'
 import { gauges } from '../view/gauges.ts'
 

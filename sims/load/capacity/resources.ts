@@ -1,8 +1,8 @@
 // How close each resource of each server came to running out.
 
+import { boxPlan } from '../../../src/design/plan.ts'
 import type { ComponentLoad } from '../../../src/kit/index.ts'
 import { isQueue } from '../parts/roles.ts'
-import { boxPlan } from '../plan.ts'
 import { boxBetween, placesOf } from '../view/gauges.ts'
 import { downstreamOf } from './callGraph.ts'
 import type { Measurement, Occupancy } from './measurement.ts'

@@ -1,7 +1,7 @@
 // Prepares a design for a load test: its request rate, its size, and how long to warm up and measure.
 
+import { type ScalerPlan, scalerPlan } from '../../../src/design/plan.ts'
 import type { Plan, ScenarioNode } from '../../../src/kit/index.ts'
-import { type ScalerPlan, scalerPlan } from '../plan.ts'
 
 type Nodes = readonly ScenarioNode[]
 

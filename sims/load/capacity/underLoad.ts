@@ -2,7 +2,7 @@
 
 import type { ComponentLoad, LoadPoint, ScenarioNode, UnderLoad } from '../../../src/kit/index.ts'
 import { noLatencies, percentileUs } from '../parts/latency.ts'
-import { wishFor } from '../scaler/wish.ts'
+import { wishFor } from '../protocol/scaler/wish.ts'
 import { placesOf, usersBetween } from '../view/gauges.ts'
 import { growingBacklog, rankComponents } from './bottleneck.ts'
 import { type Measurement, measureWindow } from './measurement.ts'

@@ -1,6 +1,6 @@
 // The graded challenges by scenario id. Each is loaded on demand, and so is the grader.
 
-import type { Grader } from '../../../src/kit/design/index.ts'
+import type { Grader } from '../../../src/design/index.ts'
 import type { Scenario } from '../../../src/kit/index.ts'
 import { designs } from '../scenarios/designs/index.ts'
 

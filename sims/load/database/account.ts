@@ -1,5 +1,6 @@
 // What "What happened" says about replicated databases: why a shard can go on after a fault, or what it waits for.
 
+import type { ShardPlan } from '../../../src/design/plan.ts'
 import {
   type AccountView,
   type Condition,
@@ -9,7 +10,6 @@ import {
   safe,
   stuck,
 } from '../../../src/kit/index.ts'
-import type { ShardPlan } from '../plan.ts'
 import type { LoadSystem } from '../system.ts'
 import { PROTOCOLS } from './protocols.ts'
 import { countNeeded, leaderTitle, listShards, type Server, type ShardStatus } from './status.ts'

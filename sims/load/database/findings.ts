@@ -1,8 +1,8 @@
 // What replicated databases add to the outcome.
 
+import { boxPlan } from '../../../src/design/plan.ts'
 import type { Detail, Findings, OutcomeView } from '../../../src/kit/index.ts'
-import type { Truth } from '../observer.ts'
-import { boxPlan } from '../plan.ts'
+import type { Truth } from '../observer/observer.ts'
 import type { LoadSystem } from '../system.ts'
 import { countUnreplicated, leaderTitle, listShards, type Server, type ShardStatus } from './status.ts'
 

@@ -1,14 +1,14 @@
 // Turns a request that a worker has processed into operations of the protocol, and their replies into the response.
 
+import { boxPlan } from '../../../src/design/plan.ts'
 import type { HostedReply, HostedRequest, NodeState } from '../../../src/kit/index.ts'
-import { answer } from '../boxes/service.ts'
-import { countRequest, nameOf, passesFence } from '../boxes/store.ts'
-import type { LoadCtx } from '../call/known.ts'
 import { isWrite } from '../parts/about.ts'
 import type { Job } from '../parts/jobs.ts'
 import type { Why } from '../parts/messages.ts'
 import { addReceipt } from '../parts/receipts.ts'
-import { boxPlan } from '../plan.ts'
+import type { LoadCtx } from '../protocol/call/known.ts'
+import { answer } from '../protocol/components/service.ts'
+import { countRequest, nameOf, passesFence } from '../protocol/components/store.ts'
 import type { Scope } from './scope.ts'
 import type { DatabaseMemory } from './server.ts'
 import { versionAt } from './versions.ts'

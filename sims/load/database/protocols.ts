@@ -1,11 +1,11 @@
 // The protocols that can run behind a database. This is the only file that imports other systems. Their note codes,
 // reasons and timers clash with each other and with this system's, so each gets its protocol's id as a prefix.
 
+import type { ShardPlan } from '../../../src/design/plan.ts'
 import type { HostedProtocol, Sim, Words } from '../../../src/kit/index.ts'
 import { hosted as quorum } from '../../quorum/hosted.ts'
 import { hosted as raft } from '../../raft/hosted.ts'
 import { hosted as replication } from '../../replication/hosted.ts'
-import type { ShardPlan } from '../plan.ts'
 
 // biome-ignore lint/suspicious/noExplicitAny: the host hands each protocol back its own state
 export type Protocol = HostedProtocol<any, any>

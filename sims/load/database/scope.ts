@@ -1,8 +1,8 @@
 // The context of a hosted protocol: it sees only its own shard and its own settings. What it sends to a client is kept
 // for the host, which answers the request.
 
+import { boxPlan, type ShardPlan } from '../../../src/design/plan.ts'
 import type { Ctx, Json, Message, NodeId, Plan, Scalar, Settings } from '../../../src/kit/index.ts'
-import { boxPlan, type ShardPlan } from '../plan.ts'
 import { isProtocolMessage, PROTOCOLS, type Protocol, prefixed } from './protocols.ts'
 
 const NOTHING = Object.freeze({})

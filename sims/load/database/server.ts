@@ -2,11 +2,11 @@
 // Behind that runs the unchanged process of a replication protocol, which owns the disk.
 
 import type { AnyProcess, Ctx, NodeState } from '../../../src/kit/index.ts'
-import { type ServiceMemory, serving } from '../boxes/service.ts'
-import { goOn } from '../call/call.ts'
-import type { LoadCtx, Versions } from '../call/known.ts'
 import { answerProbe, type Leadership, noLeadership, setTerm, turnAway } from '../parts/leadership.ts'
 import { type DataReceipt, noReceipts, type Proposal, type Receipts } from '../parts/receipts.ts'
+import { goOn } from '../protocol/call/call.ts'
+import type { LoadCtx, Versions } from '../protocol/call/known.ts'
+import { type ServiceMemory, serving } from '../protocol/components/service.ts'
 import type { DatabaseName, Process } from '../system.ts'
 import { fail, type Host, needsLeader, type Operation, onReply, startOperation } from './operations.ts'
 import { isProtocolMessage, PROTOCOLS, type Protocol, prefixed } from './protocols.ts'

@@ -1,8 +1,8 @@
 // The state of each replicated database at one moment: who leads, and how far its replicas are behind.
 
+import { boxPlan, type ShardPlan } from '../../../src/design/plan.ts'
 import { majoritySize, type NodeId } from '../../../src/kit/index.ts'
 import { isReplicated } from '../parts/roles.ts'
-import { boxPlan, type ShardPlan } from '../plan.ts'
 import type { DatabaseName, NodeView } from '../system.ts'
 import { PROTOCOLS } from './protocols.ts'
 

@@ -12,7 +12,7 @@ import {
   type Refusal,
   serializeDesign,
   type TextReading,
-} from '../../../src/kit/design/index.ts'
+} from '../../../src/design/index.ts'
 import type { ScenarioNode } from '../../../src/kit/index.ts'
 import type { Wired } from './defaults.ts'
 import { Estimates } from './demand.ts'

@@ -1,8 +1,8 @@
 // The components of a run, with the requests that each has received.
 
-import type { ComponentTotal } from '../../../src/kit/design/index.ts'
+import type { ComponentTotal } from '../../../src/design/index.ts'
 import type { Scenario } from '../../../src/kit/index.ts'
-import type { Truth } from '../observer.ts'
+import type { Truth } from '../observer/observer.ts'
 import { compile } from './compile.ts'
 
 export function listComponents(

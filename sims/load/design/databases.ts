@@ -1,9 +1,9 @@
 // The nodes of a component, and the plan of each shard of a replicated database.
 
-import { type Component, databaseOf, isElected, type Replication } from '../../../src/kit/design/index.ts'
+import { type Component, databaseOf, isElected, type Replication } from '../../../src/design/index.ts'
+import { idsOf } from '../../../src/design/legacy/grammar1/nodes.ts'
+import type { GroupPlan, ShardPlan } from '../../../src/design/plan.ts'
 import { majoritySize, type Settings } from '../../../src/kit/index.ts'
-import type { GroupPlan, ShardPlan } from '../plan.ts'
-import { idsOf } from '../text/nodes.ts'
 
 export interface DesignNode {
   readonly id: string

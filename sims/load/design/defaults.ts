@@ -21,9 +21,14 @@ import {
   type OptionValue,
   REGION_DISTANCE_US,
   regionsOf,
-} from '../../../src/kit/design/index.ts'
-import { CALL_DEFAULTS, COMMIT_US, DEFAULTS, TAKE_DEFAULTS } from '../text/options.ts'
-import { SCALING_DEFAULTS } from '../text/scaling.ts'
+} from '../../../src/design/index.ts'
+import {
+  CALL_DEFAULTS,
+  COMMIT_US,
+  DEFAULTS,
+  TAKE_DEFAULTS,
+} from '../../../src/design/legacy/grammar1/options.ts'
+import { SCALING_DEFAULTS } from '../../../src/design/legacy/grammar1/scaling.ts'
 import { carriesRequests, downstreamOf, type Wire, wiresFrom } from './wiring.ts'
 
 /** Options whose plan field has another name. Released run files contain these fields, so they cannot be renamed. */

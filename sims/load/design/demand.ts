@@ -7,7 +7,7 @@ import {
   isCacheKind,
   isQueueKind,
   type Options,
-} from '../../../src/kit/design/index.ts'
+} from '../../../src/design/index.ts'
 import { mix } from '../parts/hash.ts'
 import { countUnits, isReplicated, writeDelayUs } from './databases.ts'
 import { callOptionsInEffect, distanceUs, optionsInEffect, roundTripUs, type Wired } from './defaults.ts'

@@ -20,7 +20,7 @@ import {
   pairsOf,
   regionsOf,
   type TextReading,
-} from '../../../src/kit/design/index.ts'
+} from '../../../src/design/index.ts'
 import { type Compiled, compile } from './compile.ts'
 import { callOptionsInEffect, distanceUs, optionsInEffect, type Wired } from './defaults.ts'
 

@@ -1,12 +1,6 @@
 // Finds the words in a name that promise a topology or a protection which the design does not have.
 
-import {
-  type Component,
-  databaseOf,
-  isCacheKind,
-  isQueueKind,
-  wordsOf,
-} from '../../../src/kit/design/index.ts'
+import { type Component, databaseOf, isCacheKind, isQueueKind, wordsOf } from '../../../src/design/index.ts'
 import { isAutoscaled } from './defaults.ts'
 import type { Wire } from './wiring.ts'
 

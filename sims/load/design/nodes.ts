@@ -11,12 +11,12 @@ import {
   locatedIn,
   pairsOf,
   regionsOf,
-} from '../../../src/kit/design/index.ts'
+} from '../../../src/design/index.ts'
+import { CALL_DEFAULTS, TAKE_DEFAULTS } from '../../../src/design/legacy/grammar1/options.ts'
+import { SCALING_DEFAULTS, withScaler } from '../../../src/design/legacy/grammar1/scaling.ts'
+import { merged } from '../../../src/design/mergeRecords.ts'
+import type { CallPlan, GroupPlan, ShardPlan } from '../../../src/design/plan.ts'
 import type { Json, Plan, ScenarioNode } from '../../../src/kit/index.ts'
-import { merged } from '../parts/merged.ts'
-import type { CallPlan, GroupPlan, ShardPlan } from '../plan.ts'
-import { CALL_DEFAULTS, TAKE_DEFAULTS } from '../text/options.ts'
-import { SCALING_DEFAULTS, withScaler } from '../text/scaling.ts'
 import { buildShard, countUnits, type DesignNode, isReplicated, listNodes, routingOf } from './databases.ts'
 import {
   callOptionsInEffect,

@@ -7,7 +7,7 @@ import {
   type Notice,
   note,
   wordsOf,
-} from '../../../src/kit/design/index.ts'
+} from '../../../src/design/index.ts'
 import type { Wired } from './defaults.ts'
 import { IMPLIED_WORKLOAD } from './defaults.ts'
 import { type Estimates, totalOf } from './demand.ts'

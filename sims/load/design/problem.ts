@@ -1,6 +1,6 @@
 // Why a design cannot run.
 
-import { type Design, grouped } from '../../../src/kit/design/index.ts'
+import { type Design, grouped } from '../../../src/design/index.ts'
 
 export interface Problem {
   readonly error: string

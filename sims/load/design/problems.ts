@@ -16,7 +16,7 @@ import {
   renameComponent,
   setCount,
   setOption,
-} from '../../../src/kit/design/index.ts'
+} from '../../../src/design/index.ts'
 import { MAX_NODES } from '../../../src/kit/index.ts'
 import { countNodes, listNodes } from './databases.ts'
 import { isAutoscaled, type Wired } from './defaults.ts'

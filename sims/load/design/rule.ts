@@ -1,6 +1,6 @@
 // A rule looks at one component in its design, and returns what there is to say about it.
 
-import type { Component, Notice } from '../../../src/kit/design/index.ts'
+import type { Component, Notice } from '../../../src/design/index.ts'
 import type { Wired } from './defaults.ts'
 import type { Estimates } from './demand.ts'
 import { type Wire, wiresFrom, wiresTo } from './wiring.ts'

@@ -8,7 +8,7 @@ import {
   grouped,
   isElected,
   type OptionValue,
-} from '../../../src/kit/design/index.ts'
+} from '../../../src/design/index.ts'
 import { countUnits, isReplicated } from './databases.ts'
 import { optionsInEffect, type Wired } from './defaults.ts'
 import { type Estimates, totalOf } from './demand.ts'

@@ -1,8 +1,8 @@
 // What changes in a design's behavior when its text is read with grammar 2 instead of grammar 1.
 
-import { formatQuantity } from '../../../src/kit/design/index.ts'
+import { formatQuantity } from '../../../src/design/index.ts'
+import { boxPlan, type CallPlan, cachePlan, usersPlan } from '../../../src/design/plan.ts'
 import type { ScenarioNode } from '../../../src/kit/index.ts'
-import { boxPlan, type CallPlan, cachePlan, usersPlan } from '../plan.ts'
 
 export function describeUpgrade(before: readonly ScenarioNode[], after: readonly ScenarioNode[]): string[] {
   const changes = after.flatMap((node) => {

@@ -11,7 +11,7 @@ import {
   type Notice,
   regionsOf,
   warning,
-} from '../../../src/kit/design/index.ts'
+} from '../../../src/design/index.ts'
 import { exp } from '../../../src/kit/index.ts'
 import { countUnits } from './databases.ts'
 import { callOptionsInEffect, distanceUs, type Wired } from './defaults.ts'

@@ -11,8 +11,8 @@ import {
   isElected,
   isQueueKind,
   isRouterKind,
-} from '../../../src/kit/design/index.ts'
-import type { CallPlan } from '../plan.ts'
+} from '../../../src/design/index.ts'
+import type { CallPlan } from '../../../src/design/plan.ts'
 
 export interface Wire extends Pick<CallPlan, 'cache' | 'unlessHit' | 'onlyIfDown'> {
   readonly from: Component

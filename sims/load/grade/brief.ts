@@ -7,7 +7,7 @@ import {
   type Figure,
   formatOption,
   type Kind,
-} from '../../../src/kit/design/index.ts'
+} from '../../../src/design/index.ts'
 import { grouped, listed, type Scenario } from '../../../src/kit/index.ts'
 import { optionsInEffect } from '../design/defaults.ts'
 import type { Challenge, Limit, Metric, Requirement } from './challenge.ts'

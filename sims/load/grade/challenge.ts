@@ -1,6 +1,6 @@
 // The format of a graded challenge. docs/challenges.md explains it with an example.
 
-import type { Mistake, ModelAnswer } from '../../../src/kit/design/index.ts'
+import type { Mistake, ModelAnswer } from '../../../src/design/index.ts'
 
 export interface Challenge {
   readonly task: string

@@ -12,7 +12,7 @@ import {
   type Options,
   type Result,
   USERS_OPTIONS,
-} from '../../../src/kit/design/index.ts'
+} from '../../../src/design/index.ts'
 import { isSameJson, listed } from '../../../src/kit/index.ts'
 import { distanceUs, optionsInEffect, type Wired } from '../design/defaults.ts'
 import { sliceDesign } from '../design/slice.ts'

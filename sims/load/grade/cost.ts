@@ -1,6 +1,6 @@
 // What a design costs. The units are the same in every challenge, and are no vendor's prices.
 
-import type { Cost, Kind, UnitCost } from '../../../src/kit/design/index.ts'
+import type { Cost, Kind, UnitCost } from '../../../src/design/index.ts'
 import { listNodes } from '../design/databases.ts'
 import { type GradedDesign, hasRole, isExternal } from './roles.ts'
 

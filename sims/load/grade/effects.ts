@@ -1,10 +1,10 @@
 // Metrics about the effects of requests: which servers did the work, what was written in which order, and what reads saw.
 
-import type { Measurement } from '../../../src/kit/design/index.ts'
+import type { Measurement } from '../../../src/design/index.ts'
+import { boxPlan } from '../../../src/design/plan.ts'
 import { listed } from '../../../src/kit/index.ts'
 import { type Fact, type LedgerEntry, unpack } from '../ledger/entries.ts'
 import { requestKey } from '../parts/receipts.ts'
-import { boxPlan } from '../plan.ts'
 import type { Limit } from './challenge.ts'
 import { S } from './drill.ts'
 import { type Span, withCause } from './explain.ts'

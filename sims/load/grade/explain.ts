@@ -1,6 +1,7 @@
 // Says why a limit was missed: the bottleneck, the fault, or the component that turned requests away.
 
-import { isElected, isQueueKind, type Measurement } from '../../../src/kit/design/index.ts'
+import { isElected, isQueueKind, type Measurement } from '../../../src/design/index.ts'
+import { boxPlan, queuePlan } from '../../../src/design/plan.ts'
 import { counted, percent } from '../../../src/kit/index.ts'
 import { explainOutage } from '../database/findings.ts'
 import { countNeeded, listShards, type ShardStatus } from '../database/status.ts'
@@ -9,7 +10,6 @@ import { distanceUs } from '../design/defaults.ts'
 import { downstreamOf as componentsBehind, type Wire } from '../design/wiring.ts'
 import { downstreamOf } from '../ledger/design.ts'
 import type { Why } from '../parts/messages.ts'
-import { boxPlan, queuePlan } from '../plan.ts'
 import { type ComponentUsage, measureBetween } from '../window.ts'
 import { type Drilled, S, SAMPLES_PER_S } from './drill.ts'
 import { listUsers } from './roles.ts'

@@ -1,6 +1,6 @@
 // Turns the faults of a drill into commands for the servers of one design, at the moment when they strike.
 
-import { type Component, findComponent, regionsOf } from '../../../src/kit/design/index.ts'
+import { type Component, findComponent, regionsOf } from '../../../src/design/index.ts'
 import { type Command, grouped, type Link, type NodeId } from '../../../src/kit/index.ts'
 import { findLeader, listShards } from '../database/status.ts'
 import { listNodes } from '../design/databases.ts'

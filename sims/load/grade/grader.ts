@@ -11,7 +11,7 @@ import {
   type TextReading,
   type Trial,
   type TrialResult,
-} from '../../../src/kit/design/index.ts'
+} from '../../../src/design/index.ts'
 import type { Scenario, World } from '../../../src/kit/index.ts'
 import { compile } from '../design/compile.ts'
 import type { Wired } from '../design/defaults.ts'

@@ -1,10 +1,10 @@
 // What a requirement can limit: how each figure is measured in a drill, and how it reads.
 
-import { findComponent, type Measurement } from '../../../src/kit/design/index.ts'
+import { findComponent, type Measurement } from '../../../src/design/index.ts'
+import { boxPlan } from '../../../src/design/plan.ts'
 import { counted, grouped, type Incidents } from '../../../src/kit/index.ts'
 import { downstreamOf } from '../ledger/design.ts'
 import { auditLedger, findLosses } from '../ledger/partitions.ts'
-import { boxPlan } from '../plan.ts'
 import type { Limit, Metric } from './challenge.ts'
 import { type Drilled, S, SAMPLES_PER_S } from './drill.ts'
 import { measureActiveServers, measureOrphans, measureOutdated, measureStalenessAge } from './effects.ts'

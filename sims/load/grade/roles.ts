@@ -1,6 +1,6 @@
 // Finds the components of any design by what they do in it.
 
-import { type Component, isCacheKind, isQueueKind, parseDesign } from '../../../src/kit/design/index.ts'
+import { type Component, isCacheKind, isQueueKind, parseDesign } from '../../../src/design/index.ts'
 import type { Wired } from '../design/defaults.ts'
 import { carriesRequests, downstreamOf, wiresTo } from '../design/wiring.ts'
 import type { Challenge, Given, Role, Selector } from './challenge.ts'

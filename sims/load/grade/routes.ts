@@ -1,7 +1,7 @@
 // Whether a design does its job at all. A component answers "OK" to whatever it is sent, so a design without a database
 // would be fast and never lose a write. The wiring must therefore take every request where it has to go.
 
-import { type Component, isQueueKind } from '../../../src/kit/design/index.ts'
+import { type Component, isQueueKind } from '../../../src/design/index.ts'
 import { isReplicated } from '../design/databases.ts'
 import { routingDefaults } from '../design/defaults.ts'
 import { carriesRequests, type Wire, wiresFrom } from '../design/wiring.ts'

@@ -1,14 +1,14 @@
 // A run that is being graded: it logs every request, and samples the servers twice a second.
 
-import { createDrillId } from '../../../src/kit/design/index.ts'
+import { createDrillId } from '../../../src/design/index.ts'
+import { boxPlan } from '../../../src/design/plan.ts'
 import type { Command, Intervention, World } from '../../../src/kit/index.ts'
 import { classifyJobs, dirtyCopies } from '../ledger/losses.ts'
 import { auditLedger } from '../ledger/partitions.ts'
-import type { Truth } from '../observer.ts'
+import type { Truth } from '../observer/observer.ts'
 import type { Why } from '../parts/messages.ts'
 import { isServer } from '../parts/roles.ts'
-import { boxPlan } from '../plan.ts'
-import { BROKEN } from '../queue/messages.ts'
+import { BROKEN } from '../protocol/queue/messages.ts'
 import type { NodeView } from '../system.ts'
 import { type Mark, mark } from '../window.ts'
 

@@ -1,14 +1,14 @@
 // Follows each write through the ledger. Every store, queue or write-back cache that accepts a write holds a copy of it:
 // the write is lost when a component has no copy left, and duplicated when a store has more than the design calls for.
 
+import { boxPlan } from '../../../src/design/plan.ts'
 import { type EventRef, type Incidents, noIncidents, recordIncident } from '../../../src/kit/index.ts'
-import { nameOf } from '../boxes/store.ts'
 import { markField } from '../parts/epochs.ts'
 import { isMarked } from '../parts/marks.ts'
 import { type Delivery, requestKey } from '../parts/receipts.ts'
 import { isDatabase, isQueue } from '../parts/roles.ts'
-import { boxPlan } from '../plan.ts'
-import { idOf, queuesOf } from '../queue/ids.ts'
+import { nameOf } from '../protocol/components/store.ts'
+import { idOf, queuesOf } from '../protocol/queue/ids.ts'
 import type { NodeView } from '../system.ts'
 import { callerOf, countGroups, countPathsTo, downstreamOf, poolOf } from './design.ts'
 import { type Fact, type LedgerEntry, termField } from './entries.ts'

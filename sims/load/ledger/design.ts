@@ -1,7 +1,7 @@
 // What the ledger needs to know about the shape of a design.
 
+import { type BoxPlan, boxPlan, cachePlan } from '../../../src/design/plan.ts'
 import { isDatabase } from '../parts/roles.ts'
-import { type BoxPlan, boxPlan, cachePlan } from '../plan.ts'
 import type { NodeView } from '../system.ts'
 
 /** Every node that a request can reach from this one. Rate limit counters and leases hold no user data and are left out. */

@@ -3,8 +3,8 @@
 // dropped, because a lost disk or a delayed duplicate can still concern the oldest write.
 
 import type { EventRef } from '../../../src/kit/index.ts'
-import type { Versions } from '../call/known.ts'
 import type { DataReceipt, RequestId } from '../parts/receipts.ts'
+import type { Versions } from '../protocol/call/known.ts'
 
 export type Fact =
   | Exclude<DataReceipt, { kind: 'hit' }>

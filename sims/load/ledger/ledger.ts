@@ -8,10 +8,10 @@ import {
   noIncidents,
   recordIncident,
 } from '../../../src/kit/index.ts'
-import { nameOf } from '../boxes/store.ts'
 import { add, has } from '../parts/marks.ts'
 import { type DataReceipt, type Proposal, requestKey, type UserReceipt } from '../parts/receipts.ts'
 import { isDatabase, isQueue, isReplicated, isWriteBack } from '../parts/roles.ts'
+import { nameOf } from '../protocol/components/store.ts'
 import type { NodeView, WorldView } from '../system.ts'
 import { backingStores, countComponents, countGroups, downstreamOf, homeOf } from './design.ts'
 import { addEntry, type Entries, type Fact, noEntries } from './entries.ts'

@@ -1,8 +1,8 @@
 // Compares the audit with what queues and workers hold now: which jobs still wait, and which writes are gone for good.
 
+import { queuePlan } from '../../../src/design/plan.ts'
 import { type EventRef, type Incidents, incidentsAt } from '../../../src/kit/index.ts'
-import { doneBy, partOf } from '../boxes/log.ts'
-import { queuePlan } from '../plan.ts'
+import { doneBy, partOf } from '../protocol/components/log.ts'
 import type { NodeView } from '../system.ts'
 import { type Audit, type Copy, jobKey, type QueuedJob, type Write } from './audit.ts'
 

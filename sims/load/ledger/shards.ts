@@ -1,11 +1,11 @@
 // Watches the shards of replicated databases: when a write takes effect, who leads, and what survives a crash or failover.
 // It reads the servers' logs and disks, and trusts no acknowledgement.
 
-import { nameOf } from '../boxes/store.ts'
+import { boxPlan, type ShardPlan } from '../../../src/design/plan.ts'
 import { PROTOCOLS, type Protocol } from '../database/protocols.ts'
 import { indexOf, versionAt } from '../database/versions.ts'
 import type { Proposal } from '../parts/receipts.ts'
-import { boxPlan, type ShardPlan } from '../plan.ts'
+import { nameOf } from '../protocol/components/store.ts'
 import type { DatabaseName, NodeView, WorldView } from '../system.ts'
 import { type Fact, termField } from './entries.ts'
 

@@ -1,5 +1,6 @@
 // Counts every request of the run. The history holds only a sample, and a users node loses its own totals in a crash.
 
+import { usersPlan } from '../../../src/design/plan.ts'
 import {
   type EventRef,
   type Incidents,
@@ -11,7 +12,6 @@ import {
   type Silence,
   type Traffic,
 } from '../../../src/kit/index.ts'
-import { usersPlan } from '../plan.ts'
 import type { NodeView, WorldView } from '../system.ts'
 import { addLatency, latencyAtUs } from './histogram.ts'
 import { dropGapsBefore, noOutages, type Outages, recordAnswer, recordBadWait } from './outages.ts'

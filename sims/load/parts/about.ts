@@ -1,8 +1,8 @@
 // What only some requests carry from box to box: the key that they are about, whether they write it, and who wants it. The answer
 // brings back what was found. Requests without any of this are as small as if there were none of it.
 
+import type { UsersPlan } from '../../../src/design/plan.ts'
 import { firstWhere } from '../../../src/kit/index.ts'
-import type { UsersPlan } from '../plan.ts'
 import type { Ctx } from '../system.ts'
 import { callEpoch, stamp } from './epochs.ts'
 import type { About, Answer, Ask, Why } from './messages.ts'

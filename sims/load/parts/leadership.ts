@@ -1,7 +1,7 @@
 // The server's side of call/driver.ts: it tells callers whether it leads, and turns their requests away if it does not.
 
 import type { NodeId } from '../../../src/kit/index.ts'
-import type { LoadCtx } from '../call/known.ts'
+import type { LoadCtx } from '../protocol/call/known.ts'
 import { replyTo } from './about.ts'
 import type { Ask } from './messages.ts'
 

@@ -1,7 +1,7 @@
 // What a server knows about the lease of its component. See boxes/elected.ts.
 
-import type { LoadCtx } from '../call/known.ts'
-import type { BoxPlan } from '../plan.ts'
+import type { BoxPlan } from '../../../src/design/plan.ts'
+import type { LoadCtx } from '../protocol/call/known.ts'
 import { type Leadership, noLeadership } from './leadership.ts'
 import type { Ask } from './messages.ts'
 

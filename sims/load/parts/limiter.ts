@@ -2,7 +2,7 @@
 // nginx's leaky bucket, and windows that are fixed, sliding or kept as a log. Each is a function of what it remembers and of
 // the time, so that it can be tried decision by decision.
 
-import type { LimiterKind } from '../plan.ts'
+import type { LimiterKind } from '../../../src/design/plan.ts'
 
 export interface LimitRule {
   readonly limiter: LimiterKind

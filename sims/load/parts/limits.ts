@@ -1,8 +1,8 @@
 // Whom a box lets in: with one limiter for all, or one for each user. A box can also count for several others, so that one limit
 // holds for all of them together.
 
+import type { BoxPlan, LimiterKind } from '../../../src/design/plan.ts'
 import type { NodeId } from '../../../src/kit/index.ts'
-import type { BoxPlan, LimiterKind } from '../plan.ts'
 import { admit, type Decision, freshLimiter, type Limiter, type LimitRule } from './limiter.ts'
 import type { About } from './messages.ts'
 

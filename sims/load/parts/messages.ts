@@ -1,9 +1,9 @@
 // What boxes say to each other. One request is followed through all of them by its number, which every message carries.
 
-import type { LimiterKind } from '../plan.ts'
-import type { LogMessage } from '../queue/logMessages.ts'
-import type { QueueMessage } from '../queue/messages.ts'
-import type { ScalerMessage } from '../scaler/messages.ts'
+import type { LimiterKind } from '../../../src/design/plan.ts'
+import type { LogMessage } from '../protocol/queue/logMessages.ts'
+import type { QueueMessage } from '../protocol/queue/messages.ts'
+import type { ScalerMessage } from '../protocol/scaler/messages.ts'
 import type { Stamped } from './epochs.ts'
 
 /** Why a request was not served. */

@@ -1,6 +1,6 @@
 // Groups of processes that share their state types.
 
-import { boxPlan, cachePlan } from '../plan.ts'
+import { boxPlan, cachePlan } from '../../../src/design/plan.ts'
 import type { DatabaseName, NodeView, ServerName } from '../system.ts'
 
 export function isQueue(node: NodeView): node is NodeView<'queue' | 'log'> {

@@ -1,8 +1,8 @@
 // What takes time: workers, and how long a request keeps one busy. A heavy request is heavy wherever it is served and whenever it
 // is tried again; a part of it is luck.
 
+import type { WorkPlan } from '../../../src/design/plan.ts'
 import { ln } from '../../../src/kit/index.ts'
-import type { WorkPlan } from '../plan.ts'
 import type { Ctx, Timer } from '../system.ts'
 import { hashOf, mix, unit } from './hash.ts'
 

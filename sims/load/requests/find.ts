@@ -1,8 +1,8 @@
 // Which requests there are to be looked at: those that ended in the last second, and the latest that began.
 
 import type { NodeId, RequestLook } from '../../../src/kit/index.ts'
-import type { UsersMemory } from '../boxes/users.ts'
 import type { Why } from '../parts/messages.ts'
+import type { UsersMemory } from '../protocol/components/users.ts'
 import { readNote } from '../view/words.ts'
 import type { Request } from './hops.ts'
 

@@ -2,10 +2,10 @@
 // there, and when it was worked on.
 
 import type { Message, NodeId, RequestLook, Stretch, Trace } from '../../../src/kit/index.ts'
-import type { ServiceMemory } from '../boxes/service.ts'
 import type { Answer, Ask, Why } from '../parts/messages.ts'
 import { timerOf } from '../parts/work.ts'
-import type { JobDone, QueueMessage } from '../queue/messages.ts'
+import type { ServiceMemory } from '../protocol/components/service.ts'
+import type { JobDone, QueueMessage } from '../protocol/queue/messages.ts'
 import { readNote } from '../view/words.ts'
 
 /** One box asked another, or a queue gave somebody a job. */

@@ -1,5 +1,6 @@
 // One request as it went through the boxes, where the time of all of them goes, and why the slowest take so long.
 
+import { boxPlan } from '../../../src/design/plan.ts'
 import {
   type Fact,
   milliseconds,
@@ -12,7 +13,6 @@ import {
   type WhichRequest,
   type WhyNotQuestion,
 } from '../../../src/kit/index.ts'
-import { boxPlan } from '../plan.ts'
 import { settingsOf } from '../settings.ts'
 import { REASONS } from '../view/words.ts'
 import { endedLately, requestOf } from './find.ts'

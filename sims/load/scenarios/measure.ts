@@ -2,10 +2,10 @@
 
 import type { Intervention, Plan, Row, Scalar, ToldMoment } from '../../../src/kit/index.ts'
 import { asProcess } from '../../../src/kit/index.ts'
-import type { ServiceMemory } from '../boxes/service.ts'
 import { lengthOf } from '../parts/fifo.ts'
 import { isServer } from '../parts/roles.ts'
 import { busyUsAt } from '../parts/work.ts'
+import type { ServiceMemory } from '../protocol/components/service.ts'
 import type { LoadSystem, NodeView, ProcessName, Story } from '../system.ts'
 
 export const S = 1_000_000

@@ -1,7 +1,7 @@
 // Where people begin with a system of their own. It opens with the smallest one that has something to be learnt from.
 
+import { boxes } from '../../../src/design/legacy/grammar1/nodes.ts'
 import type { Scenario, Story } from '../system.ts'
-import { boxes } from '../text/nodes.ts'
 import { mostAnswered, S } from './measure.ts'
 
 const LINE = 'users(100/s) -> api -> db'

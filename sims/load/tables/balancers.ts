@@ -2,7 +2,7 @@
 // among many servers, and of one queue for all.
 
 import { power, type Table, type TableRow } from '../../../src/kit/index.ts'
-import type { ServiceMemory } from '../boxes/service.ts'
+import type { ServiceMemory } from '../protocol/components/service.ts'
 import { bench, memoryOf, type TimedCommand } from './bench.ts'
 import { erlangC } from './queues.ts'
 import { batched, mean, timesOf } from './times.ts'

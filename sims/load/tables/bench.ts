@@ -1,8 +1,8 @@
 // Boxes from their text, on a network and disks that take no time: what is measured is what the boxes do.
 
+import { boxes } from '../../../src/design/legacy/grammar1/nodes.ts'
 import { type Command, createWorld, defaultSettings, type World, worldSpec } from '../../../src/kit/index.ts'
 import { sim } from '../sim.ts'
-import { boxes } from '../text/nodes.ts'
 
 export const S = 1_000_000
 

@@ -2,8 +2,8 @@
 // approximation, which is known to be exact to a fraction of a percent here.
 
 import { exp, type Table, type TableRow, type World } from '../../../src/kit/index.ts'
-import type { CacheMemory } from '../boxes/cache.ts'
-import type { StoreMemory } from '../boxes/store.ts'
+import type { CacheMemory } from '../protocol/components/cache.ts'
+import type { StoreMemory } from '../protocol/components/store.ts'
 import { bench, memoryOf, S } from './bench.ts'
 
 const KEYS = 1_000

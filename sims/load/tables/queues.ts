@@ -1,10 +1,10 @@
 // How long requests wait in queues: measured on runs, beside what queueing theory says exactly.
 
 import { exp, power, type Table, type TableRow, type World } from '../../../src/kit/index.ts'
-import type { ServiceMemory } from '../boxes/service.ts'
-import type { UsersMemory } from '../boxes/users.ts'
 import { lengthOf } from '../parts/fifo.ts'
 import { inside } from '../parts/jobs.ts'
+import type { ServiceMemory } from '../protocol/components/service.ts'
+import type { UsersMemory } from '../protocol/components/users.ts'
 import { bench, memoryOf, S } from './bench.ts'
 import { batched, mean, quantile, timesOf } from './times.ts'
 

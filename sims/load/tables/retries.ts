@@ -1,8 +1,8 @@
 // What retries cost and bring: measured on runs, beside arithmetic.
 
 import { type Plan, power, type Table, type TableRow, type World } from '../../../src/kit/index.ts'
-import type { ServiceMemory } from '../boxes/service.ts'
-import type { UsersMemory } from '../boxes/users.ts'
+import type { ServiceMemory } from '../protocol/components/service.ts'
+import type { UsersMemory } from '../protocol/components/users.ts'
 import { bench, memoryOf, S, type TimedCommand } from './bench.ts'
 import { timesOf } from './times.ts'
 

@@ -1,7 +1,7 @@
 // How long requests take in a long run, and how far the figure that comes of it may be off.
 
 import type { TableRow, World } from '../../../src/kit/index.ts'
-import type { UsersMemory } from '../boxes/users.ts'
+import type { UsersMemory } from '../protocol/components/users.ts'
 import { memoryOf } from './bench.ts'
 
 /** How long so many requests took, in the order in which they ended. `seen` is called after every event. */

@@ -1,14 +1,14 @@
 // The entries that a cache shows: those of the hottest keys, and stale ones before all others.
 
+import { boxPlan, cachePlan } from '../../../src/design/plan.ts'
 import type { PartValue } from '../../../src/kit/index.ts'
-import type { CacheMemory } from '../boxes/cache.ts'
-import { nameOf } from '../boxes/store.ts'
 import { PROTOCOLS } from '../database/protocols.ts'
 import { listShards, type Server, type ShardStatus } from '../database/status.ts'
 import { indexOf, termOf } from '../database/versions.ts'
 import { entryOf, isValid } from '../parts/entries.ts'
 import { isReplicated } from '../parts/roles.ts'
-import { boxPlan, cachePlan } from '../plan.ts'
+import type { CacheMemory } from '../protocol/components/cache.ts'
+import { nameOf } from '../protocol/components/store.ts'
 import type { NodeView, PictureNode, PictureView } from '../system.ts'
 
 export interface ShownEntry {

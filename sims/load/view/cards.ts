@@ -1,5 +1,6 @@
 // The card that a server expands to when it is selected. It reads a bounded part of the state, so its cost is constant.
 
+import { boxPlan, queuePlan, usersPlan, workerPlan } from '../../../src/design/plan.ts'
 import {
   counterPart,
   type DrawnNode,
@@ -10,12 +11,11 @@ import {
   queuePart,
   tablePart,
 } from '../../../src/kit/index.ts'
-import { doneBy } from '../boxes/log.ts'
-import { nameOf } from '../boxes/store.ts'
 import { PROTOCOLS } from '../database/protocols.ts'
 import { lengthOf } from '../parts/fifo.ts'
 import { countOf } from '../parts/lru.ts'
-import { boxPlan, queuePlan, usersPlan, workerPlan } from '../plan.ts'
+import { doneBy } from '../protocol/components/log.ts'
+import { nameOf } from '../protocol/components/store.ts'
 import type { PictureNode, PictureView, ServerName } from '../system.ts'
 import { formatVersion, type ShownEntry, versionOn } from './cacheEntries.ts'
 

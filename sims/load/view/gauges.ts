@@ -1,16 +1,16 @@
 // What is measured at every box, as one row of numbers. Totals only ever grow, so the difference of two rows is what happened
 // between them; a box that has crashed begins anew.
 
+import { boxPlan, scalerPlan } from '../../../src/design/plan.ts'
 import type { Plan } from '../../../src/kit/index.ts'
-import type { CacheMemory } from '../boxes/cache.ts'
-import type { ServiceMemory } from '../boxes/service.ts'
-import type { UsersMemory } from '../boxes/users.ts'
-import type { Call } from '../call/known.ts'
 import { lengthOf } from '../parts/fifo.ts'
 import { noLatencies } from '../parts/latency.ts'
 import { isServer } from '../parts/roles.ts'
 import { busyUsAt } from '../parts/work.ts'
-import { boxPlan, scalerPlan } from '../plan.ts'
+import type { Call } from '../protocol/call/known.ts'
+import type { CacheMemory } from '../protocol/components/cache.ts'
+import type { ServiceMemory } from '../protocol/components/service.ts'
+import type { UsersMemory } from '../protocol/components/users.ts'
 import type { NodeView } from '../system.ts'
 import { behindAt } from './lag.ts'
 

@@ -1,7 +1,7 @@
 // What a design promises, for the sandbox.
 
+import { boxPlan, cachePlan, type ShardPlan } from '../../../src/design/plan.ts'
 import type { ScenarioNode } from '../../../src/kit/index.ts'
-import { boxPlan, cachePlan, type ShardPlan } from '../plan.ts'
 
 type Node = Pick<ScenarioNode, 'process'> & { readonly plan: NonNullable<ScenarioNode['plan']> }
 

@@ -1,7 +1,7 @@
 // What a person can do by hand to a queue and to an autoscaler.
 
+import { queuePlan, scalerPlan } from '../../../src/design/plan.ts'
 import type { NodeAction, Plan } from '../../../src/kit/index.ts'
-import { queuePlan, scalerPlan } from '../plan.ts'
 import type { NodeView } from '../system.ts'
 
 export function queueActions({ id, plan }: NodeView): readonly NodeAction[] {

@@ -1,7 +1,7 @@
 // What can be tried by hand at caches and limiters.
 
+import { type BoxPlan, cachePlan, type LimiterKind } from '../../../src/design/plan.ts'
 import type { NodeAction, Plan } from '../../../src/kit/index.ts'
-import { type BoxPlan, cachePlan, type LimiterKind } from '../plan.ts'
 import type { NodeView } from '../system.ts'
 
 export function cacheActions(node: NodeView): readonly NodeAction[] {

@@ -1,8 +1,8 @@
 // Why a cache did not answer a read itself.
 
+import { type CachePlan, cachePlan } from '../../../src/design/plan.ts'
 import { milliseconds, type WhyNotQuestion } from '../../../src/kit/index.ts'
 import type { Missing } from '../parts/entries.ts'
-import { type CachePlan, cachePlan } from '../plan.ts'
 import type { PictureNode } from '../system.ts'
 
 export function whyMissed(node: PictureNode<'cache'>): readonly WhyNotQuestion[] {

@@ -1,8 +1,8 @@
 // How far behind consumers are: records that none of them has done. What a group has committed says that only every few seconds, so the
 // consumers themselves are asked how far they are.
 
-import { doneBy } from '../boxes/log.ts'
-import { boxPlan } from '../plan.ts'
+import { boxPlan } from '../../../src/design/plan.ts'
+import { doneBy } from '../protocol/components/log.ts'
 import type { NodeView } from '../system.ts'
 
 export interface Behind {

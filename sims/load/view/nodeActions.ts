@@ -1,9 +1,9 @@
 // What a person can do to a box by hand, besides what can be done to every node: faults in the terms of this system, which end when
 // they are healed, and options that are worth trying.
 
+import { type BoxPlan, boxPlan, type UsersPlan, usersPlan } from '../../../src/design/plan.ts'
 import type { Command, NodeAction, Plan } from '../../../src/kit/index.ts'
 import { leaderTermOf } from '../database/status.ts'
-import { type BoxPlan, boxPlan, type UsersPlan, usersPlan } from '../plan.ts'
 import type { NodeView } from '../system.ts'
 import { queueActions, scalerActions } from './jobActions.ts'
 import { cacheActions, limiterActions } from './keyActions.ts'

@@ -1,5 +1,6 @@
 // The flow picture: each server with its workers, queue and card, and each wire with its traffic.
 
+import { type BoxPlan, boxPlan, type CallPlan, scalerPlan } from '../../../src/design/plan.ts'
 import {
   type BoxPicture,
   type BoxShape,
@@ -9,11 +10,10 @@ import {
   PLAIN,
   type WirePicture,
 } from '../../../src/kit/index.ts'
-import type { ServiceMemory } from '../boxes/service.ts'
-import type { Call } from '../call/known.ts'
 import { lengthOf } from '../parts/fifo.ts'
 import { isReplicated } from '../parts/roles.ts'
-import { type BoxPlan, boxPlan, type CallPlan, scalerPlan } from '../plan.ts'
+import type { Call } from '../protocol/call/known.ts'
+import type { ServiceMemory } from '../protocol/components/service.ts'
 import { settingsOf } from '../settings.ts'
 import type { PictureNode, PictureView } from '../system.ts'
 import { listEntries, type ShownEntry } from './cacheEntries.ts'

@@ -1,7 +1,7 @@
 // Why a job is not being done: nobody has room for it, or somebody has it and says nothing.
 
 import { counted, milliseconds, type WhyNotQuestion } from '../../../src/kit/index.ts'
-import type { Cell } from '../queue/cells.ts'
+import type { Cell } from '../protocol/queue/cells.ts'
 import type { PictureNode, PictureView } from '../system.ts'
 
 export function whyQueued(

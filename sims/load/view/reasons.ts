@@ -1,6 +1,7 @@
 // The rule behind each unusual state of a design. A run has too many events to take the reasons from its latest notes,
 // so they come from the present state and the rates of the last second.
 
+import { boxPlan, type CallPlan } from '../../../src/design/plan.ts'
 import {
   absence,
   type BoxPicture,
@@ -13,10 +14,9 @@ import {
   percent,
   type WirePicture,
 } from '../../../src/kit/index.ts'
-import type { Call } from '../call/known.ts'
 import { auditLedger, findLosses } from '../ledger/partitions.ts'
 import { isServer } from '../parts/roles.ts'
-import { boxPlan, type CallPlan } from '../plan.ts'
+import type { Call } from '../protocol/call/known.ts'
 import type { PictureNode, PictureView, ServerName } from '../system.ts'
 import { explainDatabases, type Reason } from './databaseReasons.ts'
 

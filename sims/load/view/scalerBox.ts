@@ -1,8 +1,8 @@
 // An autoscaler as it is drawn, and the state of a server that it looks after.
 
+import { scalerPlan } from '../../../src/design/plan.ts'
 import type { BoxPicture } from '../../../src/kit/index.ts'
-import type { ServiceMemory } from '../boxes/service.ts'
-import { scalerPlan } from '../plan.ts'
+import type { ServiceMemory } from '../protocol/components/service.ts'
 import type { NodeView } from '../system.ts'
 
 export function scalerBox(node: NodeView<'scaler'>): Pick<BoxPicture, 'workers' | 'says'> {

@@ -1,11 +1,11 @@
 // Why an autoscaler has not started more servers yet, or keeps those that nobody needs.
 
+import { scalerPlan } from '../../../src/design/plan.ts'
 import type { Fact, WhyNotQuestion } from '../../../src/kit/index.ts'
 import { counted } from '../../../src/kit/index.ts'
-import type { ServiceMemory } from '../boxes/service.ts'
 import { lengthOf } from '../parts/fifo.ts'
 import { isServer } from '../parts/roles.ts'
-import { scalerPlan } from '../plan.ts'
+import type { ServiceMemory } from '../protocol/components/service.ts'
 import type { PictureNode, PictureView } from '../system.ts'
 
 const S = 1_000_000

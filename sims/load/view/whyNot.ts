@@ -1,5 +1,6 @@
 // What did not happen, and why: read off the boxes as they are.
 
+import { boxPlan } from '../../../src/design/plan.ts'
 import {
   counted,
   type Fact,
@@ -8,7 +9,6 @@ import {
   type WhyNotQuestion,
 } from '../../../src/kit/index.ts'
 import { lengthOf } from '../parts/fifo.ts'
-import { boxPlan } from '../plan.ts'
 import type { PictureNode, PictureView, ServerName } from '../system.ts'
 import { whyMissed } from './keyWhy.ts'
 import { whyBehind } from './logWhy.ts'

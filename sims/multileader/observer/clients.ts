@@ -1,10 +1,10 @@
 // Judges each reply that a client receives.
 
 import { type Operation, recordIncident } from '../../../src/kit/index.ts'
-import { isConflict } from '../resolution.ts'
+import { isConflict } from '../protocol/resolution.ts'
+import { formatTask } from '../protocol/text.ts'
+import { hasSeen, type Vector, type Write } from '../protocol/writes.ts'
 import type { ClientView } from '../system.ts'
-import { formatTask } from '../text.ts'
-import { hasSeen, type Vector, type Write } from '../writes.ts'
 import { debit } from './data.ts'
 import { reportLoss, retain } from './lineage.ts'
 import { markWrong, type Scope } from './truth.ts'

@@ -1,10 +1,10 @@
 // Application-level harm: items that return to the cart, and withdrawals that the account did not cover.
 
 import { recordIncident } from '../../../src/kit/index.ts'
-import { type Data, isLastWriteWins, itemsOf } from '../resolution.ts'
+import { type Data, isLastWriteWins, itemsOf } from '../protocol/resolution.ts'
+import { formatMoney } from '../protocol/text.ts'
+import { CART, countMissing, deltaOf, type Write } from '../protocol/writes.ts'
 import { optionsOf } from '../settings.ts'
-import { formatMoney } from '../text.ts'
-import { CART, countMissing, deltaOf, type Write } from '../writes.ts'
 import type { RegionRecord, Scope } from './truth.ts'
 
 const UNION = 'A union of carts cannot tell a removed item from one that was never added.'

@@ -2,10 +2,10 @@
 // referenced write that was computed from it. An acknowledged write without a reference is lost.
 
 import { ALL_COPIES_LOST, recordIncident } from '../../../src/kit/index.ts'
-import { isLastWriteWins } from '../resolution.ts'
+import { isLastWriteWins } from '../protocol/resolution.ts'
+import { formatTask } from '../protocol/text.ts'
+import { BALANCE, hasSeen, type Write } from '../protocol/writes.ts'
 import { optionsOf } from '../settings.ts'
-import { formatTask } from '../text.ts'
-import { BALANCE, hasSeen, type Write } from '../writes.ts'
 import { markWrong, type Scope, unmarkLost } from './truth.ts'
 
 const SKEWED = 'Clock skew gave it a lower timestamp than the write that it should have replaced.'

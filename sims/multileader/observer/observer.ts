@@ -1,8 +1,8 @@
 // The observer, and the outcome that it reports.
 
 import * as kit from '../../../src/kit/index.ts'
+import { formatMoney } from '../protocol/text.ts'
 import type { System } from '../system.ts'
-import { formatMoney } from '../text.ts'
 import { observeClient } from './clients.ts'
 import { observeRegion } from './regions.ts'
 import { startTruth, type Truth } from './truth.ts'

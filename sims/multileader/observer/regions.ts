@@ -1,11 +1,18 @@
 // Follows a region's log after each of its events, and checks the guarantees of replication.
 
 import { isSameJson } from '../../../src/kit/index.ts'
-import { applyToSet, cellOf, type Data, isLastWriteWins, mergesOperations, replay } from '../resolution.ts'
+import {
+  applyToSet,
+  cellOf,
+  type Data,
+  isLastWriteWins,
+  mergesOperations,
+  replay,
+} from '../protocol/resolution.ts'
+import { formatTask, formatValue } from '../protocol/text.ts'
+import { BALANCE, CART, countMissing, deltaOf, hasDependencies, type Write } from '../protocol/writes.ts'
 import { optionsOf, type Resolution } from '../settings.ts'
 import type { RegionMemory, RegionView } from '../system.ts'
-import { formatTask, formatValue } from '../text.ts'
-import { BALANCE, CART, countMissing, deltaOf, hasDependencies, type Write } from '../writes.ts'
 import { checkCart, debit } from './data.ts'
 import { recordLineage, release, retain } from './lineage.ts'
 import type { RegionRecord, Scope } from './truth.ts'

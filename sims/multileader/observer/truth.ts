@@ -2,9 +2,9 @@
 
 import type * as kit from '../../../src/kit/index.ts'
 import { noIncidents } from '../../../src/kit/index.ts'
+import { OPENING_BALANCE, type Vector, type Write } from '../protocol/writes.ts'
 import type { Resolution } from '../settings.ts'
 import type { System } from '../system.ts'
-import { OPENING_BALANCE, type Vector, type Write } from '../writes.ts'
 
 export interface RegionRecord {
   readonly id: kit.NodeId

@@ -1,8 +1,8 @@
 // A counter CRDT loses no update, but it cannot enforce a lower bound. That takes coordination.
 
 import { clientRows, count, heal, MS, promisesHold, requestLatencyRow, tell } from '../../../src/kit/index.ts'
+import { BALANCE } from '../protocol/writes.ts'
 import type { Story } from '../system.ts'
-import { BALANCE } from '../writes.ts'
 import {
   answered,
   atIntervention,

@@ -1,8 +1,8 @@
 // The shopping cart of the Dynamo paper, §4.4: merging siblings by union brings a removed item back.
 
 import { by, clientRows, count, heal, MS, promisesHold, read, tell } from '../../../src/kit/index.ts'
+import { CART } from '../protocol/writes.ts'
 import type { Story } from '../system.ts'
-import { CART } from '../writes.ts'
 import {
   answered,
   atIntervention,

@@ -1,10 +1,10 @@
 // The cluster that all lessons run on, and the moments and measurements that they share.
 
 import * as kit from '../../../src/kit/index.ts'
-import { cellOf } from '../resolution.ts'
+import { cellOf } from '../protocol/resolution.ts'
+import { formatValue } from '../protocol/text.ts'
 import type { Resolution } from '../settings.ts'
 import type { Scenario, Story, System } from '../system.ts'
-import { formatValue } from '../text.ts'
 
 export type Beat = kit.Beat<System>
 export type TradeoffRow = kit.TradeoffRow<Story>

@@ -1,11 +1,11 @@
 // Draws a card for each region, and the logs of all regions side by side.
 
 import * as kit from '../../../src/kit/index.ts'
-import { cellOf, type Data, isConflict, replay } from '../resolution.ts'
+import { cellOf, type Data, isConflict, replay } from '../protocol/resolution.ts'
+import { formatTask, formatValue, formatVector } from '../protocol/text.ts'
+import { countMissing, type Task, type Value, type Write, zeroVector } from '../protocol/writes.ts'
 import { optionsOf } from '../settings.ts'
 import type { ClientView, PictureView, RegionView } from '../system.ts'
-import { formatTask, formatValue, formatVector } from '../text.ts'
-import { countMissing, type Task, type Value, type Write, zeroVector } from '../writes.ts'
 import { explainClient, explainRegion } from './reasons.ts'
 import { drawRegion, hueOfActor } from './regionCard.ts'
 

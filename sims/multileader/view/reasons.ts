@@ -1,11 +1,11 @@
 // The rule behind a region's unusual state, or behind what a client suffered, shown beside the card.
 
 import * as kit from '../../../src/kit/index.ts'
-import { cellOf, isLastWriteWins } from '../resolution.ts'
+import { cellOf, isLastWriteWins } from '../protocol/resolution.ts'
+import { formatTask } from '../protocol/text.ts'
+import { BALANCE, countMissing, hasSeen, type Task } from '../protocol/writes.ts'
 import { optionsOf } from '../settings.ts'
 import type { ClientView, PictureView, RegionView } from '../system.ts'
-import { formatTask } from '../text.ts'
-import { BALANCE, countMissing, hasSeen, type Task } from '../writes.ts'
 
 const LOSS_SHOWN_US = 10_000_000
 /** A loss older than this gives way to the client's newer trouble. */

@@ -2,11 +2,11 @@
 
 import * as kit from '../../../src/kit/index.ts'
 import type { RegionRecord } from '../observer/truth.ts'
-import { cellOf, isLastWriteWins, mergesOperations } from '../resolution.ts'
+import { cellOf, isLastWriteWins, mergesOperations } from '../protocol/resolution.ts'
+import { formatStamp, formatTask, formatValue } from '../protocol/text.ts'
+import { BALANCE, CART, countMissing, hasSeen, type Write } from '../protocol/writes.ts'
 import { optionsOf, type Resolution } from '../settings.ts'
 import type { PictureView, RegionMemory } from '../system.ts'
-import { formatStamp, formatTask, formatValue } from '../text.ts'
-import { BALANCE, CART, countMissing, hasSeen, type Write } from '../writes.ts'
 
 type Region = PictureView['nodes'][number] & { readonly process: 'leader' }
 

@@ -1,8 +1,8 @@
 // Explains why a client has no reply, and why a region is missing writes.
 
 import * as kit from '../../../src/kit/index.ts'
+import { countMissing } from '../protocol/writes.ts'
 import type { Message, PictureView } from '../system.ts'
-import { countMissing } from '../writes.ts'
 
 type Answer = kit.WhyNotQuestion['answer']
 

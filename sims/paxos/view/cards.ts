@@ -1,9 +1,9 @@
 // The cards: what an acceptor has promised and accepted, and a proposer's phase with the replies that it has counted.
 
 import * as kit from '../../../src/kit/index.ts'
-import { promisedFor, replay } from '../acceptor.ts'
-import type { Truth } from '../observer.ts'
-import { quorumSize } from '../proposer.ts'
+import type { Truth } from '../observer/observer.ts'
+import { promisedFor, replay } from '../protocol/acceptor.ts'
+import { quorumSize } from '../protocol/proposer.ts'
 import { settingsOf } from '../settings.ts'
 import {
   type AcceptorMemory,

@@ -1,7 +1,7 @@
 // The rule behind a lasting unusual state, shown beside the node's card.
 
 import * as kit from '../../../src/kit/index.ts'
-import { quorumSize } from '../proposer.ts'
+import { quorumSize } from '../protocol/proposer.ts'
 import { settingsOf } from '../settings.ts'
 import { ALL_KEYS, type Attempt, type PictureView, type System } from '../system.ts'
 

@@ -1,7 +1,7 @@
 // Explains why a client has not received a reply.
 
 import * as kit from '../../../src/kit/index.ts'
-import { leaderOf, quorumSize } from '../proposer.ts'
+import { leaderOf, quorumSize } from '../protocol/proposer.ts'
 import type { Message, PictureView } from '../system.ts'
 
 const progress = (text: string): kit.Fact => ({ text, holds: true })

@@ -3,12 +3,12 @@
 // quorums are promised anything, whatever the settings.
 
 import type { NodeId, Operation } from '../../../src/kit/index.ts'
-import type { Answer, ClientMemory, Task } from '../client.ts'
-import type { Level } from '../messages.ts'
+import type { Answer, ClientMemory, Task } from '../protocol/client.ts'
+import type { Level } from '../protocol/messages.ts'
+import { needsOf, versionsAt } from '../protocol/state.ts'
+import { type Conflicts, covers, hasAll, textOf, type Version } from '../protocol/versions.ts'
 import { settingsIn } from '../settings.ts'
-import { needsOf, versionsAt } from '../state.ts'
 import type { NodeView, Report, WorldView } from '../system.ts'
-import { type Conflicts, covers, hasAll, textOf, type Version } from '../versions.ts'
 import { checkLost } from './copies.ts'
 import { conflictsSince } from './knows.ts'
 import { oblige } from './liveness.ts'

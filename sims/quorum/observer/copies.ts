@@ -2,9 +2,7 @@
 // acknowledged write is somewhere until somebody who knew of it replaced it.
 
 import { ALL_COPIES_LOST, markRecovered, markWrong } from '../../../src/kit/index.ts'
-import { settingsIn } from '../settings.ts'
-import { type Disk, versionsAt } from '../state.ts'
-import type { NodeView, Report, WorldView } from '../system.ts'
+import { type Disk, versionsAt } from '../protocol/state.ts'
 import {
   type Conflicts,
   covers,
@@ -15,7 +13,9 @@ import {
   shown,
   textOf,
   type Version,
-} from '../versions.ts'
+} from '../protocol/versions.ts'
+import { settingsIn } from '../settings.ts'
+import type { NodeView, Report, WorldView } from '../system.ts'
 import { conflictsSince } from './knows.ts'
 import { isBefore, type Put, putOf, type ReplicaMemo, type Truth } from './truth.ts'
 

@@ -1,7 +1,7 @@
 // Does an answer, or a copy, know of a write? It does if it holds it or what replaced it. Where the last writer wins, a
 // higher stamp is enough, unless it belongs to a write that was over before the other began: then the older one has won.
 
-import { type Conflicts, covers, inStampOrder, type Version } from '../versions.ts'
+import { type Conflicts, covers, inStampOrder, type Version } from '../protocol/versions.ts'
 import { isBefore, type Put, putOf, type Truth } from './truth.ts'
 
 /** What last write wins has discarded does not return when the setting changes, so older operations are judged by it. */

@@ -2,11 +2,11 @@
 // acknowledged is on every copy. While something is broken, and for a while after that, nothing is judged.
 
 import { atFarthest, nodesRunning } from '../../../src/kit/index.ts'
-import { preferenceList } from '../ring.ts'
+import { preferenceList } from '../protocol/ring.ts'
+import { versionsAt } from '../protocol/state.ts'
+import { textOf, type Version } from '../protocol/versions.ts'
 import { type QuorumSettings, settingsIn } from '../settings.ts'
-import { versionsAt } from '../state.ts'
 import type { NodeView, Report, WorldView } from '../system.ts'
-import { textOf, type Version } from '../versions.ts'
 import { knowsVersion } from './knows.ts'
 import type { Duty, Truth } from './truth.ts'
 

@@ -1,10 +1,10 @@
 // One read, judged: the acknowledged writes it missed, and what an earlier read had been shown that it was not.
 
 import { markWrong, type Operation, recordIncident, type WrongAnswer } from '../../../src/kit/index.ts'
-import type { Answer } from '../client.ts'
+import type { Answer } from '../protocol/client.ts'
+import { inStampOrder, shown, textOf, type Version } from '../protocol/versions.ts'
 import { settingsIn } from '../settings.ts'
 import type { Report, WorldView } from '../system.ts'
-import { inStampOrder, shown, textOf, type Version } from '../versions.ts'
 import { conflictsSince, knows, knowsVersion } from './knows.ts'
 import { isBefore, type Put, putOf, type Shown, type Truth } from './truth.ts'
 

@@ -2,9 +2,9 @@
 // it was shown; and what each node held after the last event. Staleness is told from this and from nothing else.
 
 import type { Incidents, NodeId, WrongOperation } from '../../../src/kit/index.ts'
-import type { Data } from '../merkle.ts'
-import type { Hint } from '../state.ts'
-import { isSame, type Version } from '../versions.ts'
+import type { Data } from '../protocol/merkle.ts'
+import type { Hint } from '../protocol/state.ts'
+import { isSame, type Version } from '../protocol/versions.ts'
 import type { Side } from './sides.ts'
 
 /** A write that was put. Frozen. */

@@ -12,9 +12,9 @@ import {
   type Row,
   type ScenarioNode,
 } from '../../../src/kit/index.ts'
-import { preferenceList } from '../ring.ts'
+import { preferenceList } from '../protocol/ring.ts'
+import { resultOf, type Version } from '../protocol/versions.ts'
 import type { NoteCode, Story, StoryNote } from '../system.ts'
-import { resultOf, type Version } from '../versions.ts'
 
 /** Empty nodes and idle clients. */
 export function topology(nodes: number, clients: number): ScenarioNode[] {

@@ -2,7 +2,7 @@
 // store. A read that begins some time after a write ended is consistent if it sees that write or a newer one.
 
 import { type NodeId, percentile, type Table, type TableRow } from '../../../src/kit/index.ts'
-import { type Fit, legsOf } from '../fits.ts'
+import { type Fit, legsOf } from '../latencyFits.ts'
 import { type Experiment, measure } from './trials.ts'
 
 /** `wan`: the spinning disks, in three sites that are 75 ms apart, each with one copy. */

@@ -11,10 +11,10 @@ import {
   type Process,
   type Settings,
 } from '../../../src/kit/index.ts'
-import type { GetReply, QuorumMessage } from '../messages.ts'
-import { replica } from '../quorum.ts'
+import type { GetReply, QuorumMessage } from '../protocol/messages.ts'
+import { replica } from '../protocol/quorum.ts'
+import type { Version } from '../protocol/versions.ts'
 import { settings as specs } from '../settings.ts'
-import type { Version } from '../versions.ts'
 
 export interface Experiment {
   readonly seed: string

@@ -1,7 +1,7 @@
 // The order in which clients saw writes acknowledged, which version numbers need not follow.
 
+import type { Version } from '../protocol/versions.ts'
 import type { PictureView } from '../system.ts'
-import type { Version } from '../versions.ts'
 
 export function wasAckedAfter({ puts }: PictureView['truth'], later: Version, earlier: Version): boolean {
   const ackedRowOf = ({ writer, n }: Version) =>

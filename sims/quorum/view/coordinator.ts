@@ -1,11 +1,11 @@
 // The request on a coordinator's card: who has replied, and how many replies it needs.
 
 import { counted, type NodeId, type NodePart, type PartValue, queuePart } from '../../../src/kit/index.ts'
+import { needsOf, type Request } from '../protocol/state.ts'
+import { readsOf, writesOf } from '../protocol/tally.ts'
+import { shown } from '../protocol/versions.ts'
 import { settingsIn } from '../settings.ts'
-import { needsOf, type Request } from '../state.ts'
 import type { NodeView, PictureView } from '../system.ts'
-import { readsOf, writesOf } from '../tally.ts'
-import { shown } from '../versions.ts'
 
 const MAX_VALUE_LENGTH = 4
 

@@ -2,11 +2,11 @@
 // a copy that lacks what another has is dashed.
 
 import type { CellPicture, Hue, KeyPicture, TablePicture } from '../../../src/kit/index.ts'
-import { preferenceList } from '../ring.ts'
+import { preferenceList } from '../protocol/ring.ts'
+import { type Disk, glimpse, versionsAt } from '../protocol/state.ts'
+import { type Conflicts, hasAll, merged, NO_VERSIONS, nameOf, type Version } from '../protocol/versions.ts'
 import { settingsIn } from '../settings.ts'
-import { type Disk, glimpse, versionsAt } from '../state.ts'
 import type { NodeView, PictureView } from '../system.ts'
-import { type Conflicts, hasAll, merged, NO_VERSIONS, nameOf, type Version } from '../versions.ts'
 
 type View = NodeView<'replica'>
 

@@ -2,8 +2,8 @@
 // `fullCaption` may use their items.
 
 import { describeMessages, hueOf } from '../../../src/kit/index.ts'
-import type { Backing, Exchange, QuorumMessage } from '../messages.ts'
-import { shown, toneOf } from '../versions.ts'
+import type { Backing, Exchange, QuorumMessage } from '../protocol/messages.ts'
+import { shown, toneOf } from '../protocol/versions.ts'
 
 const MAX_CAPTION_LENGTH = 20
 const WRITE_VERBS = { put: 'replicate', writeBack: 'write back', repair: 'repair', handoff: 'hand off' }

@@ -1,11 +1,11 @@
 // What each node that keeps a key shows of it: who agrees, who is behind, and which keys have come apart.
 
 import { agreementOn, type Copy, type KeyPicture } from '../../../src/kit/index.ts'
-import { preferenceList } from '../ring.ts'
+import { preferenceList } from '../protocol/ring.ts'
+import { type Disk, glimpse, versionsAt } from '../protocol/state.ts'
+import { hasAll, nameOf, toneOf, type Version } from '../protocol/versions.ts'
 import { settingsIn } from '../settings.ts'
-import { type Disk, glimpse, versionsAt } from '../state.ts'
 import type { NodeView, PictureView } from '../system.ts'
-import { hasAll, nameOf, toneOf, type Version } from '../versions.ts'
 
 type View = NodeView<'replica'>
 

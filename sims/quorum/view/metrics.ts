@@ -11,11 +11,11 @@ import {
   within,
 } from '../../../src/kit/index.ts'
 import type { Truth } from '../observer/truth.ts'
-import { preferenceList } from '../ring.ts'
+import { preferenceList } from '../protocol/ring.ts'
+import { versionsAt } from '../protocol/state.ts'
+import { hasAll } from '../protocol/versions.ts'
 import { settingsIn } from '../settings.ts'
-import { versionsAt } from '../state.ts'
 import type { NodeView, PictureView } from '../system.ts'
-import { hasAll } from '../versions.ts'
 import { newestOf } from './copiesTable.ts'
 import { keysIn } from './keysShown.ts'
 

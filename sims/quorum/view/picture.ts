@@ -8,11 +8,11 @@ import {
   told,
   waiting,
 } from '../../../src/kit/index.ts'
-import { REFUSED } from '../client.ts'
 import { answer, label } from '../operations.ts'
+import { REFUSED } from '../protocol/client.ts'
+import { merged, NO_VERSIONS, textOf, type Version } from '../protocol/versions.ts'
 import { settingsIn } from '../settings.ts'
 import type { PictureView } from '../system.ts'
-import { merged, NO_VERSIONS, textOf, type Version } from '../versions.ts'
 import { wasAckedAfter } from './ackOrder.ts'
 import { tableOf } from './copiesTable.ts'
 import { keysIn, keysShown } from './keysShown.ts'

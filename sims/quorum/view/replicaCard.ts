@@ -12,11 +12,11 @@ import {
   queuePart,
   timerPart,
 } from '../../../src/kit/index.ts'
-import { preferenceList } from '../ring.ts'
+import { preferenceList } from '../protocol/ring.ts'
+import { type Disk, type Request, versionsAt } from '../protocol/state.ts'
+import { replaces, shown, textOf, toneOf, type Version } from '../protocol/versions.ts'
 import { settingsIn } from '../settings.ts'
-import { type Disk, type Request, versionsAt } from '../state.ts'
 import type { PictureView } from '../system.ts'
-import { replaces, shown, textOf, toneOf, type Version } from '../versions.ts'
 import { describeRequest, drawReplies, shownRequest } from './coordinator.ts'
 
 export type Replica = PictureView['nodes'][number] & { readonly process: 'replica' }

@@ -2,9 +2,9 @@
 // than what some client had been told before the read began. Judged key by key, which is enough for linearizability of reads and writes.
 
 import { type Json, markWrong, type Operation } from '../../../src/kit/index.ts'
-import { scalar } from '../apply.ts'
-import type { ClientMemory } from '../client.ts'
-import { isSame } from '../machine.ts'
+import { scalar } from '../protocol/apply.ts'
+import type { ClientMemory } from '../protocol/client.ts'
+import { isSame } from '../protocol/machine.ts'
 import type { NodeView, Report, WorldView } from '../system.ts'
 import { recordAcked } from './durability.ts'
 import { at, type ClientMemo, type Truth } from './truth.ts'

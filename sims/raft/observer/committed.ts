@@ -1,8 +1,8 @@
 // What the committed entries come to, worked out apart from any server: values, and sessions with their expiry.
 
-import { scalar } from '../apply.ts'
-import { effect, isSame, isWrite, sessionName } from '../machine.ts'
-import type { Entry } from '../state.ts'
+import { scalar } from '../protocol/apply.ts'
+import { effect, isSame, isWrite, sessionName } from '../protocol/machine.ts'
+import type { Entry } from '../protocol/state.ts'
 import type { Report } from '../system.ts'
 import { at, type Truth } from './truth.ts'
 

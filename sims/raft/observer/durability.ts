@@ -8,12 +8,12 @@ import {
   nodeNamed,
   type Operation,
 } from '../../../src/kit/index.ts'
-import { scalar } from '../apply.ts'
-import type { ClientMemory } from '../client.ts'
-import { countOf, majorityOf } from '../configuration.ts'
-import { compactedIndex } from '../log.ts'
-import type { Disk, Entry } from '../state.ts'
-import { isRunning } from '../state.ts'
+import { scalar } from '../protocol/apply.ts'
+import type { ClientMemory } from '../protocol/client.ts'
+import { countOf, majorityOf } from '../protocol/configuration.ts'
+import { compactedIndex } from '../protocol/log.ts'
+import type { Disk, Entry } from '../protocol/state.ts'
+import { isRunning } from '../protocol/state.ts'
 import type { ServerView, WorldView } from '../system.ts'
 import type { AckedWrite, Truth } from './truth.ts'
 

@@ -1,7 +1,7 @@
 // What is promised of leaders: one a term, with all that is committed in its log, and never losing any of it.
 
-import { scalar } from '../apply.ts'
-import { isRunning } from '../state.ts'
+import { scalar } from '../protocol/apply.ts'
+import { isRunning } from '../protocol/state.ts'
 import type { Report, ServerView, WorldView } from '../system.ts'
 import { has, type ServerMemo, type Truth } from './truth.ts'
 

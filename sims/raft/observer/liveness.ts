@@ -2,10 +2,10 @@
 // committed entries get them. And with CheckQuorum a leader that no majority answers steps down, whatever is broken.
 
 import { atFarthest, type CommandKind, type Settings } from '../../../src/kit/index.ts'
-import { isMember, reachedByQuorum } from '../configuration.ts'
-import { whyMayStall, whyMayStay } from '../promiseLimits.ts'
+import { whyMayStall, whyMayStay } from '../guaranteeLimits.ts'
+import { isMember, reachedByQuorum } from '../protocol/configuration.ts'
+import { isRunning } from '../protocol/state.ts'
 import type { RaftSettings } from '../settings.ts'
-import { isRunning } from '../state.ts'
 import type { Report, RunningServer, ServerView, WorldView } from '../system.ts'
 import { lookAtHandover, lookAtJoint, lookAtVacancy, staysOut } from './memberChecks.ts'
 import type { Patience, ServerMemo, Truth } from './truth.ts'

@@ -2,6 +2,7 @@
 // a server believes.
 
 import { atFarthest, nodeNamed } from '../../../src/kit/index.ts'
+import { whyMayNotElect, whyMayStall } from '../guaranteeLimits.ts'
 import {
   configurationAt,
   foundersOf,
@@ -10,11 +11,10 @@ import {
   isMember,
   isQuorum,
   isVoter,
-} from '../configuration.ts'
-import { lastLogIndex, lastLogTerm, termAt } from '../log.ts'
-import { whyMayNotElect, whyMayStall } from '../promiseLimits.ts'
-import type { Configuration } from '../state.ts'
-import { isRunning } from '../state.ts'
+} from '../protocol/configuration.ts'
+import { lastLogIndex, lastLogTerm, termAt } from '../protocol/log.ts'
+import type { Configuration } from '../protocol/state.ts'
+import { isRunning } from '../protocol/state.ts'
 import type { NodeView, Report, RunningServer, ServerView, WorldView } from '../system.ts'
 import type { ServerMemo, Truth } from './truth.ts'
 

@@ -1,10 +1,10 @@
 // Checks the promises after every event, looking only at the node that moved and only if something of it changed.
 // Each check is sound: it compares what happened with what was seen, never with what is likely.
 
-import { compactedIndex, entryAt, lastLogIndex, termAt } from '../log.ts'
+import { compactedIndex, entryAt, lastLogIndex, termAt } from '../protocol/log.ts'
+import type { Disk, Entry } from '../protocol/state.ts'
+import { isRunning } from '../protocol/state.ts'
 import { MAX_ENTRIES_PER_MESSAGE } from '../settings.ts'
-import type { Disk, Entry } from '../state.ts'
-import { isRunning } from '../state.ts'
 import type { Observer, Report, ServerView, WorldView } from '../system.ts'
 import { onApplied } from './appliedChecks.ts'
 import { watchClient } from './clientChecks.ts'

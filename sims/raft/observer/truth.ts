@@ -2,9 +2,9 @@
 // it looked like after the last event. History variables in the sense of the proofs; no server can see them.
 
 import type { EventRef, Json, NodeId, WrongOperation } from '../../../src/kit/index.ts'
-import { compactedIndex, entryAt, type Log, lastLogIndex } from '../log.ts'
-import { isSame } from '../machine.ts'
-import type { Configuration, Entry } from '../state.ts'
+import { compactedIndex, entryAt, type Log, lastLogIndex } from '../protocol/log.ts'
+import { isSame } from '../protocol/machine.ts'
+import type { Configuration, Entry } from '../protocol/state.ts'
 
 /** An entry that some log held, and the term of the entry before it. Frozen; others of that index follow. */
 export interface Seen {

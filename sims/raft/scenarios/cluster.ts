@@ -8,7 +8,7 @@ import {
   type ScenarioNode,
   tell,
 } from '../../../src/kit/index.ts'
-import { isRunning } from '../state.ts'
+import { isRunning } from '../protocol/state.ts'
 import type { Claim, NodeView, RaftSystem, ServerView, Story } from '../system.ts'
 
 export function servers(count: number): readonly string[] {

@@ -10,7 +10,7 @@ import {
   type TableRow,
   type World,
 } from '../../../src/kit/index.ts'
-import { raft } from '../raft.ts'
+import { raft } from '../protocol/raft.ts'
 import { defaults } from '../settings.ts'
 
 const MS = 1000

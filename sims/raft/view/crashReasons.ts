@@ -1,9 +1,9 @@
 // What a crash lost, and what a restarted server has yet to rebuild.
 
 import { listNodes, milliseconds } from '../../../src/kit/index.ts'
-import { compactedIndex, entryAt, type Log, lastLogIndex } from '../log.ts'
-import { isWrite } from '../machine.ts'
-import { type Entry, settingsOf } from '../state.ts'
+import { compactedIndex, entryAt, type Log, lastLogIndex } from '../protocol/log.ts'
+import { isWrite } from '../protocol/machine.ts'
+import { type Entry, settingsOf } from '../protocol/state.ts'
 import type { NodeView, PictureView, RunningServer, ServerView } from '../system.ts'
 import { entryText, isSameRequest, label } from './entryText.ts'
 import { serversIn } from './members.ts'

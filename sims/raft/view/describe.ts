@@ -8,7 +8,7 @@ import type {
   ClientReply,
   ClientRequest,
   RaftMessage,
-} from '../messages.ts'
+} from '../protocol/messages.ts'
 import { entryText } from './entryText.ts'
 
 export const { describe, look, arrival } = describeMessages<RaftMessage>(

@@ -1,8 +1,8 @@
 // Why no election starts, why none succeeds, and why a change of leader lost nothing.
 
 import { haltOf, isApart, isCut, listNodes } from '../../../src/kit/index.ts'
-import { isQuorum, isVoter, majorityOf } from '../configuration.ts'
-import { isRunning, settingsOf } from '../state.ts'
+import { isQuorum, isVoter, majorityOf } from '../protocol/configuration.ts'
+import { isRunning, settingsOf } from '../protocol/state.ts'
 import type { PictureView, RunningServer, ServerView } from '../system.ts'
 import { serversIn } from './members.ts'
 import { isResponding } from './status.ts'

@@ -1,7 +1,7 @@
 // Short names for operations and log entries.
 
 import type { Operation } from '../../../src/kit/index.ts'
-import type { Entry } from '../state.ts'
+import type { Entry } from '../protocol/state.ts'
 
 /** "x=7", "read x" */
 export function label({ f, key, value }: Pick<Operation, 'f' | 'key' | 'value'>): string {

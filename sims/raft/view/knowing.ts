@@ -10,10 +10,10 @@ import {
   type SenderClaim,
   type TablePicture,
 } from '../../../src/kit/index.ts'
-import { configurationAt, foundersOf, isVoter } from '../configuration.ts'
-import { compactedIndex, lastLogIndex, termAt } from '../log.ts'
-import type { ClientQuery, ClientReply, ClientRequest, RaftMessage } from '../messages.ts'
-import { type Disk, freshMemory, isRunning } from '../state.ts'
+import { configurationAt, foundersOf, isVoter } from '../protocol/configuration.ts'
+import { compactedIndex, lastLogIndex, termAt } from '../protocol/log.ts'
+import type { ClientQuery, ClientReply, ClientRequest, RaftMessage } from '../protocol/messages.ts'
+import { type Disk, freshMemory, isRunning } from '../protocol/state.ts'
 import type { Knowing, OwnPast, PictureView } from '../system.ts'
 import { requestLabel } from './describe.ts'
 import { label } from './entryText.ts'

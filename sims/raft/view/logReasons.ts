@@ -1,8 +1,8 @@
 // Where a server's log conflicts with the leader's, and what the repair replaced. A card shows only the last entries.
 
 import { listNodes } from '../../../src/kit/index.ts'
-import { compactedIndex, entryAt, type Log, lastLogIndex, termAt } from '../log.ts'
 import { isSameEntry, type Replaced } from '../observer/truth.ts'
+import { compactedIndex, entryAt, type Log, lastLogIndex, termAt } from '../protocol/log.ts'
 import type { PictureView, ServerView } from '../system.ts'
 import { entryText } from './entryText.ts'
 import { serversIn } from './members.ts'

@@ -10,9 +10,9 @@ import {
   isMember,
   isVoter,
   majorityOf,
-} from '../configuration.ts'
-import { lastLogIndex, lastLogTerm } from '../log.ts'
-import type { Configuration, Disk, Members } from '../state.ts'
+} from '../protocol/configuration.ts'
+import { lastLogIndex, lastLogTerm } from '../protocol/log.ts'
+import type { Configuration, Disk, Members } from '../protocol/state.ts'
 import type { NodeView, PictureView, ServerView } from '../system.ts'
 
 type Broken = PictureView['broken']

@@ -1,8 +1,8 @@
 // What snapshots, batched reads and follower reads cost and save. Each number appears only where its mechanism is in use.
 
 import { answersTo, count, type KeptNote, type Metric, within } from '../../../src/kit/index.ts'
-import { lastLogIndex } from '../log.ts'
-import type { Disk } from '../state.ts'
+import { lastLogIndex } from '../protocol/log.ts'
+import type { Disk } from '../protocol/state.ts'
 import type { NoteCode, PictureView } from '../system.ts'
 import { serversIn } from './members.ts'
 import { readNote } from './words.ts'

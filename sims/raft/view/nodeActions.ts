@@ -1,9 +1,9 @@
 // What an operator can do about one server, as far as it makes sense just now. Requests to the cluster go through a client.
 
 import { type NodeAction, nextRead, type Order } from '../../../src/kit/index.ts'
-import { isBarred, isMember } from '../configuration.ts'
-import type { Members } from '../state.ts'
-import { isRunning } from '../state.ts'
+import { isBarred, isMember } from '../protocol/configuration.ts'
+import type { Members } from '../protocol/state.ts'
+import { isRunning } from '../protocol/state.ts'
 import type { NodeActionsView, NodeView, RunningServer, ServerView } from '../system.ts'
 import { isDiskFull, latestConfiguration, serversIn } from './members.ts'
 

@@ -13,10 +13,10 @@ import {
   told,
   waiting,
 } from '../../../src/kit/index.ts'
-import { scalar } from '../apply.ts'
-import { compactedIndex, entriesFrom, entryAt, lastLogIndex, termAt } from '../log.ts'
 import type { AckedWrite } from '../observer/truth.ts'
-import type { Entry, Members } from '../state.ts'
+import { scalar } from '../protocol/apply.ts'
+import { compactedIndex, entriesFrom, entryAt, lastLogIndex, termAt } from '../protocol/log.ts'
+import type { Entry, Members } from '../protocol/state.ts'
 import type { NodeView, PictureView } from '../system.ts'
 import { entryText, label } from './entryText.ts'
 import { latestConfiguration, membersChange, membersText, serversIn } from './members.ts'

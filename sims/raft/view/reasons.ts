@@ -8,8 +8,8 @@ import {
   milliseconds,
   recentWrongAnswers,
 } from '../../../src/kit/index.ts'
-import { isBarred, majorityOf } from '../configuration.ts'
-import { isRunning } from '../state.ts'
+import { isBarred, majorityOf } from '../protocol/configuration.ts'
+import { isRunning } from '../protocol/state.ts'
 import type { NodeView, PictureView, RunningServer, ServerView } from '../system.ts'
 import { explainUnappliedLog, explainUnreceivedWrite, explainUnsyncedWrites } from './crashReasons.ts'
 import { explainCandidate, explainFollower, explainSafeFailover, hearsMajority } from './electionReasons.ts'

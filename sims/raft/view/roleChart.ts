@@ -2,8 +2,8 @@
 // states highlighted. Tests check every role change against it.
 
 import type { ChartPicture, Settings } from '../../../src/kit/index.ts'
-import { isVoter } from '../configuration.ts'
-import type { Role } from '../state.ts'
+import { isVoter } from '../protocol/configuration.ts'
+import type { Role } from '../protocol/state.ts'
 import type { NodeView, ServerView } from '../system.ts'
 import { membersChange } from './members.ts'
 

@@ -9,12 +9,12 @@ import {
   PLAIN,
   timerPart,
 } from '../../../src/kit/index.ts'
-import { scalar } from '../apply.ts'
-import { compactedIndex, entryAt, lastLogIndex } from '../log.ts'
-import { isWrite, valueAtKey } from '../machine.ts'
 import type { AckedWrite } from '../observer/truth.ts'
-import type { Entry, Role } from '../state.ts'
-import { isRunning } from '../state.ts'
+import { scalar } from '../protocol/apply.ts'
+import { compactedIndex, entryAt, lastLogIndex } from '../protocol/log.ts'
+import { isWrite, valueAtKey } from '../protocol/machine.ts'
+import type { Entry, Role } from '../protocol/state.ts'
+import { isRunning } from '../protocol/state.ts'
 import type { PictureView, ServerView } from '../system.ts'
 import { entryText, isSameRequest } from './entryText.ts'
 import { serversIn, standingOf } from './members.ts'

@@ -1,9 +1,9 @@
 // The last line of a server's card: what it is waiting for, from its own memory.
 
 import { counted } from '../../../src/kit/index.ts'
-import { countOf, isMember } from '../configuration.ts'
-import { entryAt, lastLogIndex } from '../log.ts'
-import type { Memory } from '../state.ts'
+import { countOf, isMember } from '../protocol/configuration.ts'
+import { entryAt, lastLogIndex } from '../protocol/log.ts'
+import type { Memory } from '../protocol/state.ts'
 import type { PictureView, RunningServer } from '../system.ts'
 import { entryText } from './entryText.ts'
 import {

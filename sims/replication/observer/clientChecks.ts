@@ -3,10 +3,10 @@
 // which is enough for linearizability of reads and writes.
 
 import { allowedBecause, isApart, markWrong, type Operation } from '../../../src/kit/index.ts'
-import type { ClientMemory } from '../client.ts'
-import { idOf } from '../log.ts'
-import { added, shown } from '../machine.ts'
-import { whyNotDurable, whyNotFresh, whyNotOneHistory } from '../promiseLimits.ts'
+import { whyNotDurable, whyNotFresh, whyNotOneHistory } from '../guaranteeLimits.ts'
+import type { ClientMemory } from '../protocol/client.ts'
+import { idOf } from '../protocol/log.ts'
+import { added, shown } from '../protocol/machine.ts'
 import { settingsOf } from '../settings.ts'
 import type { NodeView, Report, WorldView } from '../system.ts'
 import { markDropped } from './durability.ts'

@@ -1,11 +1,11 @@
 // Losses and duplicates that clients suffer whether or not a guarantee covers them.
 
 import { ALL_COPIES_LOST, allowedBecause, markWrong, type Settings } from '../../../src/kit/index.ts'
-import { type Entry, idOf } from '../log.ts'
-import { shown } from '../machine.ts'
-import { whyLogsMayPart, whyNotOnce } from '../promiseLimits.ts'
+import { whyLogsMayPart, whyNotOnce } from '../guaranteeLimits.ts'
+import { type Entry, idOf } from '../protocol/log.ts'
+import { shown } from '../protocol/machine.ts'
+import type { Disk } from '../protocol/state.ts'
 import { settingsOf } from '../settings.ts'
-import type { Disk } from '../state.ts'
 import type { WorldView } from '../system.ts'
 import { know, settingsInEffect, type Truth } from './truth.ts'
 

@@ -2,10 +2,10 @@
 // executed once, one in charge at a time, and whoever takes charge has every write that was acknowledged.
 
 import { markRecovered, markWrong, nodeNamed } from '../../../src/kit/index.ts'
-import { type Entry, idOf } from '../log.ts'
-import { added, shown } from '../machine.ts'
-import { whyLogsMayPart, whyNotDurable, whyNotOnce } from '../promiseLimits.ts'
-import { configurationOf, type Memory } from '../state.ts'
+import { whyLogsMayPart, whyNotDurable, whyNotOnce } from '../guaranteeLimits.ts'
+import { type Entry, idOf } from '../protocol/log.ts'
+import { added, shown } from '../protocol/machine.ts'
+import { configurationOf, type Memory } from '../protocol/state.ts'
 import type { NodeView, Report, WorldView } from '../system.ts'
 import {
   auditDisks,

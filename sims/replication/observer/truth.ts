@@ -2,8 +2,8 @@
 // charge. From it each answer is judged: how many versions and how long it is behind. No replica can see any of it.
 
 import type { EventRef, Json, NodeId, Settings, WrongOperation } from '../../../src/kit/index.ts'
-import { shown } from '../machine.ts'
-import type { Level } from '../messages.ts'
+import { shown } from '../protocol/machine.ts'
+import type { Level } from '../protocol/messages.ts'
 import type { Report, WorldView } from '../system.ts'
 import type { GroupChanges } from './groupChanges.ts'
 

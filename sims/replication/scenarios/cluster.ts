@@ -12,7 +12,7 @@ import {
   type ScenarioNode,
   tell,
 } from '../../../src/kit/index.ts'
-import type { Entry } from '../log.ts'
+import type { Entry } from '../protocol/log.ts'
 import type { NodeView, Story, StoryNote } from '../system.ts'
 
 /** Replicas, their master, and idle clients. n1 becomes primary, for nobody has more than it. */

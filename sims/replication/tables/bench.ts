@@ -9,8 +9,8 @@ import {
   steadyDisk,
   type World,
 } from '../../../src/kit/index.ts'
-import { master } from '../master.ts'
-import { replica } from '../replica.ts'
+import { master } from '../protocol/master.ts'
+import { replica } from '../protocol/replica.ts'
 import { settings as specs } from '../settings.ts'
 
 export interface Bench {

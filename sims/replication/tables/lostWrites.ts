@@ -10,9 +10,9 @@ import {
   type TableRow,
   type World,
 } from '../../../src/kit/index.ts'
-import { idOf } from '../log.ts'
-import type { ReplicationMessage } from '../messages.ts'
-import type { Disk, Memory as ReplicaMemory } from '../state.ts'
+import { idOf } from '../protocol/log.ts'
+import type { ReplicationMessage } from '../protocol/messages.ts'
+import type { Disk, Memory as ReplicaMemory } from '../protocol/state.ts'
 import { benchWorld, READY_US } from './bench.ts'
 
 const RATE = 100

@@ -9,7 +9,7 @@ import {
   type Operation,
   recentWrongAnswers,
 } from '../../../src/kit/index.ts'
-import { REFUSED } from '../client.ts'
+import { REFUSED } from '../protocol/client.ts'
 import { replicasIn } from '../replicas.ts'
 import { settingsOf } from '../settings.ts'
 import type { NodeView, PictureView } from '../system.ts'

@@ -2,7 +2,7 @@
 // `fullCaption` may use their items.
 
 import { describeMessages, hueOf } from '../../../src/kit/index.ts'
-import type { Append, Appended, ReplicationMessage, Reply, Request, View } from '../messages.ts'
+import type { Append, Appended, ReplicationMessage, Reply, Request, View } from '../protocol/messages.ts'
 import { valueText } from './keysShown.ts'
 import { shortEntryText } from './logTable.ts'
 

@@ -2,9 +2,9 @@
 // cut took writes.
 
 import { agreementOn, type Copy, type Hue, hueOf, type KeyPicture } from '../../../src/kit/index.ts'
-import { seenAt } from '../apply.ts'
-import { type Entry, idOf } from '../log.ts'
-import { isSiblings, shown } from '../machine.ts'
+import { seenAt } from '../protocol/apply.ts'
+import { type Entry, idOf } from '../protocol/log.ts'
+import { isSiblings, shown } from '../protocol/machine.ts'
 import type { LiveReplica, Replica } from '../replicas.ts'
 import type { PictureView } from '../system.ts'
 

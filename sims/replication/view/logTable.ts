@@ -2,11 +2,11 @@
 // than that is what a failover would lose. What a replica wrote alone stands after its log, with no epoch.
 
 import { type CellPicture, hueOf, type TablePicture, type TableRowPicture } from '../../../src/kit/index.ts'
-import { type Entry, idOf } from '../log.ts'
-import { shown } from '../machine.ts'
 import type { Truth } from '../observer/truth.ts'
+import { type Entry, idOf } from '../protocol/log.ts'
+import { shown } from '../protocol/machine.ts'
+import type { AloneWrite, Disk } from '../protocol/state.ts'
 import { chiefOf, type LiveReplica, type Replica } from '../replicas.ts'
-import type { AloneWrite, Disk } from '../state.ts'
 import type { PictureView } from '../system.ts'
 
 /** Columns that a table shows; earlier entries are counted. */

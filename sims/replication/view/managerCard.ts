@@ -10,9 +10,9 @@ import {
   queuePart,
   timerPart,
 } from '../../../src/kit/index.ts'
-import { answersNeeded, canKeepPrimary, countAnswers } from '../failover.ts'
-import { type Change, cautious, currentOf, type MasterMemory } from '../master.ts'
-import type { Configuration } from '../messages.ts'
+import { answersNeeded, canKeepPrimary, countAnswers } from '../protocol/failover.ts'
+import { type Change, cautious, currentOf, type MasterMemory } from '../protocol/master.ts'
+import type { Configuration } from '../protocol/messages.ts'
 import { settingsOf } from '../settings.ts'
 import type { PictureView } from '../system.ts'
 

@@ -2,9 +2,9 @@
 
 import { haltOf, isApart, isCut, listNodes, milliseconds } from '../../../src/kit/index.ts'
 import { explainBlockedFailover } from '../diskLoss.ts'
-import { answersNeeded, countAnswers, fencedMembers } from '../failover.ts'
-import { type Change, cautious, currentOf } from '../master.ts'
-import type { Configuration } from '../messages.ts'
+import { answersNeeded, countAnswers, fencedMembers } from '../protocol/failover.ts'
+import { type Change, cautious, currentOf } from '../protocol/master.ts'
+import type { Configuration } from '../protocol/messages.ts'
 import { isLeaseExpired, replicasIn } from '../replicas.ts'
 import { settingsOf } from '../settings.ts'
 import type { PictureView } from '../system.ts'

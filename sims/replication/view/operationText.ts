@@ -1,6 +1,6 @@
 // The short name of a client's request.
 
-import { shown } from '../machine.ts'
+import { shown } from '../protocol/machine.ts'
 
 interface Asked {
   readonly f: string

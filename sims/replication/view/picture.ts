@@ -1,8 +1,8 @@
 // Replication as pictures: a card for each replica and the failover manager, the clients, and the logs side by side.
 
 import { CLIENT, type DrawnNode, type Operation, told, waiting } from '../../../src/kit/index.ts'
-import { REFUSED } from '../client.ts'
-import { shown } from '../machine.ts'
+import { REFUSED } from '../protocol/client.ts'
+import { shown } from '../protocol/machine.ts'
 import { replicasIn } from '../replicas.ts'
 import type { PictureView } from '../system.ts'
 import { explainClient } from './clientReasons.ts'

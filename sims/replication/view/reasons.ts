@@ -7,12 +7,12 @@ import {
   milliseconds,
   recentWrongAnswers,
 } from '../../../src/kit/index.ts'
-import { sessionOf } from '../alone.ts'
-import { idOf } from '../log.ts'
-import type { Configuration } from '../messages.ts'
+import { sessionOf } from '../protocol/alone.ts'
+import { idOf } from '../protocol/log.ts'
+import type { Configuration } from '../protocol/messages.ts'
+import { configurationOf, isFirst, membersAfter } from '../protocol/state.ts'
 import { hasSlowLink, isLeaseExpired, type LiveReplica, type Replica, replicasIn } from '../replicas.ts'
 import { settingsOf } from '../settings.ts'
-import { configurationOf, isFirst, membersAfter } from '../state.ts'
 import type { PictureView } from '../system.ts'
 import { shortEntryText } from './logTable.ts'
 import { lateAfterUs } from './managerCard.ts'

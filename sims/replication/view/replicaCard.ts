@@ -12,13 +12,13 @@ import {
   queuePart,
   timerPart,
 } from '../../../src/kit/index.ts'
-import { seenAt } from '../apply.ts'
-import { entryAt, idOf } from '../log.ts'
+import { seenAt } from '../protocol/apply.ts'
+import { entryAt, idOf } from '../protocol/log.ts'
+import { configurationOf } from '../protocol/state.ts'
+import { type Place, placeIn } from '../protocol/views.ts'
 import { isLeaseExpired, type LiveReplica, type Replica, replicasIn } from '../replicas.ts'
 import { settingsOf } from '../settings.ts'
-import { configurationOf } from '../state.ts'
 import type { PictureView } from '../system.ts'
-import { type Place, placeIn } from '../views.ts'
 import { valueText } from './keysShown.ts'
 import { entryText, shortEntryText } from './logTable.ts'
 import { describeStatus, type Rules } from './replicaStatus.ts'

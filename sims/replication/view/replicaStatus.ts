@@ -1,12 +1,12 @@
 // The last line of a replica's card: what it waits for, or why it refuses requests.
 
 import { counted, isCut } from '../../../src/kit/index.ts'
-import { entryAt } from '../log.ts'
-import { isSiblings } from '../machine.ts'
-import type { Configuration } from '../messages.ts'
+import { entryAt } from '../protocol/log.ts'
+import { isSiblings } from '../protocol/machine.ts'
+import type { Configuration } from '../protocol/messages.ts'
+import { configurationOf, isFirst, membersAfter, readerOf } from '../protocol/state.ts'
 import { isLeaseExpired, type LiveReplica, type Replica } from '../replicas.ts'
 import { settingsOf } from '../settings.ts'
-import { configurationOf, isFirst, membersAfter, readerOf } from '../state.ts'
 import type { PictureView } from '../system.ts'
 import { shortEntryText } from './logTable.ts'
 import { countLosses, describeLag, describeLoss, describeSoleCopies, isReplaced } from './verdicts.ts'

@@ -3,9 +3,9 @@
 // left out, and learns so from the next configuration. The sweeps hold every change of place to this.
 
 import type { ChartPicture } from '../../../src/kit/index.ts'
-import { configurationOf, isFirst } from '../state.ts'
+import { configurationOf, isFirst } from '../protocol/state.ts'
+import { placeIn } from '../protocol/views.ts'
 import type { NodeView } from '../system.ts'
-import { placeIn } from '../views.ts'
 
 export type Role = 'down' | 'waits' | 'follows' | 'takesOver' | 'leads' | 'spare'
 

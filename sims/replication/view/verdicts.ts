@@ -1,8 +1,8 @@
 // What the observer adds to a replica's card: which values are stale or lost, and what other replicas lack.
 
 import { ALL_COPIES_LOST, counted, recentWrongAnswers } from '../../../src/kit/index.ts'
-import { type Entry, idOf } from '../log.ts'
 import { isLost, latestTold, type Truth, versionNumber } from '../observer/truth.ts'
+import { type Entry, idOf } from '../protocol/log.ts'
 import { chiefOf, type Replica, replicasIn } from '../replicas.ts'
 import type { PictureView } from '../system.ts'
 import { shortEntryText } from './logTable.ts'

@@ -1,9 +1,9 @@
 // AC1 to AC4 of Bernstein, Hadzilacos and Goodman, section 7.3, from what stands in the logs and what coordinators decided.
 
-import { writersOf } from '../phases/transaction.ts'
+import { writersOf } from '../protocol/phases/transaction.ts'
+import type { Outcome, ParticipantRecord } from '../protocol/state.ts'
+import { settingsOf } from '../protocol/state.ts'
 import type { TransactionSettings } from '../settings.ts'
-import type { Outcome, ParticipantRecord } from '../state.ts'
-import { settingsOf } from '../state.ts'
 import type { Report, SiteView, WorldView } from '../system.ts'
 import { checkChosen, onAcceptorRecord, watchPromises } from './instances.ts'
 import { checkIsolation, onCommitted, onInstalled } from './isolation.ts'

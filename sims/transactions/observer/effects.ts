@@ -8,9 +8,9 @@ import {
   type Operation,
   type OutcomeView,
 } from '../../../src/kit/index.ts'
-import type { Part } from '../messages.ts'
-import { partsOf } from '../requests.ts'
-import { type ParticipantRecord, type StepRecord, settingsOf } from '../state.ts'
+import type { Part } from '../protocol/messages.ts'
+import { partsOf } from '../protocol/requests.ts'
+import { type ParticipantRecord, type StepRecord, settingsOf } from '../protocol/state.ts'
 import type { LogChange } from './ledger.ts'
 import { requestOf, type Truth } from './truth.ts'
 

@@ -2,9 +2,9 @@
 // accepted it in one ballot, whether that came to the disk with all votes or with a promise. No two are ever chosen in one
 // instance, and no leader commits what is not chosen.
 
-import { majorityOf } from '../paxosCommit/acceptorGroup.ts'
-import type { AcceptorRecord, Transaction } from '../state.ts'
-import { isSite } from '../state.ts'
+import { majorityOf } from '../protocol/paxosCommit/acceptorGroup.ts'
+import type { AcceptorRecord, Transaction } from '../protocol/state.ts'
+import { isSite } from '../protocol/state.ts'
 import type { Report, SiteView, WorldView } from '../system.ts'
 import type { Fate, Instances, NodeMemo, Truth } from './truth.ts'
 import { fateOf } from './truth.ts'

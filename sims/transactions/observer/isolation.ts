@@ -13,8 +13,8 @@ import {
   type Transaction,
   type TransactionHistory,
 } from '../../../src/kit/index.ts'
-import { keysOf } from '../site/rows.ts'
-import type { Effect } from '../state.ts'
+import { keysOf } from '../protocol/site/rows.ts'
+import type { Effect } from '../protocol/state.ts'
 import type { Report, SiteView } from '../system.ts'
 import type { Fate, Truth } from './truth.ts'
 

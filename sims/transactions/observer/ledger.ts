@@ -1,11 +1,11 @@
 // What each client asked for, every change to the participants' logs, and when each kind of harm first happened.
 
 import type { EventRef, NodeId } from '../../../src/kit/index.ts'
-import type { ClientMemory } from '../client.ts'
-import type { Standing } from '../messages.ts'
-import type { Wish } from '../requests.ts'
+import type { ClientMemory } from '../protocol/client.ts'
+import type { Standing } from '../protocol/messages.ts'
+import type { Wish } from '../protocol/requests.ts'
+import { type LogRecord, settingsOf } from '../protocol/state.ts'
 import type { TransactionSettings } from '../settings.ts'
-import { type LogRecord, settingsOf } from '../state.ts'
 import type { NodeView, WorldView } from '../system.ts'
 import { oversold, type Truth } from './truth.ts'
 

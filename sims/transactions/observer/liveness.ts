@@ -2,9 +2,9 @@
 // over. While something is broken, and for a while after that, nothing is judged.
 
 import { atFarthest } from '../../../src/kit/index.ts'
+import type { Memory } from '../protocol/state.ts'
+import { isSagaIn, isSite, settingsOf } from '../protocol/state.ts'
 import type { TransactionSettings } from '../settings.ts'
-import type { Memory } from '../state.ts'
-import { isSagaIn, isSite, settingsOf } from '../state.ts'
 import type { NodeView, Report, WorldView } from '../system.ts'
 import { checkStuck, isMoney, totalMoney } from './sagas.ts'
 import { openSpans, type Span, type Truth } from './truth.ts'

@@ -1,8 +1,8 @@
 // Checks the promises after every event, looking only at the node that moved and at the transactions that it touched.
 
 import type { Operation } from '../../../src/kit/index.ts'
-import { accountName, ITEM } from '../requests.ts'
-import { isProvider, isSagaIn, isSite, settingsOf } from '../state.ts'
+import { accountName, ITEM } from '../protocol/requests.ts'
+import { isProvider, isSagaIn, isSite, settingsOf } from '../protocol/state.ts'
 import type { NodeView, Observer, Report, SiteView, WorldView } from '../system.ts'
 import { watchLog, watchTransactions } from './atomicity.ts'
 import { checkPromises, watchAcceptor } from './instances.ts'

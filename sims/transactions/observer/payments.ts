@@ -1,10 +1,10 @@
 // What is promised of charges, from the books of the provider and those of the company: an order is charged once, and when
 // nothing is under way both say the same.
 
-import { heldOn, takenFrom } from '../payment/provider.ts'
-import { isCard } from '../requests.ts'
-import type { LogRecord } from '../state.ts'
-import { isProvider, isSite } from '../state.ts'
+import { heldOn, takenFrom } from '../protocol/payment/provider.ts'
+import { isCard } from '../protocol/requests.ts'
+import type { LogRecord } from '../protocol/state.ts'
+import { isProvider, isSite } from '../protocol/state.ts'
 import type { NodeView, Report, SiteView, WorldView } from '../system.ts'
 import { note } from './atomicity.ts'
 import { isAllIdle } from './liveness.ts'

@@ -1,8 +1,8 @@
 // What is promised of sagas, from what stands in the logs: each step takes effect once, a saga that ends is done whole or undone
 // whole, and what is undone is undone in reverse. What is on a log but not on disk yet, a crash may take back.
 
-import { isAccount, isCard } from '../requests.ts'
-import type { SagaRecord, StepRecord } from '../state.ts'
+import { isAccount, isCard } from '../protocol/requests.ts'
+import type { SagaRecord, StepRecord } from '../protocol/state.ts'
 import type { NodeView, Report, WorldView } from '../system.ts'
 import { type Fate, requestOf, type SagaFate, type Truth } from './truth.ts'
 

@@ -1,9 +1,9 @@
 // How long transactions wait for rows, hold them, and hold them in doubt, node by node. A crash does not end a doubt: what
 // was promised is on disk, and nobody else may touch those rows.
 
-import { keysOf } from '../site/rows.ts'
-import { opsOf } from '../site/step.ts'
-import type { Disk, PendingStep, Task } from '../state.ts'
+import { keysOf } from '../protocol/site/rows.ts'
+import { opsOf } from '../protocol/site/step.ts'
+import type { Disk, PendingStep, Task } from '../protocol/state.ts'
 import type { SiteView } from '../system.ts'
 import { openCharges } from './payments.ts'
 import { openSpans, type Span, type SpanKind, type Truth } from './truth.ts'

@@ -2,10 +2,10 @@
 // long locks were waited for, held, and held in doubt.
 
 import type { NodeId, WrongAnswer } from '../../../src/kit/index.ts'
-import type { Choice, Part } from '../messages.ts'
-import type { Standing } from '../payment/providerMessages.ts'
-import { ITEM } from '../requests.ts'
-import type { AcceptorRecord, LogRecord, Outcome, StepRecord } from '../state.ts'
+import type { Choice, Part } from '../protocol/messages.ts'
+import type { Standing } from '../protocol/payment/providerMessages.ts'
+import { ITEM } from '../protocol/requests.ts'
+import type { AcceptorRecord, LogRecord, Outcome, StepRecord } from '../protocol/state.ts'
 import { forget, type Isolation, suspect } from './isolation.ts'
 import type { Ledger } from './ledger.ts'
 

@@ -12,7 +12,7 @@ import {
   STEADY,
   tell,
 } from '../../../src/kit/index.ts'
-import { type Disk, isSite, type Row } from '../state.ts'
+import { type Disk, isSite, type Row } from '../protocol/state.ts'
 import type { Beat, NoteCode, Story, StoryNote } from '../system.ts'
 
 /** In the order in which an order uses them. */

@@ -1,7 +1,7 @@
 // One small scenario for each moment at which two-phase commit can be hurt, all made from one table of moments.
 
 import { crash, MS, nodeNamed, promisesHold, restart } from '../../../src/kit/index.ts'
-import { CALM, CRASH_POINTS, type CrashPoint } from '../commit/crashPoints.ts'
+import { CALM, CRASH_POINTS, type CrashPoint } from '../protocol/commit/crashPoints.ts'
 import type { Beat, Scenario, Story, StoryNote } from '../system.ts'
 import { asked, firstAfter, isOf, isQuiet, order, SHOP, shop, topology } from './cluster.ts'
 

@@ -2,7 +2,7 @@
 
 import type { ScenarioNode } from '../../../src/kit/index.ts'
 import { nodeNamed } from '../../../src/kit/index.ts'
-import { takenFrom } from '../payment/provider.ts'
+import { takenFrom } from '../protocol/payment/provider.ts'
 import type { Story } from '../system.ts'
 import { shop, topology } from './cluster.ts'
 

@@ -10,11 +10,11 @@ import {
   Trace,
   type World,
 } from '../../../src/kit/index.ts'
-import { client } from '../client.ts'
 import { observer } from '../observer/observer.ts'
+import { client } from '../protocol/client.ts'
+import { siteNamed } from '../protocol/site.ts'
 import { diskWith } from '../scenarios/cluster.ts'
 import { settings as specs } from '../settings.ts'
-import { siteNamed } from '../site.ts'
 
 export const LATENCY_US = 10_000
 export const SYNC_US = 1_000

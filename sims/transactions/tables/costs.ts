@@ -1,7 +1,7 @@
 // Counts what one transaction costs, on a run: messages, records on logs, and what of it comes one after the other.
 
 import type { Settings, TableRow } from '../../../src/kit/index.ts'
-import type { Disk, LogRecord } from '../state.ts'
+import type { Disk, LogRecord } from '../protocol/state.ts'
 import { type Bench, benchWorld, LATENCY_US, SYNC_US } from './bench.ts'
 
 const END_US = 2_000_000

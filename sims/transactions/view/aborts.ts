@@ -1,7 +1,7 @@
 // Why a transaction is about to abort, or recently did: work lost in a crash, a lost message, or a lock.
 
 import type { Span } from '../observer/truth.ts'
-import { isSagaIn } from '../state.ts'
+import { isSagaIn } from '../protocol/state.ts'
 import type { PictureView } from '../system.ts'
 import { formatTime } from './damage.ts'
 import { describePastLoss } from './lostRequests.ts'

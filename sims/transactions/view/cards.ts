@@ -8,8 +8,8 @@ import {
   type RowPicture,
   tablePart,
 } from '../../../src/kit/index.ts'
+import { isProvider, isSite } from '../protocol/state.ts'
 import type { RaftEntry } from '../raft.ts'
-import { isProvider, isSite } from '../state.ts'
 import type { PictureView } from '../system.ts'
 import { coordinatorParts, describeCoordinator } from './coordinatorCard.ts'
 import { hueOfName } from './hue.ts'

@@ -9,9 +9,9 @@ import {
   tablePart,
 } from '../../../src/kit/index.ts'
 import { requestOf } from '../observer/truth.ts'
-import { majorityOf } from '../paxosCommit/acceptorGroup.ts'
-import { writersOf } from '../phases/transaction.ts'
-import type { Acceptance, Transaction } from '../state.ts'
+import { majorityOf } from '../protocol/paxosCommit/acceptorGroup.ts'
+import { writersOf } from '../protocol/phases/transaction.ts'
+import type { Acceptance, Transaction } from '../protocol/state.ts'
 import { hueOfName } from './hue.ts'
 import { failureText } from './names.ts'
 import { deadlinePart, hueAt, nodeName, nodeNames, type Site } from './siteState.ts'

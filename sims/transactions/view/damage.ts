@@ -3,7 +3,7 @@
 import { listNodes, type NodeId } from '../../../src/kit/index.ts'
 import { isHalfDone } from '../observer/sagas.ts'
 import { type Fate, isParted, requestOf, type SagaFate, type Truth } from '../observer/truth.ts'
-import { isAccount } from '../requests.ts'
+import { isAccount } from '../protocol/requests.ts'
 import type { PictureView } from '../system.ts'
 import { failureText, opText } from './names.ts'
 import { nodeName, type Site } from './siteState.ts'

@@ -1,9 +1,9 @@
 // How each message is described and drawn.
 
 import { describeMessages, type Message, type NodeId } from '../../../src/kit/index.ts'
-import type { Ack, Answer, Op, Order, Stepped, TransactionMessage, Worked } from '../messages.ts'
+import type { Ack, Answer, Op, Order, Stepped, TransactionMessage, Worked } from '../protocol/messages.ts'
+import { isAccount, total } from '../protocol/requests.ts'
 import * as raft from '../raft.ts'
-import { isAccount, total } from '../requests.ts'
 import { hueOfName } from './hue.ts'
 import { failureText, opText, rowName } from './names.ts'
 import { eventText } from './serviceCard.ts'

@@ -1,7 +1,7 @@
 // What a crash, a pause or a cut does to new transactions, and what it leaves alone.
 
 import { canTalk, haltOf, isCut, type NodeId } from '../../../src/kit/index.ts'
-import { isSagaIn } from '../state.ts'
+import { isSagaIn } from '../protocol/state.ts'
 import type { PictureView } from '../system.ts'
 import { nodeName, type Site } from './siteState.ts'
 

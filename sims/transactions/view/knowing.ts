@@ -1,9 +1,9 @@
 // "See as one node": a server's own card, from its state and the messages that it has received.
 
 import { CLIENT, type Knowing, type KnownNode, type OwnPast } from '../../../src/kit/index.ts'
-import type { TransactionMessage } from '../messages.ts'
-import { isAccount } from '../requests.ts'
-import { settingsOf } from '../state.ts'
+import type { TransactionMessage } from '../protocol/messages.ts'
+import { isAccount } from '../protocol/requests.ts'
+import { settingsOf } from '../protocol/state.ts'
 import type { TransactionsSystem } from '../system.ts'
 import { serverCard } from './cards.ts'
 import { answer, label, MAX_RECENT_REQUESTS } from './picture.ts'

@@ -2,7 +2,7 @@
 
 import type { NodeId } from '../../../src/kit/index.ts'
 import { openSpans } from '../observer/truth.ts'
-import type { Transaction } from '../state.ts'
+import type { Transaction } from '../protocol/state.ts'
 import type { PictureView } from '../system.ts'
 import { formatTime } from './damage.ts'
 import { nodeName, type Site } from './siteState.ts'

@@ -7,8 +7,8 @@ import { cardsOf, isAdrift } from '../observer/payments.ts'
 import { longestHalf } from '../observer/sagas.ts'
 import { longestOf, spentUs } from '../observer/spans.ts'
 import { openSpans, oversold } from '../observer/truth.ts'
-import { isAnswered } from '../requests.ts'
-import { isProvider, isSagaIn, settingsOf } from '../state.ts'
+import { isAnswered } from '../protocol/requests.ts'
+import { isProvider, isSagaIn, settingsOf } from '../protocol/state.ts'
 import type { PictureView } from '../system.ts'
 
 export function metrics(view: PictureView): readonly Metric[] {

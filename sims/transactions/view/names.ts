@@ -1,7 +1,7 @@
 // How rows, changes and failures are named on screen.
 
-import type { Op } from '../messages.ts'
-import { ITEM, isAccount } from '../requests.ts'
+import type { Op } from '../protocol/messages.ts'
+import { ITEM, isAccount } from '../protocol/requests.ts'
 
 const OWNERS = ['Alice', 'Bob', 'Carol', 'Dave', 'Erin', 'Frank', 'Grace', 'Heidi', 'Ivan']
 

@@ -1,10 +1,10 @@
 // An orchestrator's card: the steps of one saga, how far it has come, and which steps it has compensated.
 
 import { type NodePart, type RowPicture, tablePart } from '../../../src/kit/index.ts'
-import type { Part } from '../messages.ts'
-import { writersOf } from '../phases/transaction.ts'
-import { retryAfterUs } from '../saga/saga.ts'
-import type { LogRecord, Saga, SagaRecord } from '../state.ts'
+import type { Part } from '../protocol/messages.ts'
+import { writersOf } from '../protocol/phases/transaction.ts'
+import { retryAfterUs } from '../protocol/saga/saga.ts'
+import type { LogRecord, Saga, SagaRecord } from '../protocol/state.ts'
 import { failureText, opText } from './names.ts'
 import { deadlinePart, hueAt, nodeName, type Site } from './siteState.ts'
 

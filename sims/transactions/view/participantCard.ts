@@ -2,9 +2,9 @@
 
 import { type DrawnNode, type NodePart, PLAIN, type RowPicture, tablePart } from '../../../src/kit/index.ts'
 import { requestOf } from '../observer/truth.ts'
-import { blockersOf } from '../site/locks.ts'
-import { keysOf } from '../site/rows.ts'
-import { isSagaIn, type Task } from '../state.ts'
+import { blockersOf } from '../protocol/site/locks.ts'
+import { keysOf } from '../protocol/site/rows.ts'
+import { isSagaIn, type Task } from '../protocol/state.ts'
 import { decisionPart, describeCoordinator } from './coordinatorCard.ts'
 import { hueOfFinished, hueOfName } from './hue.ts'
 import { rowName } from './names.ts'

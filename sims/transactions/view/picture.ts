@@ -9,7 +9,7 @@ import {
   waiting,
 } from '../../../src/kit/index.ts'
 import { isParted } from '../observer/truth.ts'
-import { isProvider, isSagaIn, isSite, type LogRecord, type Memory, settingsOf } from '../state.ts'
+import { isProvider, isSagaIn, isSite, type LogRecord, type Memory, settingsOf } from '../protocol/state.ts'
 import type { PictureView } from '../system.ts'
 import { explainAbort } from './aborts.ts'
 import { serverCard } from './cards.ts'

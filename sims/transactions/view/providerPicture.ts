@@ -9,8 +9,8 @@ import {
   type TableRowPicture,
   tablePart,
 } from '../../../src/kit/index.ts'
-import { heldOn, type ProviderMemory, type ProviderRecord, takenFrom } from '../payment/provider.ts'
-import type { Standing } from '../payment/providerMessages.ts'
+import { heldOn, type ProviderMemory, type ProviderRecord, takenFrom } from '../protocol/payment/provider.ts'
+import type { Standing } from '../protocol/payment/providerMessages.ts'
 import type { PictureView } from '../system.ts'
 import { hueOfName } from './hue.ts'
 

@@ -2,8 +2,8 @@
 
 import { canTalk, haltOf } from '../../../src/kit/index.ts'
 import { openSpans } from '../observer/truth.ts'
-import { majorityOf } from '../paxosCommit/acceptorGroup.ts'
-import type { Saga, Task, Transaction } from '../state.ts'
+import { majorityOf } from '../protocol/paxosCommit/acceptorGroup.ts'
+import type { Saga, Task, Transaction } from '../protocol/state.ts'
 import type { PictureView } from '../system.ts'
 import { isOnlyReceiving } from './faults.ts'
 import { explainLostRequest } from './lostRequests.ts'

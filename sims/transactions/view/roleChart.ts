@@ -2,9 +2,9 @@
 // participants of two-phase commit, the leaders and acceptors of Paxos Commit, a saga at its orchestrator, and a step at its site. Drawn beside the run; the sweeps hold
 // every change of role to it. One event may take a party through several roles at once: such a move is not drawn.
 
+import { undoName } from '../protocol/site/step.ts'
+import type { Memory } from '../protocol/state.ts'
 import type { TransactionSettings } from '../settings.ts'
-import { undoName } from '../site/step.ts'
-import type { Memory } from '../state.ts'
 import type { SiteView } from '../system.ts'
 
 export type ChartName = 'coordinator' | 'participant' | 'leader' | 'acceptor' | 'saga' | 'step'

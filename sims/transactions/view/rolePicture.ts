@@ -1,8 +1,8 @@
 // The role charts with the live states lit, for one transaction: the one that the latest event concerned, or else the newest.
 
 import type { ChartPicture } from '../../../src/kit/index.ts'
-import { stepName } from '../site/step.ts'
-import { isProvider, isSite, type Memory, settingsOf } from '../state.ts'
+import { stepName } from '../protocol/site/step.ts'
+import { isProvider, isSite, type Memory, settingsOf } from '../protocol/state.ts'
 import type { PictureView, SiteView } from '../system.ts'
 import { CHARTS, CHARTS_OF, type ChartName, RARE, roleOf } from './roleChart.ts'
 

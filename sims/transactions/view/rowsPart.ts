@@ -1,7 +1,7 @@
 // A participant's rows: their committed values, and what an open transaction would make of them.
 
 import { type NodePart, type RowPicture, tablePart } from '../../../src/kit/index.ts'
-import { isAccount } from '../requests.ts'
+import { isAccount } from '../protocol/requests.ts'
 import { hueOfName } from './hue.ts'
 import { deltaText, isInventory, rowName } from './names.ts'
 import { committedEffects, type Site } from './siteState.ts'

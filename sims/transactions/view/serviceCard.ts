@@ -1,12 +1,12 @@
 // A participant's card in a saga: the steps and compensations that it has processed, and its outbox.
 
 import { type NodePart, queuePart, type RowPicture, tablePart } from '../../../src/kit/index.ts'
-import type { Event } from '../messages.ts'
-import { outName } from '../saga/outbox.ts'
-import { blockersOf } from '../site/locks.ts'
-import { keysOf } from '../site/rows.ts'
-import { isUndo, opsOf } from '../site/step.ts'
-import type { Outgoing, PendingStep, StepRecord } from '../state.ts'
+import type { Event } from '../protocol/messages.ts'
+import { outName } from '../protocol/saga/outbox.ts'
+import { blockersOf } from '../protocol/site/locks.ts'
+import { keysOf } from '../protocol/site/rows.ts'
+import { isUndo, opsOf } from '../protocol/site/step.ts'
+import type { Outgoing, PendingStep, StepRecord } from '../protocol/state.ts'
 import { hueOfFinished, hueOfName } from './hue.ts'
 import { pinnedFor, takeWithPinned } from './pinned.ts'
 import { changeText, rowLines } from './rowsPart.ts'

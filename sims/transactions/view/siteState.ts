@@ -1,9 +1,9 @@
 // What the cards of participants and coordinators are drawn from: a site's memory, or its disk while it is down.
 
 import { type Hue, type NodeId, type NodePart, timerPart } from '../../../src/kit/index.ts'
-import { recover } from '../recovery.ts'
+import { recover } from '../protocol/recovery.ts'
+import type { Disk, Effect, LogRecord, Memory, ParticipantRecord } from '../protocol/state.ts'
 import type { TransactionSettings } from '../settings.ts'
-import type { Disk, Effect, LogRecord, Memory, ParticipantRecord } from '../state.ts'
 import type { PictureView, SiteView } from '../system.ts'
 import { hueOfFinished, hueOfName } from './hue.ts'
 

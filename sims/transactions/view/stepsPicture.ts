@@ -2,10 +2,10 @@
 // now.
 
 import type { StepPicture, StepsPicture } from '../../../src/kit/index.ts'
-import type { Part } from '../messages.ts'
 import type { SagaFate } from '../observer/truth.ts'
-import { stepName } from '../site/step.ts'
-import { isSite, settingsOf } from '../state.ts'
+import type { Part } from '../protocol/messages.ts'
+import { stepName } from '../protocol/site/step.ts'
+import { isSite, settingsOf } from '../protocol/state.ts'
 import type { PictureView } from '../system.ts'
 import { hueOfName } from './hue.ts'
 import { opText } from './names.ts'

@@ -1,7 +1,7 @@
 // Why a 3PC participant committed or aborted a transaction without its coordinator.
 
 import type { Takeover } from '../observer/ledger.ts'
-import type { Outcome } from '../state.ts'
+import type { Outcome } from '../protocol/state.ts'
 import type { PictureView } from '../system.ts'
 import { formatTime, isRecent } from './damage.ts'
 import { nodeName, type Site } from './siteState.ts'

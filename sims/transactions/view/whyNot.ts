@@ -13,10 +13,10 @@ import {
   timerIn,
   type WhyNotQuestion,
 } from '../../../src/kit/index.ts'
-import type { AcceptorGroup } from '../messages.ts'
 import { requestOf } from '../observer/truth.ts'
-import { waitsIn } from '../site/locks.ts'
-import { memoryOf, settingsOf, type Task, type Transaction } from '../state.ts'
+import type { AcceptorGroup } from '../protocol/messages.ts'
+import { waitsIn } from '../protocol/site/locks.ts'
+import { memoryOf, settingsOf, type Task, type Transaction } from '../protocol/state.ts'
 import type { PictureView } from '../system.ts'
 import { doubtUnderPaxos, openAtLeader } from './whyNotPaxos.ts'
 import { sagaAnswer } from './whyNotSaga.ts'

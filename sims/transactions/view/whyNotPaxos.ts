@@ -10,10 +10,10 @@ import {
   timerIn,
   type WhyNotQuestion,
 } from '../../../src/kit/index.ts'
-import type { AcceptorGroup } from '../messages.ts'
-import { majorityOf } from '../paxosCommit/acceptorGroup.ts'
-import type { Task, Transaction } from '../state.ts'
-import { memoryOf } from '../state.ts'
+import type { AcceptorGroup } from '../protocol/messages.ts'
+import { majorityOf } from '../protocol/paxosCommit/acceptorGroup.ts'
+import type { Task, Transaction } from '../protocol/state.ts'
+import { memoryOf } from '../protocol/state.ts'
 import type { PictureView } from '../system.ts'
 
 type Answer = WhyNotQuestion['answer']

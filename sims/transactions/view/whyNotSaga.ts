@@ -9,10 +9,10 @@ import {
   type WhyNotQuestion,
 } from '../../../src/kit/index.ts'
 import { requestOf } from '../observer/truth.ts'
-import type { Payment } from '../payment/paymentState.ts'
-import { waitsIn } from '../site/locks.ts'
-import { stepName } from '../site/step.ts'
-import { isProvider, isSite, memoryOf, type Outgoing, type Saga } from '../state.ts'
+import type { Payment } from '../protocol/payment/paymentState.ts'
+import { waitsIn } from '../protocol/site/locks.ts'
+import { stepName } from '../protocol/site/step.ts'
+import { isProvider, isSite, memoryOf, type Outgoing, type Saga } from '../protocol/state.ts'
 import type { PictureView } from '../system.ts'
 
 type Answer = WhyNotQuestion['answer']

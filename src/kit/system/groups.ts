@@ -20,7 +20,6 @@ import type { Grader } from '../challenge/grader.ts'
 import type { FaultPlan } from '../chaos/faultPlan.ts'
 import type { RandomDesigns } from '../chaos/randomDesigns.ts'
 import type { ClusterKit } from '../cluster/cluster.ts'
-import type { ComponentTotal, DesignModel } from '../design/model.ts'
 import type { UnderLoad } from '../metrics/knee.ts'
 import type { Metric } from '../metrics/metric.ts'
 import type { IsAnswer } from '../metrics/responses.ts'
@@ -49,7 +48,7 @@ import type { Sandbox } from '../sandbox/sandbox.ts'
 import type { Practice } from '../story/practice.ts'
 import type { Scenario, ScenarioNode } from '../story/scenario.ts'
 import type { Grammar } from '../topology/grammar.ts'
-import type { NodesReading, TextReading } from '../topology/topology.ts'
+import type { NodesReading } from '../topology/topology.ts'
 import type {
   ActionSpec,
   Electorate,
@@ -79,17 +78,8 @@ export interface SimInfo {
   }
   /** Makes its nodes from text, where it can. The grammar is 1 when left out. */
   readonly nodesOf?: (line: string, grammar?: Grammar) => NodesReading
-  /** For a system whose text is a design of components and calls. */
-  readonly designs?: {
-    readonly read: (text: string) => TextReading<DesignModel>
-    /** `truth` is the observer's state. */
-    listComponents(scenario: Scenario, truth: unknown): readonly ComponentTotal[]
-    /** How the nodes of grammar 2 behave differently from those of grammar 1. */
-    readonly describeUpgrade: (
-      before: readonly ScenarioNode[],
-      after: readonly ScenarioNode[],
-    ) => readonly string[]
-  }
+  /** A `DesignSupport`, for a system whose text is a design. The design layer owns that type; read it with `designsOf`. */
+  readonly designs?: object
   /** The graded challenges, by scenario id. Each is loaded on demand. */
   readonly challenges?: Readonly<Record<string, () => Promise<Grader>>>
   /** What people can build a cluster of it from. Left out: it has no board. */

@@ -2,14 +2,17 @@
 // have not been sent yet only the latest counts, so that scrubbing never queues. Steps are never dropped. When the host
 // has ended, what was to be done is not done, and what was asked waits for the next one.
 
-import type { RunInfo } from '../frame.ts'
-import type { Lab, LabState } from '../lab.ts'
+import type { RunInfo } from '../run/frame.ts'
 import { keptOf } from '../session/kept.ts'
-import { runUntil } from '../until/runUntil.ts'
-import type { Search } from '../until/search.ts'
+import type { LabState } from '../session/state.ts'
+import type { Search } from '../session/until/search.ts'
+import type { Wire } from '../tools/wire.ts'
 import { emptyState } from './emptyState.ts'
+import { forward, MOVES, QUERIES, UPDATES } from './forwarded.ts'
 import type { Answer, Call, Told, Verb, Verbs } from './host.ts'
-import type { Reply, Wire, WireRequest } from './wire.ts'
+import type { Lab } from './lab.ts'
+import type { Reply, WireRequest } from './messages.ts'
+import { runUntil } from './runUntil.ts'
 
 /** Brings a call to the host and its answer back; fails with `Stopped` when there is no host any more. */
 export type Carrier = (call: Call) => Promise<Answer>
@@ -130,6 +133,9 @@ export function createLab(carry: Carrier, renew: () => void = () => {}): Lab {
   }
 
   return {
+    ...forward(MOVES, move),
+    ...forward(UPDATES, set),
+    ...forward(QUERIES, ask),
     getState: () => state,
     subscribe(listener) {
       listeners.add(listener)
@@ -145,36 +151,6 @@ export function createLab(carry: Carrier, renew: () => void = () => {}): Lab {
       const kept = keptOf(state)
       return beginAnew(kept === null ? opened : [state.scenario.id, kept])
     },
-    seek: (target, asksFirst) => move('seek', target, asksFirst),
-    inject: (command) => move('inject', command),
-    injectAll: (title, commands) => move('injectAll', title, commands),
-    editSandbox: (edit) => move('editSandbox', edit),
-    sandbox: () => ask('sandbox'),
-    editInterventions: (edit) => move('editInterventions', edit),
-    setInterventions: (list, without) => move('setInterventions', list, without ?? []),
-    branch: (id) => move('branch', id),
-    compare: (against) => move('compare', against),
-    renameBranch: (id, name) => set('renameBranch', id, name),
-    removeBranch: (id) => move('removeBranch', id),
-    undo: () => move('undo'),
-    redo: () => move('redo'),
-    setSeed: (seed) => move('setSeed', seed),
-    setLine: (line, edit) => move('setLine', line, edit),
-    setAtStart: (change) => move('setAtStart', change),
-    contrast: (isOn) => move('contrast', isOn ?? true),
-    seeAs: (node) => set('seeAs', node),
-    predict: (choice) => set('predict', choice),
-    setStory: (story, title, isTyping) => set('setStory', story, title, isTyping),
-    rehearse: () => move('rehearse'),
-    probe: (question) => ask('probe', question),
-    script: () => ask('script'),
-    feed: (from, to) => ask('feed', from, to),
-    menu: (node) => ask('menu', node),
-    why: (asked) => ask('why', asked),
-    whyNot: (node) => ask('whyNot', node ?? null),
-    practice: () => ask('practice'),
-    practise: (task) => move('practise', task),
-    placing: (wanted) => ask('placing', wanted),
     runUntil(until, options = {}) {
       const turn = ++moves
       const look = (search: Search) => ask('look', search)
@@ -183,28 +159,7 @@ export function createLab(carry: Carrier, renew: () => void = () => {}): Lab {
       const untils = Array.isArray(until) ? until : [until]
       return runUntil({ look, goTo, isOvertaken, state: () => state }, untils, options)
     },
-    judge: () => ask('judge'),
     state: (node) => ask('nodeState', node),
-    tradeoff: (alternative) => ask('tradeoff', alternative ?? 0),
-    outcome: () => ask('outcome'),
-    account: () => ask('account'),
-    saveAccountAsStory: () => set('saveAccountAsStory'),
-    fingerprint: () => ask('fingerprint'),
-    link: (options) => ask(options?.for === 'audience' ? 'audienceLink' : 'link', options?.at, options?.see),
-    candidateFile: () => ask('candidateFile'),
-    export: (format) => ask('export', format),
-    receipt: (fault) => ask('impact', fault),
-    charts: () => ask('charts'),
-    request: (which) => ask('request', which),
-    checkLine: (line) => ask('checkLine', line),
-    readDesign: (text) => ask('readDesign', text),
-    challenge: () => ask('challenge'),
-    priceDesign: (text) => ask('priceDesign', text),
-    previewUpgrade: () => ask('previewUpgrade'),
-    loads: () => ask('loads'),
-    tryLoad: (perS) => ask('tryLoad', perS),
-    diagram: (have) => ask('diagram', have),
-    moment: () => ask('documentHere'),
     async gallery() {
       // Beside the queue: no step waits for the download.
       await carry({ verb: 'fetchSystems', args: [] }).catch(() => {})

@@ -1,8 +1,8 @@
 // What the lab shows before its first answer: nothing, in the shape of a state.
 
 import { LATEST_DICE } from '../../engine/dice.ts'
-import type { Frame, RunInfo } from '../frame.ts'
-import type { LabState } from '../lab.ts'
+import type { Frame, RunInfo } from '../run/frame.ts'
+import type { LabState } from '../session/state.ts'
 
 const RUN: RunInfo = {
   landmarks: [],

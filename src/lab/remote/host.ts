@@ -7,12 +7,13 @@ import type { Registry } from '../../document/registry.ts'
 import { isRunTooLarge } from '../../engine/stateSize.ts'
 import type { Sim } from '../../kit/system/sim.ts'
 import { isSameJson } from '../../kit/util/sameJson.ts'
-import { scenarioCard, simCard } from '../frame/cards.ts'
-import type { GallerySection, LabState, Trouble } from '../lab.ts'
+import type { Trouble } from '../run/words/trouble.ts'
+import { troubleOf } from '../run/words/trouble.ts'
+import { scenarioCard, simCard } from '../session/cards.ts'
 import type { Kept } from '../session/kept.ts'
 import { Session } from '../session/session.ts'
 import { sessionWith } from '../session/sessionWith.ts'
-import { troubleOf } from '../words/trouble.ts'
+import type { GallerySection, LabState } from '../session/state.ts'
 
 /** What takes more than the session on show. */
 interface HostVerbs {
@@ -106,7 +107,7 @@ export class Host {
   }
 
   private async practise(session: Session, task: string): Promise<void> {
-    const { readingOf } = await import('../practice/practice.ts')
+    const { readingOf } = await import('../session/practice/practice.ts')
     const place = scenarioOf(await this.registry.of(session.document.scenario), session.document)
     session.open(await readingOf(place, task), task)
   }
@@ -119,7 +120,7 @@ export class Host {
 
   /** An idle page asks for this in order to work offline, so it also fetches the chunk of the analysis tools. */
   private async gallery(): Promise<GallerySection[]> {
-    const [sims] = await Promise.all([this.registry.all(), import('../charts/charts.ts').catch(() => {})])
+    const [sims] = await Promise.all([this.registry.all(), import('../run/charts/charts.ts').catch(() => {})])
     return sims.map((sim) => ({
       sim: simCard(sim),
       scenarios: sim.scenarios.filter(({ isRetired }) => isRetired !== true).map(scenarioCard),

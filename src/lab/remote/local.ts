@@ -2,9 +2,9 @@
 
 import { registryWith } from '../../document/registry.ts'
 import type { Sim } from '../../kit/system/sim.ts'
-import type { Lab } from '../lab.ts'
 import { createLab } from './client.ts'
 import { Host } from './host.ts'
+import type { Lab } from './lab.ts'
 
 export function createLocalLab(sims: readonly Sim[]): Lab {
   const host = new Host(registryWith(sims))

@@ -1,6 +1,6 @@
 // For those who have no button to press: where the lab has stopped, an answer that does not come is an error that says why.
 
-import type { Lab } from '../lab.ts'
+import type { Lab } from './lab.ts'
 
 export function unlessStopped<T>(lab: Lab, answer: Promise<T>): Promise<T> {
   return new Promise((settle, fail) => {

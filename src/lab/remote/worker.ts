@@ -1,9 +1,10 @@
 // The worker's end of the wire: a host that answers what the page asks.
 
 import type { Registry } from '../../document/registry.ts'
-import type { LabState } from '../lab.ts'
+import type { LabState } from '../session/state.ts'
+import type { Wire } from '../tools/wire.ts'
 import { Host } from './host.ts'
-import { buffersOf, type Reply, type Wire, type WireRequest } from './wire.ts'
+import { buffersOf, type Reply, type WireRequest } from './messages.ts'
 
 /** `serveLab(registry, self)` */
 export function serveLab(registry: Registry, wire: Wire): void {

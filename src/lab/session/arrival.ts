@@ -2,8 +2,8 @@
 
 import type { Reading, RunDocument, SavedMoment } from '../../document/document.ts'
 import { partingWords } from '../../document/links/marks.ts'
-import type { Playhead } from '../timeline/seek.ts'
-import type { Recording } from './recording.ts'
+import type { Recording } from '../run/recording/recording.ts'
+import type { Playhead } from '../run/timeline/seek.ts'
 
 interface Arrival {
   readonly playhead: Playhead

@@ -7,9 +7,9 @@ import type { RunDocument } from '../../document/document.ts'
 import type { OwnStory } from '../../document/ownStory.ts'
 import type { Scenario } from '../../kit/story/scenario.ts'
 import { isSameJson } from '../../kit/util/sameJson.ts'
-import { firstDifferenceUs } from '../document/difference.ts'
-import type { Recipe } from '../document/recipes.ts'
-import type { Playhead } from '../timeline/seek.ts'
+import type { Recipe } from '../run/document/recipes.ts'
+import { firstDifferenceUs } from '../run/timeline/difference.ts'
+import type { Playhead } from '../run/timeline/seek.ts'
 import {
   asideIn,
   type Branch,

@@ -1,10 +1,10 @@
 // What outlives the worker that holds a run, and the page: all that a person did in a session, and where they stood. It is
 // plain data, taken from what the page was told last.
 
-import type { LabState } from '../lab.ts'
-import type { Playhead } from '../timeline/seek.ts'
+import type { Playhead } from '../run/timeline/seek.ts'
 import type { Against } from './comparison.ts'
 import type { PredictionChoice } from './prediction.ts'
+import type { LabState } from './state.ts'
 import type { Tree } from './tree.ts'
 
 export interface Kept {

@@ -2,10 +2,10 @@
 
 import type { RunDocument } from '../../document/document.ts'
 import type { NodeView } from '../../kit/engineTypes.ts'
-import { withoutContrast } from '../document/contrast.ts'
-import type { LabState } from '../lab.ts'
-import { NEXT } from '../words/next.ts'
-import type { Recording } from './recording.ts'
+import { withoutContrast } from '../run/document/contrast.ts'
+import type { Recording } from '../run/recording/recording.ts'
+import { NEXT } from '../run/words/next.ts'
+import type { LabState } from './state.ts'
 
 /** In a fresh run what its scenario says; once it has begun, the one obvious thing is to watch. */
 export function nextActionOf(

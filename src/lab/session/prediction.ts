@@ -1,9 +1,9 @@
 // A prediction asked of the person: what they chose, what of it is shown, and how far the run may be known meanwhile.
 
-import type { Horizon } from '../diagram/known.ts'
-import type { LabState } from '../lab.ts'
-import type { Playhead } from '../timeline/seek.ts'
-import type { Recording } from './recording.ts'
+import type { Horizon } from '../run/diagram/known.ts'
+import type { Recording } from '../run/recording/recording.ts'
+import type { Playhead } from '../run/timeline/seek.ts'
+import type { LabState } from './state.ts'
 
 export interface PredictionChoice {
   readonly chosen: number | null

@@ -1,6 +1,8 @@
 // What can be asked of a session: everything is read from the run on show, at the playhead, and nothing changes by it.
 // The checkers, the writers of files and the like are loaded when they are first asked for.
 
+import type { DesignModel } from '../../design/model.ts'
+import { designsOf } from '../../design/support.ts'
 import { type Place, type RunDocument, stockPlaceOf, withStory } from '../../document/document.ts'
 import { findRefusal, grammarForEdits } from '../../document/line.ts'
 import { writeLink } from '../../document/links/link.ts'
@@ -8,7 +10,6 @@ import { type OwnQuestion, withoutNotes } from '../../document/ownStory.ts'
 import type { ChallengeBrief } from '../../kit/challenge/brief.ts'
 import type { Grader } from '../../kit/challenge/grader.ts'
 import type { PricedDesign } from '../../kit/challenge/score.ts'
-import type { DesignModel } from '../../kit/design/model.ts'
 import type { WhyNotQuestion } from '../../kit/explain/question.ts'
 import type { LoadPoint } from '../../kit/metrics/knee.ts'
 import { measureOutcome } from '../../kit/outcome/measure.ts'
@@ -19,39 +20,48 @@ import type { Sim } from '../../kit/system/sim.ts'
 import { LATEST_GRAMMAR } from '../../kit/topology/grammar.ts'
 import type { TextReading } from '../../kit/topology/topology.ts'
 import type { Result } from '../../kit/util/result.ts'
-import type { Explainer } from '../account/explainer.ts'
-import type { Account } from '../account/picture.ts'
-import type { ChartsPicture } from '../charts/charts.ts'
-import type { DiagramPart, Have } from '../diagram/part.ts'
-import type { ExportedFile, Format } from '../export/format.ts'
-import { cardsOf } from '../frame/cards.ts'
-import { stateOf } from '../frame/inspect.ts'
-import { menuFor } from '../frame/menu.ts'
-import type { FeedLine, MenuItem, RunInfo } from '../frame.ts'
-import type { ImpactPicture } from '../impact/picture.ts'
-import type { LabState, LineProblem, Trouble } from '../lab.ts'
-import type { LocalView } from '../localView/localView.ts'
-import type { PracticePicture } from '../practice/picture.ts'
-import { isSandbox } from '../sandbox/marker.ts'
-import type { SandboxPicture } from '../sandbox/picture.ts'
-import { beforeCurtain, chainBefore } from '../story/curtain.ts'
-import type { ProbeResult, Script } from '../story/script.ts'
-import { findOwnActions } from '../timeline/experiment.ts'
-import type { Playhead } from '../timeline/seek.ts'
-import type { Looked, Search } from '../until/search.ts'
-import type { Judgement } from '../verdicts/judgement.ts'
-import type { Asked, Chain } from '../why/why.ts'
+import type { Account } from '../explain/account/picture.ts'
+import type { ExportedFile, Format } from '../explain/export/format.ts'
+import type { ImpactPicture } from '../explain/impact/picture.ts'
+import type { LocalView } from '../explain/localView/localView.ts'
+import { measureTradeoff, type TradeoffPicture } from '../explain/tradeoff.ts'
+import type { Judgement } from '../explain/verdicts/judgement.ts'
+import type { Asked, Chain } from '../explain/why/why.ts'
+import type { ChartsPicture } from '../run/charts/charts.ts'
+import type { DiagramPart, Have } from '../run/diagram/part.ts'
+import { findOwnActions } from '../run/document/experiment.ts'
+import { isSandbox } from '../run/document/sandboxMarker.ts'
+import { stateOf } from '../run/frame/inspect.ts'
+import { menuFor } from '../run/frame/menu.ts'
+import type { FeedLine, MenuItem, RunInfo } from '../run/frame.ts'
+import type { Recording } from '../run/recording/recording.ts'
+import type { Playhead } from '../run/timeline/seek.ts'
+import type { Trouble } from '../run/words/trouble.ts'
 import type { Branches } from './branches.ts'
 import { familyOf } from './branchLinks.ts'
+import { cardsOf } from './cards.ts'
 import type { Comparison } from './comparison.ts'
 import { compose } from './compose.ts'
+import { beforeCurtain, chainBefore } from './curtain.ts'
+import type { Explainer } from './explainer.ts'
+import type { PracticePicture } from './practice/picture.ts'
 import { horizonOf, UNASKED } from './prediction.ts'
-import type { Recording } from './recording.ts'
 import { Recordings } from './recordings.ts'
-import { measureTradeoff, type TradeoffPicture } from './tradeoff.ts'
+import type { SandboxPicture } from './sandbox/picture.ts'
+import type { LabState, LineProblem } from './state.ts'
+import type { ProbeResult, Script } from './story/script.ts'
+import type { Looked, Search } from './until/search.ts'
 
 /** Questions about what did not happen, when none is asked of a node in particular. */
 const FIRST_QUESTIONS = 3
+
+export interface LinkOptions {
+  readonly at?: 'start' | 'playhead'
+  /** The views that the page shows. */
+  readonly see?: readonly string[]
+  /** An audience link has no notes or branches, its question is open, and `at` defaults to the start. */
+  readonly for?: 'audience'
+}
 
 /** Each method can be called by the page, by its name. */
 export class SessionQueries {
@@ -108,14 +118,14 @@ export class SessionQueries {
   }
 
   async probe(question: OwnQuestion): Promise<ProbeResult | null> {
-    const { probeResultOf } = await import('../story/script.ts')
+    const { probeResultOf } = await import('./story/script.ts')
     // More of the run may be recorded for it.
     this.shown = null
     return probeResultOf(this.recording, question)
   }
 
   async script(): Promise<Script> {
-    const { scriptOf } = await import('../story/script.ts')
+    const { scriptOf } = await import('./story/script.ts')
     return scriptOf(this.recording, this.branches.story)
   }
 
@@ -134,7 +144,7 @@ export class SessionQueries {
   }
 
   /** What did not happen, with the facts that decide it: about one node, or else what matters most. */
-  async whyNot(node: string | null): Promise<readonly WhyNotQuestion[]> {
+  async whyNot(node: string | null = null): Promise<readonly WhyNotQuestion[]> {
     const whyNot = await this.recording.place.sim.whyNot()
     const requests = await this.recording.place.sim.requests?.()
     const slow = requests?.whySlow(this.requestLook()) ?? null
@@ -158,7 +168,7 @@ export class SessionQueries {
 
   /** Looks for what was wished, a bounded number of events on or back. The playhead stays. */
   async look(search: Search): Promise<Looked> {
-    const { look } = await import('../until/search.ts')
+    const { look } = await import('./until/search.ts')
     const { recording, comparison, branches, prediction, playhead } = this
     if (this.curtain !== null && search.step === 1)
       return { kind: 'problem', says: 'answer the question first' }
@@ -170,19 +180,19 @@ export class SessionQueries {
 
   /** Every operation up to the playhead, and the verdicts on them. The checkers are loaded when first asked for. */
   async judge(): Promise<Judgement> {
-    const { judgementOf } = await import('../verdicts/judgement.ts')
+    const { judgementOf } = await import('../explain/verdicts/judgement.ts')
     return judgementOf(this.recording.place.sim, this.world())
   }
 
   /** What can be practised on this story, and how far the run on show has come with it. */
   async practice(): Promise<PracticePicture> {
-    const { practiceOf } = await import('../practice/practice.ts')
+    const { practiceOf } = await import('./practice/practice.ts')
     return practiceOf(this.recording, this.branches.task)
   }
 
   /** What a fault touched, thing by thing; null for what is no fault, or has not happened yet. */
-  async impact(id: string): Promise<ImpactPicture | null> {
-    const { impactOf } = await import('../impact/impact.ts')
+  async receipt(id: string): Promise<ImpactPicture | null> {
+    const { impactOf } = await import('../explain/impact/impact.ts')
     return impactOf(this.recording.timeline, this.known(), id)
   }
 
@@ -195,7 +205,7 @@ export class SessionQueries {
   }
 
   readDesign(text: string): TextReading<DesignModel> | null {
-    return this.recording.place.sim.designs?.read(text) ?? null
+    return designsOf(this.recording.place.sim)?.read(text) ?? null
   }
 
   async challenge(): Promise<ChallengeBrief | null> {
@@ -212,19 +222,19 @@ export class SessionQueries {
   async previewUpgrade(): Promise<Result<readonly string[]>> {
     const { sim, scenario } = this.recording.place
     if (grammarForEdits(this.document) === LATEST_GRAMMAR) return { ok: true, value: [] }
-    const { listUpgradeChanges } = await import('../document/upgrade.ts')
+    const { listUpgradeChanges } = await import('../run/document/upgrade.ts')
     return listUpgradeChanges(sim, scenario.line!, scenario.topology)
   }
 
   /** Requests a second at which the system can be tried; none where it is under no load. */
   async loads(): Promise<readonly number[]> {
-    const { loadsFor } = await import('../batch/knee.ts')
+    const { loadsFor } = await import('../explain/knee.ts')
     return loadsFor(this.recording.place)
   }
 
   /** How it does under that load. */
   async tryLoad(perS: number): Promise<LoadPoint> {
-    const { tryLoad } = await import('../batch/knee.ts')
+    const { tryLoad } = await import('../explain/knee.ts')
     return tryLoad(this.recording.place, this.document, perS)
   }
 
@@ -235,12 +245,12 @@ export class SessionQueries {
 
   async tradeoff(alternative = 0): Promise<TradeoffPicture | null> {
     if (!isSandbox(this.document, this.recording.place.scenario)) return measureTradeoff(this.recording)
-    const { replayWithAlternative } = await import('../sandbox/replay.ts')
+    const { replayWithAlternative } = await import('./sandbox/replay.ts')
     return replayWithAlternative(this.recording, this.playhead, alternative)
   }
 
   async sandbox(): Promise<SandboxPicture> {
-    const { describeSandbox, loadSandbox } = await import('../sandbox/controls.ts')
+    const { describeSandbox, loadSandbox } = await import('./sandbox/controls.ts')
     const { place } = this.recording
     const { line = '' } = stockPlaceOf([place.sim], this.document).scenario
     return describeSandbox(await loadSandbox(place.sim), place, this.world().settings, line)
@@ -279,20 +289,17 @@ export class SessionQueries {
   }
 
   /** With the branches this one came from, and `see`: what the page shows. */
-  link(at: 'start' | 'playhead' = 'playhead', see: readonly string[] = []): Promise<string> {
+  link({ at, see = [], for: reader }: LinkOptions = {}): Promise<string> {
+    if (reader === 'audience') return writeLink(this.audienceDocument(at ?? 'start'), this.sims, { see })
     const { recording, branches } = this
     const atStart = { ...this.withWhatIsTold(), marks: recording.marks(recording.timeline.rows) }
     const family = familyOf(branches, this.comparison?.against ?? null)
-    return writeLink(at === 'start' ? atStart : this.documentHere(), this.sims, { family, see })
-  }
-
-  audienceLink(at: 'start' | 'playhead' = 'start', see: readonly string[] = []): Promise<string> {
-    return writeLink(this.audienceDocument(at), this.sims, { see })
+    return writeLink(at === 'start' ? atStart : this.moment(), this.sims, { family, see })
   }
 
   async candidateFile(): Promise<ExportedFile> {
     const recorded = this.recording.recorded(this.audienceDocument('start'))
-    const { exportRun } = await import('../export/exportRun.ts')
+    const { exportRun } = await import('../explain/export/exportRun.ts')
     const { name, text } = exportRun(recorded, 'run')
     return { name: `candidate-${name}`, text }
   }
@@ -301,33 +308,33 @@ export class SessionQueries {
   private audienceDocument(at: 'start' | 'playhead'): RunDocument {
     const { story } = this.branches
     const atStart = { ...this.document, marks: this.recording.marks(this.recording.timeline.rows) }
-    const run = at === 'start' ? atStart : { ...atStart, at: this.documentHere().at }
+    const run = at === 'start' ? atStart : { ...atStart, at: this.moment().at }
     return withStory(run, story && withoutNotes(story), { choice: null })
   }
 
   /** The whole run as a file. Writers are loaded when they are first asked for. */
   async export(format: Format): Promise<ExportedFile> {
-    const recorded = this.recording.recorded(this.documentHere())
-    const { exportRun } = await import('../export/exportRun.ts')
+    const recorded = this.recording.recorded(this.moment())
+    const { exportRun } = await import('../explain/export/exportRun.ts')
     return exportRun(recorded, format)
   }
 
   /** The run in columns, from behind what the page has and as far as it may be known. */
   async diagram(have: Have | null): Promise<DiagramPart> {
-    const { diagramPart } = await import('../diagram/diagramPart.ts')
+    const { diagramPart } = await import('../run/diagram/diagramPart.ts')
     return diagramPart(this.known(), have)
   }
 
   /** The run over time, as far as it may be known, and the one beside it as far. */
   async charts(): Promise<ChartsPicture> {
-    const { chartsPicture } = await import('../charts/charts.ts')
+    const { chartsPicture } = await import('../run/charts/charts.ts')
     const { recording, comparison } = this
     const { us } = horizonOf(this.prediction, recording, this.playhead)
     return chartsPicture(recording, comparison?.recording ?? null, us)
   }
 
   /** The document with the playhead and the fingerprint there, as links and files carry it. */
-  documentHere(): RunDocument {
+  moment(): RunDocument {
     const { row, us } = this.playhead
     const isAfterAll = this.recording.timeline.trace.rowAt(us) === row
     const at = { us, row: isAfterAll ? null : row }
@@ -347,7 +354,7 @@ export class SessionQueries {
   }
 
   protected async explainer(): Promise<Explainer> {
-    this.loadedExplainer ??= await (await import('../account/explainer.ts')).Explainer.load(this.recording)
+    this.loadedExplainer ??= await (await import('./explainer.ts')).Explainer.load(this.recording)
     return this.loadedExplainer
   }
 

@@ -4,8 +4,8 @@
 
 import { type Place, placeOf, type RunDocument } from '../../document/document.ts'
 import { isSameJson } from '../../kit/util/sameJson.ts'
-import { firstDifferenceUs } from '../document/difference.ts'
-import { Recording } from './recording.ts'
+import { Recording } from '../run/recording/recording.ts'
+import { firstDifferenceUs } from '../run/timeline/difference.ts'
 
 /** What all of them may hold together, roughly; the one on show stays whatever it holds. */
 const MAX_BYTES = 160_000_000

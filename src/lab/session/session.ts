@@ -14,26 +14,27 @@ import {
   problemWithAll,
   problemWithStart,
   type StartChange,
-} from '../document/checks.ts'
-import { hasContrast } from '../document/contrast.ts'
-import type { InterventionEdit } from '../document/interventionEdits.ts'
-import { contrastRecipe, lineRecipe, listRecipe, type Recipe, startRecipe } from '../document/recipes.ts'
-import { cardsOf } from '../frame/cards.ts'
-import type { LineEdit, Target, Trouble } from '../lab.ts'
-import type { SandboxEdit } from '../sandbox/picture.ts'
-import { ownCard } from '../story/ownCard.ts'
-import { tellOwn } from '../story/ownTelling.ts'
-import { withNames } from '../story/renamed.ts'
-import { titleFor } from '../timeline/runInfo.ts'
-import type { Playhead } from '../timeline/seek.ts'
-import { troubleOf } from '../words/trouble.ts'
+} from '../run/document/checks.ts'
+import { hasContrast } from '../run/document/contrast.ts'
+import type { InterventionEdit } from '../run/document/interventionEdits.ts'
+import { contrastRecipe, lineRecipe, listRecipe, type Recipe, startRecipe } from '../run/document/recipes.ts'
+import { titleFor } from '../run/timeline/runInfo.ts'
+import type { Playhead, Target } from '../run/timeline/seek.ts'
+import type { Trouble } from '../run/words/trouble.ts'
+import { troubleOf } from '../run/words/trouble.ts'
 import { arrivalOf } from './arrival.ts'
 import { Branches } from './branches.ts'
 import { plant, treeOf } from './branchLinks.ts'
+import { cardsOf } from './cards.ts'
 import { type Against, comparisonWith } from './comparison.ts'
 import type { Kept } from './kept.ts'
+import { ownCard } from './ownCard.ts'
 import { chosen, questionBetween, SKIPPED, settled, UNASKED } from './prediction.ts'
 import { SessionQueries } from './queries.ts'
+import type { SandboxEdit } from './sandbox/picture.ts'
+import type { LineEdit } from './state.ts'
+import { tellOwn } from './story/ownTelling.ts'
+import { withNames } from './story/renamed.ts'
 import { type EditOf, MAIN } from './tree.ts'
 
 /** Each method can be called by the page, by its name. */
@@ -79,7 +80,7 @@ export class Session extends SessionQueries {
   async seeAs(node: string | null): Promise<void> {
     const problem = node === null ? null : nodeProblem(this.recording.place.scenario, node)
     if (problem !== null) return this.refuse(problem, String(node))
-    const { LocalView } = await import('../localView/localView.ts')
+    const { LocalView } = await import('../explain/localView/localView.ts')
     this.localView = node === null ? null : await LocalView.of(node, this.recording.place.sim)
     this.shown = null
   }
@@ -108,7 +109,7 @@ export class Session extends SessionQueries {
   }
 
   async editSandbox(edit: SandboxEdit): Promise<void> {
-    const { planEdit } = await import('../sandbox/edits.ts')
+    const { planEdit } = await import('./sandbox/edits.ts')
     const planned = await planEdit(edit, this.recording, this.playhead)
     if (typeof planned === 'string') return this.refuse(planned, JSON.stringify(edit))
     if (isSameJson(planned.document, this.document)) return
@@ -118,7 +119,7 @@ export class Session extends SessionQueries {
 
   /** Disables, moves, copies, reorders or takes out interventions; what comes of it is a branch. */
   async editInterventions(edit: InterventionEdit): Promise<void> {
-    const { editInterventions } = await import('../document/interventionEdits.ts')
+    const { editInterventions } = await import('../run/document/interventionEdits.ts')
     const edited = editInterventions(this.document, this.recording.place, edit)
     if (typeof edited === 'string') return this.refuse(edited, JSON.stringify(edit))
     if (isSameJson(edited.document, this.document)) return

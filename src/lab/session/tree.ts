@@ -4,7 +4,7 @@
 import type { RunDocument } from '../../document/document.ts'
 import { MAX_BRANCHES } from '../../document/links/family.ts'
 import type { OwnStory } from '../../document/ownStory.ts'
-import type { Playhead } from '../timeline/seek.ts'
+import type { Playhead } from '../run/timeline/seek.ts'
 
 export const MAIN = 'main'
 /** Branches that are listed and set aside; whoever makes more by a program loses the oldest that nobody named. */

@@ -2,7 +2,7 @@
 // and on buttons of a toolbar.
 
 import { type ReactNode, useEffect, useLayoutEffect, useRef, useState } from 'react'
-import type { MenuItem as Offer } from '../../lab/frame.ts'
+import type { MenuItem as Offer } from '../../lab/run/frame.ts'
 import { shownOf } from '../state/shown.ts'
 import type { Selection } from '../state/view.ts'
 import { useLab, useView, useWorkspace, type Workspace } from '../state/workspace.ts'

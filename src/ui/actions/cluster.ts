@@ -1,7 +1,7 @@
 // The way into the cluster editor. Its own commands are loaded with it.
 
 import { ownLink } from '../../document/links/stockLink.ts'
-import type { LabState } from '../../lab/lab.ts'
+import type { LabState } from '../../lab/session/state.ts'
 import { goTo } from '../state/hooks/useRoute.ts'
 import { canEditCluster } from '../state/view.ts'
 import type { Workspace } from '../state/workspace.ts'

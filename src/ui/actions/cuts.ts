@@ -1,7 +1,7 @@
 // The named shapes of a cut, offered over the servers of this cluster and around the node they are about.
 
 import { type Shape, type ShapeName, shape } from '../../kit/chaos/partitions.ts'
-import type { LabState } from '../../lab/lab.ts'
+import type { LabState } from '../../lab/session/state.ts'
 import { servers } from './names.ts'
 
 export interface CutShape extends Shape {

@@ -1,6 +1,6 @@
 // The diagram as a file: what it shows now if it is open, all of the run otherwise, with the link of the moment on it.
 
-import { MARKS } from '../../lab/diagram/part.ts'
+import { MARKS } from '../../lab/run/diagram/part.ts'
 import { clock, count } from '../base/format.ts'
 import { modelOf } from '../figures/diagram/model.ts'
 import { wholeSpan } from '../figures/diagram/scale.ts'

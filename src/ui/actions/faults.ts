@@ -3,7 +3,7 @@
 
 import type { Command, Link, MessageAct } from '../../kit/engineTypes.ts'
 import type { FlightPicture } from '../../kit/pictures/picture.ts'
-import type { MenuItem } from '../../lab/frame.ts'
+import type { MenuItem } from '../../lab/run/frame.ts'
 import { type LinkThing, listLinks } from '../base/selectable.ts'
 import type { FaultForm, Selection } from '../state/view.ts'
 import type { Workspace } from '../state/workspace.ts'

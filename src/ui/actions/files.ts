@@ -2,7 +2,7 @@
 // read by the lab, which says in a sentence what is wrong with it.
 
 import { fileText } from '../../document/links/fileText.ts'
-import { FORMAT_TITLES, FORMATS, type Format } from '../../lab/export/format.ts'
+import { FORMAT_TITLES, FORMATS, type Format } from '../../lab/explain/export/format.ts'
 import { goToLab } from '../state/hooks/useRoute.ts'
 import { linkHere, openLink } from '../state/openLink.ts'
 import type { Workspace } from '../state/workspace.ts'

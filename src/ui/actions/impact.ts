@@ -1,6 +1,6 @@
 // Opening the impact of a fault: of one in force, and of one that is long healed.
 
-import { isFault } from '../../lab/impact/isFault.ts'
+import { isFault } from '../../lab/explain/impact/isFault.ts'
 import type { Workspace } from '../state/workspace.ts'
 import { type Action, action } from './action.ts'
 

@@ -3,7 +3,7 @@
 import { between, oneWay } from '../../kit/chaos/partitions.ts'
 import type { Link } from '../../kit/engineTypes.ts'
 import type { FlightPicture, NodePicture } from '../../kit/pictures/picture.ts'
-import type { Frame } from '../../lab/frame.ts'
+import type { Frame } from '../../lab/run/frame.ts'
 
 export function nodeOf(frame: Frame, id: string): NodePicture | null {
   return frame.cluster.nodes.find((node) => node.id === id) ?? null

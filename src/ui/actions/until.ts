@@ -1,7 +1,7 @@
 // Running on, or looking back, to the next event that one wishes to see. While it is looked for Escape stops it.
 
-import type { Reached } from '../../lab/until/runUntil.ts'
-import type { MarkUntil, Until } from '../../lab/until/until.ts'
+import type { Reached } from '../../lab/remote/runUntil.ts'
+import type { MarkUntil, Until } from '../../lab/session/until/until.ts'
 import { clock, count } from '../base/format.ts'
 import { isAsked } from '../state/player.ts'
 import type { Workspace } from '../state/workspace.ts'

@@ -1,6 +1,6 @@
 // Asking why: of an event, a message, a field or what is selected; and walking the chain of causes, back and forth.
 
-import type { Asked } from '../../lab/why/why.ts'
+import type { Asked } from '../../lab/explain/why/why.ts'
 import { isAlong, pastOf } from '../state/hooks/useChain.ts'
 import type { AskedChain, Selection } from '../state/view.ts'
 import type { Workspace } from '../state/workspace.ts'

@@ -15,7 +15,7 @@ import {
   Zap,
 } from 'lucide-react'
 import type { RequestTool } from '../../kit/sandbox/sandbox.ts'
-import type { ActionAccount } from '../../lab/account/picture.ts'
+import type { ActionAccount } from '../../lab/explain/account/picture.ts'
 
 export const REQUEST_ICONS: Readonly<Record<RequestTool['icon'], LucideIcon>> = {
   write: Pencil,

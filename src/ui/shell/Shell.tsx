@@ -2,7 +2,7 @@
 // fills these places, and none has a layout of its own.
 
 import { type ReactNode, useEffect, useLayoutEffect } from 'react'
-import type { LabState } from '../../lab/lab.ts'
+import type { LabState } from '../../lab/session/state.ts'
 import { useIsWriting } from '../actions/authoring.ts'
 import { Boundary } from '../base/Boundary.tsx'
 import { lazyView } from '../base/lazy.ts'

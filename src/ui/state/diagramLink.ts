@@ -2,7 +2,7 @@
 // the stretch in view in ms or in columns, what is left out, and whether local events stand apart and the list is open.
 
 import type { Mark } from '../../kit/pictures/picture.ts'
-import type { LabState } from '../../lab/lab.ts'
+import type { LabState } from '../../lab/session/state.ts'
 import { DIAGRAM, type DiagramSettings } from './view.ts'
 
 const MARKS: readonly Mark[] = [

@@ -1,7 +1,7 @@
 // Where in a story the playhead is.
 
-import type { LabState } from '../../lab/lab.ts'
-import type { LessonPosition } from '../../lab/lessonFlow.ts'
+import type { LessonPosition } from '../../lab/session/lessonFlow.ts'
+import type { LabState } from '../../lab/session/state.ts'
 import type { View } from './view.ts'
 
 export function listSteps({ run }: LabState): LabState['run']['beats'] {

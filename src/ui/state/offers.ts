@@ -1,6 +1,6 @@
 // What the lab offers to do here, asked for beforehand: a key must not wait for an answer.
 
-import type { MenuItem } from '../../lab/frame.ts'
+import type { MenuItem } from '../../lab/run/frame.ts'
 
 export interface Offers {
   /** The moment and the selection they are for. */

@@ -3,8 +3,8 @@
 
 import { seenIn } from '../../document/links/see.ts'
 import { oneSentence } from '../../kit/util/result.ts'
-import type { LabState } from '../../lab/lab.ts'
 import type { Kept } from '../../lab/session/kept.ts'
+import type { LabState } from '../../lab/session/state.ts'
 import { createStore } from '../base/store.ts'
 import { setSandboxSpeed } from './sandbox.ts'
 import { canEditCluster, isDesigning, OPENING_VIEW } from './view.ts'

@@ -2,9 +2,11 @@
 // next moment only as events are crossed, and says which moment to draw between two events.
 
 import { useSyncExternalStore } from 'react'
-import type { Lab, LabState, Target } from '../../lab/lab.ts'
-import { type Choice, createPlayback, drive, RATES } from '../../lab/playback.ts'
-import { standstill } from '../../lab/words/standstill.ts'
+import type { Lab } from '../../lab/remote/lab.ts'
+import { type Choice, createPlayback, drive, RATES } from '../../lab/remote/playback.ts'
+import type { Target } from '../../lab/run/timeline/seek.ts'
+import { standstill } from '../../lab/session/standstill.ts'
+import type { LabState } from '../../lab/session/state.ts'
 
 export { RATES }
 

@@ -1,6 +1,6 @@
 // How a prediction is displayed: the order of its options, and its result.
 
-import type { LabState } from '../../lab/lab.ts'
+import type { LabState } from '../../lab/session/state.ts'
 
 export interface PredictionResult {
   readonly question: string

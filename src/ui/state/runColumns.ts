@@ -1,7 +1,7 @@
 // The page's copies of runs in columns, each kept as long as its scenario is open, so that looking again costs nothing.
 
-import { RunColumns } from '../../lab/diagram/columns.ts'
-import type { Lab } from '../../lab/lab.ts'
+import type { Lab } from '../../lab/remote/lab.ts'
+import { RunColumns } from '../../lab/run/diagram/columns.ts'
 
 /** By the card of the scenario, which is a new object for every run that is opened. */
 const kept = new WeakMap<object, RunColumns>()

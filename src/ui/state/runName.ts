@@ -1,6 +1,6 @@
 // What the open run is called when it is compared with another.
 
-import type { LabState } from '../../lab/lab.ts'
+import type { LabState } from '../../lab/session/state.ts'
 
 /** A story and its variant go by the names of their trade-off ("2PC", "Saga"); other runs by their branch. */
 export function nameOpenRun({ branches, scenario, compare }: LabState): string {

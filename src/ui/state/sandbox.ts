@@ -1,6 +1,6 @@
 // Starting a sandbox at a speed at which its messages can be followed.
 
-import type { LabState } from '../../lab/lab.ts'
+import type { LabState } from '../../lab/session/state.ts'
 import { RATES } from './player.ts'
 import type { Workspace } from './workspace.ts'
 

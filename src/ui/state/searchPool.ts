@@ -1,7 +1,7 @@
-// Workers for the tasks of `src/lab/search`, apart from the one that holds the run. Whoever starts a pool ends it.
+// Workers for the tasks of `src/lab/tools/search`, apart from the one that holds the run. Whoever starts a pool ends it.
 
-import { connectRunner } from '../../lab/search/askSearch.ts'
-import type { Runner } from '../../lab/search/tasks.ts'
+import { connectRunner } from '../../lab/tools/pool/askSearch.ts'
+import type { Runner } from '../../lab/tools/pool/tasks.ts'
 import type { Workspace } from './workspace.ts'
 
 /** Each worker loads its own copy of the system. */

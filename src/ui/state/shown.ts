@@ -1,7 +1,7 @@
 // The state as it is shown: the whole truth, or in its place what one node knows. Commands go by the truth; figures and
 // panels go by this, so that nothing of the rest is on the page.
 
-import type { LabState } from '../../lab/lab.ts'
+import type { LabState } from '../../lab/session/state.ts'
 
 const shown = new WeakMap<LabState, LabState>()
 

@@ -1,7 +1,7 @@
 // Where a story begins and ends. Its last step is told like every other, and who goes on from there is told what it teaches.
 
-import type { LabState } from '../../lab/lab.ts'
-import { NEXT } from '../../lab/words/next.ts'
+import { NEXT } from '../../lab/run/words/next.ts'
+import type { LabState } from '../../lab/session/state.ts'
 import type { View } from './view.ts'
 
 /** Its own first thing to press is yet to be pressed. */

@@ -1,6 +1,6 @@
 // The tabs of the Inspect drawer, and which of them a run has.
 
-import type { LabState } from '../../lab/lab.ts'
+import type { LabState } from '../../lab/session/state.ts'
 import type { InspectTab, Measure, PlacementView, View } from './view.ts'
 
 export const TAB_TITLES: Readonly<Record<InspectTab, string>> = {

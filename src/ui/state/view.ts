@@ -3,10 +3,10 @@
 import { isSandboxId } from '../../document/links/stockLink.ts'
 import type { Link } from '../../kit/engineTypes.ts'
 import type { Mark } from '../../kit/pictures/picture.ts'
-import type { FeedLine, MenuItem } from '../../lab/frame.ts'
-import type { DrillResult } from '../../lab/grade/drillAccount.ts'
-import type { LabState } from '../../lab/lab.ts'
+import type { FeedLine, MenuItem } from '../../lab/run/frame.ts'
 import type { Kept } from '../../lab/session/kept.ts'
+import type { LabState } from '../../lab/session/state.ts'
+import type { DrillResult } from '../../lab/tools/grade/drillAccount.ts'
 import type { Thing } from '../base/selectable.ts'
 import { createStore, type Store } from '../base/store.ts'
 

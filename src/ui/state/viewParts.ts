@@ -2,7 +2,7 @@
 // that is as a run opens is not written, so that the links of plain runs stay short. To carry one more, add an entry.
 
 import { quoted, type Result } from '../../kit/util/result.ts'
-import type { LabState } from '../../lab/lab.ts'
+import type { LabState } from '../../lab/session/state.ts'
 import type { Thing } from '../base/selectable.ts'
 import { diagramSpelled, spelledDiagram } from './diagramLink.ts'
 import { BARS, findOpenTab, PLACEMENT_VIEWS, TAB_TITLES } from './tabs.ts'

@@ -1,8 +1,9 @@
 // Everything a component may reach: the lab, the player, the view and the preferences, handed down once.
 
 import { createContext, use, useSyncExternalStore } from 'react'
-import type { GallerySection, Lab, LabState } from '../../lab/lab.ts'
-import type { WorkerWire } from '../../lab/remote/wire.ts'
+import type { Lab } from '../../lab/remote/lab.ts'
+import type { GallerySection, LabState } from '../../lab/session/state.ts'
+import type { WorkerWire } from '../../lab/tools/wire.ts'
 import { createStore, type Store, useStore } from '../base/store.ts'
 import { NO_OFFERS, type Offers } from './offers.ts'
 import { createPlayer, type Player } from './player.ts'
@@ -22,7 +23,7 @@ export interface Workspace {
   readonly startFutures: () => readonly WorkerWire[]
   /** A second lab, for what takes long and must not hold up the first. */
   readonly startSpare: () => SpareLab
-  /** One worker for the tasks of `src/lab/search`. Use it through `startSearchPool`. */
+  /** One worker for the tasks of `src/lab/tools/search`. Use it through `startSearchPool`. */
   readonly startSearchWorker: () => WorkerWire
   /** Only in a replay, which has a lab of its own: the page's workspace, where files are opened. */
   readonly parent?: Workspace

@@ -2,8 +2,8 @@
 // the lab draws with, while the pointer goes from node to node and keys go from disk to disk.
 
 import { createRoot } from 'react-dom/client'
-import { DEFAULT_OPTIONS } from '../../../sims/hashing/placement/placement.ts'
-import { placeOnRing } from '../../../sims/hashing/placement/ring.ts'
+import { DEFAULT_OPTIONS } from '../../../sims/hashing/protocol/placement/placement.ts'
+import { placeOnRing } from '../../../sims/hashing/protocol/placement/ring.ts'
 import { hueOf, type RingPicture } from '../../../src/kit/pictures/picture.ts'
 import { ringModel } from '../../../src/ui/figures/ring/model.ts'
 import { Ring } from '../../../src/ui/figures/ring/Ring.tsx'

@@ -7,7 +7,7 @@ import { SIMS } from '../../../src/app/registry.ts'
 import type { WorldSpec } from '../../../src/engine/world.ts'
 import type { Sim } from '../../../src/kit/system/sim.ts'
 import { defaultSettings } from '../../../src/kit/system/worldSpec.ts'
-import { trialSpec } from '../../../src/lab/batch/trial.ts'
+import { trialSpec } from '../../../src/lab/tools/batch/trial.ts'
 
 const SEEDS = 200
 

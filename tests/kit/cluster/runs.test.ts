@@ -1,8 +1,8 @@
 // Clusters of one's own at work: distances cost what they say, and every system bears any size, region and name.
 
 import { describe, expect, test } from 'vitest'
-import { allKeys } from '../../../sims/hashing/keys.ts'
-import { ownersOf } from '../../../sims/hashing/layout.ts'
+import { allKeys } from '../../../sims/hashing/protocol/keys.ts'
+import { ownersOf } from '../../../sims/hashing/protocol/layout.ts'
 import { SIMS } from '../../../src/app/registry.ts'
 import { need } from '../../../src/cli/badInput.ts'
 import { findPlace, placeOf } from '../../../src/document/document.ts'
@@ -12,9 +12,9 @@ import { createWorld, type World } from '../../../src/engine/world.ts'
 import { REGION_SETS } from '../../../src/kit/cluster/regionSets.ts'
 import { spreadOver } from '../../../src/kit/cluster/regions.ts'
 import { readCluster, writeCluster } from '../../../src/kit/cluster/text.ts'
-import { drawLine } from '../../../src/lab/batch/anyCluster.ts'
-import { trial } from '../../../src/lab/batch/trial.ts'
 import { createLocalLab } from '../../../src/lab/remote/local.ts'
+import { drawLine } from '../../../src/lab/tools/batch/anyCluster.ts'
+import { trial } from '../../../src/lab/tools/batch/trial.ts'
 import { EVERY_SIM } from '../../sims/everySim.ts'
 import { specOf } from '../../sims/running.ts'
 

@@ -2,13 +2,14 @@
 import { MessageChannel } from 'node:worker_threads'
 import { afterEach, describe, expect, test, vi } from 'vitest'
 import { registryWith } from '../../../src/document/registry.ts'
-import { createHandle } from '../../../src/lab/console/handle.ts'
-import type { Lab, LabState } from '../../../src/lab/lab.ts'
 import { type Carrier, connectLab, createLab } from '../../../src/lab/remote/client.ts'
+import { createHandle } from '../../../src/lab/remote/console/handle.ts'
 import { Host } from '../../../src/lab/remote/host.ts'
+import type { Lab } from '../../../src/lab/remote/lab.ts'
 import { createLocalLab } from '../../../src/lab/remote/local.ts'
-import type { Wire } from '../../../src/lab/remote/wire.ts'
 import { serveLab } from '../../../src/lab/remote/worker.ts'
+import type { LabState } from '../../../src/lab/session/state.ts'
+import type { Wire } from '../../../src/lab/tools/wire.ts'
 import { pingSim } from '../pingSim.ts'
 
 const closing: (() => void)[] = []

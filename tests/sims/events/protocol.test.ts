@@ -3,7 +3,7 @@
 import { describe, expect, test } from 'vitest'
 import { sim } from '../../../sims/events/sim.ts'
 import { metricText } from '../../../src/kit/metrics/metric.ts'
-import { pictureView } from '../../../src/lab/frame/clusterOf.ts'
+import { pictureView } from '../../../src/lab/run/frame/clusterOf.ts'
 import {
   brokenIn,
   crash,

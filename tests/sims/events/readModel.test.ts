@@ -2,7 +2,14 @@
 
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { addedTo, EMPTY, flawsOf, type Stretch, timesIn, withEvents } from '../../../sims/events/readModel.ts'
+import {
+  addedTo,
+  EMPTY,
+  flawsOf,
+  type Stretch,
+  timesIn,
+  withEvents,
+} from '../../../sims/events/protocol/readModel.ts'
 
 const MAX = 12
 

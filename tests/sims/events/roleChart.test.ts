@@ -4,7 +4,7 @@
 import { expect, test } from 'vitest'
 import { sim } from '../../../sims/events/sim.ts'
 import { MOVES, roleOf } from '../../../sims/events/view/roleChart.ts'
-import { trialSpec } from '../../../src/lab/batch/trial.ts'
+import { trialSpec } from '../../../src/lab/tools/batch/trial.ts'
 import { roleMovesOf } from '../roleMoves.ts'
 import { specOf } from '../running.ts'
 

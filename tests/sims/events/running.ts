@@ -1,8 +1,8 @@
 // Runs of the log with two read models and two clients, for tests that say what happens and when.
 
+import type { ProjectorDisk, ProjectorMemory } from '../../../sims/events/protocol/state.ts'
+import type { WriterDisk, WriterMemory } from '../../../sims/events/protocol/writer.ts'
 import { sim } from '../../../sims/events/sim.ts'
-import type { ProjectorDisk, ProjectorMemory } from '../../../sims/events/state.ts'
-import type { WriterDisk, WriterMemory } from '../../../sims/events/writer.ts'
 import type { Command, Intervention } from '../../../src/engine/intervention.ts'
 import type { Json } from '../../../src/engine/json.ts'
 import type { NodeView } from '../../../src/engine/observer.ts'

@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest'
 import { sim } from '../../../sims/events/sim.ts'
 import { createWorld, type World } from '../../../src/engine/world.ts'
-import { pictureView } from '../../../src/lab/frame/clusterOf.ts'
+import { pictureView } from '../../../src/lab/run/frame/clusterOf.ts'
 import { specOf } from '../running.ts'
 import { crash, deposit, read, restart, runOf, tell } from './running.ts'
 

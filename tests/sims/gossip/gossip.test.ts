@@ -2,7 +2,7 @@
 // message load are checked by the table `swim`, in tests/sims/tables.test.ts.
 
 import { expect, test } from 'vitest'
-import { createEntry, overrides } from '../../../sims/gossip/membership.ts'
+import { createEntry, overrides } from '../../../sims/gossip/protocol/membership.ts'
 import { sim } from '../../../sims/gossip/sim.ts'
 import { findPlace, placeOf } from '../../../src/document/document.ts'
 import { Trace } from '../../../src/engine/trace.ts'
@@ -19,8 +19,8 @@ import {
   tell,
 } from '../../../src/kit/index.ts'
 import { measureOutcome } from '../../../src/kit/outcome/measure.ts'
-import { pictureView } from '../../../src/lab/frame/clusterOf.ts'
 import { createLocalLab } from '../../../src/lab/remote/local.ts'
+import { pictureView } from '../../../src/lab/run/frame/clusterOf.ts'
 import { specOf } from '../running.ts'
 
 const PERIOD_MS = 500

@@ -1,9 +1,9 @@
 // Whatever is changed while the store runs, keys end up exactly where the new layout says, and the numbers say what moved.
 
 import { expect, test } from 'vitest'
-import { allKeys } from '../../../sims/hashing/keys.ts'
-import { movesOfLayouts, ownersOf } from '../../../sims/hashing/layout.ts'
-import { SCHEMES } from '../../../sims/hashing/placement/schemes.ts'
+import { allKeys } from '../../../sims/hashing/protocol/keys.ts'
+import { movesOfLayouts, ownersOf } from '../../../sims/hashing/protocol/layout.ts'
+import { SCHEMES } from '../../../sims/hashing/protocol/placement/schemes.ts'
 import type { Command } from '../../../src/engine/intervention.ts'
 import { diskOf, MS, memoryOf, misplaced, numbersOf, runOf, set, tell, viewOf } from './running.ts'
 

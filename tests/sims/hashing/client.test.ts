@@ -1,9 +1,9 @@
 // What clients do: whom they ask by which view, what they remember, and what becomes of a post with several names.
 
 import { describe, expect, test } from 'vitest'
-import { celebrity, salted } from '../../../sims/hashing/keys.ts'
-import { ownersOf } from '../../../sims/hashing/layout.ts'
 import type { Truth } from '../../../sims/hashing/observer/truth.ts'
+import { celebrity, salted } from '../../../sims/hashing/protocol/keys.ts'
+import { ownersOf } from '../../../sims/hashing/protocol/layout.ts'
 import {
   clientOf,
   crash,

@@ -1,7 +1,7 @@
 // Writes that a copy did not confirm: kept for it, brought home, and no substitute for it.
 
 import { expect, test } from 'vitest'
-import { ownersOf } from '../../../sims/hashing/layout.ts'
+import { ownersOf } from '../../../sims/hashing/protocol/layout.ts'
 import { crash, diskOf, memoryOf, restart, runOf, tell, viewOf, write } from './running.ts'
 
 const THREE = { copies: 3 }

@@ -2,7 +2,7 @@
 
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { counted, lastQuarter, lately, perSecond, STILL } from '../../../sims/hashing/pace.ts'
+import { counted, lastQuarter, lately, perSecond, STILL } from '../../../sims/hashing/protocol/pace.ts'
 
 test('it tells what the quarter of a second before this one had, whenever it is asked', () => {
   fc.assert(

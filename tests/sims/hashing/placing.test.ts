@@ -2,9 +2,14 @@
 // to, and on the keys of a run it says what the run's own picture does.
 
 import { describe, expect, test } from 'vitest'
-import { evenness, hashedKeys, movesBetween, ownersOf } from '../../../sims/hashing/placement/measure.ts'
-import { DEFAULT_OPTIONS } from '../../../sims/hashing/placement/placement.ts'
-import { placed, SCHEMES } from '../../../sims/hashing/placement/schemes.ts'
+import {
+  evenness,
+  hashedKeys,
+  movesBetween,
+  ownersOf,
+} from '../../../sims/hashing/protocol/placement/measure.ts'
+import { DEFAULT_OPTIONS } from '../../../sims/hashing/protocol/placement/placement.ts'
+import { placed, SCHEMES } from '../../../sims/hashing/protocol/placement/schemes.ts'
 import { sim } from '../../../sims/hashing/sim.ts'
 import { createLocalLab } from '../../../src/lab/remote/local.ts'
 

@@ -1,12 +1,12 @@
 // Small runs of the store for tests: a quiet cluster, what is told to it, and what is on its disks.
 
-import type { ClientMemory } from '../../../sims/hashing/clientState.ts'
-import type { DirectoryDisk } from '../../../sims/hashing/directory.ts'
-import { allKeys } from '../../../sims/hashing/keys.ts'
-import { ownersOf, type View } from '../../../sims/hashing/layout.ts'
+import type { ClientMemory } from '../../../sims/hashing/protocol/clientState.ts'
+import type { DirectoryDisk } from '../../../sims/hashing/protocol/directory.ts'
+import { allKeys } from '../../../sims/hashing/protocol/keys.ts'
+import { ownersOf, type View } from '../../../sims/hashing/protocol/layout.ts'
+import type { Disk, Memory } from '../../../sims/hashing/protocol/state.ts'
 import { type Cluster, topology } from '../../../sims/hashing/scenarios/cluster.ts'
 import { sim } from '../../../sims/hashing/sim.ts'
-import type { Disk, Memory } from '../../../sims/hashing/state.ts'
 import type { Command, Intervention } from '../../../src/engine/intervention.ts'
 import type { Settings } from '../../../src/engine/process.ts'
 import { Trace } from '../../../src/engine/trace.ts'
@@ -14,7 +14,7 @@ import { createWorld, type World } from '../../../src/engine/world.ts'
 import { metricText } from '../../../src/kit/metrics/metric.ts'
 import type { Story } from '../../../src/kit/story/scenario.ts'
 import { storyOf } from '../../../src/kit/story/story.ts'
-import { pictureView } from '../../../src/lab/frame/clusterOf.ts'
+import { pictureView } from '../../../src/lab/run/frame/clusterOf.ts'
 import { specOf } from '../running.ts'
 
 export const MS = 1000

@@ -1,8 +1,8 @@
 // Keys that move: which, how many at a time, how long it takes, and what happens to them when messages or nodes are lost.
 
 import { describe, expect, test } from 'vitest'
-import { allKeys } from '../../../sims/hashing/keys.ts'
-import { ownersOf } from '../../../sims/hashing/layout.ts'
+import { allKeys } from '../../../sims/hashing/protocol/keys.ts'
+import { ownersOf } from '../../../sims/hashing/protocol/layout.ts'
 import {
   crash,
   cut,

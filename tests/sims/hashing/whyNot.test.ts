@@ -1,10 +1,10 @@
 // What did not happen in the store: each reason on a run made for it, and sentences that are short and stand on facts.
 
 import { describe, expect, test } from 'vitest'
-import { ownersOf } from '../../../sims/hashing/layout.ts'
+import { ownersOf } from '../../../sims/hashing/protocol/layout.ts'
 import { sim } from '../../../sims/hashing/sim.ts'
 import { createWorld } from '../../../src/engine/world.ts'
-import { pictureView } from '../../../src/lab/frame/clusterOf.ts'
+import { pictureView } from '../../../src/lab/run/frame/clusterOf.ts'
 import { specOf } from '../running.ts'
 import { crash, cut, questionsOf, type Run, read, runOf, set, tell, viewOf, write } from './running.ts'
 

@@ -7,8 +7,8 @@ import type { World } from '../../../src/engine/world.ts'
 import { isolate } from '../../../src/kit/chaos/partitions.ts'
 import { measureOutcome } from '../../../src/kit/outcome/measure.ts'
 import { crash, cut, heal, restart } from '../../../src/kit/story/interventions.ts'
-import { pictureView } from '../../../src/lab/frame/clusterOf.ts'
-import { menuFor } from '../../../src/lab/frame/menu.ts'
+import { pictureView } from '../../../src/lab/run/frame/clusterOf.ts'
+import { menuFor } from '../../../src/lab/run/frame/menu.ts'
 import { openSessions, type Setup, send, storeOf } from './sessions.ts'
 
 /** One turn of 20 ms per step: "1 begin, 1 select a, 1 select x y, 1 lock a, 1 set a 5, 1 add a 1, 1 insert x 1". */

@@ -2,7 +2,7 @@
 
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
-import type { Level } from '../../../sims/isolation/sql.ts'
+import type { Level } from '../../../sims/isolation/protocol/sql.ts'
 import { tries } from '../../effort.ts'
 import { hasAnswer, interleave, type Run } from './postgres/interleaving.ts'
 import { findAnomaly } from './postgres/judge.ts'

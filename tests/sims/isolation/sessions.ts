@@ -1,7 +1,7 @@
 // A running database with three sessions that a test drives by hand.
 
+import type { Store } from '../../../sims/isolation/protocol/store/mvcc.ts'
 import { sim } from '../../../sims/isolation/sim.ts'
-import type { Store } from '../../../sims/isolation/store/mvcc.ts'
 import type { Intervention } from '../../../src/engine/intervention.ts'
 import type { Order, Settings } from '../../../src/engine/process.ts'
 import { createWorld, type World } from '../../../src/engine/world.ts'

@@ -1,7 +1,7 @@
 // "Why?" on an anomaly lists the reads, writes and commits that form it, in order, and leaves out the other statements.
 
 import { expect, test } from 'vitest'
-import { open, play } from '../../lab/account/runs.ts'
+import { open, play } from '../../lab/explain/account/runs.ts'
 
 /** Runs one statement every 200 ms, after a BEGIN in each session, and asks about the last reply to `client`. */
 async function why(statements: string, client = 'c1'): Promise<string[]> {

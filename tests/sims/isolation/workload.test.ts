@@ -4,7 +4,7 @@ import { expect, test } from 'vitest'
 import { sim } from '../../../sims/isolation/sim.ts'
 import { createWorld } from '../../../src/engine/world.ts'
 import { measureOutcome } from '../../../src/kit/outcome/measure.ts'
-import { trialSpec } from '../../../src/lab/batch/trial.ts'
+import { trialSpec } from '../../../src/lab/tools/batch/trial.ts'
 import { tries } from '../../effort.ts'
 import { openSessions, storeOf } from './sessions.ts'
 

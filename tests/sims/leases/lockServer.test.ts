@@ -2,7 +2,7 @@
 // brought to it.
 
 import { describe, expect, test } from 'vitest'
-import type { LockDisk, LockMemory } from '../../../sims/leases/lockServer.ts'
+import type { LockDisk, LockMemory } from '../../../sims/leases/protocol/lockServer.ts'
 import type { Intervention } from '../../../src/engine/intervention.ts'
 import type { Change } from '../../../src/kit/story/scenario.ts'
 import { toldOf, worldAt } from './running.ts'

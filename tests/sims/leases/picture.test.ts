@@ -2,9 +2,9 @@
 // belief that is not so is stippled, and an overlap is as long as both bars.
 
 import { describe, expect, test } from 'vitest'
+import type { WorkerMemory } from '../../../sims/leases/protocol/worker.ts'
 import { sim } from '../../../sims/leases/sim.ts'
 import { holdsOf } from '../../../sims/leases/view/holds.ts'
-import type { WorkerMemory } from '../../../sims/leases/worker.ts'
 import { metricText } from '../../../src/kit/metrics/metric.ts'
 import type { HoldPicture } from '../../../src/kit/pictures/transactionsPicture.ts'
 import { sessionWith } from '../../../src/lab/session/sessionWith.ts'

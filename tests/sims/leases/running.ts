@@ -5,7 +5,7 @@ import type { World } from '../../../src/engine/world.ts'
 import { createWorld } from '../../../src/engine/world.ts'
 import type { Change, Scenario, Story } from '../../../src/kit/story/scenario.ts'
 import type { PictureView } from '../../../src/kit/system/sim.ts'
-import { pictureView } from '../../../src/lab/frame/clusterOf.ts'
+import { pictureView } from '../../../src/lab/run/frame/clusterOf.ts'
 import { specOf, told } from '../running.ts'
 
 export function story(name: string): Scenario {

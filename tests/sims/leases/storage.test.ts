@@ -1,10 +1,10 @@
 // The storage compares tokens, of reads as well as of writes, and does what has a name only once.
 
 import { expect, test } from 'vitest'
-import type { LeaseMessage } from '../../../sims/leases/messages.ts'
+import type { LeaseMessage } from '../../../sims/leases/protocol/messages.ts'
+import { fileIn, type StorageDisk } from '../../../sims/leases/protocol/storage.ts'
+import { worker } from '../../../sims/leases/protocol/worker.ts'
 import { sim } from '../../../sims/leases/sim.ts'
-import { fileIn, type StorageDisk } from '../../../sims/leases/storage.ts'
-import { worker } from '../../../sims/leases/worker.ts'
 import type { Process } from '../../../src/engine/process.ts'
 import { createWorld, type World } from '../../../src/engine/world.ts'
 import { startSettings } from '../../../src/kit/system/worldSpec.ts'

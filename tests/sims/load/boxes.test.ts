@@ -1,8 +1,8 @@
 // A topology as nodes: kinds by their names, options for the box, for how it asks and for how it is asked.
 
 import { expect, test } from 'vitest'
-import type { BoxPlan } from '../../../sims/load/plan.ts'
-import { boxes, nodesOf } from '../../../sims/load/text/nodes.ts'
+import { boxes, nodesOf } from '../../../src/design/legacy/grammar1/nodes.ts'
+import type { BoxPlan } from '../../../src/design/plan.ts'
 
 const planOf = (text: string, id: string) =>
   boxes(text).find((node) => node.id === id)!.plan as unknown as BoxPlan

@@ -2,8 +2,8 @@
 
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import type { CacheMemory } from '../../../sims/load/boxes/cache.ts'
 import { drop, entryOf, keep, noEntries } from '../../../sims/load/parts/entries.ts'
+import type { CacheMemory } from '../../../sims/load/protocol/components/cache.ts'
 import { memoryOf, running, S } from './running.ts'
 
 const cacheOf = (world: ReturnType<typeof running>): CacheMemory => memoryOf(world, 'cache')

@@ -12,7 +12,7 @@ import {
   noCells,
   remove,
   take,
-} from '../../../sims/load/queue/cells.ts'
+} from '../../../sims/load/protocol/queue/cells.ts'
 
 const S = 1_000_000
 

@@ -1,14 +1,14 @@
 // Runs one seed of `sweep load --chaos --any-cluster` and audits its recovery more strictly than the sweep, which is
 // satisfied by one successful request.
 
-import { doneBy, type LogMemory } from '../../../sims/load/boxes/log.ts'
-import type { ServiceMemory } from '../../../sims/load/boxes/service.ts'
+import { doneBy, type LogMemory } from '../../../sims/load/protocol/components/log.ts'
+import type { ServiceMemory } from '../../../sims/load/protocol/components/service.ts'
 import { randomDesigns } from '../../../sims/load/randomDesigns.ts'
 import { own } from '../../../sims/load/scenarios/own.ts'
 import { sim } from '../../../sims/load/sim.ts'
 import type { NodeView } from '../../../src/engine/observer.ts'
 import { createWorld, type World } from '../../../src/engine/world.ts'
-import { trialSpec } from '../../../src/lab/batch/trial.ts'
+import { trialSpec } from '../../../src/lab/tools/batch/trial.ts'
 import { S } from './running.ts'
 
 const END_US = randomDesigns.durationUs

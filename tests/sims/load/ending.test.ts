@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest'
 import { sim } from '../../../sims/load/sim.ts'
 import { stockDocument } from '../../../src/document/document.ts'
-import { Odds } from '../../../src/lab/batch/odds.ts'
+import { Odds } from '../../../src/lab/tools/batch/odds.ts'
 
 test.each([
   [['retriesFreely', 'servesExpired'], 'nearly all requests fail'],

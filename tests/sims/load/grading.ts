@@ -2,9 +2,9 @@
 
 import { sim } from '../../../sims/load/sim.ts'
 import { registryWith } from '../../../src/document/registry.ts'
-import { askChallenge, askGrade } from '../../../src/lab/grade/askGrade.ts'
-import type { Scorecard } from '../../../src/lab/grade/types.ts'
-import { createLocalRunner } from '../../../src/lab/search/local.ts'
+import type { Scorecard } from '../../../src/lab/tools/grade/types.ts'
+import { askChallenge, askGrade } from '../../../src/lab/tools/pool/askGrade.ts'
+import { createLocalRunner } from '../../../src/lab/tools/pool/local.ts'
 
 export const runner = createLocalRunner(registryWith([sim]))
 

@@ -6,7 +6,7 @@ import { stockDocument } from '../../../src/document/document.ts'
 import { drawOne } from '../../../src/kit/chaos/random.ts'
 import { kneeOf, type LoadPoint } from '../../../src/kit/metrics/knee.ts'
 import { describeKnee } from '../../../src/kit/metrics/kneeText.ts'
-import { findKnee } from '../../../src/lab/batch/knee.ts'
+import { findKnee } from '../../../src/lab/explain/knee.ts'
 import { tries } from '../../effort.ts'
 
 const scenario = sim.scenarios.find(({ id }) => id === 'load/own')!

@@ -1,7 +1,7 @@
 // Harm that random designs report long after their faults, recounted from the nodes' own state.
 
 import { expect, test } from 'vitest'
-import type { UsersMemory } from '../../../sims/load/boxes/users.ts'
+import type { UsersMemory } from '../../../sims/load/protocol/components/users.ts'
 import { sim } from '../../../sims/load/sim.ts'
 import type { NodeView } from '../../../sims/load/system.ts'
 import { behindAt } from '../../../sims/load/view/lag.ts'

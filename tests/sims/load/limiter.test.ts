@@ -2,7 +2,7 @@
 
 import { describe, expect, test } from 'vitest'
 import { admit, freshLimiter, type LimitRule } from '../../../sims/load/parts/limiter.ts'
-import type { LimiterKind } from '../../../sims/load/plan.ts'
+import type { LimiterKind } from '../../../src/design/plan.ts'
 
 const MS = 1000
 

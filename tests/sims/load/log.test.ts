@@ -1,8 +1,16 @@
 // A log with partitions: who of a group gets which, what happens when one of them is gone, and who waits for a broken record.
 
 import { describe, expect, test } from 'vitest'
-import { doneBy, type LogDisk, type LogMemory } from '../../../sims/load/boxes/log.ts'
-import { assign, beat, freshGroup, isComplete, join, leave, silent } from '../../../sims/load/queue/group.ts'
+import { doneBy, type LogDisk, type LogMemory } from '../../../sims/load/protocol/components/log.ts'
+import {
+  assign,
+  beat,
+  freshGroup,
+  isComplete,
+  join,
+  leave,
+  silent,
+} from '../../../sims/load/protocol/queue/group.ts'
 import type { NodeView } from '../../../sims/load/system.ts'
 import { behindAt } from '../../../sims/load/view/lag.ts'
 import type { Command } from '../../../src/engine/intervention.ts'

@@ -1,10 +1,10 @@
 // Jobs from the moment at which they are put until somebody has done them, on runs of whole systems.
 
 import { expect, test } from 'vitest'
-import type { QueueMemory } from '../../../sims/load/boxes/queue.ts'
-import type { QueueDisk } from '../../../sims/load/queue/disk.ts'
-import { BROKEN } from '../../../sims/load/queue/messages.ts'
-import { nodesOf } from '../../../sims/load/text/nodes.ts'
+import type { QueueMemory } from '../../../sims/load/protocol/components/queue.ts'
+import type { QueueDisk } from '../../../sims/load/protocol/queue/disk.ts'
+import { BROKEN } from '../../../sims/load/protocol/queue/messages.ts'
+import { nodesOf } from '../../../src/design/legacy/grammar1/nodes.ts'
 import type { Command } from '../../../src/engine/intervention.ts'
 import type { World } from '../../../src/engine/world.ts'
 import { memoryOf, running, S } from './running.ts'

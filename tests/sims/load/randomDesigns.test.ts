@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest'
 import { hashOf } from '../../../sims/load/parts/hash.ts'
 import { randomDesigns } from '../../../sims/load/randomDesigns.ts'
-import { nodesOf } from '../../../sims/load/text/nodes.ts'
+import { nodesOf } from '../../../src/design/legacy/grammar1/nodes.ts'
 import { tries } from '../../effort.ts'
 import { auditDesign } from './designAudit.ts'
 

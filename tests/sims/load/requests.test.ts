@@ -2,11 +2,11 @@
 
 import { describe, expect, it } from 'vitest'
 import { requests } from '../../../sims/load/requests/requests.ts'
-import { boxes } from '../../../sims/load/text/nodes.ts'
+import { boxes } from '../../../src/design/legacy/grammar1/nodes.ts'
 import type { Command } from '../../../src/engine/intervention.ts'
 import { Trace } from '../../../src/engine/trace.ts'
 import type { RequestLook, Stretch } from '../../../src/kit/pictures/requestPicture.ts'
-import { pictureView } from '../../../src/lab/frame/clusterOf.ts'
+import { pictureView } from '../../../src/lab/run/frame/clusterOf.ts'
 import { running, S } from './running.ts'
 
 const MS = 1000

@@ -1,7 +1,7 @@
 // A system of boxes from its text, run without a page.
 
 import { sim } from '../../../sims/load/sim.ts'
-import { boxes } from '../../../sims/load/text/nodes.ts'
+import { boxes } from '../../../src/design/legacy/grammar1/nodes.ts'
 import type { Command } from '../../../src/engine/intervention.ts'
 import type { Trace } from '../../../src/engine/trace.ts'
 import { createWorld, type World } from '../../../src/engine/world.ts'

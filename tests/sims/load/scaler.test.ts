@@ -1,9 +1,9 @@
 // A box that scales: how many servers there are when more people come, and when they are gone again.
 
 import { expect, test } from 'vitest'
-import type { ScalerMemory } from '../../../sims/load/boxes/scaler.ts'
+import type { ScalerMemory } from '../../../sims/load/protocol/components/scaler.ts'
 import { sim } from '../../../sims/load/sim.ts'
-import { nodesOf } from '../../../sims/load/text/nodes.ts'
+import { nodesOf } from '../../../src/design/legacy/grammar1/nodes.ts'
 import type { Command } from '../../../src/engine/intervention.ts'
 import type { World } from '../../../src/engine/world.ts'
 import { memoryOf, running, S } from './running.ts'

@@ -2,8 +2,8 @@
 
 import { expect, test } from 'vitest'
 import { sim } from '../../../sims/multileader/sim.ts'
-import { RunColumns } from '../../../src/lab/diagram/columns.ts'
 import { createLocalLab } from '../../../src/lab/remote/local.ts'
+import { RunColumns } from '../../../src/lab/run/diagram/columns.ts'
 import { SIZES } from '../../../src/ui/figures/shared/sizes.ts'
 import { placeClocks } from '../../../src/ui/figures/timePane/clocks.ts'
 

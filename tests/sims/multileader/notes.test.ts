@@ -2,8 +2,8 @@
 
 import { expect, test } from 'vitest'
 import { sim } from '../../../sims/multileader/sim.ts'
-import { Timeline } from '../../../src/lab/timeline/timeline.ts'
-import { sentence } from '../../../src/lab/words/narrate.ts'
+import { Timeline } from '../../../src/lab/run/timeline/timeline.ts'
+import { sentence } from '../../../src/lab/run/words/narrate.ts'
 import { type Step, scriptedSpec, tell } from './running.ts'
 
 /** What n1 says when both regions accept a write at the same instant, with n1's clock ahead by `offsetUs`. */

@@ -1,11 +1,11 @@
 // The outcome of a run: on scripted cases, and against a recount of chaos runs that does not use the observer.
 
 import { describe, expect, test } from 'vitest'
+import type { Write } from '../../../sims/multileader/protocol/writes.ts'
 import { sim } from '../../../sims/multileader/sim.ts'
-import type { Write } from '../../../sims/multileader/writes.ts'
 import type { Command } from '../../../src/engine/intervention.ts'
 import { createWorld, type World } from '../../../src/engine/world.ts'
-import { pictureView } from '../../../src/lab/frame/clusterOf.ts'
+import { pictureView } from '../../../src/lab/run/frame/clusterOf.ts'
 import { tries } from '../../effort.ts'
 import {
   CHAOS_END_US,

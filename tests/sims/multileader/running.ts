@@ -1,7 +1,7 @@
 // Runs a cluster with scripted commands or under chaos, and reads its state.
 
+import type { Write } from '../../../sims/multileader/protocol/writes.ts'
 import { sim } from '../../../sims/multileader/sim.ts'
-import type { Write } from '../../../sims/multileader/writes.ts'
 import { findPlace, placeOf } from '../../../src/document/document.ts'
 import type { Command } from '../../../src/engine/intervention.ts'
 import type { Json } from '../../../src/engine/json.ts'
@@ -9,7 +9,7 @@ import type { Settings } from '../../../src/engine/process.ts'
 import { createWorld, type World, type WorldSpec } from '../../../src/engine/world.ts'
 import { between } from '../../../src/kit/chaos/partitions.ts'
 import { measureOutcome } from '../../../src/kit/outcome/measure.ts'
-import { trialSpec } from '../../../src/lab/batch/trial.ts'
+import { trialSpec } from '../../../src/lab/tools/batch/trial.ts'
 import { specOf } from '../running.ts'
 
 export const RESOLUTIONS = ['wallClock', 'lamport', 'siblings', 'crdt'] as const

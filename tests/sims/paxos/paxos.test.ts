@@ -1,7 +1,7 @@
 // Paxos as its users meet it: outcomes after faults, reads, the stable leader, explanations and invalid input.
 
 import { describe, expect, test } from 'vitest'
-import { proposer } from '../../../sims/paxos/proposer.ts'
+import { proposer } from '../../../sims/paxos/protocol/proposer.ts'
 import { sim } from '../../../sims/paxos/sim.ts'
 import { sim as raft } from '../../../sims/raft/sim.ts'
 import { judge } from '../../../src/check/judge.ts'
@@ -20,10 +20,10 @@ import {
   write,
 } from '../../../src/kit/index.ts'
 import { measureOutcome } from '../../../src/kit/outcome/measure.ts'
-import { trialSpec } from '../../../src/lab/batch/trial.ts'
-import { pictureView } from '../../../src/lab/frame/clusterOf.ts'
+import { historyOf } from '../../../src/lab/explain/verdicts/verdicts.ts'
 import { createLocalLab } from '../../../src/lab/remote/local.ts'
-import { historyOf } from '../../../src/lab/verdicts/verdicts.ts'
+import { pictureView } from '../../../src/lab/run/frame/clusterOf.ts'
+import { trialSpec } from '../../../src/lab/tools/batch/trial.ts'
 import { tries } from '../../effort.ts'
 import { specOf } from '../running.ts'
 

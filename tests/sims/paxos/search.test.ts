@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest'
 import { rules } from '../../../sims/paxos/guarantees.ts'
-import { proposer } from '../../../sims/paxos/proposer.ts'
+import { proposer } from '../../../sims/paxos/protocol/proposer.ts'
 import { IS_LONG } from '../../effort.ts'
 import { type Scope, search } from './search.ts'
 

@@ -7,8 +7,8 @@
 // nobody else can observe is postponed until that node's next visible step, and a state is skipped if the same nodes were
 // reached with more messages.
 
-import { acceptor } from '../../../sims/paxos/acceptor.ts'
-import { proposer } from '../../../sims/paxos/proposer.ts'
+import { acceptor } from '../../../sims/paxos/protocol/acceptor.ts'
+import { proposer } from '../../../sims/paxos/protocol/proposer.ts'
 import type { Message } from '../../../sims/paxos/system.ts'
 import { type AnyProcess, isSameJson, type NodeView } from '../../../src/kit/index.ts'
 

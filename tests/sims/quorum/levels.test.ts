@@ -1,9 +1,9 @@
 // Levels by operation, in Cassandra's words: what each is content with, and that a hint is nobody's copy but its owner's.
 
 import { expect, test } from 'vitest'
-import type { Level } from '../../../sims/quorum/messages.ts'
+import type { Level } from '../../../sims/quorum/protocol/messages.ts'
+import type { Disk } from '../../../sims/quorum/protocol/state.ts'
 import { sim } from '../../../sims/quorum/sim.ts'
-import type { Disk } from '../../../sims/quorum/state.ts'
 import { documentFrom, runToPlayhead, specOf as specOfDocument } from '../../../src/cli/source.ts'
 import type { Intervention } from '../../../src/engine/intervention.ts'
 import { createWorld, type World } from '../../../src/engine/world.ts'

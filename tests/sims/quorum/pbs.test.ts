@@ -3,7 +3,7 @@
 // store: its dice, its distributions and its rule for what is consistent are written down again.
 
 import { expect, test } from 'vitest'
-import { type Fit, legsOf } from '../../../sims/quorum/fits.ts'
+import { type Fit, legsOf } from '../../../sims/quorum/latencyFits.ts'
 import { measure } from '../../../sims/quorum/tables/trials.ts'
 import { percentile } from '../../../src/kit/metrics/metric.ts'
 

@@ -10,17 +10,17 @@ import {
   hashesUnder,
   isLeaf,
   keysUnder,
-} from '../../../sims/quorum/merkle.ts'
-import type { Level } from '../../../sims/quorum/messages.ts'
-import { preferenceList } from '../../../sims/quorum/ring.ts'
+} from '../../../sims/quorum/protocol/merkle.ts'
+import type { Level } from '../../../sims/quorum/protocol/messages.ts'
+import { preferenceList } from '../../../sims/quorum/protocol/ring.ts'
+import type { Disk } from '../../../sims/quorum/protocol/state.ts'
+import { resultOf } from '../../../sims/quorum/protocol/versions.ts'
 import { sim } from '../../../sims/quorum/sim.ts'
-import type { Disk } from '../../../sims/quorum/state.ts'
-import { resultOf } from '../../../sims/quorum/versions.ts'
 import type { Intervention } from '../../../src/engine/intervention.ts'
 import { createWorld, type World } from '../../../src/engine/world.ts'
 import { between } from '../../../src/kit/chaos/partitions.ts'
 import { metricText } from '../../../src/kit/metrics/metric.ts'
-import { pictureView } from '../../../src/lab/frame/clusterOf.ts'
+import { pictureView } from '../../../src/lab/run/frame/clusterOf.ts'
 import { specOf } from '../running.ts'
 
 const MS = 1000

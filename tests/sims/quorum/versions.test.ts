@@ -3,8 +3,14 @@
 
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
+import {
+  type Conflicts,
+  covers,
+  hasAll,
+  merged,
+  type Version,
+} from '../../../sims/quorum/protocol/versions.ts'
 import { kStaleness, missedShare, withinVersions } from '../../../sims/quorum/tables/kStaleness.ts'
-import { type Conflicts, covers, hasAll, merged, type Version } from '../../../sims/quorum/versions.ts'
 
 /** What three sessions wrote to one key, each having seen a prefix of what each other had written. */
 const written: fc.Arbitrary<readonly Version[]> = fc

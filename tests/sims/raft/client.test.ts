@@ -1,7 +1,7 @@
 // Clients on the engine: they find the leader, retry with the same serial number, and know when they do not know.
 
 import { describe, expect, test } from 'vitest'
-import type { Entry } from '../../../sims/raft/state.ts'
+import type { Entry } from '../../../sims/raft/protocol/state.ts'
 import {
   cluster,
   crash,

@@ -1,8 +1,8 @@
 // A Raft cluster on the real engine, for tests.
 
-import { client } from '../../../sims/raft/client.ts'
 import { observer } from '../../../sims/raft/observer/observer.ts'
-import { raft } from '../../../sims/raft/raft.ts'
+import { client } from '../../../sims/raft/protocol/client.ts'
+import { raft } from '../../../sims/raft/protocol/raft.ts'
 import { defaults, type RaftSettings } from '../../../sims/raft/settings.ts'
 import type { Command, Intervention } from '../../../src/engine/intervention.ts'
 import type { Json } from '../../../src/engine/json.ts'

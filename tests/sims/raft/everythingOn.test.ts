@@ -7,7 +7,7 @@ import { sim } from '../../../sims/raft/sim.ts'
 import type { Command } from '../../../src/engine/intervention.ts'
 import { Trace } from '../../../src/engine/trace.ts'
 import { createWorld, type World, type WorldSpec } from '../../../src/engine/world.ts'
-import { trialSpec } from '../../../src/lab/batch/trial.ts'
+import { trialSpec } from '../../../src/lab/tools/batch/trial.ts'
 import { cluster, notesOf, tell } from './cluster.ts'
 
 const SEEDS = Array.from({ length: Number(process.env.SEEDS ?? 20) }, (_, i) => String(i + 1))

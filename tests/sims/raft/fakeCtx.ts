@@ -1,9 +1,9 @@
 // One server without a world: what it sends, notes and arms is kept for the test to read. Its disk is always synced.
 
-import type { AppendEntries, RaftMessage } from '../../../sims/raft/messages.ts'
-import { raft } from '../../../sims/raft/raft.ts'
+import type { AppendEntries, RaftMessage } from '../../../sims/raft/protocol/messages.ts'
+import { raft } from '../../../sims/raft/protocol/raft.ts'
+import type { Disk, Entry, Memory, RaftCtx, State } from '../../../sims/raft/protocol/state.ts'
 import { defaults, type RaftSettings } from '../../../sims/raft/settings.ts'
-import type { Disk, Entry, Memory, RaftCtx, State } from '../../../sims/raft/state.ts'
 import type { RaftSystem } from '../../../sims/raft/system.ts'
 import { LATEST_DICE } from '../../../src/engine/dice.ts'
 import type { Json, Scalar } from '../../../src/engine/json.ts'

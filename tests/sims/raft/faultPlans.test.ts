@@ -5,7 +5,7 @@ import { restartedVoters } from '../../../sims/raft/faultPlans/restartedVoters.t
 import { topology, withSpares } from '../../../sims/raft/scenarios/cluster.ts'
 import { sim } from '../../../sims/raft/sim.ts'
 import { drawPlan } from '../../../src/kit/chaos/chaos.ts'
-import { trial } from '../../../src/lab/batch/trial.ts'
+import { trial } from '../../../src/lab/tools/batch/trial.ts'
 
 test('restarted voters expose a vote that is not saved, also if most clusters of chaos have spares', () => {
   const faultPlans = [restartedVoters]

@@ -1,7 +1,7 @@
 // Figures 7 and 8 of the paper, played out on the engine.
 
 import { describe, expect, test } from 'vitest'
-import type { Entry } from '../../../sims/raft/state.ts'
+import type { Entry } from '../../../sims/raft/protocol/state.ts'
 import type { Intervention } from '../../../src/engine/intervention.ts'
 import type { World } from '../../../src/engine/world.ts'
 import {

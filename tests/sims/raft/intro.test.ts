@@ -3,8 +3,8 @@
 import { expect, test } from 'vitest'
 import { intro } from '../../../sims/raft/scenarios/intro.ts'
 import { sim } from '../../../sims/raft/sim.ts'
-import { pictureView } from '../../../src/lab/frame/clusterOf.ts'
 import { createLocalLab } from '../../../src/lab/remote/local.ts'
+import { pictureView } from '../../../src/lab/run/frame/clusterOf.ts'
 import { told } from '../running.ts'
 
 test.each([

@@ -1,8 +1,8 @@
 // What is promised can break: servers with one mistake each, on a world in which little or nothing else goes wrong.
 
 import { expect, test } from 'vitest'
-import { raft } from '../../../sims/raft/raft.ts'
-import type { RaftCtx, State } from '../../../sims/raft/state.ts'
+import { raft } from '../../../sims/raft/protocol/raft.ts'
+import type { RaftCtx, State } from '../../../sims/raft/protocol/state.ts'
 import type { World } from '../../../src/engine/world.ts'
 import { cluster, isolate, type Options, plan, tell } from './cluster.ts'
 

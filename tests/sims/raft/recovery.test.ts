@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest'
 import { contrast } from '../../../sims/raft/observer/appliedChecks.ts'
-import { type Entry, NOOP } from '../../../sims/raft/state.ts'
+import { type Entry, NOOP } from '../../../sims/raft/protocol/state.ts'
 import type { World } from '../../../src/engine/world.ts'
 import { tries } from '../../effort.ts'
 import { replay, timedNotes } from '../savedRun.ts'

@@ -1,9 +1,9 @@
 // What Raft's scenario texts print: tables of how things stand, and messages with what is noted at them.
 
-import { compactedIndex } from '../../../sims/raft/log.ts'
-import { invariants } from '../../../sims/raft/promises.ts'
+import { invariants } from '../../../sims/raft/guarantees.ts'
+import { compactedIndex } from '../../../sims/raft/protocol/log.ts'
+import type { Entry, Memory } from '../../../sims/raft/protocol/state.ts'
 import { sim } from '../../../sims/raft/sim.ts'
-import type { Entry, Memory } from '../../../sims/raft/state.ts'
 import type { ServerView } from '../../../sims/raft/system.ts'
 import { entryText } from '../../../sims/raft/view/entryText.ts'
 import { roleOf } from '../../../sims/raft/view/roleChart.ts'
@@ -11,7 +11,7 @@ import type { NodeView } from '../../../src/engine/observer.ts'
 import type { Trace, TraceMessage } from '../../../src/engine/trace.ts'
 import type { World } from '../../../src/engine/world.ts'
 import { fill } from '../../../src/kit/system/words.ts'
-import { lossReason, sentence } from '../../../src/lab/words/narrate.ts'
+import { lossReason, sentence } from '../../../src/lab/run/words/narrate.ts'
 import { notesOf } from './cluster.ts'
 
 type Report = (world: World, chosen: readonly NodeView[]) => readonly string[]

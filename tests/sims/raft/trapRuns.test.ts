@@ -1,15 +1,15 @@
 // The short run of each trap: with its rule all holds, without it the named guarantee breaks, and both are told in full.
 
 import { describe, expect, test } from 'vitest'
+import { traps } from '../../../sims/raft/moreRules.ts'
 import { moreScenarios } from '../../../sims/raft/scenarios/more.ts'
 import { trapScenarios } from '../../../sims/raft/scenarios/traps/index.ts'
 import { at } from '../../../sims/raft/scenarios/traps/schedule.ts'
 import { sim } from '../../../sims/raft/sim.ts'
-import { traps } from '../../../sims/raft/traps.ts'
 import { switchLink } from '../../../src/document/links/stockLink.ts'
 import type { Beat, Story } from '../../../src/kit/story/scenario.ts'
-import { switchesOf } from '../../../src/lab/frame/cards.ts'
 import { createLocalLab } from '../../../src/lab/remote/local.ts'
+import { switchesOf } from '../../../src/lab/session/cards.ts'
 import { told } from '../running.ts'
 
 const SEEDS = Array.from({ length: Number(process.env.SEEDS ?? 4) }, (_, i) => String(i + 1))

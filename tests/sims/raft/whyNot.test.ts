@@ -2,11 +2,11 @@
 
 import assert from 'node:assert/strict'
 import { describe, expect, test } from 'vitest'
-import type { Entry } from '../../../sims/raft/state.ts'
+import type { Entry } from '../../../sims/raft/protocol/state.ts'
 import type { Intervention } from '../../../src/engine/intervention.ts'
 import { createWorld, type World } from '../../../src/engine/world.ts'
 import type { WhyNotQuestion } from '../../../src/kit/explain/question.ts'
-import { pictureView } from '../../../src/lab/frame/clusterOf.ts'
+import { pictureView } from '../../../src/lab/run/frame/clusterOf.ts'
 import { specOf } from '../running.ts'
 import { runChaos } from './chaos.ts'
 import { cluster, crash, isolate, type Options, plan, tell } from './cluster.ts'

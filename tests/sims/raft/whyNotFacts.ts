@@ -1,8 +1,8 @@
 // Reads the answers of Raft as a person does, and holds each number and each name in them to the state.
 
 import assert from 'node:assert/strict'
-import { termAt } from '../../../sims/raft/log.ts'
-import type { Entry } from '../../../sims/raft/state.ts'
+import { termAt } from '../../../sims/raft/protocol/log.ts'
+import type { Entry } from '../../../sims/raft/protocol/state.ts'
 import type { WhyNotQuestion } from '../../../src/kit/explain/question.ts'
 import type { PictureView } from '../../../src/kit/system/sim.ts'
 

@@ -1,7 +1,7 @@
 // Some sentences word by word, and messages as lines. That all are there, short and whole: narration.test.ts.
 
 import { describe, expect, test } from 'vitest'
-import { invariants } from '../../../sims/raft/promises.ts'
+import { invariants } from '../../../sims/raft/guarantees.ts'
 import { arrival, describe as line, look } from '../../../sims/raft/view/describe.ts'
 import { words } from '../../../sims/raft/view/words.ts'
 import type { Scalar } from '../../../src/engine/json.ts'

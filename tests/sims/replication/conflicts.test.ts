@@ -1,9 +1,9 @@
 // A key written on both sides of a cut: what becomes of it by each of the three rules, and which writes are gone.
 
 import { describe, expect, test } from 'vitest'
-import { resolve, theirsIn } from '../../../sims/replication/conflicts.ts'
-import type { Entry } from '../../../sims/replication/log.ts'
-import type { HandedWrite } from '../../../sims/replication/messages.ts'
+import { resolve, theirsIn } from '../../../sims/replication/protocol/conflicts.ts'
+import type { Entry } from '../../../sims/replication/protocol/log.ts'
+import type { HandedWrite } from '../../../sims/replication/protocol/messages.ts'
 
 const entry = (sequenceNum: number, value: number, more: Partial<Entry> = {}): Entry => ({
   epoch: 1,

@@ -6,7 +6,7 @@ import { chargeQuestions } from '../../../sims/replication/view/whyNot/charge.ts
 import { sceneOf } from '../../../sims/replication/view/whyNot/scene.ts'
 import { createWorld, type World } from '../../../src/engine/world.ts'
 import { diceFrom } from '../../../src/kit/chaos/random.ts'
-import { pictureView } from '../../../src/lab/frame/clusterOf.ts'
+import { pictureView } from '../../../src/lab/run/frame/clusterOf.ts'
 import { tries } from '../../effort.ts'
 import { randomSpec } from '../../outcome/recorded.ts'
 import { runScripted, type Step } from '../../outcome/scripted.ts'

@@ -2,8 +2,8 @@
 // can be missing from the log of whoever is chosen.
 
 import { expect, test } from 'vitest'
-import { answersNeeded, nextMembers, nextPrimary } from '../../../sims/replication/failover.ts'
-import type { Configuration } from '../../../sims/replication/messages.ts'
+import { answersNeeded, nextMembers, nextPrimary } from '../../../sims/replication/protocol/failover.ts'
+import type { Configuration } from '../../../sims/replication/protocol/messages.ts'
 
 const base = (members: readonly string[], acks: number): Configuration => {
   return { epoch: 1, members, shape: 'star', acks, leaseUs: 150_000 }

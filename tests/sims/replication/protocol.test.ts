@@ -2,12 +2,12 @@
 // happened.
 
 import { describe, expect, test } from 'vitest'
+import type { Disk, Memory } from '../../../sims/replication/protocol/state.ts'
 import { sim } from '../../../sims/replication/sim.ts'
-import type { Disk, Memory } from '../../../sims/replication/state.ts'
 import type { Intervention } from '../../../src/engine/intervention.ts'
 import { createWorld, type World } from '../../../src/engine/world.ts'
 import { isolate } from '../../../src/kit/chaos/partitions.ts'
-import { pictureView } from '../../../src/lab/frame/clusterOf.ts'
+import { pictureView } from '../../../src/lab/run/frame/clusterOf.ts'
 import { specOf } from '../running.ts'
 
 const MS = 1000

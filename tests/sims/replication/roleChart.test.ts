@@ -6,7 +6,7 @@ import { sim } from '../../../sims/replication/sim.ts'
 import { chartOf, MOVES, roleOf } from '../../../sims/replication/view/roleChart.ts'
 import type { NodeView } from '../../../src/engine/observer.ts'
 import { createWorld, type World } from '../../../src/engine/world.ts'
-import { trialSpec } from '../../../src/lab/batch/trial.ts'
+import { trialSpec } from '../../../src/lab/tools/batch/trial.ts'
 import { hasMove, roleMovesOf } from '../roleMoves.ts'
 import { specOf } from '../running.ts'
 

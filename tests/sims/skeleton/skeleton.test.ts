@@ -12,7 +12,7 @@ import type { Scenario } from '../../../src/kit/story/scenario.ts'
 import { storyOf } from '../../../src/kit/story/story.ts'
 import { fill } from '../../../src/kit/system/words.ts'
 import { defaultSettings, startSettings, worldSpec } from '../../../src/kit/system/worldSpec.ts'
-import { trial } from '../../../src/lab/batch/trial.ts'
+import { trial } from '../../../src/lab/tools/batch/trial.ts'
 
 const [powerCut] = sim.scenarios as [Scenario]
 

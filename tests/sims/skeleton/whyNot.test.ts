@@ -5,7 +5,7 @@ import { powerCut } from '../../../sims/skeleton/scenarios.ts'
 import { sim } from '../../../sims/skeleton/sim.ts'
 import type { Intervention } from '../../../src/engine/intervention.ts'
 import { createWorld } from '../../../src/engine/world.ts'
-import { pictureView } from '../../../src/lab/frame/clusterOf.ts'
+import { pictureView } from '../../../src/lab/run/frame/clusterOf.ts'
 import { specOf } from '../running.ts'
 
 const whyNot = await sim.whyNot()

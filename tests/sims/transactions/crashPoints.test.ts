@@ -2,9 +2,13 @@
 // are back. The labelled moments make a table of who is in doubt until when, to be read beside the textbook.
 
 import { describe, expect, test } from 'vitest'
-import { CALM, CRASH_POINTS, type CrashPoint } from '../../../sims/transactions/commit/crashPoints.ts'
 import { openSpans, type Truth } from '../../../sims/transactions/observer/truth.ts'
-import type { Memory } from '../../../sims/transactions/state.ts'
+import {
+  CALM,
+  CRASH_POINTS,
+  type CrashPoint,
+} from '../../../sims/transactions/protocol/commit/crashPoints.ts'
+import type { Memory } from '../../../sims/transactions/protocol/state.ts'
 import {
   ASKED_US,
   type Bench,

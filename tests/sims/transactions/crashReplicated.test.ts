@@ -3,9 +3,9 @@
 
 import { describe, expect, test } from 'vitest'
 import type { Truth } from '../../../sims/transactions/observer/truth.ts'
+import { type Disk, isSite, type Memory } from '../../../sims/transactions/protocol/state.ts'
 import { replicated } from '../../../sims/transactions/scenarios/replicated.ts'
 import { sim } from '../../../sims/transactions/sim.ts'
-import { type Disk, isSite, type Memory } from '../../../sims/transactions/state.ts'
 import type { Intervention } from '../../../src/engine/intervention.ts'
 import type { Json } from '../../../src/engine/json.ts'
 import { Trace } from '../../../src/engine/trace.ts'

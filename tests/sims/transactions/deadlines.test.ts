@@ -9,8 +9,8 @@ import {
   nextUs,
   takeDue,
   type Watched,
-} from '../../../sims/transactions/site/deadlines.ts'
-import { freshMemory, type Memory } from '../../../sims/transactions/state.ts'
+} from '../../../sims/transactions/protocol/site/deadlines.ts'
+import { freshMemory, type Memory } from '../../../sims/transactions/protocol/state.ts'
 
 const KINDS: readonly Watched[] = ['tasks', 'deals', 'outbox']
 

@@ -1,7 +1,7 @@
 // What the transactions of a run read and wrote, put together from outside, for the checker of isolation: which version a part
 // saw when it did its work, and in which order committed versions came to stand.
 
-import { isSite, type LogRecord, type Memory, type Task } from '../../../sims/transactions/state.ts'
+import { isSite, type LogRecord, type Memory, type Task } from '../../../sims/transactions/protocol/state.ts'
 import type { Read, TransactionHistory } from '../../../src/check/transactions/history.ts'
 import type { NodeView } from '../../../src/engine/observer.ts'
 import type { World } from '../../../src/engine/world.ts'

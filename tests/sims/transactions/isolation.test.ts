@@ -5,7 +5,7 @@ import { expect, test } from 'vitest'
 import { sim } from '../../../sims/transactions/sim.ts'
 import { anomalyIn } from '../../../src/check/transactions/anomalies.ts'
 import { createWorld } from '../../../src/engine/world.ts'
-import { trialSpec } from '../../../src/lab/batch/trial.ts'
+import { trialSpec } from '../../../src/lab/tools/batch/trial.ts'
 import { playedHistory } from './isolated.ts'
 
 const END_US = 8_000_000

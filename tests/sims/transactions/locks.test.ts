@@ -8,7 +8,7 @@ import {
   type Mode,
   missingOf,
   release,
-} from '../../../sims/transactions/site/locks.ts'
+} from '../../../sims/transactions/protocol/site/locks.ts'
 
 const ROWS = ['a1', 'a2', 'a3', 'a4']
 const mode = fc.constantFrom<Mode>('shared', 'exclusive')

@@ -2,7 +2,7 @@
 
 import { describe, expect, test } from 'vitest'
 import type { Truth } from '../../../sims/transactions/observer/truth.ts'
-import type { AcceptorRecord, LogRecord, Memory } from '../../../sims/transactions/state.ts'
+import type { AcceptorRecord, LogRecord, Memory } from '../../../sims/transactions/protocol/state.ts'
 import { ASKED_US, type Bench, benchWorld } from '../../../sims/transactions/tables/bench.ts'
 import type { Command, Intervention } from '../../../src/engine/intervention.ts'
 

@@ -9,9 +9,9 @@ import type { Intervention } from '../../../src/engine/intervention.ts'
 import { crash, isOk, operation, restart, STEADY } from '../../../src/kit/index.ts'
 import { metricText } from '../../../src/kit/metrics/metric.ts'
 import type { Scenario, Story } from '../../../src/kit/story/scenario.ts'
-import { trialSpec } from '../../../src/lab/batch/trial.ts'
-import { pictureView } from '../../../src/lab/frame/clusterOf.ts'
+import { pictureView } from '../../../src/lab/run/frame/clusterOf.ts'
 import { sessionWith } from '../../../src/lab/session/sessionWith.ts'
+import { trialSpec } from '../../../src/lab/tools/batch/trial.ts'
 import { told } from '../running.ts'
 
 const SEEDS = Array.from({ length: 20 }, (_, i) => String(i + 1))

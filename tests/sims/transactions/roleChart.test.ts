@@ -2,14 +2,14 @@
 // scenarios bring about, and nothing in them is made up: each of their arrows is taken.
 
 import { expect, test } from 'vitest'
+import { isSite, type Memory, settingsOf } from '../../../sims/transactions/protocol/state.ts'
 import { sim } from '../../../sims/transactions/sim.ts'
-import { isSite, type Memory, settingsOf } from '../../../sims/transactions/state.ts'
 import { CHARTS, CHARTS_OF, type ChartName, roleOf } from '../../../sims/transactions/view/roleChart.ts'
 import type { NodeView } from '../../../src/engine/observer.ts'
 import type { Settings } from '../../../src/engine/process.ts'
 import { createWorld, type World, type WorldSpec } from '../../../src/engine/world.ts'
-import { trialSpec } from '../../../src/lab/batch/trial.ts'
-import { pictureView } from '../../../src/lab/frame/clusterOf.ts'
+import { pictureView } from '../../../src/lab/run/frame/clusterOf.ts'
+import { trialSpec } from '../../../src/lab/tools/batch/trial.ts'
 import { hasMove } from '../roleMoves.ts'
 import { specOf } from '../running.ts'
 

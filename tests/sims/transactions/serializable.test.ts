@@ -3,7 +3,7 @@
 
 import { expect, it } from 'vitest'
 import { sim } from '../../../sims/transactions/sim.ts'
-import { trial } from '../../../src/lab/batch/trial.ts'
+import { trial } from '../../../src/lab/tools/batch/trial.ts'
 
 const END_US = 15_000_000
 

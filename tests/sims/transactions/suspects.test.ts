@@ -10,7 +10,7 @@ import {
 } from '../../../sims/transactions/observer/isolation.ts'
 import { observer } from '../../../sims/transactions/observer/observer.ts'
 import { fateOf } from '../../../sims/transactions/observer/truth.ts'
-import type { Row } from '../../../sims/transactions/state.ts'
+import type { Row } from '../../../sims/transactions/protocol/state.ts'
 import type { SiteView } from '../../../sims/transactions/system.ts'
 import { fractions } from '../../bench/measure.ts'
 

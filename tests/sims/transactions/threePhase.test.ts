@@ -7,7 +7,7 @@ import { ASKED_US, benchWorld } from '../../../sims/transactions/tables/bench.ts
 import type { Command, Intervention, Link } from '../../../src/engine/intervention.ts'
 import { createStreams } from '../../../src/engine/random.ts'
 import type { World } from '../../../src/engine/world.ts'
-import { trial } from '../../../src/lab/batch/trial.ts'
+import { trial } from '../../../src/lab/tools/batch/trial.ts'
 
 const SEEDS = Array.from({ length: 150 }, (_, i) => i + 1)
 const TROUBLE_UNTIL_US = 4_000_000

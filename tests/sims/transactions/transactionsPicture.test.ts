@@ -2,8 +2,8 @@
 // of the lock tables, and a round of waits is found wherever it begins.
 
 import { describe, expect, it } from 'vitest'
+import type { Memory } from '../../../sims/transactions/protocol/state.ts'
 import { sim } from '../../../sims/transactions/sim.ts'
-import type { Memory } from '../../../sims/transactions/state.ts'
 import type { Scenario } from '../../../src/kit/story/scenario.ts'
 import { sessionWith } from '../../../src/lab/session/sessionWith.ts'
 

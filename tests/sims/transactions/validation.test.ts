@@ -3,12 +3,12 @@
 // said yes to. Two doctors on call: each may leave if the other stays.
 
 import { expect, test } from 'vitest'
-import type { Order, Part } from '../../../sims/transactions/messages.ts'
 import { observer } from '../../../sims/transactions/observer/observer.ts'
 import type { Truth } from '../../../sims/transactions/observer/truth.ts'
+import type { Order, Part } from '../../../sims/transactions/protocol/messages.ts'
+import { siteNamed } from '../../../sims/transactions/protocol/site.ts'
 import { diskWith } from '../../../sims/transactions/scenarios/cluster.ts'
 import { settings as specs } from '../../../sims/transactions/settings.ts'
-import { siteNamed } from '../../../sims/transactions/site.ts'
 import type { Intervention } from '../../../src/engine/intervention.ts'
 import type { NodeState, Process } from '../../../src/engine/process.ts'
 import { createWorld, type World } from '../../../src/engine/world.ts'

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest'
 import { sim } from '../../../sims/transactions/sim.ts'
 import { createWorld } from '../../../src/engine/world.ts'
 import type { WhyNotQuestion } from '../../../src/kit/explain/question.ts'
-import { pictureView } from '../../../src/lab/frame/clusterOf.ts'
+import { pictureView } from '../../../src/lab/run/frame/clusterOf.ts'
 import { specOf } from '../running.ts'
 
 async function askedAt(id: string, atUs: number): Promise<readonly WhyNotQuestion[]> {

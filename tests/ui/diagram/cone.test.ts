@@ -1,8 +1,8 @@
 // Past and future of an event are what Lamport's happened-before says: the naive closure over messages and lanes.
 import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
-import type { RunColumns } from '../../../src/lab/diagram/columns.ts'
-import { DELIVERED } from '../../../src/lab/diagram/part.ts'
+import type { RunColumns } from '../../../src/lab/run/diagram/columns.ts'
+import { DELIVERED } from '../../../src/lab/run/diagram/part.ts'
 import { causesOf, coneOf, effectsOf, hasLane, NEVER } from '../../../src/ui/figures/diagram/cone.ts'
 import { runOf, steps } from './runs.ts'
 

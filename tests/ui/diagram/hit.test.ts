@@ -1,7 +1,7 @@
 // What is under the pointer: the nearest event or message, as a search of everything finds it.
 import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { LOST } from '../../../src/lab/diagram/part.ts'
+import { LOST } from '../../../src/lab/run/diagram/part.ts'
 import { type DiagramGeometry, diagramGeometry } from '../../../src/ui/figures/diagram/geometry.ts'
 import { hitAt } from '../../../src/ui/figures/diagram/hit.ts'
 import { type Model, modelOf } from '../../../src/ui/figures/diagram/model.ts'

@@ -2,8 +2,8 @@
 // anything, and what is counted adds up to what a plain count finds.
 import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
-import type { RunColumns } from '../../../src/lab/diagram/columns.ts'
-import { HEARTBEAT, LOST_ON_THE_WAY } from '../../../src/lab/diagram/part.ts'
+import type { RunColumns } from '../../../src/lab/run/diagram/columns.ts'
+import { HEARTBEAT, LOST_ON_THE_WAY } from '../../../src/lab/run/diagram/part.ts'
 import { Crossing } from '../../../src/ui/figures/diagram/crossing.ts'
 import { layoutOf } from '../../../src/ui/figures/diagram/layout.ts'
 import { WITH_CROSS } from '../../../src/ui/figures/diagram/lines.ts'

@@ -4,8 +4,8 @@ import * as fc from 'fast-check'
 import { stockDocument } from '../../../src/document/document.ts'
 import type { Scenario } from '../../../src/kit/story/scenario.ts'
 import type { Sim } from '../../../src/kit/system/sim.ts'
-import { RunColumns } from '../../../src/lab/diagram/columns.ts'
-import { diagramPart } from '../../../src/lab/diagram/diagramPart.ts'
+import { RunColumns } from '../../../src/lab/run/diagram/columns.ts'
+import { diagramPart } from '../../../src/lab/run/diagram/diagramPart.ts'
 import {
   DELIVER,
   DELIVERED,
@@ -15,9 +15,9 @@ import {
   LOST,
   LOST_ON_THE_WAY,
   NO_LANE,
-} from '../../../src/lab/diagram/part.ts'
-import type { Landmark } from '../../../src/lab/frame.ts'
-import { Recording } from '../../../src/lab/session/recording.ts'
+} from '../../../src/lab/run/diagram/part.ts'
+import type { Landmark } from '../../../src/lab/run/frame.ts'
+import { Recording } from '../../../src/lab/run/recording/recording.ts'
 import { type Model, type ModelOptions, modelOf } from '../../../src/ui/figures/diagram/model.ts'
 
 const TIMER = 3

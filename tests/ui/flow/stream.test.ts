@@ -1,7 +1,7 @@
 // When requests become a stream, and what of it can be seen.
 
 import { expect, test } from 'vitest'
-import { RATES } from '../../../src/lab/playback.ts'
+import { RATES } from '../../../src/lab/remote/playback.ts'
 import { isStream, speedToFollow, stripesOf, together, widthOf } from '../../../src/ui/figures/flow/stream.ts'
 import { aWire } from './systems.ts'
 

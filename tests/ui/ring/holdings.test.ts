@@ -2,8 +2,8 @@
 
 import { expect, test } from 'vitest'
 import { sim } from '../../../sims/hashing/sim.ts'
-import type { Frame } from '../../../src/lab/frame.ts'
 import { createLocalLab } from '../../../src/lab/remote/local.ts'
+import type { Frame } from '../../../src/lab/run/frame.ts'
 import { cutShapes } from '../../../src/ui/actions/cuts.ts'
 import {
   describeHeadline,

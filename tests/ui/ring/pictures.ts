@@ -4,8 +4,8 @@ import {
   DEFAULT_OPTIONS,
   type Member,
   type PlacementOptions,
-} from '../../../sims/hashing/placement/placement.ts'
-import { placeOnRing, type Ring } from '../../../sims/hashing/placement/ring.ts'
+} from '../../../sims/hashing/protocol/placement/placement.ts'
+import { placeOnRing, type Ring } from '../../../sims/hashing/protocol/placement/ring.ts'
 import type {
   ArcsPicture,
   RingKeyPicture,

@@ -1,9 +1,9 @@
 // The same three servers, first all active and then with an elected leader. The lease is as long as three health checks, so
 // both notice the crash after about the same time, and differ in how many requests it affects.
 
+import { boxPlan } from '../../../../src/design/plan.ts'
 import { count, crash, MS, percent, share, withFields } from '../../../../src/kit/index.ts'
 import { designNodes } from '../../design/compile.ts'
-import { boxPlan } from '../../plan.ts'
 import type { Scenario, Story } from '../../system.ts'
 import { answers, doing, mostAnswered, plan, S } from '../measure.ts'
 import { failedRequests } from '../tradeoffRows.ts'

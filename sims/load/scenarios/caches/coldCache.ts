@@ -1,9 +1,9 @@
 // A system that has grown with its cache cannot do without it any more. When the cache restarts it is empty, the database is too slow to
 // fill it in time, and so it stays empty.
 
+import { boxes } from '../../../../src/design/legacy/grammar1/nodes.ts'
 import { percent, share } from '../../../../src/kit/index.ts'
 import type { Scenario, Story } from '../../system.ts'
-import { boxes } from '../../text/nodes.ts'
 import { answers, doing, fewAnswered, inForce, mostAnswered, nodeAt, plan, S, tells } from '../measure.ts'
 import { loadOn, successRate } from '../tradeoffRows.ts'
 

@@ -1,9 +1,9 @@
 // A read is on its way back from the database when the value is changed. The cache forgets the old value, and then the read arrives
 // and brings it back.
 
+import { boxes } from '../../../../src/design/legacy/grammar1/nodes.ts'
 import { count, type Intervention, MS, promisesHold, tell } from '../../../../src/kit/index.ts'
 import type { Scenario, Story } from '../../system.ts'
-import { boxes } from '../../text/nodes.ts'
 import { inForce, tells } from '../measure.ts'
 
 const LINE =

@@ -1,9 +1,9 @@
 // Write, read, crash the cache, read again: first with write-through, then with write-back. The variant does both rounds
 // with cache-aside, where api calls the database itself.
 
+import { type CachePlan, cachePlan } from '../../../../src/design/plan.ts'
 import { count, crash, duration, MS, restart, tell, withFields } from '../../../../src/kit/index.ts'
 import { designNodes } from '../../design/compile.ts'
-import { type CachePlan, cachePlan } from '../../plan.ts'
 import type { Scenario, Story } from '../../system.ts'
 import { nodeAt, plan, S } from '../measure.ts'
 

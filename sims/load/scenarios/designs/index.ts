@@ -1,9 +1,9 @@
 // Every prompt as a scenario: it opens with the smallest system, which people change as they like.
 
+import { boxes } from '../../../../src/design/legacy/grammar1/nodes.ts'
 import { nodesRunning, type ToldMoment, withFields } from '../../../../src/kit/index.ts'
 import { designNodes } from '../../design/compile.ts'
 import type { Scenario, Story } from '../../system.ts'
-import { boxes } from '../../text/nodes.ts'
 import { nodeAt, S } from '../measure.ts'
 import { FLOWS } from './flows.ts'
 import type { Prompt } from './prompt.ts'

@@ -1,9 +1,9 @@
 // Fan-out on write: a post is copied into the timeline of each follower. That is quick to read, and one post of somebody whom very many
 // follow keeps the posts of all others waiting.
 
+import { boxes } from '../../../../src/design/legacy/grammar1/nodes.ts'
 import { count, duration, promisesHold, type Row, type ToldMoment } from '../../../../src/kit/index.ts'
 import type { Scenario, Story } from '../../system.ts'
-import { boxes } from '../../text/nodes.ts'
 import { S, tells } from '../measure.ts'
 import { queueDisk, waitingAt } from './queued.ts'
 

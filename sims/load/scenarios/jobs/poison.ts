@@ -1,8 +1,8 @@
 // The same broken request goes into a log and into a job queue. Where order is kept, everything behind it waits.
 
+import { boxes } from '../../../../src/design/legacy/grammar1/nodes.ts'
 import { count, promisesHold } from '../../../../src/kit/index.ts'
 import type { Scenario, Story, StoryNote } from '../../system.ts'
-import { boxes } from '../../text/nodes.ts'
 import { nodeAt, plan, S, tells } from '../measure.ts'
 import { queueDisk, waitingAt } from './queued.ts'
 

@@ -1,6 +1,6 @@
 // What stories of jobs read off a queue.
 
-import type { QueueDisk } from '../../queue/disk.ts'
+import type { QueueDisk } from '../../protocol/queue/disk.ts'
 import type { Story } from '../../system.ts'
 import { nodeAt, S } from '../measure.ts'
 

@@ -1,9 +1,9 @@
 // An autoscaler helps against what comes slowly. It looks now and then, sees at most that everybody is busy, and servers take time to
 // start. Afterwards it keeps them for as long as its window.
 
+import { boxes } from '../../../../src/design/legacy/grammar1/nodes.ts'
 import { count, promisesHold, type ToldMoment, withFields } from '../../../../src/kit/index.ts'
 import type { Scenario, Story, StoryNote } from '../../system.ts'
-import { boxes } from '../../text/nodes.ts'
 import { mostAnswered, nodeAt, plan, S, tells } from '../measure.ts'
 import { failedRequests } from '../tradeoffRows.ts'
 

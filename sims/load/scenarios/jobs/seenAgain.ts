@@ -1,8 +1,8 @@
 // A queue cannot tell a slow worker from a dead one. When the visibility timeout is over it gives the job to the next.
 
+import { boxes } from '../../../../src/design/legacy/grammar1/nodes.ts'
 import { count, promisesHold } from '../../../../src/kit/index.ts'
 import type { Scenario, Story } from '../../system.ts'
-import { boxes } from '../../text/nodes.ts'
 import { nodeAt, plan, S, tells } from '../measure.ts'
 import { runs } from './queued.ts'
 

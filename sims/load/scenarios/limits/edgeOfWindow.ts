@@ -1,10 +1,10 @@
 // A limiter that counts by the clock begins anew each second. Whoever knows that comes just before and just after.
 
+import { boxes } from '../../../../src/design/legacy/grammar1/nodes.ts'
+import type { BoxPlan } from '../../../../src/design/plan.ts'
 import type { Row } from '../../../../src/kit/index.ts'
 import { count } from '../../../../src/kit/index.ts'
-import type { BoxPlan } from '../../plan.ts'
 import type { Scenario, Story } from '../../system.ts'
-import { boxes } from '../../text/nodes.ts'
 import { nodeAt, plan, planAt, S, tells } from '../measure.ts'
 
 const LINE = 'users(0/s, evenly) -> gate(at most 10/s, fixed window, 8 workers, 1ms)'

@@ -1,8 +1,8 @@
 // nginx does not refuse a burst that it allows: it lets it in one by one. Whoever does not know that looks for the time elsewhere.
 
+import { boxes } from '../../../../src/design/legacy/grammar1/nodes.ts'
 import { count } from '../../../../src/kit/index.ts'
 import type { Scenario, Story, StoryNote } from '../../system.ts'
-import { boxes } from '../../text/nodes.ts'
 import { answers, doing, nodeAt, plan, S, tells } from '../measure.ts'
 import { meanLatency } from '../tradeoffRows.ts'
 

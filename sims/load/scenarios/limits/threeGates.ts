@@ -1,9 +1,9 @@
 // Three gateways that each count for themselves let in three times the limit. A counter for all of them keeps it, and is one more box
 // that can be down.
 
+import { boxes } from '../../../../src/design/legacy/grammar1/nodes.ts'
 import { promisesHold } from '../../../../src/kit/index.ts'
 import type { Scenario, Story } from '../../system.ts'
-import { boxes } from '../../text/nodes.ts'
 import { answers, doing, inForce, S, tells } from '../measure.ts'
 import { loadOn, p50Latency } from '../tradeoffRows.ts'
 

@@ -1,9 +1,9 @@
 // Waiting grows much faster than work: at 85 % a request waits nearly six times as long as it takes.
 
+import { boxes } from '../../../../src/design/legacy/grammar1/nodes.ts'
+import type { BoxPlan, UsersPlan } from '../../../../src/design/plan.ts'
 import { percent, share } from '../../../../src/kit/index.ts'
-import type { BoxPlan, UsersPlan } from '../../plan.ts'
 import type { Scenario } from '../../system.ts'
-import { boxes } from '../../text/nodes.ts'
 import { answers, doing, plan, planAt, S, tells } from '../measure.ts'
 import { meanLatency, p99Latency } from '../tradeoffRows.ts'
 

@@ -1,9 +1,9 @@
 // Health checks take a busy server for a dead one. Each server that is taken out leaves its work to the others, until they are
 // taken out as well.
 
+import { boxes } from '../../../../src/design/legacy/grammar1/nodes.ts'
 import { count, percent, promisesHold } from '../../../../src/kit/index.ts'
 import type { Scenario, Story, StoryNote } from '../../system.ts'
-import { boxes } from '../../text/nodes.ts'
 import { answers, degrade, heal, inForce, mostAnswered, S, serverAt, tells } from '../measure.ts'
 import { successRate } from '../tradeoffRows.ts'
 

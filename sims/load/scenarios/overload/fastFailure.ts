@@ -1,8 +1,8 @@
 // Whoever fails at once looks idle. A balancer that looks for idle servers sends it more and more.
 
+import { boxes } from '../../../../src/design/legacy/grammar1/nodes.ts'
 import { percent, share } from '../../../../src/kit/index.ts'
 import type { Scenario, Story } from '../../system.ts'
-import { boxes } from '../../text/nodes.ts'
 import { answers, degrade, doing, mostAnswered, plan, S, tells } from '../measure.ts'
 import { successRate } from '../tradeoffRows.ts'
 

@@ -1,8 +1,8 @@
 // In order of arrival, an overloaded server works only for those who have given up. The other way round, most are answered.
 
+import { boxes } from '../../../../src/design/legacy/grammar1/nodes.ts'
 import { duration, percent } from '../../../../src/kit/index.ts'
 import type { Scenario, Story } from '../../system.ts'
-import { boxes } from '../../text/nodes.ts'
 import { answers, doing, fewAnswered, mostAnswered, plan, S, serverAt, tells } from '../measure.ts'
 import { successRate } from '../tradeoffRows.ts'
 

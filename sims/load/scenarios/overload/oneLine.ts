@@ -1,8 +1,8 @@
 // Queues that are not shared: requests wait at one server while another is idle.
 
+import { boxes, idsOf } from '../../../../src/design/legacy/grammar1/nodes.ts'
 import { lengthOf } from '../../parts/fifo.ts'
 import type { Scenario, Story } from '../../system.ts'
-import { boxes, idsOf } from '../../text/nodes.ts'
 import { answers, doing, plan, S, serverAt, tells } from '../measure.ts'
 import { meanLatency } from '../tradeoffRows.ts'
 

@@ -1,9 +1,9 @@
 // One slow server among ten. A balancer that takes turns gives it as much as the others, and its queue never ends.
 
+import { boxes } from '../../../../src/design/legacy/grammar1/nodes.ts'
+import type { BoxPlan } from '../../../../src/design/plan.ts'
 import { percent, share } from '../../../../src/kit/index.ts'
-import type { BoxPlan } from '../../plan.ts'
 import type { Scenario, Story } from '../../system.ts'
-import { boxes } from '../../text/nodes.ts'
 import { answers, degrade, doing, mostAnswered, plan, planAt, S, tells } from '../measure.ts'
 import { meanLatency, successRate } from '../tradeoffRows.ts'
 

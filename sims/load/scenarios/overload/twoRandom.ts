@@ -1,8 +1,8 @@
 // The power of two choices: a look at one more server brings nearly as much as a look at all.
 
+import { boxes } from '../../../../src/design/legacy/grammar1/nodes.ts'
 import { share } from '../../../../src/kit/index.ts'
 import type { Scenario, Story } from '../../system.ts'
-import { boxes } from '../../text/nodes.ts'
 import { answers, plan, S, tells } from '../measure.ts'
 import { meanLatency } from '../tradeoffRows.ts'
 

@@ -1,8 +1,8 @@
 // Backoff and jitter spread retries over time. They do not make them fewer, so the same failure lasts as long.
 
+import { boxes } from '../../../../src/design/legacy/grammar1/nodes.ts'
 import { promisesHold } from '../../../../src/kit/index.ts'
 import type { Scenario, Story } from '../../system.ts'
-import { boxes } from '../../text/nodes.ts'
 import { degrade, doing, fewAnswered, heal, inForce, mostAnswered, S, tells } from '../measure.ts'
 import { loadOn, retryCount, successRate } from '../tradeoffRows.ts'
 

@@ -1,10 +1,10 @@
 // A breaker judges all shards together. One that is down is a tenth of all failures: too few for a high threshold, and for a low
 // one reason enough to shut off the nine others.
 
+import { boxes } from '../../../../src/design/legacy/grammar1/nodes.ts'
+import type { BoxPlan } from '../../../../src/design/plan.ts'
 import { percent } from '../../../../src/kit/index.ts'
-import type { BoxPlan } from '../../plan.ts'
 import type { Scenario, Story, StoryNote } from '../../system.ts'
-import { boxes } from '../../text/nodes.ts'
 import { answers, degrade, fewAnswered, mostAnswered, plan, planAt, S, tells } from '../measure.ts'
 import { failedRequests, successRate } from '../tradeoffRows.ts'
 

@@ -1,9 +1,9 @@
 // A user who gives up is told to nobody. Everybody behind works on, and that keeps others waiting who then give up as well.
 
+import { boxes } from '../../../../src/design/legacy/grammar1/nodes.ts'
+import type { UsersPlan } from '../../../../src/design/plan.ts'
 import { percent } from '../../../../src/kit/index.ts'
-import type { UsersPlan } from '../../plan.ts'
 import type { Scenario, Story, StoryNote } from '../../system.ts'
-import { boxes } from '../../text/nodes.ts'
 import { answers, doing, fewAnswered, mostAnswered, plan, planAt, S, tells } from '../measure.ts'
 import { finalQueue, successRate } from '../tradeoffRows.ts'
 

@@ -1,10 +1,10 @@
 // Something that nobody needs hangs, and takes everything down with it: all threads wait for it.
 
+import { boxes } from '../../../../src/design/legacy/grammar1/nodes.ts'
+import type { BoxPlan } from '../../../../src/design/plan.ts'
 import { percent, promisesHold } from '../../../../src/kit/index.ts'
 import { inside } from '../../parts/jobs.ts'
-import type { BoxPlan } from '../../plan.ts'
 import type { Scenario, Story } from '../../system.ts'
-import { boxes } from '../../text/nodes.ts'
 import {
   answers,
   degrade,

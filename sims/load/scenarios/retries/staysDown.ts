@@ -1,9 +1,9 @@
 // The heart of it: a fault that is over, and a system that stays down. The example of the paper on metastable failures, at half
 // its size: 150 requests a second are possible, 140 come, a second try after a second, and ten seconds without the database.
 
+import { boxes } from '../../../../src/design/legacy/grammar1/nodes.ts'
 import { breaks, promisesHold } from '../../../../src/kit/index.ts'
 import type { Scenario, Story } from '../../system.ts'
-import { boxes } from '../../text/nodes.ts'
 import { degrade, doing, fewAnswered, heal, inForce, mostAnswered, S, tells } from '../measure.ts'
 import { finalQueue, loadOn, retryCount, successRate } from '../tradeoffRows.ts'
 

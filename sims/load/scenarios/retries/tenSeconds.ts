@@ -1,8 +1,8 @@
 // An outage leaves a backlog. It is worked off with what is to spare, and in a busy system that is little.
 
+import { boxes } from '../../../../src/design/legacy/grammar1/nodes.ts'
 import { count, duration } from '../../../../src/kit/index.ts'
 import type { Scenario, Story } from '../../system.ts'
-import { boxes } from '../../text/nodes.ts'
 import { answers, degrade, doing, fewAnswered, heal, inForce, mostAnswered, S, tells } from '../measure.ts'
 import { failedRequests } from '../tradeoffRows.ts'
 

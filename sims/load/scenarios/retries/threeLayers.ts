@@ -1,9 +1,9 @@
 // Retries multiply: each layer repeats all that the layers behind it do. One request is enough to see it.
 
+import { boxes } from '../../../../src/design/legacy/grammar1/nodes.ts'
 import { count, duration } from '../../../../src/kit/index.ts'
 import { isServer } from '../../parts/roles.ts'
 import type { Scenario, Story, StoryNote } from '../../system.ts'
-import { boxes } from '../../text/nodes.ts'
 import { degrade, nodeAt, plan, S, tells } from '../measure.ts'
 
 const LINE =

@@ -13,11 +13,11 @@ import {
   timerIn,
   type WhyNotQuestion,
 } from '../../../../src/kit/index.ts'
-import type { ClientMemory } from '../../client.ts'
-import type { QuorumMessage, ReadReply } from '../../messages.ts'
+import type { ClientMemory } from '../../protocol/client.ts'
+import type { QuorumMessage, ReadReply } from '../../protocol/messages.ts'
+import { needsOf, type Request } from '../../protocol/state.ts'
+import { readsOf, writesOf } from '../../protocol/tally.ts'
 import { settingsIn } from '../../settings.ts'
-import { needsOf, type Request } from '../../state.ts'
-import { readsOf, writesOf } from '../../tally.ts'
 import { obstacle, type Replica, type Scene } from './scene.ts'
 
 export function answerQuestions(scene: Scene): readonly WhyNotQuestion[] {

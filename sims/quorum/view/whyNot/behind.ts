@@ -2,10 +2,10 @@
 // it: the write itself, a hint (§4.6), the next read (§5), or the next comparison of trees (§4.7).
 
 import { type Fact, haltOf, isOnTheWay, timerIn, type WhyNotQuestion } from '../../../../src/kit/index.ts'
-import type { Write } from '../../messages.ts'
+import type { Write } from '../../protocol/messages.ts'
+import { glimpse, versionsAt } from '../../protocol/state.ts'
+import { hasAll, type Version } from '../../protocol/versions.ts'
 import { settingsIn } from '../../settings.ts'
-import { glimpse, versionsAt } from '../../state.ts'
-import { hasAll, type Version } from '../../versions.ts'
 import { newestOf } from '../copiesTable.ts'
 import { keysIn } from '../keysShown.ts'
 import { homeIn, obstacle, type Replica, type Scene } from './scene.ts'

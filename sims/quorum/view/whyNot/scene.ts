@@ -1,9 +1,9 @@
 // What every answer about the store starts from: its nodes with their states, and who keeps what.
 
 import { haltOf, isApart, type NodeId } from '../../../../src/kit/index.ts'
-import { preferenceList } from '../../ring.ts'
+import { preferenceList } from '../../protocol/ring.ts'
+import type { Disk, Memory } from '../../protocol/state.ts'
 import { settingsIn } from '../../settings.ts'
-import type { Disk, Memory } from '../../state.ts'
 import type { PictureView } from '../../system.ts'
 
 export interface Replica {

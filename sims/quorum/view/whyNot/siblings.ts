@@ -2,7 +2,7 @@
 // overwrite.
 
 import type { Fact, WhyNotQuestion } from '../../../../src/kit/index.ts'
-import { covers, nameOf, textOf, type Version } from '../../versions.ts'
+import { covers, nameOf, textOf, type Version } from '../../protocol/versions.ts'
 import type { Scene } from './scene.ts'
 
 export function siblingQuestions(scene: Scene): readonly WhyNotQuestion[] {

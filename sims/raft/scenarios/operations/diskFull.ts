@@ -1,7 +1,7 @@
 // The disks of two followers fill up, one after the other. Clients notice only the second, and a snapshot makes room.
 
 import { MS, nodeNamed, promisesHold, type ToldMoment, tell, write } from '../../../../src/kit/index.ts'
-import { lastLogIndex } from '../../log.ts'
+import { lastLogIndex } from '../../protocol/log.ts'
 import type { Scenario, Story, StoryNote } from '../../system.ts'
 import { isServer, n1Stands, topology } from '../cluster.ts'
 import { slowestWrite, snapshotsTaken } from '../measures.ts'

@@ -10,7 +10,7 @@ import {
   tell,
   withFields,
 } from '../../../../src/kit/index.ts'
-import { lastLogIndex } from '../../log.ts'
+import { lastLogIndex } from '../../protocol/log.ts'
 import type { Claim, Scenario, Story, StoryNote } from '../../system.ts'
 import { entry, n1Stands, topology } from '../cluster.ts'
 import { snapshotsTaken, tally, timeUntil } from '../measures.ts'

@@ -1,7 +1,7 @@
 // Tasks on the runs of the stories about running a cluster.
 
 import { broken, crash, MS, until } from '../../../../src/kit/index.ts'
-import { invariants } from '../../promises.ts'
+import { invariants } from '../../guarantees.ts'
 import type { GoalPart, Practice } from '../../system.ts'
 import { acknowledged, committedBy, provided } from '../moments.ts'
 import { freshFromN3 } from './followerReads.ts'

@@ -13,10 +13,10 @@ import {
   timerIn,
   type WhyNotQuestion,
 } from '../../../../src/kit/index.ts'
-import type { ClientMemory } from '../../client.ts'
-import { compactedIndex, entryAt } from '../../log.ts'
-import type { ClientQuery, ClientReply, ClientRequest } from '../../messages.ts'
 import { isSameEntry } from '../../observer/truth.ts'
+import type { ClientMemory } from '../../protocol/client.ts'
+import { compactedIndex, entryAt } from '../../protocol/log.ts'
+import type { ClientQuery, ClientReply, ClientRequest } from '../../protocol/messages.ts'
 import type { RaftSettings } from '../../settings.ts'
 import {
   hasEntry,

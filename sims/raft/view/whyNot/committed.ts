@@ -11,10 +11,10 @@ import {
   type Message,
   type WhyNotQuestion,
 } from '../../../../src/kit/index.ts'
-import { isVoter } from '../../configuration.ts'
-import { compactedIndex, entryAt, lastLogIndex, termAt } from '../../log.ts'
-import type { AppendEntries, AppendEntriesReply } from '../../messages.ts'
 import { isSameEntry } from '../../observer/truth.ts'
+import { isVoter } from '../../protocol/configuration.ts'
+import { compactedIndex, entryAt, lastLogIndex, termAt } from '../../protocol/log.ts'
+import type { AppendEntries, AppendEntriesReply } from '../../protocol/messages.ts'
 import { latestLog } from '../members.ts'
 import {
   hasEntry,

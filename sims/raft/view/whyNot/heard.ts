@@ -9,8 +9,8 @@ import {
   type Message,
   type WhyNotQuestion,
 } from '../../../../src/kit/index.ts'
-import { isMember } from '../../configuration.ts'
-import type { AppendEntries } from '../../messages.ts'
+import { isMember } from '../../protocol/configuration.ts'
+import type { AppendEntries } from '../../protocol/messages.ts'
 import { latestLog } from '../members.ts'
 import { hasEntry, type Scene, type Server } from './scene.ts'
 

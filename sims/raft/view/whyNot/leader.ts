@@ -10,9 +10,9 @@ import {
   timerIn,
   type WhyNotQuestion,
 } from '../../../../src/kit/index.ts'
-import { isVoter } from '../../configuration.ts'
-import { lastLogIndex, lastLogTerm } from '../../log.ts'
-import type { Memory } from '../../state.ts'
+import { isVoter } from '../../protocol/configuration.ts'
+import { lastLogIndex, lastLogTerm } from '../../protocol/log.ts'
+import type { Memory } from '../../protocol/state.ts'
 import { latestLog } from '../members.ts'
 import { lacking, needs, type Scene, type Server, stoppedBy, type Tally, talliesOf } from './scene.ts'
 

@@ -10,11 +10,11 @@ import {
   timerIn,
   type WhyNotQuestion,
 } from '../../../../src/kit/index.ts'
-import { isJoint, isVoter } from '../../configuration.ts'
-import { lastLogIndex } from '../../log.ts'
-import type { Operating } from '../../operator.ts'
-import { hasCommittedInTerm } from '../../replication.ts'
-import type { Transfer } from '../../state.ts'
+import { isJoint, isVoter } from '../../protocol/configuration.ts'
+import { lastLogIndex } from '../../protocol/log.ts'
+import type { Operating } from '../../protocol/operator.ts'
+import { hasCommittedInTerm } from '../../protocol/replication.ts'
+import type { Transfer } from '../../protocol/state.ts'
 import { type Leader, lacking, type Scene, stoppedBy, talliesOf } from './scene.ts'
 
 type Answer = WhyNotQuestion['answer']

@@ -2,9 +2,9 @@
 // ever been committed.
 
 import { haltOf, type NodeId } from '../../../../src/kit/index.ts'
-import { compactedIndex, termAt } from '../../log.ts'
 import type { Truth } from '../../observer/truth.ts'
-import type { Configuration, Disk, Memory } from '../../state.ts'
+import { compactedIndex, termAt } from '../../protocol/log.ts'
+import type { Configuration, Disk, Memory } from '../../protocol/state.ts'
 import type { PictureView } from '../../system.ts'
 import {
   configurationOf,

@@ -12,8 +12,8 @@ import {
   timerIn,
   type WhyNotQuestion,
 } from '../../../../src/kit/index.ts'
-import type { ClientMemory } from '../../client.ts'
-import type { Reply, Request } from '../../messages.ts'
+import type { ClientMemory } from '../../protocol/client.ts'
+import type { Reply, Request } from '../../protocol/messages.ts'
 import { isCutOffAt } from '../../replicas.ts'
 import { stillNeeded } from './entries.ts'
 import type { Scene } from './scene.ts'

@@ -3,8 +3,8 @@
 
 import { type Fact, haltOf, isApart, listed, type WhyNotQuestion } from '../../../../src/kit/index.ts'
 import { explainBlockedFailover } from '../../diskLoss.ts'
-import { answersNeeded, candidates, canKeepPrimary, fencedMembers } from '../../failover.ts'
-import type { Configuration } from '../../messages.ts'
+import { answersNeeded, candidates, canKeepPrimary, fencedMembers } from '../../protocol/failover.ts'
+import type { Configuration } from '../../protocol/messages.ts'
 import { isCutOffAt } from '../../replicas.ts'
 import { settingsOf } from '../../settings.ts'
 import type { Scene } from './scene.ts'

@@ -2,9 +2,9 @@
 // chain what is at the tail. A replica shows what it has, what it knows to be done, and what its lag lets it.
 
 import { type Fact, haltOf, isApart, type WhyNotQuestion } from '../../../../src/kit/index.ts'
+import { configurationOf, membersAfter } from '../../protocol/state.ts'
 import { type LiveReplica, lagOf } from '../../replicas.ts'
 import { settingsOf } from '../../settings.ts'
-import { configurationOf, membersAfter } from '../../state.ts'
 import { entryText } from '../logTable.ts'
 import type { Scene } from './scene.ts'
 

@@ -1,6 +1,6 @@
 // What every answer starts from: the replicas, the one in charge, and the master with what it is about.
 
-import type { MasterDisk, MasterMemory } from '../../master.ts'
+import type { MasterDisk, MasterMemory } from '../../protocol/master.ts'
 import { chiefOf, type LiveReplica, type Replica, replicasIn } from '../../replicas.ts'
 import type { PictureView } from '../../system.ts'
 

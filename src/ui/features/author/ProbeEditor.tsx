@@ -2,10 +2,10 @@
 
 import type { OwnQuestion, Probe } from '../../../document/ownStory.ts'
 import { STORY_LIMITS } from '../../../document/storyLimits.ts'
-import type { Frame } from '../../../lab/frame.ts'
-import { fieldsOf } from '../../../lab/until/field.ts'
-import { pathText } from '../../../lab/until/path.ts'
-import { readPath } from '../../../lab/until/until.ts'
+import type { Frame } from '../../../lab/run/frame.ts'
+import { fieldsOf } from '../../../lab/session/until/field.ts'
+import { pathText } from '../../../lab/session/until/path.ts'
+import { readPath } from '../../../lab/session/until/until.ts'
 import { useLab } from '../../state/workspace.ts'
 import { TimeField } from './Fields.tsx'
 

@@ -4,7 +4,7 @@
 import { useState } from 'react'
 import { type Estimate, estimated, rounded } from '../../../kit/metrics/estimate.ts'
 import { LATEST_GRAMMAR } from '../../../kit/topology/grammar.ts'
-import type { LineProblem } from '../../../lab/lab.ts'
+import type { LineProblem } from '../../../lab/session/state.ts'
 import { DialogFrame } from '../../actions/Frame.tsx'
 import { useLab, useWorkspace } from '../../state/workspace.ts'
 import './build.css'

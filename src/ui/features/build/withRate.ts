@@ -1,9 +1,9 @@
 // Puts an estimated load into a design. It is loaded on demand, because it needs the design parser.
 
-import { completeDesign } from '../../../kit/design/complete.ts'
-import { setOption } from '../../../kit/design/edit.ts'
-import { parseDesign } from '../../../kit/design/parse.ts'
-import { serializeDesign } from '../../../kit/design/serialize.ts'
+import { completeDesign } from '../../../design/complete.ts'
+import { setOption } from '../../../design/edit.ts'
+import { parseDesign } from '../../../design/legacy/grammar2/parse.ts'
+import { serializeDesign } from '../../../design/legacy/grammar2/serialize.ts'
 
 /** Higher rates are refused by the lab all the same, with its own explanation. */
 const MAX_TYPED_PER_S = 1_000_000_000

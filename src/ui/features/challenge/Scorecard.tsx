@@ -2,7 +2,7 @@
 
 import { History, Play, X } from 'lucide-react'
 import { useState } from 'react'
-import type { GradedRequirement } from '../../../lab/grade/types.ts'
+import type { GradedRequirement } from '../../../lab/tools/grade/types.ts'
 import { useStore } from '../../base/store.ts'
 import { useWorkspace } from '../../state/workspace.ts'
 import { useEditor } from '../design/useEditor.ts'

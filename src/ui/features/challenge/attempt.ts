@@ -2,9 +2,9 @@
 // still there after a visit to a drill or the sandbox. The hints and the scorecard also survive a reload.
 
 import { useSyncExternalStore } from 'react'
-import { askGrade } from '../../../lab/grade/askGrade.ts'
-import type { Grade } from '../../../lab/grade/savedGrade.ts'
-import type { GradeProgress } from '../../../lab/grade/types.ts'
+import type { Grade } from '../../../lab/tools/grade/savedGrade.ts'
+import type { GradeProgress } from '../../../lab/tools/grade/types.ts'
+import { askGrade } from '../../../lab/tools/pool/askGrade.ts'
 import { createStore, type Store } from '../../base/store.ts'
 import type { SearchPool } from '../../state/searchPool.ts'
 import { loadGrade, loadHintCount, saveGrade, saveHintCount } from './storage.ts'

@@ -1,7 +1,7 @@
 // Keeps each challenge's open hints and last scorecard in this browser. Each has its own key, so that a tab never
 // overwrites what it did not change. Where storage is blocked or full, they last as long as the page.
 
-import { type Grade, parseGrade, serializeGrade } from '../../../lab/grade/savedGrade.ts'
+import { type Grade, parseGrade, serializeGrade } from '../../../lab/tools/grade/savedGrade.ts'
 
 const HINTS_KEY = 'netsplit.hints.v1.'
 const GRADE_KEY = 'netsplit.scorecard.v1.'

@@ -3,8 +3,8 @@
 import { useEffect, useState } from 'react'
 import type { ChallengeBrief } from '../../../kit/challenge/brief.ts'
 import type { PricedDesign } from '../../../kit/challenge/score.ts'
-import type { Grade } from '../../../lab/grade/savedGrade.ts'
-import type { Lab } from '../../../lab/lab.ts'
+import type { Lab } from '../../../lab/remote/lab.ts'
+import type { Grade } from '../../../lab/tools/grade/savedGrade.ts'
 import { isChallenge } from '../../state/view.ts'
 import { useLabPart, useViewPart, useWorkspace } from '../../state/workspace.ts'
 

@@ -1,7 +1,7 @@
 // "Watch it" opens a run of the grader in the sandbox. It has a session of its own, so the design keeps its history.
 
-import type { GradedRequirement } from '../../../lab/grade/types.ts'
 import { keptOf } from '../../../lab/session/kept.ts'
+import type { GradedRequirement } from '../../../lab/tools/grade/types.ts'
 import { identifyRun } from '../../state/hooks/useGradedDrill.ts'
 import { addHistoryEntry, routeOf } from '../../state/hooks/useRoute.ts'
 import { linkHere, openLink } from '../../state/openLink.ts'

@@ -4,7 +4,8 @@
 import type { Cluster, ClusterKit } from '../../../kit/cluster/cluster.ts'
 import { readCluster, writeCluster } from '../../../kit/cluster/text.ts'
 import { type Grammar, LATEST_GRAMMAR } from '../../../kit/topology/grammar.ts'
-import type { Lab, LineEdit, LineProblem } from '../../../lab/lab.ts'
+import type { Lab } from '../../../lab/remote/lab.ts'
+import type { LineEdit, LineProblem } from '../../../lab/session/state.ts'
 import { createStore, type Store } from '../../base/store.ts'
 import { EMPTY } from './edits.ts'
 

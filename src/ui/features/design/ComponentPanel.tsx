@@ -1,7 +1,7 @@
 // The properties of one component.
 
 import { ChevronDown, Plus } from 'lucide-react'
-import type { Design, OptionValue } from '../../../kit/design/design.ts'
+import type { Design, OptionValue } from '../../../design/design.ts'
 import {
   connect,
   type Edited,
@@ -10,9 +10,9 @@ import {
   setKind,
   setOption,
   setRegions,
-} from '../../../kit/design/edit.ts'
-import { KINDS, kindSpecOf } from '../../../kit/design/kinds.ts'
-import type { ComponentModel, DesignModel, OptionField } from '../../../kit/design/model.ts'
+} from '../../../design/edit.ts'
+import { KINDS, kindSpecOf } from '../../../design/kinds.ts'
+import type { ComponentModel, DesignModel, OptionField } from '../../../design/model.ts'
 import { action } from '../../actions/action.ts'
 import { ActionsButton } from '../../actions/Menus.tsx'
 import { nameWithRegion } from '../../actions/regions.ts'

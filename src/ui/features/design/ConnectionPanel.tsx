@@ -1,8 +1,8 @@
 // The properties of one connection.
 
-import type { OptionValue } from '../../../kit/design/design.ts'
-import { setConnectionOption, setStep } from '../../../kit/design/edit.ts'
-import type { ConnectionModel, ConnectionRole, DesignModel, OptionField } from '../../../kit/design/model.ts'
+import type { OptionValue } from '../../../design/design.ts'
+import { setConnectionOption, setStep } from '../../../design/edit.ts'
+import type { ConnectionModel, ConnectionRole, DesignModel, OptionField } from '../../../design/model.ts'
 import { Options, QuantityField } from './Fields.tsx'
 import { More, PanelHeader } from './panelParts.tsx'
 import { useEditor } from './useEditor.ts'

@@ -1,8 +1,8 @@
 // The design on the canvas: the live run, or the structure of a draft.
 
 import { type KeyboardEvent, useEffect, useMemo, useState } from 'react'
-import type { DesignModel } from '../../../kit/design/model.ts'
-import type { Frame } from '../../../lab/frame.ts'
+import type { DesignModel } from '../../../design/model.ts'
+import type { Frame } from '../../../lab/run/frame.ts'
 import type { Thing } from '../../base/selectable.ts'
 import { useStore } from '../../base/store.ts'
 import { FlowFigure } from '../../figures/flow/FlowFigure.tsx'

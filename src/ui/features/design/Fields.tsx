@@ -1,8 +1,8 @@
 // The controls of the properties panel.
 
 import { useId, useState } from 'react'
-import type { OptionValue } from '../../../kit/design/design.ts'
-import type { OptionField } from '../../../kit/design/model.ts'
+import type { OptionValue } from '../../../design/design.ts'
+import type { OptionField } from '../../../design/model.ts'
 import { useWorkspace } from '../../state/workspace.ts'
 import { parseField } from './parseField.ts'
 

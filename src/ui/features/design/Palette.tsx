@@ -1,7 +1,7 @@
 // The components that can be added: dragged onto the canvas, or pressed to add one at the selection.
 
 import { type PointerEvent, useRef, useState } from 'react'
-import { type Kind, kindSpecOf } from '../../../kit/design/kinds.ts'
+import { type Kind, kindSpecOf } from '../../../design/kinds.ts'
 import { isSame, type Thing } from '../../base/selectable.ts'
 import { KindIcon } from '../../figures/flow/KindIcon.tsx'
 import { parseEditorKey } from '../../figures/flow/scene.ts'

@@ -1,9 +1,9 @@
 // The panel beside the canvas: the selected component or connection, or else the design as a whole.
 
 import type { ReactNode } from 'react'
-import { setDistance, setSlice } from '../../../kit/design/edit.ts'
-import type { DesignModel } from '../../../kit/design/model.ts'
-import { formatQuantity } from '../../../kit/design/options/quantity.ts'
+import { setDistance, setSlice } from '../../../design/edit.ts'
+import type { DesignModel } from '../../../design/model.ts'
+import { formatQuantity } from '../../../design/options/quantity.ts'
 import { openDialog } from '../../actions/build.ts'
 import { Boundary } from '../../base/Boundary.tsx'
 import type { Thing } from '../../base/selectable.ts'

@@ -1,7 +1,7 @@
 // The design as text, in sync with the canvas. It is applied whenever typing pauses.
 
 import { useEffect, useRef, useState } from 'react'
-import { serializeMermaid } from '../../../kit/design/serialize.ts'
+import { serializeMermaid } from '../../../design/legacy/grammar2/serialize.ts'
 import { download } from '../../actions/files.ts'
 import { useWorkspace } from '../../state/workspace.ts'
 import { useEditor, useEditorPart } from './useEditor.ts'

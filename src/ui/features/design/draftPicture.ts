@@ -1,6 +1,6 @@
 // What the canvas draws for a design that is not running: its structure, without figures.
 
-import type { ComponentModel, DesignModel } from '../../../kit/design/model.ts'
+import type { ComponentModel, DesignModel } from '../../../design/model.ts'
 import type { BoxShape, DatabasePicture, FlowPicture } from '../../../kit/pictures/flowPicture.ts'
 import { type FlowComponent, type FlowGraph, formatTitle } from '../../figures/flow/graph.ts'
 

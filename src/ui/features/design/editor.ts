@@ -1,12 +1,12 @@
 // The state of the Design page. The text is the one source of truth: the canvas edits its model and writes it back. A
 // text that can run goes to the lab; any other stays in the view as a draft.
 
-import type { Design } from '../../../kit/design/design.ts'
-import type { Edited } from '../../../kit/design/edit.ts'
-import type { DesignModel } from '../../../kit/design/model.ts'
-import { serializeDesign } from '../../../kit/design/serialize.ts'
+import type { Design } from '../../../design/design.ts'
+import type { Edited } from '../../../design/edit.ts'
+import { serializeDesign } from '../../../design/legacy/grammar2/serialize.ts'
+import type { DesignModel } from '../../../design/model.ts'
 import { LATEST_GRAMMAR } from '../../../kit/topology/grammar.ts'
-import type { LineProblem } from '../../../lab/lab.ts'
+import type { LineProblem } from '../../../lab/session/state.ts'
 import type { Thing } from '../../base/selectable.ts'
 import { createStore } from '../../base/store.ts'
 import type { Workspace } from '../../state/workspace.ts'

@@ -1,8 +1,8 @@
 // What the gestures on the canvas mean, as edits of a design.
 
-import { type Connection, type Design, findComponent } from '../../../kit/design/design.ts'
-import { addComponent, connect, disconnect, type Edited, removeComponent } from '../../../kit/design/edit.ts'
-import { type Kind, nounOf } from '../../../kit/design/kinds.ts'
+import { type Connection, type Design, findComponent } from '../../../design/design.ts'
+import { addComponent, connect, disconnect, type Edited, removeComponent } from '../../../design/edit.ts'
+import { type Kind, nounOf } from '../../../design/kinds.ts'
 import type { Thing } from '../../base/selectable.ts'
 import type { Edit } from './editor.ts'
 

@@ -1,8 +1,8 @@
 // Reads what is typed into the field of an option, with the units that the text of a design takes.
 
-import type { OptionValue } from '../../../kit/design/design.ts'
-import type { OptionField } from '../../../kit/design/model.ts'
-import { tokenize } from '../../../kit/design/options/quantity.ts'
+import type { OptionValue } from '../../../design/design.ts'
+import type { OptionField } from '../../../design/model.ts'
+import { tokenize } from '../../../design/options/quantity.ts'
 import { quoted, type Result } from '../../../kit/util/result.ts'
 
 const EXAMPLES: Readonly<Record<string, string>> = {

@@ -2,7 +2,7 @@
 
 import { useRef, useState } from 'react'
 import { Label, Radio, RadioGroup } from 'react-aria-components'
-import type { Incident } from '../../../lab/diagnose/incident.ts'
+import type { Incident } from '../../../lab/tools/diagnose/incident.ts'
 import { useFocusIfLost } from '../../base/useFocusIfLost.ts'
 import { openReplay } from '../../state/replay.ts'
 import { ResultMark } from '../panels/Result.tsx'

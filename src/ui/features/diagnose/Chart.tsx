@@ -4,7 +4,7 @@ import { scaleLinear } from 'd3-scale'
 import { line } from 'd3-shape'
 import { type PointerEvent, useRef, useState } from 'react'
 import { grouped } from '../../../kit/util/result.ts'
-import type { Solution, Timings } from '../../../lab/diagnose/incident.ts'
+import type { Solution, Timings } from '../../../lab/tools/diagnose/incident.ts'
 import { useBox } from '../../figures/shared/useBox.ts'
 import type { Metric } from './metrics.ts'
 

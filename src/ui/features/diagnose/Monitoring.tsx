@@ -2,7 +2,7 @@
 
 import { useEffect, useRef, useState } from 'react'
 import { Tab, TabList, TabPanel, Tabs } from 'react-aria-components'
-import type { Evidence, NodeEvidence, Solution } from '../../../lab/diagnose/incident.ts'
+import type { Evidence, NodeEvidence, Solution } from '../../../lab/tools/diagnose/incident.ts'
 import { Chart } from './Chart.tsx'
 import { listClientMetrics, listNetworkMetrics, listNodeMetrics, listPeers, type Metric } from './metrics.ts'
 

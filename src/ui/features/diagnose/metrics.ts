@@ -1,6 +1,12 @@
 // The charts of one node, from the evidence of an incident.
 
-import type { Evidence, LinkEvidence, NodeEvidence, Series, Timings } from '../../../lab/diagnose/incident.ts'
+import type {
+  Evidence,
+  LinkEvidence,
+  NodeEvidence,
+  Series,
+  Timings,
+} from '../../../lab/tools/diagnose/incident.ts'
 
 export interface Metric {
   readonly title: string

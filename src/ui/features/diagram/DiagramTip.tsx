@@ -1,7 +1,7 @@
 // What happened in the event that is pointed at, beside it. The same words are in the list, where they can be heard.
 
 import { type CSSProperties, useEffect, useState } from 'react'
-import type { FeedLine } from '../../../lab/frame.ts'
+import type { FeedLine } from '../../../lab/run/frame.ts'
 import { clock, count } from '../../base/format.ts'
 import type { Pointed } from '../../figures/diagram/Diagram.tsx'
 import { pointOf } from '../../figures/diagram/drawOverlay.ts'

@@ -17,7 +17,7 @@ import {
   Toolbar,
 } from 'react-aria-components'
 import type { Mark } from '../../../kit/pictures/picture.ts'
-import { HEARTBEAT, MARKS } from '../../../lab/diagram/part.ts'
+import { HEARTBEAT, MARKS } from '../../../lab/run/diagram/part.ts'
 import { diagramSaveActions } from '../../actions/diagram.ts'
 import { ActionsButton } from '../../actions/Menus.tsx'
 import { count } from '../../base/format.ts'

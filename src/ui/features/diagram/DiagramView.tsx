@@ -2,7 +2,7 @@
 // event that is pointed at, and the list that says the same in words.
 
 import { useCallback, useMemo, useRef, useState } from 'react'
-import { MARKS } from '../../../lab/diagram/part.ts'
+import { MARKS } from '../../../lab/run/diagram/part.ts'
 import { ask } from '../../actions/why.ts'
 import { type Shape, useShape } from '../../base/useShape.ts'
 import { Diagram, type DiagramHandle, type Pointed } from '../../figures/diagram/Diagram.tsx'

@@ -1,8 +1,8 @@
 // Every branch in a list: shown, put beside the one on show, called by another name, removed.
 
 import { type MouseEvent, useState } from 'react'
-import type { LabState } from '../../../lab/lab.ts'
 import type { BranchPicture } from '../../../lab/session/branches.ts'
+import type { LabState } from '../../../lab/session/state.ts'
 import { MAIN } from '../../actions/branches.ts'
 import { DialogFrame } from '../../actions/Frame.tsx'
 import { clock } from '../../base/format.ts'

@@ -2,7 +2,7 @@
 
 import { useState } from 'react'
 import { Checkbox, CheckboxGroup, Label } from 'react-aria-components'
-import type { MenuItem } from '../../../lab/frame.ts'
+import type { MenuItem } from '../../../lab/run/frame.ts'
 import { DialogFrame } from '../../actions/Frame.tsx'
 import { inject } from '../../actions/faults.ts'
 import { useWorkspace } from '../../state/workspace.ts'

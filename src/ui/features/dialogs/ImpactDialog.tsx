@@ -1,7 +1,7 @@
 // The impact of a fault: what it affected, thing by thing. Each leads to the event that shows it.
 
 import { useEffect, useState } from 'react'
-import type { ImpactGroup, ImpactPicture } from '../../../lab/impact/picture.ts'
+import type { ImpactGroup, ImpactPicture } from '../../../lab/explain/impact/picture.ts'
 import { DialogFrame } from '../../actions/Frame.tsx'
 import { clock, count } from '../../base/format.ts'
 import { useLab, useWorkspace } from '../../state/workspace.ts'

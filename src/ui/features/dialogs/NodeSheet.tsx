@@ -1,7 +1,7 @@
 // On a phone a tap on a node, link or message opens its actions at the thumb's end of the screen.
 
 import { useEffect, useState } from 'react'
-import type { MenuItem } from '../../../lab/frame.ts'
+import type { MenuItem } from '../../../lab/run/frame.ts'
 import { DialogFrame } from '../../actions/Frame.tsx'
 import { actionsOn } from '../../actions/faults.ts'
 import { titleOf } from '../../actions/Menus.tsx'

@@ -1,7 +1,7 @@
 // Was it luck? Two hundred futures of this moment, run on all cores while one looks; any of them can be opened.
 
 import { useEffect, useState } from 'react'
-import { askOdds } from '../../../lab/batch/askOdds.ts'
+import { askOdds } from '../../../lab/tools/batch/askOdds.ts'
 import {
   FUTURES,
   type Future,
@@ -9,7 +9,7 @@ import {
   type OddsPicture,
   oddsOf,
   otherDice,
-} from '../../../lab/batch/futures.ts'
+} from '../../../lab/tools/batch/futures.ts'
 import { DialogFrame } from '../../actions/Frame.tsx'
 import { milliseconds } from '../../figures/shared/time.ts'
 import { isCurtained } from '../../state/player.ts'

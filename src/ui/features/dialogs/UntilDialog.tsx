@@ -3,8 +3,8 @@
 
 import { useEffect, useState } from 'react'
 import { Label, Radio, RadioGroup } from 'react-aria-components'
-import { type MarkUntil, readUntil } from '../../../lab/until/until.ts'
-import { asSentence } from '../../../lab/words/trouble.ts'
+import { asSentence } from '../../../lab/run/words/trouble.ts'
+import { type MarkUntil, readUntil } from '../../../lab/session/until/until.ts'
 import { DialogFrame } from '../../actions/Frame.tsx'
 import { MARK_TITLES, runUntil } from '../../actions/until.ts'
 import { useLab, useView, useWorkspace } from '../../state/workspace.ts'

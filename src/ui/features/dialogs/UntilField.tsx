@@ -2,10 +2,10 @@
 // offered; any other path can be typed.
 
 import type { Json } from '../../../kit/engineTypes.ts'
-import type { InspectedNode } from '../../../lab/frame.ts'
-import { fieldsOf, partAt } from '../../../lab/until/field.ts'
-import { pathText } from '../../../lab/until/path.ts'
-import { readPath, SIGNS, type Sign } from '../../../lab/until/until.ts'
+import type { InspectedNode } from '../../../lab/run/frame.ts'
+import { fieldsOf, partAt } from '../../../lab/session/until/field.ts'
+import { pathText } from '../../../lab/session/until/path.ts'
+import { readPath, SIGNS, type Sign } from '../../../lab/session/until/until.ts'
 import { fieldValue } from '../../base/format.ts'
 import { useLab } from '../../state/workspace.ts'
 

@@ -1,6 +1,6 @@
 // A place in the run as it is typed: a time or an event.
 
-import type { Target } from '../../../lab/lab.ts'
+import type { Target } from '../../../lab/run/timeline/seek.ts'
 
 /** What was typed as a place in the run; null when it is neither a time nor an event. */
 export function parseTarget(typed: string): Target | null {

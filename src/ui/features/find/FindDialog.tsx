@@ -11,7 +11,7 @@ import type {
   SearchRequest,
   SearchSubject,
   TargetId,
-} from '../../../lab/search/types.ts'
+} from '../../../lab/tools/search/types.ts'
 import { DialogFrame } from '../../actions/Frame.tsx'
 import { writeAddress } from '../../state/hooks/useRoute.ts'
 import { linkHere } from '../../state/openLink.ts'

@@ -3,7 +3,7 @@
 import { Search } from 'lucide-react'
 import { useState } from 'react'
 import type { RuleSwitch } from '../../../kit/system/sim.ts'
-import type { SearchSubject } from '../../../lab/search/types.ts'
+import type { SearchSubject } from '../../../lab/tools/search/types.ts'
 import { holdPlayback } from '../../actions/playback.ts'
 import { useWorkspace } from '../../state/workspace.ts'
 import { FindDialog } from './FindDialog.tsx'

@@ -1,14 +1,14 @@
 // Runs a search in workers of its own for as long as a component wants it. Another request starts it again.
 
 import { useEffect, useRef, useState } from 'react'
-import { askSearch, askSearchOptions } from '../../../lab/search/askSearch.ts'
+import { askSearch, askSearchOptions } from '../../../lab/tools/pool/askSearch.ts'
 import type {
   SearchOptions,
   SearchProgress,
   SearchRequest,
   SearchResult,
   TargetId,
-} from '../../../lab/search/types.ts'
+} from '../../../lab/tools/search/types.ts'
 import { startSearchPool } from '../../state/searchPool.ts'
 import { useWorkspace } from '../../state/workspace.ts'
 

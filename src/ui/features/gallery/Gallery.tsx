@@ -3,7 +3,7 @@
 import { useState } from 'react'
 import { COURSES } from '../../../catalog/index.ts'
 import { stockLink } from '../../../document/links/stockLink.ts'
-import type { GallerySection } from '../../../lab/lab.ts'
+import type { GallerySection } from '../../../lab/session/state.ts'
 import { Notice } from '../../actions/Notice.tsx'
 import { glossaryLink } from '../../base/glossaryLink.ts'
 import { useStore } from '../../base/store.ts'

@@ -1,7 +1,7 @@
 // Lessons as cards, or as a compact list of titles. A design challenge has a description in place of a picture.
 
 import { stockLink } from '../../../document/links/stockLink.ts'
-import type { ScenarioCard } from '../../../lab/lab.ts'
+import type { ScenarioCard } from '../../../lab/session/state.ts'
 import { useStore } from '../../base/store.ts'
 import { Thumb } from '../../figures/thumbs/Thumb.tsx'
 import { progressStore } from '../../state/progress/storage.ts'

@@ -3,7 +3,7 @@
 
 import type { Term } from '../../../catalog/term.ts'
 import { isSandboxId } from '../../../document/links/stockLink.ts'
-import type { GallerySection, ScenarioCard } from '../../../lab/lab.ts'
+import type { GallerySection, ScenarioCard } from '../../../lab/session/state.ts'
 import { isNameOf, lookUp } from '../glossary/lookUp.ts'
 import { stem, wordsOf } from '../glossary/tokenize.ts'
 

@@ -1,7 +1,7 @@
 // Sorts all lessons into topics: a few core lessons each, and the rest under "More".
 
 import { LESSON_TOPICS } from '../../../catalog/index.ts'
-import type { GallerySection, ScenarioCard } from '../../../lab/lab.ts'
+import type { GallerySection, ScenarioCard } from '../../../lab/session/state.ts'
 
 export interface TopicSection {
   /** In the address: `#/gallery/raft`. */

@@ -2,9 +2,9 @@
 
 import { type Ref, useEffect, useState } from 'react'
 import { describeRequests } from '../../../kit/outcome/text.ts'
-import type { LabState } from '../../../lab/lab.ts'
-import type { LessonPhase } from '../../../lab/lessonFlow.ts'
-import { NEXT } from '../../../lab/words/next.ts'
+import { NEXT } from '../../../lab/run/words/next.ts'
+import type { LessonPhase } from '../../../lab/session/lessonFlow.ts'
+import type { LabState } from '../../../lab/session/state.ts'
 import { startWriting } from '../../actions/authoring.ts'
 import { startOver } from '../../actions/playing.ts'
 import { lazyView } from '../../base/lazy.ts'

@@ -1,6 +1,6 @@
 // Below the stage: the worst harm so far, and the result of the prediction at the step that decides it.
 
-import type { LabState } from '../../../lab/lab.ts'
+import type { LabState } from '../../../lab/session/state.ts'
 import { SelectionTools } from '../../actions/SelectionTools.tsx'
 import { findLessonPosition } from '../../state/lesson.ts'
 import { usePlaying } from '../../state/player.ts'

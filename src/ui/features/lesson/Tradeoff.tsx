@@ -1,7 +1,7 @@
 // The last page of a lesson: both runs in named columns, with their measured outcomes.
 
 import { type CSSProperties, type ReactNode, useEffect, useState } from 'react'
-import type { TradeoffCell, TradeoffPicture } from '../../../lab/session/tradeoff.ts'
+import type { TradeoffCell, TradeoffPicture } from '../../../lab/explain/tradeoff.ts'
 import { useWorkspace } from '../../state/workspace.ts'
 import { ResultMark } from '../panels/Result.tsx'
 import { StageStill } from '../stage/StageView.tsx'

@@ -2,7 +2,7 @@
 
 import type { Harm, RunOutcome } from '../../../kit/outcome/outcome.ts'
 import { counted, grouped } from '../../../kit/system/words.ts'
-import type { LabState } from '../../../lab/lab.ts'
+import type { LabState } from '../../../lab/session/state.ts'
 import { listSteps } from '../../state/lesson.ts'
 
 export function findWorstHarm(state: LabState): string | null {

@@ -1,6 +1,6 @@
 // Carries out Next and Back as the lesson's state machine decides.
 
-import { findLessonEffect, type LessonEffect, type LessonMove } from '../../../lab/lessonFlow.ts'
+import { findLessonEffect, type LessonEffect, type LessonMove } from '../../../lab/session/lessonFlow.ts'
 import { goTo } from '../../state/hooks/useRoute.ts'
 import { countStepsReached, findLessonPosition, listSteps } from '../../state/lesson.ts'
 import { queueMove } from '../../state/moveQueue.ts'

@@ -1,6 +1,6 @@
 // What came of the difference between two runs: where they part, as each tells it, and both numbers of every consequence.
 
-import type { LabState } from '../../../lab/lab.ts'
+import type { LabState } from '../../../lab/session/state.ts'
 import { count } from '../../base/format.ts'
 import { useShape } from '../../base/useShape.ts'
 import { milliseconds } from '../../figures/shared/time.ts'

@@ -3,8 +3,8 @@
 import { ArrowDown, ArrowUp, Copy, Trash2 } from 'lucide-react'
 import { type ReactNode, useState } from 'react'
 import { Toolbar } from 'react-aria-components'
-import type { InterventionEdit } from '../../../lab/document/interventionEdits.ts'
-import type { ListedIntervention } from '../../../lab/frame.ts'
+import type { InterventionEdit } from '../../../lab/run/document/interventionEdits.ts'
+import type { ListedIntervention } from '../../../lab/run/frame.ts'
 import { count } from '../../base/format.ts'
 import { COARSE_US, FINE_US } from './editKeys.ts'
 

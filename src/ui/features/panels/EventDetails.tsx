@@ -1,7 +1,7 @@
 // The event at the playhead: why it happened, and what it changed.
 
 import { useState } from 'react'
-import type { FeedLine, FieldChange } from '../../../lab/frame.ts'
+import type { FeedLine, FieldChange } from '../../../lab/run/frame.ts'
 import { clock, fieldName, fieldValue } from '../../base/format.ts'
 import { useChain } from '../../state/hooks/useChain.ts'
 import { useLab, useLabPart, useWorkspace } from '../../state/workspace.ts'

@@ -2,7 +2,7 @@
 // in the whole are told to assistive technology. Focus stays on the list, so scrolling never drops it.
 
 import { type KeyboardEvent, useEffect, useLayoutEffect, useRef, useState } from 'react'
-import type { FeedLine } from '../../../lab/frame.ts'
+import type { FeedLine } from '../../../lab/run/frame.ts'
 import { clock } from '../../base/format.ts'
 import { lineAfterKey, rowsInView } from './eventRows.ts'
 

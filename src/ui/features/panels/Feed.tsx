@@ -1,7 +1,7 @@
 // Every event of the run as one line, the current one in view, and a filter over them.
 
 import { useEffect, useRef, useState } from 'react'
-import type { FeedLine } from '../../../lab/frame.ts'
+import type { FeedLine } from '../../../lab/run/frame.ts'
 import { ask } from '../../actions/why.ts'
 import { count } from '../../base/format.ts'
 import { useFeed, useFiltered } from '../../state/hooks/useFeed.ts'

@@ -2,7 +2,7 @@
 
 import type { Json } from '../../../kit/engineTypes.ts'
 import { counted } from '../../../kit/system/words.ts'
-import type { Asked } from '../../../lab/why/why.ts'
+import type { Asked } from '../../../lab/explain/why/why.ts'
 import { runUntil } from '../../actions/until.ts'
 import { ask } from '../../actions/why.ts'
 import { fieldName, fieldValue, value } from '../../base/format.ts'

@@ -1,8 +1,8 @@
 // What the clients were promised and what they got: verdicts with their evidence, latency and staleness over time, and
 // every operation with its answer and the truth.
 
-import type { Judgement } from '../../../lab/verdicts/judgement.ts'
-import type { LedgerLine } from '../../../lab/verdicts/ledger.ts'
+import type { Judgement } from '../../../lab/explain/verdicts/judgement.ts'
+import type { LedgerLine } from '../../../lab/explain/verdicts/ledger.ts'
 import { Series } from '../../figures/series/Series.tsx'
 import { useJudgement } from '../../state/hooks/useJudgement.ts'
 import { useLab } from '../../state/workspace.ts'

@@ -3,8 +3,8 @@
 
 import { type KeyboardEvent, useState } from 'react'
 import { Button, Checkbox, GridList, GridListItem, type Key } from 'react-aria-components'
-import type { InterventionEdit } from '../../../lab/document/interventionEdits.ts'
-import type { ListedIntervention } from '../../../lab/frame.ts'
+import type { InterventionEdit } from '../../../lab/run/document/interventionEdits.ts'
+import type { ListedIntervention } from '../../../lab/run/frame.ts'
 import { clock, count } from '../../base/format.ts'
 import { useLab, useWorkspace, type Workspace } from '../../state/workspace.ts'
 import { EditBar } from './EditBar.tsx'

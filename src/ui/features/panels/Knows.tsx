@@ -1,6 +1,6 @@
 // What a node knows, in words: itself, and of each other node its last message and how long ago that came.
 
-import type { Acquaintance } from '../../../lab/localView/picture.ts'
+import type { Acquaintance } from '../../../lab/explain/localView/picture.ts'
 import { clock } from '../../base/format.ts'
 import { useLab, useWorkspace } from '../../state/workspace.ts'
 import './knows.css'

@@ -1,7 +1,7 @@
 // Every operation in the order it was asked: when, what came back, and, where it was wrong, what was true.
 
 import { useState } from 'react'
-import type { LedgerLine } from '../../../lab/verdicts/ledger.ts'
+import type { LedgerLine } from '../../../lab/explain/verdicts/ledger.ts'
 import { clock, count } from '../../base/format.ts'
 import { useWorkspace } from '../../state/workspace.ts'
 

@@ -2,7 +2,7 @@
 // the role charts with the live states lit.
 
 import { Eye } from 'lucide-react'
-import type { InspectedNode } from '../../../lab/frame.ts'
+import type { InspectedNode } from '../../../lab/run/frame.ts'
 import { seeAction } from '../../actions/localView.ts'
 import { clock } from '../../base/format.ts'
 import { printed } from '../../base/keys.ts'

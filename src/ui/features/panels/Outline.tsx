@@ -7,7 +7,7 @@ import { agreementText, byDisagreement } from '../../../kit/pictures/agreement.t
 import type { NodePicture } from '../../../kit/pictures/picture.ts'
 import type { CellPicture, TablePicture } from '../../../kit/pictures/tablePicture.ts'
 import { counted } from '../../../kit/system/words.ts'
-import type { LabState } from '../../../lab/lab.ts'
+import type { LabState } from '../../../lab/session/state.ts'
 import { clock } from '../../base/format.ts'
 import { thingKey } from '../../base/selectable.ts'
 import { keyWord } from '../../figures/logTable/logTable.ts'

@@ -1,7 +1,7 @@
 // Records a story as completed. Rendered at its last step.
 
 import { useEffect } from 'react'
-import type { LabState } from '../../../lab/lab.ts'
+import type { LabState } from '../../../lab/session/state.ts'
 import { outcomeOf } from '../../state/progress/completion.ts'
 import { played } from '../../state/progress/progress.ts'
 import { change } from '../../state/progress/storage.ts'

@@ -1,7 +1,7 @@
 // Verdicts on the history: a line each, and under a broken one what shows it, drawn and in words.
 
-import type { SaidOf, VerdictPicture } from '../../../lab/verdicts/judgement.ts'
-import type { LedgerLine } from '../../../lab/verdicts/ledger.ts'
+import type { SaidOf, VerdictPicture } from '../../../lab/explain/verdicts/judgement.ts'
+import type { LedgerLine } from '../../../lab/explain/verdicts/ledger.ts'
 import { clock, count } from '../../base/format.ts'
 import { Evidence } from '../../figures/evidence/Evidence.tsx'
 import { VerdictMark } from '../../figures/glyphs/Verdict.tsx'

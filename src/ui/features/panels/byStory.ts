@@ -1,7 +1,7 @@
 // Numbers in the order in which a story speaks of them: what it is about stands first, and stays there from step to step.
 
 import type { Metric } from '../../../kit/metrics/metric.ts'
-import type { ScenarioCard } from '../../../lab/lab.ts'
+import type { ScenarioCard } from '../../../lab/session/state.ts'
 
 /** "writes answered" has these two in common with "Half of the clients write, and nobody answers". */
 export function byStory(

@@ -1,7 +1,7 @@
 // Keys on the list of interventions: arrows sideways move in time, arrows with Alt change the order.
 
-import type { InterventionEdit } from '../../../lab/document/interventionEdits.ts'
-import type { ListedIntervention } from '../../../lab/frame.ts'
+import type { InterventionEdit } from '../../../lab/run/document/interventionEdits.ts'
+import type { ListedIntervention } from '../../../lab/run/frame.ts'
 
 export const FINE_US = 1_000
 export const COARSE_US = 10_000

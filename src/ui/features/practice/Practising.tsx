@@ -1,7 +1,7 @@
 // A task on the run on show, in the place of the story's question: what counts, what is missing, and hints one at a time.
 
 import { useRef, useState } from 'react'
-import type { PracticePicture } from '../../../lab/practice/picture.ts'
+import type { PracticePicture } from '../../../lab/session/practice/picture.ts'
 import { clock } from '../../base/format.ts'
 import { useFocusIfLost } from '../../base/useFocusIfLost.ts'
 import { useLab, useWorkspace } from '../../state/workspace.ts'

@@ -2,7 +2,7 @@
 
 import { ChevronDown } from 'lucide-react'
 import { type MouseEvent, type ReactNode, useEffect, useState } from 'react'
-import type { TaskControlsPicture } from '../../../lab/practice/picture.ts'
+import type { TaskControlsPicture } from '../../../lab/session/practice/picture.ts'
 import type { Action } from '../../actions/action.ts'
 import { tellActions, worldActions } from '../../actions/faults.ts'
 import { ActionsButton } from '../../actions/Menus.tsx'

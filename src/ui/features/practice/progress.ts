@@ -1,7 +1,7 @@
 // How far a task is at a moment of its run. The lab knows what the whole run comes to; a learner is told only of what
 // has happened.
 
-import type { PartPicture } from '../../../lab/practice/picture.ts'
+import type { PartPicture } from '../../../lab/session/practice/picture.ts'
 
 export type Met = NonNullable<PartPicture['met']>
 

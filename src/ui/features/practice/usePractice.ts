@@ -1,7 +1,7 @@
 // What can be practised on the run on show. It is the same for every moment of a run, so it is asked once for each run.
 
 import { useEffect, useState } from 'react'
-import type { PracticePicture } from '../../../lab/practice/picture.ts'
+import type { PracticePicture } from '../../../lab/session/practice/picture.ts'
 import { useLab, useWorkspace } from '../../state/workspace.ts'
 
 /** Null until the lab has answered for the first time. */

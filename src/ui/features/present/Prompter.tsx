@@ -1,7 +1,7 @@
 // What only the speaker reads: this step and its notes, what comes next, and the question with its right answer.
 
 import { useEffect, useRef, useState } from 'react'
-import type { Script } from '../../../lab/story/script.ts'
+import type { Script } from '../../../lab/session/story/script.ts'
 import { useStore } from '../../base/store.ts'
 import { isAsked } from '../../state/player.ts'
 import { running } from '../../state/setList/position.ts'

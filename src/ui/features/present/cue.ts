@@ -1,7 +1,7 @@
 // All that the audience's window is told: which run, which moment of it, and how to show it. Notes have no place in it,
 // and the answer has one only at the end of the story.
 
-import type { LabState } from '../../../lab/lab.ts'
+import type { LabState } from '../../../lab/session/state.ts'
 import type { Theme } from '../../state/prefs.ts'
 import { placeText, running } from '../../state/setList/position.ts'
 import { isSummedUp } from '../../state/storyEnd.ts'

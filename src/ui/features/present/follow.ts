@@ -1,7 +1,7 @@
 // The audience's end of a talk: brings a lab of its own to the latest cue.
 
 import { isSameJson } from '../../../kit/util/sameJson.ts'
-import type { LabState } from '../../../lab/lab.ts'
+import type { LabState } from '../../../lab/session/state.ts'
 import { createStore, type Store } from '../../base/store.ts'
 import type { Workspace } from '../../state/workspace.ts'
 import type { Cue } from './cue.ts'

@@ -1,7 +1,7 @@
 // The two buttons of a clicker: through the steps of a story, its question and its ending, and on through a set list.
 // The speaker's window jumps to each step, because browsers do not animate a window that another one covers.
 
-import { NEXT } from '../../../lab/words/next.ts'
+import { NEXT } from '../../../lab/run/words/next.ts'
 import { isAsked } from '../../state/player.ts'
 import { running, turnTo } from '../../state/setList/position.ts'
 import { isOver, isSummedUp } from '../../state/storyEnd.ts'

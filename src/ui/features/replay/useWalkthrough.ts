@@ -2,7 +2,8 @@
 
 import { useEffect, useState } from 'react'
 import type { Result } from '../../../kit/util/result.ts'
-import type { Lab, LabState } from '../../../lab/lab.ts'
+import type { Lab } from '../../../lab/remote/lab.ts'
+import type { LabState } from '../../../lab/session/state.ts'
 import { createStore } from '../../base/store.ts'
 import { NO_OFFERS } from '../../state/offers.ts'
 import { createPlayer } from '../../state/player.ts'

@@ -2,7 +2,7 @@
 
 import { memo } from 'react'
 import type { OutcomeFigure } from '../../../kit/sandbox/sandbox.ts'
-import type { SlotState } from '../../../lab/frame/clientStatus.ts'
+import type { SlotState } from '../../../lab/run/frame.ts'
 import { useLabPart } from '../../state/workspace.ts'
 import { describeClients } from './describeClients.ts'
 import { LiveOutcome } from './LiveOutcome.tsx'

@@ -2,7 +2,7 @@
 
 import type { RunOutcome } from '../../../kit/outcome/outcome.ts'
 import type { OutcomeFigure } from '../../../kit/sandbox/sandbox.ts'
-import type { LabState } from '../../../lab/lab.ts'
+import type { LabState } from '../../../lab/session/state.ts'
 import { count, formatDuration } from '../../base/format.ts'
 import { useLabPart } from '../../state/workspace.ts'
 import { ResultMark } from '../panels/Result.tsx'

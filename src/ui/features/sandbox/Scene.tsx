@@ -2,8 +2,8 @@
 // so the same gesture works on a cluster, a ring and a design.
 
 import { type RefObject, useMemo, useRef, useState } from 'react'
-import type { Frame } from '../../../lab/frame.ts'
-import type { Tool, Tools } from '../../../lab/sandbox/tools.ts'
+import type { Frame } from '../../../lab/run/frame.ts'
+import type { Tool, Tools } from '../../../lab/session/sandbox/tools.ts'
 import { ActionMenu } from '../../actions/ActionMenu.tsx'
 import { action } from '../../actions/action.ts'
 import { inject } from '../../actions/faults.ts'

@@ -2,7 +2,7 @@
 
 import { memo } from 'react'
 import type { SettingOption } from '../../../kit/sandbox/sandbox.ts'
-import type { SandboxPicture } from '../../../lab/sandbox/picture.ts'
+import type { SandboxPicture } from '../../../lab/session/sandbox/picture.ts'
 import { changeRun } from '../../actions/playback.ts'
 import { useWorkspace } from '../../state/workspace.ts'
 

@@ -2,10 +2,15 @@
 
 import { CircleX, Undo2 } from 'lucide-react'
 import { memo, useEffect, useRef, useState } from 'react'
-import type { Account, AccountLine, ActionAccount, Consequence } from '../../../lab/account/picture.ts'
-import { addDrillResult } from '../../../lab/grade/drillAccount.ts'
-import type { LabState } from '../../../lab/lab.ts'
-import type { SandboxPicture } from '../../../lab/sandbox/picture.ts'
+import type {
+  Account,
+  AccountLine,
+  ActionAccount,
+  Consequence,
+} from '../../../lab/explain/account/picture.ts'
+import type { SandboxPicture } from '../../../lab/session/sandbox/picture.ts'
+import type { LabState } from '../../../lab/session/state.ts'
+import { addDrillResult } from '../../../lab/tools/grade/drillAccount.ts'
 import { changeRun } from '../../actions/playback.ts'
 import { iconOf } from '../../base/actionIcons.ts'
 import { formatDuration, formatSeconds } from '../../base/format.ts'

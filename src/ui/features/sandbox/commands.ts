@@ -2,8 +2,8 @@
 
 import { split } from '../../../kit/chaos/partitions.ts'
 import type { Command } from '../../../kit/engineTypes.ts'
-import type { Frame, MenuItem, RunInfo } from '../../../lab/frame.ts'
-import type { SandboxEdit } from '../../../lab/sandbox/picture.ts'
+import type { Frame, MenuItem, RunInfo } from '../../../lab/run/frame.ts'
+import type { SandboxEdit } from '../../../lab/session/sandbox/picture.ts'
 import { areCut, linksBetween, nodeOf } from '../../actions/names.ts'
 import { type LinkThing, listLinks, type Thing } from '../../base/selectable.ts'
 

@@ -1,7 +1,6 @@
 // One sentence on how clients are being served right now.
 
-import type { ClientStatus } from '../../../lab/frame/clientStatus.ts'
-import type { Frame } from '../../../lab/frame.ts'
+import type { ClientStatus, Frame } from '../../../lab/run/frame.ts'
 import { formatSeconds } from '../../base/format.ts'
 
 /** A group that has sent nothing for this many slots has stopped. */

@@ -1,9 +1,9 @@
 // What the sandbox asks the lab for besides frames: its controls, and the account of the run.
 
 import { useEffect, useState } from 'react'
-import type { Account } from '../../../lab/account/picture.ts'
-import type { Lab } from '../../../lab/lab.ts'
-import type { SandboxPicture } from '../../../lab/sandbox/picture.ts'
+import type { Account } from '../../../lab/explain/account/picture.ts'
+import type { Lab } from '../../../lab/remote/lab.ts'
+import type { SandboxPicture } from '../../../lab/session/sandbox/picture.ts'
 import type { Player } from '../../state/player.ts'
 import { useLabPart, useWorkspace } from '../../state/workspace.ts'
 

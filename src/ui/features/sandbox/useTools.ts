@@ -1,9 +1,9 @@
 // Connects the toolbar's state machine to the lab.
 
 import { useMemo, useRef, useState, useSyncExternalStore } from 'react'
-import type { Frame } from '../../../lab/frame.ts'
-import type { SandboxPicture } from '../../../lab/sandbox/picture.ts'
-import { createTools, type Tool, type Tools } from '../../../lab/sandbox/tools.ts'
+import type { Frame } from '../../../lab/run/frame.ts'
+import type { SandboxPicture } from '../../../lab/session/sandbox/picture.ts'
+import { createTools, type Tool, type Tools } from '../../../lab/session/sandbox/tools.ts'
 import { nodeOf } from '../../actions/names.ts'
 import { changeRun, holdPlayback } from '../../actions/playback.ts'
 import { nameWithRegion } from '../../actions/regions.ts'

@@ -1,8 +1,8 @@
 // Going through a set list. A candidate's list takes up their answers and branches as they go, so that its link returns
 // them all. An author's list stays as it was written.
 
-import type { LabState } from '../../../lab/lab.ts'
 import type { Kept } from '../../../lab/session/kept.ts'
+import type { LabState } from '../../../lab/session/state.ts'
 import { writeAddress } from '../../state/hooks/useRoute.ts'
 import { opened, openLink } from '../../state/openLink.ts'
 import { speaking } from '../../state/presentation/talk.ts'

@@ -1,7 +1,7 @@
 // Draws the open run, and beside it the run that it is compared with.
 
 import type { ReactNode } from 'react'
-import type { FeedLine, Frame } from '../../../lab/frame.ts'
+import type { FeedLine, Frame } from '../../../lab/run/frame.ts'
 import { useShape } from '../../base/useShape.ts'
 import { milliseconds } from '../../figures/shared/time.ts'
 import { nameOpenRun } from '../../state/runName.ts'

@@ -1,8 +1,8 @@
 // The stage of the open run, in every mode: its figure, and below it the legend and what applies to the whole cluster.
 
 import { memo, type ReactNode, type Ref, useMemo } from 'react'
-import type { Frame } from '../../../lab/frame.ts'
-import type { LabState } from '../../../lab/lab.ts'
+import type { Frame } from '../../../lab/run/frame.ts'
+import type { LabState } from '../../../lab/session/state.ts'
 import { Boundary } from '../../base/Boundary.tsx'
 import { formatDuration } from '../../base/format.ts'
 import { lazyView } from '../../base/lazy.ts'

@@ -1,6 +1,6 @@
 // What every figure on the stage is given.
 
-import type { Frame } from '../../../lab/frame.ts'
+import type { Frame } from '../../../lab/run/frame.ts'
 import type { Thing } from '../../base/selectable.ts'
 import type { StageProps } from '../../figures/stage/Stage.tsx'
 

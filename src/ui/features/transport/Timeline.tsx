@@ -1,7 +1,7 @@
 // The transport's clock and timeline, with leaders, actions and harms marked on the part that has been seen.
 
 import { type CSSProperties, memo, useRef } from 'react'
-import type { Account } from '../../../lab/account/picture.ts'
+import type { Account } from '../../../lab/explain/account/picture.ts'
 import { iconOf } from '../../base/actionIcons.ts'
 import { clock, formatSeconds } from '../../base/format.ts'
 import { useBox } from '../../figures/shared/useBox.ts'

@@ -3,7 +3,7 @@
 
 import { ArrowLeft, ArrowRight, ChevronDown, Pause, Play, Shuffle, StepBack, StepForward } from 'lucide-react'
 import { memo, type ReactNode, type Ref } from 'react'
-import type { Account } from '../../../lab/account/picture.ts'
+import type { Account } from '../../../lab/explain/account/picture.ts'
 import { ActionsButton } from '../../actions/Menus.tsx'
 import { changeRun } from '../../actions/playback.ts'
 import { formatSpeed, rateActions } from '../../actions/playing.ts'

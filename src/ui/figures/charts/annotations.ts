@@ -1,7 +1,7 @@
 // What stands above the charts: what was broken and how long, and whether service came back afterwards. Pure.
 
 import type { ScaleLinear } from 'd3-scale'
-import type { RunInfo } from '../../../lab/frame.ts'
+import type { RunInfo } from '../../../lab/run/frame.ts'
 import type { FigureSizes } from '../shared/sizes.ts'
 import { textWidth } from '../shared/textWidth.ts'
 import { seconds } from './window.ts'

@@ -2,8 +2,8 @@
 // arrived and by the order of events on a lane. Since the past of an event on a lane is all before one of its events,
 // and the future all behind one, a cone is a border: one row for each lane.
 
-import type { RunColumns } from '../../../lab/diagram/columns.ts'
-import { DELIVERED, LOST, NO_LANE } from '../../../lab/diagram/part.ts'
+import type { RunColumns } from '../../../lab/run/diagram/columns.ts'
+import { DELIVERED, LOST, NO_LANE } from '../../../lab/run/diagram/part.ts'
 
 export interface Cone {
   readonly row: number

@@ -1,7 +1,7 @@
 // Which messages are on their way across a moment: an index of their latest ends, by blocks and blocks of blocks, so
 // that a message sent long before the window is found without looking at all that were sent since.
 
-import type { RunColumns } from '../../../lab/diagram/columns.ts'
+import type { RunColumns } from '../../../lab/run/diagram/columns.ts'
 
 const BLOCK_BITS = 5
 const FOREVER = 0x7fffffff

@@ -1,7 +1,7 @@
 // Messages on the canvas: strokes and ribbons of those that are counted, a line and a mark for each that is not.
 
 import { group } from 'd3-array'
-import { MARKS } from '../../../lab/diagram/part.ts'
+import { MARKS } from '../../../lab/run/diagram/part.ts'
 import { CORNERS } from '../glyphs/paths.ts'
 import { direction } from '../shared/geometry.ts'
 import { ARROW, crossAt, DIAMOND, type Look, outline, type Pen } from '../shared/pen.ts'

@@ -2,7 +2,7 @@
 // a band along its lane, any other a band of its own above all lanes. Of a node that is down or paused only the
 // name is added: its lane has a gap.
 
-import type { FaultStretch } from '../../../lab/diagram/part.ts'
+import type { FaultStretch } from '../../../lab/run/diagram/part.ts'
 import type { FigureSizes } from '../shared/sizes.ts'
 import { textWidth } from '../shared/textWidth.ts'
 import { type Lane, type Layout, shownLanes } from './layout.ts'

@@ -1,8 +1,8 @@
 // What of a run the diagram leaves out: kinds of messages, nodes, and the single events of a run of local ones. And
 // what each event is then: hidden, local to its node, or one that is told in its own right.
 
-import type { RunColumns } from '../../../lab/diagram/columns.ts'
-import { DELIVER, INTERVENTION, LOST } from '../../../lab/diagram/part.ts'
+import type { RunColumns } from '../../../lab/run/diagram/columns.ts'
+import { DELIVER, INTERVENTION, LOST } from '../../../lab/run/diagram/part.ts'
 
 export interface Filter {
   /** Places in MARKS. */

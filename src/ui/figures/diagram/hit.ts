@@ -1,7 +1,7 @@
 // What is under the pointer: the nearest mark on the rail, event on a lane or message between lanes. Where messages are
 // only counted, the nearest event of the nearest lane.
 
-import { LOST } from '../../../lab/diagram/part.ts'
+import { LOST } from '../../../lab/run/diagram/part.ts'
 import type { Point } from '../shared/geometry.ts'
 import type { DiagramGeometry } from './geometry.ts'
 import { laneAt } from './layout.ts'

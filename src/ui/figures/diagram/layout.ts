@@ -1,6 +1,6 @@
 // Where things stand from top to bottom: the rail of marks, faults without a lane, clients, nodes, and the axis.
 
-import type { RunColumns } from '../../../lab/diagram/columns.ts'
+import type { RunColumns } from '../../../lab/run/diagram/columns.ts'
 import type { FigureSizes } from '../shared/sizes.ts'
 
 export interface Lane {

@@ -1,7 +1,7 @@
 // What the marks in a picture mean, beside it: only those that are in it.
 
 import type { Mark } from '../../../kit/pictures/picture.ts'
-import { MARKS } from '../../../lab/diagram/part.ts'
+import { MARKS } from '../../../lab/run/diagram/part.ts'
 import { type Look, type Pen, write } from '../shared/pen.ts'
 import { textWidth } from '../shared/textWidth.ts'
 import { drawStretches } from './drawLives.ts'

@@ -1,6 +1,6 @@
 // Messages drawn one by one: a slanted line each, from the lane and moment it left to where and when it ended.
 
-import { FLYING, LOST_ON_THE_WAY } from '../../../lab/diagram/part.ts'
+import { FLYING, LOST_ON_THE_WAY } from '../../../lab/run/diagram/part.ts'
 import type { Layout } from './layout.ts'
 import type { Model } from './model.ts'
 import type { Scale } from './scale.ts'

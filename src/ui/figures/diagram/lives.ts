@@ -2,7 +2,7 @@
 // clients asked, as bars on theirs.
 
 import type { LanePicture } from '../../../kit/pictures/picture.ts'
-import { STYLES } from '../../../lab/diagram/part.ts'
+import { STYLES } from '../../../lab/run/diagram/part.ts'
 import type { FigureSizes } from '../shared/sizes.ts'
 import { dataWidth } from '../shared/textWidth.ts'
 import type { LaneRow, Layout } from './layout.ts'

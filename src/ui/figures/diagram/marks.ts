@@ -2,8 +2,8 @@
 // and what was local to a node, as long as there is room to tell these apart.
 
 import { firstWhere } from '../../../kit/util/firstWhere.ts'
-import { NO_LANE } from '../../../lab/diagram/part.ts'
-import type { Landmark } from '../../../lab/frame.ts'
+import { NO_LANE } from '../../../lab/run/diagram/part.ts'
+import type { Landmark } from '../../../lab/run/frame.ts'
 import { LOCAL } from './filter.ts'
 import type { Layout } from './layout.ts'
 import type { Model } from './model.ts'

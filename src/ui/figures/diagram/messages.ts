@@ -2,7 +2,7 @@
 // enough to be told apart.
 
 import { firstWhere } from '../../../kit/util/firstWhere.ts'
-import { FLYING } from '../../../lab/diagram/part.ts'
+import { FLYING } from '../../../lab/run/diagram/part.ts'
 import { type Aggregates, aggregate, columnsOf } from './aggregates.ts'
 import type { Layout } from './layout.ts'
 import { type Lines, linesOf } from './lines.ts'

@@ -2,9 +2,9 @@
 // when the run or what is left out changes, never for panning or zooming.
 
 import { group } from 'd3-array'
-import type { RunColumns } from '../../../lab/diagram/columns.ts'
-import { INTERVENTION } from '../../../lab/diagram/part.ts'
-import type { Landmark } from '../../../lab/frame.ts'
+import type { RunColumns } from '../../../lab/run/diagram/columns.ts'
+import { INTERVENTION } from '../../../lab/run/diagram/part.ts'
+import type { Landmark } from '../../../lab/run/frame.ts'
 import { Crossing } from './crossing.ts'
 import { classify, type Filter, shownMessages } from './filter.ts'
 import { type Slots, slotsOf } from './slots.ts'

@@ -2,7 +2,7 @@
 // are microseconds or slots; pixels count from the left edge of the plot.
 
 import { scaleLinear } from 'd3-scale'
-import type { RunColumns } from '../../../lab/diagram/columns.ts'
+import type { RunColumns } from '../../../lab/run/diagram/columns.ts'
 import { firstAtLeast } from './search.ts'
 import type { Slots } from './slots.ts'
 

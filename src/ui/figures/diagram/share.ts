@@ -1,6 +1,6 @@
 // How much of its way a message came: all of it, up to where it was lost, or up to what is known.
 
-import type { RunColumns } from '../../../lab/diagram/columns.ts'
+import type { RunColumns } from '../../../lab/run/diagram/columns.ts'
 
 /** Of one that was lost: 0 at the sender, 1 at the receiver. */
 export function lostShare({ rows, messages }: RunColumns, id: number): number {

@@ -1,8 +1,8 @@
 // How many messages were sent between two of them, by sender, receiver, hue and fate, without counting: sums from the
 // beginning are kept at every 64th message, so that any stretch costs the same, be it ten messages or a million.
 
-import type { RunColumns } from '../../../lab/diagram/columns.ts'
-import { HEARTBEAT, LOST_ON_THE_WAY } from '../../../lab/diagram/part.ts'
+import type { RunColumns } from '../../../lab/run/diagram/columns.ts'
+import { HEARTBEAT, LOST_ON_THE_WAY } from '../../../lab/run/diagram/part.ts'
 import { lostShare } from './share.ts'
 
 const HUES = 5

@@ -1,6 +1,6 @@
 // The icon of each kind of component.
 
-import type { Kind } from '../../../kit/design/kinds.ts'
+import type { Kind } from '../../../design/kinds.ts'
 
 const PATHS: Readonly<Record<Kind, string>> = {
   users: 'M12 4l9 16H3z',

@@ -11,7 +11,7 @@ import type {
   TrailPicture,
   TruthPicture,
 } from '../../../kit/pictures/picture.ts'
-import type { RunInfo } from '../../../lab/frame.ts'
+import type { RunInfo } from '../../../lab/run/frame.ts'
 import type { FigureSizes } from '../shared/sizes.ts'
 import { textWidth } from '../shared/textWidth.ts'
 import { type Tick, timeTicks } from '../shared/time.ts'

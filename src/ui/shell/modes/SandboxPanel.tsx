@@ -1,9 +1,9 @@
 // The sandbox's side panel: what the system guarantees, what clients see, the settings, and what each action caused.
 
-import type { Account } from '../../../lab/account/picture.ts'
-import type { DrillResult } from '../../../lab/grade/drillAccount.ts'
-import type { SandboxPicture } from '../../../lab/sandbox/picture.ts'
-import { findDoer } from '../../../lab/words/doer.ts'
+import type { Account } from '../../../lab/explain/account/picture.ts'
+import { findDoer } from '../../../lab/run/words/doer.ts'
+import type { SandboxPicture } from '../../../lab/session/sandbox/picture.ts'
+import type { DrillResult } from '../../../lab/tools/grade/drillAccount.ts'
 import { DrillOutcome } from '../../features/challenge/DrillOutcome.tsx'
 import { FindFailure } from '../../features/find/FindFailure.tsx'
 import { ClientStatus } from '../../features/sandbox/ClientStatus.tsx'

@@ -1,7 +1,8 @@
 // Everything that can be opened. To list it the worker loads every system, so it is asked for only when it is wanted.
 
 import { useEffect } from 'react'
-import type { GallerySection, Lab } from '../../../lab/lab.ts'
+import type { Lab } from '../../../lab/remote/lab.ts'
+import type { GallerySection } from '../../../lab/session/state.ts'
 import { useStore } from '../../base/store.ts'
 import { useLabPart, useWorkspace, type Workspace } from '../workspace.ts'
 

@@ -2,8 +2,8 @@
 // current event. The lab decides; this only keeps its answer.
 
 import { useEffect, useState } from 'react'
-import type { FeedLine } from '../../../lab/frame.ts'
-import type { LabState } from '../../../lab/lab.ts'
+import type { FeedLine } from '../../../lab/run/frame.ts'
+import type { LabState } from '../../../lab/session/state.ts'
 import { usePlaying } from '../player.ts'
 import type { AskedChain } from '../view.ts'
 import { useLab, useLabPart, useViewPart, useWorkspace } from '../workspace.ts'

@@ -1,8 +1,8 @@
 // What was measured over the time of the run: asked for again when the run has become another, or when more of it may be known.
 
 import { useEffect, useState } from 'react'
-import type { ChartsPicture } from '../../../lab/charts/charts.ts'
-import type { LabState } from '../../../lab/lab.ts'
+import type { ChartsPicture } from '../../../lab/run/charts/charts.ts'
+import type { LabState } from '../../../lab/session/state.ts'
 import { useLabPart, useWorkspace } from '../workspace.ts'
 
 /** Before a question is answered, what lies behind it may not be known, unless somebody has gone there all the same. */

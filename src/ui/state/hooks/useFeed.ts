@@ -1,7 +1,7 @@
 // Lines of the feed around what is in view, fetched in blocks and kept as long as the run stays the same.
 
 import { useEffect, useMemo, useRef, useState } from 'react'
-import type { FeedLine } from '../../../lab/frame.ts'
+import type { FeedLine } from '../../../lab/run/frame.ts'
 import { useLabPart, useWorkspace } from '../workspace.ts'
 
 const BLOCK = 200

@@ -1,6 +1,6 @@
 // The result of a watched drill applies only until the user changes its run.
 
-import type { LabState } from '../../../lab/lab.ts'
+import type { LabState } from '../../../lab/session/state.ts'
 import type { WatchedDrill } from '../view.ts'
 import { useLabPart, useViewPart } from '../workspace.ts'
 import { pastOf } from './useChain.ts'

@@ -1,7 +1,7 @@
 // The history up to the playhead and what is said of it. Asked while time stands still: judging may take a while.
 
 import { useEffect, useState } from 'react'
-import type { Judgement } from '../../../lab/verdicts/judgement.ts'
+import type { Judgement } from '../../../lab/explain/verdicts/judgement.ts'
 import { usePlaying } from '../player.ts'
 import { useLab, useWorkspace } from '../workspace.ts'
 

@@ -2,7 +2,7 @@
 // address at most once a second; another scenario is a new entry, so that Back goes there and not to every stop.
 
 import { useEffect, useLayoutEffect, useState } from 'react'
-import type { Lab } from '../../../lab/lab.ts'
+import type { Lab } from '../../../lab/remote/lab.ts'
 import { type Kept, keptOf } from '../../../lab/session/kept.ts'
 import { homePage, linkHere, openHome, openLink } from '../openLink.ts'
 import { usePlaying } from '../player.ts'

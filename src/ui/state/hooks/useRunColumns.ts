@@ -3,7 +3,7 @@
 
 import { useEffect, useReducer, useState } from 'react'
 import { flushSync } from 'react-dom'
-import type { RunColumns } from '../../../lab/diagram/columns.ts'
+import type { RunColumns } from '../../../lab/run/diagram/columns.ts'
 import { fillColumns, keptColumns } from '../runColumns.ts'
 import { useLabPart, useWorkspace } from '../workspace.ts'
 

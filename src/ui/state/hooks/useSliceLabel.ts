@@ -2,7 +2,7 @@
 
 import { useEffect, useState } from 'react'
 import { LATEST_GRAMMAR } from '../../../kit/topology/grammar.ts'
-import type { Lab } from '../../../lab/lab.ts'
+import type { Lab } from '../../../lab/remote/lab.ts'
 import { useLabPart, useWorkspace } from '../workspace.ts'
 
 /** "1:100 slice: simulating 1,000 of 100,000 req/s", or null if the whole design runs. */

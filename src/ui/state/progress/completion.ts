@@ -1,6 +1,6 @@
 // Whether somebody has just played a story to its end, and what became of their prediction.
 
-import type { LabState } from '../../../lab/lab.ts'
+import type { LabState } from '../../../lab/session/state.ts'
 import type { Outcome } from './progress.ts'
 
 /** null for who has not answered a question on the way: they came by a link. The run with a change is no story of its own. */

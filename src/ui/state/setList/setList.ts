@@ -11,7 +11,8 @@ import {
 } from '../../../document/links/codec.ts'
 import { asWritten } from '../../../document/links/pasted.ts'
 import { quoted, type Result } from '../../../kit/util/result.ts'
-import type { Lab, LabState } from '../../../lab/lab.ts'
+import type { Lab } from '../../../lab/remote/lab.ts'
+import type { LabState } from '../../../lab/session/state.ts'
 
 const VERSION = '1'
 export const MAX_STORIES = 20

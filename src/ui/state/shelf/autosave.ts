@@ -4,7 +4,7 @@
 import { useEffect } from 'react'
 import { isSandboxId } from '../../../document/links/stockLink.ts'
 import { counted } from '../../../kit/system/words.ts'
-import type { LabState } from '../../../lab/lab.ts'
+import type { LabState } from '../../../lab/session/state.ts'
 import { useStore } from '../../base/store.ts'
 import { opened } from '../openLink.ts'
 import { speaking } from '../presentation/talk.ts'

@@ -1,7 +1,7 @@
 // What a run consists of, apart from the playhead: for noticing that it was edited, and for knowing it again.
 
 import type { RunDocument } from '../../../document/document.ts'
-import type { LabState } from '../../../lab/lab.ts'
+import type { LabState } from '../../../lab/session/state.ts'
 
 export function documentOf({ tree }: LabState): RunDocument | undefined {
   return tree?.versions[tree.at]?.branches.find(({ id }) => id === tree.current)?.document

@@ -1,12 +1,12 @@
 // Clusters and keys for tests of placement.
 
 import fc from 'fast-check'
-import { hashedKeys } from '../../../../sims/hashing/placement/measure.ts'
+import { hashedKeys } from '../../../../sims/hashing/protocol/placement/measure.ts'
 import {
   DEFAULT_OPTIONS,
   type Member,
   type PlacementOptions,
-} from '../../../../sims/hashing/placement/placement.ts'
+} from '../../../../sims/hashing/protocol/placement/placement.ts'
 
 export function member(id: string, weight = 1, domain = id): Member {
   return { id, weight, domain }

@@ -4,9 +4,9 @@
 // For k from 0 to 39 the MD5 of "host:port-k" gives four points, 160 a server. A key's hash is the first four bytes of
 // its MD5, low byte first, and its server that of the first point at or after it.
 
-import { assertMembers, type Member } from '../../../../sims/hashing/placement/placement.ts'
-import { type Ring, ringOf } from '../../../../sims/hashing/placement/ring.ts'
-import { type Point, sortedTokens } from '../../../../sims/hashing/placement/tokens.ts'
+import { assertMembers, type Member } from '../../../../sims/hashing/protocol/placement/placement.ts'
+import { type Ring, ringOf } from '../../../../sims/hashing/protocol/placement/ring.ts'
+import { type Point, sortedTokens } from '../../../../sims/hashing/protocol/placement/tokens.ts'
 import { md5 } from './md5.ts'
 
 const DIGESTS = 40

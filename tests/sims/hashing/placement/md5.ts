@@ -1,7 +1,7 @@
 // MD5 (RFC 1321), for Ketama's points only: what is placed by it must be placed as memcached's clients place it.
 // Nothing here is secret, which is as well, for MD5 keeps no secrets.
 
-import { utf8 } from '../../../../sims/hashing/placement/hash.ts'
+import { utf8 } from '../../../../sims/hashing/protocol/placement/hash.ts'
 
 const SHIFTS = [7, 12, 17, 22, 5, 9, 14, 20, 4, 11, 16, 23, 6, 10, 15, 21] as const
 

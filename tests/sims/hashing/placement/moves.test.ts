@@ -3,9 +3,13 @@
 
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { hashedKeys, leastMoved, movesBetween } from '../../../../sims/hashing/placement/measure.ts'
-import type { Member, PlacementOptions, Scheme } from '../../../../sims/hashing/placement/placement.ts'
-import { placed, SCHEMES, schemeOf } from '../../../../sims/hashing/placement/schemes.ts'
+import { hashedKeys, leastMoved, movesBetween } from '../../../../sims/hashing/protocol/placement/measure.ts'
+import type {
+  Member,
+  PlacementOptions,
+  Scheme,
+} from '../../../../sims/hashing/protocol/placement/placement.ts'
+import { placed, SCHEMES, schemeOf } from '../../../../sims/hashing/protocol/placement/schemes.ts'
 import { aCluster, aNewcomer, aSalt, KEYS, member, nodes, options } from './clusters.ts'
 
 /** Keys that went from one node to another although neither was touched. */

@@ -3,14 +3,19 @@
 
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { boundedOwners, lidsOf, placeBounded } from '../../../../sims/hashing/placement/bounded.ts'
-import { copiesOf, domainAt } from '../../../../sims/hashing/placement/copies.ts'
-import { assigned } from '../../../../sims/hashing/placement/directory.ts'
-import { maglevTable } from '../../../../sims/hashing/placement/maglev.ts'
-import { countsOf, evenness, hashedKeys, ownersOf } from '../../../../sims/hashing/placement/measure.ts'
-import { rangeOf, splitAt } from '../../../../sims/hashing/placement/ranges.ts'
-import { placeOnRing } from '../../../../sims/hashing/placement/ring.ts'
-import { placed, SCHEMES, schemeOf } from '../../../../sims/hashing/placement/schemes.ts'
+import { boundedOwners, lidsOf, placeBounded } from '../../../../sims/hashing/protocol/placement/bounded.ts'
+import { copiesOf, domainAt } from '../../../../sims/hashing/protocol/placement/copies.ts'
+import { assigned } from '../../../../sims/hashing/protocol/placement/directory.ts'
+import { maglevTable } from '../../../../sims/hashing/protocol/placement/maglev.ts'
+import {
+  countsOf,
+  evenness,
+  hashedKeys,
+  ownersOf,
+} from '../../../../sims/hashing/protocol/placement/measure.ts'
+import { rangeOf, splitAt } from '../../../../sims/hashing/protocol/placement/ranges.ts'
+import { placeOnRing } from '../../../../sims/hashing/protocol/placement/ring.ts'
+import { placed, SCHEMES, schemeOf } from '../../../../sims/hashing/protocol/placement/schemes.ts'
 import { aCluster, aNewcomer, aSalt, KEYS, member, nodes, options } from './clusters.ts'
 
 describe.each(SCHEMES.map((scheme) => [scheme.id, scheme] as const))('%s', (_, scheme) => {

@@ -2,8 +2,8 @@
 
 import { createHash } from 'node:crypto'
 import { expect, test } from 'vitest'
-import { mix32, murmur3 } from '../../../../sims/hashing/placement/hash.ts'
-import { jumpHash } from '../../../../sims/hashing/placement/jump.ts'
+import { mix32, murmur3 } from '../../../../sims/hashing/protocol/placement/hash.ts'
+import { jumpHash } from '../../../../sims/hashing/protocol/placement/jump.ts'
 import { member } from './clusters.ts'
 import { ketama, ketamaHash } from './ketama.ts'
 import { md5 } from './md5.ts'

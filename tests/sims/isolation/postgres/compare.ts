@@ -2,7 +2,7 @@
 
 import { writeFileSync } from 'node:fs'
 import { parseArgs } from 'node:util'
-import type { Level } from '../../../../sims/isolation/sql.ts'
+import type { Level } from '../../../../sims/isolation/protocol/sql.ts'
 import { hasAnswer, interleave, listCommitted, type Run } from './interleaving.ts'
 import { findAnomaly } from './judge.ts'
 import { connect } from './postgres.ts'

@@ -1,6 +1,6 @@
 // Seeded interleavings of three transactions, and what a database answered at each step.
 
-import type { Row } from '../../../../sims/isolation/sql.ts'
+import type { Row } from '../../../../sims/isolation/protocol/sql.ts'
 import type { Order } from '../../../../src/engine/process.ts'
 import { type Dice, diceFrom } from '../../../../src/kit/chaos/random.ts'
 

@@ -1,7 +1,7 @@
 // Judges a run with the history checker, from the answers alone. A value identifies its version, and the versions of a row
 // are installed in commit order.
 
-import type { Row } from '../../../../sims/isolation/sql.ts'
+import type { Row } from '../../../../sims/isolation/protocol/sql.ts'
 import { type AnomalyName, anomalyIn } from '../../../../src/check/transactions/anomalies.ts'
 import type { Read, Version } from '../../../../src/check/transactions/history.ts'
 import type { Order } from '../../../../src/engine/process.ts'

@@ -1,7 +1,7 @@
 // Drives real PostgreSQL sessions one statement at a time. A fourth connection asks the server who is blocked.
 
 import pg from 'pg'
-import type { Level, Row } from '../../../../sims/isolation/sql.ts'
+import type { Level, Row } from '../../../../sims/isolation/protocol/sql.ts'
 import type { Order } from '../../../../src/engine/process.ts'
 import { type Answer, type Database, INITIAL_ROWS, SESSIONS, sortRows } from './interleaving.ts'
 

@@ -2,8 +2,8 @@
 
 import { isDeepStrictEqual } from 'node:util'
 import { replyOf } from '../../../../sims/isolation/outcome.ts'
-import type { Level, SqlError } from '../../../../sims/isolation/sql.ts'
-import { diskWith, redo } from '../../../../sims/isolation/store/wal.ts'
+import type { Level, SqlError } from '../../../../sims/isolation/protocol/sql.ts'
+import { diskWith, redo } from '../../../../sims/isolation/protocol/store/wal.ts'
 import type { Operation } from '../../../../src/engine/observer.ts'
 import type { World } from '../../../../src/engine/world.ts'
 import { openSessions, send, storeOf } from '../sessions.ts'

@@ -2,10 +2,10 @@
 // decouple.
 
 import { describe, expect, test } from 'vitest'
-import type { CacheMemory } from '../../../../sims/load/boxes/cache.ts'
+import type { CacheMemory } from '../../../../sims/load/protocol/components/cache.ts'
 import { sim } from '../../../../sims/load/sim.ts'
 import { placeOf } from '../../../../src/document/document.ts'
-import { trial } from '../../../../src/lab/batch/trial.ts'
+import { trial } from '../../../../src/lab/tools/batch/trial.ts'
 import { tries } from '../../../effort.ts'
 import { crashAt, type Fault, OWN, run } from './running.ts'
 

@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest'
 import { SIMS } from '../../../../src/app/registry.ts'
 import { createLocalLab } from '../../../../src/lab/remote/local.ts'
-import { open, play, told } from '../../../lab/account/runs.ts'
+import { open, play, told } from '../../../lab/explain/account/runs.ts'
 
 const WRITES = 'users (100% writes) -> api -> '
 

@@ -1,8 +1,8 @@
 // What a text promises either takes effect or gets a notice.
 
 import { expect, test } from 'vitest'
-import { parseDesign } from '../../../../src/kit/design/parse.ts'
-import { serializeDesign } from '../../../../src/kit/design/serialize.ts'
+import { parseDesign } from '../../../../src/design/legacy/grammar2/parse.ts'
+import { serializeDesign } from '../../../../src/design/legacy/grammar2/serialize.ts'
 import { crashAt, modelOf, nodesOf, run } from './running.ts'
 
 const noticesOf = (text: string) =>

@@ -2,12 +2,12 @@
 
 import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
-import type { Design } from '../../../../src/kit/design/design.ts'
-import { setConnectionOption, setOption } from '../../../../src/kit/design/edit.ts'
-import type { OptionField } from '../../../../src/kit/design/model.ts'
-import { serializeDesign } from '../../../../src/kit/design/serialize.ts'
+import type { Design } from '../../../../src/design/design.ts'
+import { setConnectionOption, setOption } from '../../../../src/design/edit.ts'
+import { serializeDesign } from '../../../../src/design/legacy/grammar2/serialize.ts'
+import type { OptionField } from '../../../../src/design/model.ts'
+import { anyDesign, need } from '../../../design/designs.ts'
 import { IS_LONG, tries } from '../../../effort.ts'
-import { anyDesign, need } from '../../../kit/design/designs.ts'
 import { modelOf, nodesOf, run } from './running.ts'
 
 const find = <T extends { name?: string; key?: string }>(list: readonly T[], name: string) =>

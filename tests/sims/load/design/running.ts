@@ -1,12 +1,13 @@
 // A design in grammar 2, run without a page.
 
 import { sim } from '../../../../sims/load/sim.ts'
+import { designsOf } from '../../../../src/design/support.ts'
 import { placeOf } from '../../../../src/document/document.ts'
 import type { Command } from '../../../../src/engine/intervention.ts'
 import { createWorld } from '../../../../src/engine/world.ts'
 import { measureOutcome } from '../../../../src/kit/outcome/measure.ts'
 import { defaultSettings, worldSpec } from '../../../../src/kit/system/worldSpec.ts'
-import { need } from '../../../kit/design/designs.ts'
+import { need } from '../../../design/designs.ts'
 import { memoryOf } from '../running.ts'
 
 const S = 1_000_000
@@ -23,7 +24,7 @@ export function run(line: string, seconds: number, faults: readonly Fault[] = []
   const world = createWorld(worldSpec(sim, scenario, String(seed), defaultSettings(sim), [], interventions))
   const advanceTo = (until: number) => {
     world.advanceTo(until * S)
-    const totals = sim.designs!.listComponents(scenario, world.truth)
+    const totals = designsOf(sim)!.listComponents(scenario, world.truth)
     return {
       requests: (name: string) => totals.find((total) => total.name === name)!.requests,
       outcome: measureOutcome(sim, world).outcome,
@@ -36,5 +37,5 @@ export function run(line: string, seconds: number, faults: readonly Fault[] = []
   return advanceTo(seconds)
 }
 
-export const modelOf = (text: string) => need(sim.designs!.read(text))
+export const modelOf = (text: string) => need(designsOf(sim)!.read(text))
 export const nodesOf = (text: string) => need(sim.nodesOf!(text, 2))

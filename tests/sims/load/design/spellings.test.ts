@@ -1,8 +1,8 @@
 // Notations that people bring from whiteboards, PlantUML, YAML and prose, each beside the standard text that it means.
 
 import { expect, test } from 'vitest'
-import { parseDesign } from '../../../../src/kit/design/parse.ts'
-import { serializeDesign } from '../../../../src/kit/design/serialize.ts'
+import { parseDesign } from '../../../../src/design/legacy/grammar2/parse.ts'
+import { serializeDesign } from '../../../../src/design/legacy/grammar2/serialize.ts'
 import { modelOf, run } from './running.ts'
 
 test.each([

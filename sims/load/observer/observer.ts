@@ -1,0 +1,143 @@
+// Sees every box after every event, and says where a promise does not hold. It looks only at the box on which something happened.
+
+import { boxPlan } from '../../../src/design/plan.ts'
+import { estimateBytes } from '../ledger/entries.ts'
+import { emptyLedger, type Ledger, updateLedger } from '../ledger/ledger.ts'
+import { lengthOf } from '../parts/fifo.ts'
+import { inside } from '../parts/jobs.ts'
+import { isQueue, isServer } from '../parts/roles.ts'
+import { A_TOKEN, MAX_TOKENS } from '../protocol/call/known.ts'
+import { insideOf } from '../protocol/components/service.ts'
+import type { NodeView, Observer, Report, ServerName, WorldView } from '../system.ts'
+import { afterKeys, type Freshness, nothingWritten } from './freshness.ts'
+import { afterJobs, type JobsSeen, noJobsSeen } from './jobs.ts'
+import { forget, type Level, raise } from './levels.ts'
+import { type Recovery, recoveryAfter, watched } from './recovery.ts'
+import { afterScaler, type Scaled } from './scaling.ts'
+
+/** What is remembered of a box, beyond what it remembers itself. */
+interface Seen {
+  passed: number
+  requests: number
+  busyUs: number
+  /** The most places of its queue, and of each pool, that there ever were: whoever is in may stay. */
+  places: number
+  pools: number[]
+}
+
+export interface Truth {
+  readonly ledger: Ledger
+  /** By node index: the requests that reached it or, for users, that they sent. Unlike a node's own totals, they survive a crash. */
+  readonly requests: number[]
+  /** By node index, likewise: the time that its workers were busy. */
+  readonly busyUs: number[]
+  readonly recovery: Record<string, Recovery>
+  readonly seen: Record<string, Seen>
+  readonly levels: Record<string, Level>
+  readonly jobs: JobsSeen
+  readonly keys: Freshness
+  readonly scalers: Record<string, Scaled>
+}
+
+export const observer: Observer = {
+  start: (nodes) => ({
+    ledger: emptyLedger(nodes),
+    requests: nodes.map(() => 0),
+    busyUs: nodes.map(() => 0),
+    recovery: {},
+    seen: {},
+    levels: {},
+    jobs: noJobsSeen(),
+    keys: nothingWritten(),
+    scalers: {},
+  }),
+
+  outcomeBytes: ({ ledger }) => estimateBytes(ledger.entries),
+
+  after(truth, world, index, report) {
+    const node = world.nodes[index]!
+    updateLedger(truth.ledger, world, index)
+    afterJobs(truth.jobs, world, node, report)
+    afterKeys(truth.keys, world, node, report)
+    if (!node.up || node.memory === null) {
+      delete truth.seen[node.id]
+      forget(truth.levels, node.id)
+      return
+    }
+    const seen = truth.seen[node.id] ?? firstSeen(truth, node)
+    const requests = requestsOf(node)
+    truth.requests[index]! += requests - seen.requests
+    seen.requests = requests
+    if (node.process === 'users') afterUsers(truth, world, node, report)
+    else if (node.process === 'scaler') afterScaler(truth.scalers, world, node, report)
+    else if (isServer(node)) {
+      const { busyUs } = node.memory!.workers
+      truth.busyUs[index]! += busyUs - seen.busyUs
+      seen.busyUs = busyUs
+      afterBox(truth, seen, node, report)
+    }
+    const { calls } = node.memory
+    for (let i = 0; i < calls.length; i++) afterCall(seen, world, node, i, report)
+  },
+}
+
+function requestsOf(node: NodeView): number {
+  if (node.process === 'users') return node.memory!.wanted
+  if (isQueue(node)) return node.memory!.receipts.total
+  return isServer(node) ? node.memory!.came - (node.memory!.lease?.calls ?? 0) : 0
+}
+
+function firstSeen({ seen }: Truth, { id }: NodeView): Seen {
+  seen[id] = { passed: 0, requests: 0, busyUs: 0, places: 0, pools: [] }
+  return seen[id]
+}
+
+function afterUsers(truth: Truth, world: WorldView, node: NodeView<'users'>, report: Report): void {
+  const memory = node.memory!
+  const { wanted, inTime, failed, jobs } = memory
+  const known = inTime + failed + inside(jobs)
+  if (known !== wanted) report.violate('accounted', node.id, wanted, known)
+  truth.recovery[node.id] ??= watched(world)
+  const failure = recoveryAfter(truth.recovery[node.id]!, world, node, truth.levels)
+  if (failure !== null) report.violate('comesBack', failure.afterS, failure.inTime, failure.wanted, node.id)
+}
+
+function afterBox(truth: Truth, seen: Seen, node: NodeView<ServerName>, report: Report): void {
+  const memory = node.memory!
+  const { came, served, refused, failed, expired, queue, checks } = memory
+  const known = served + refused + failed + expired + insideOf(memory)
+  if (known !== came) report.violate('accounted', node.id, came, known)
+  const plan = boxPlan(node)
+  const waiting = lengthOf(queue) - checks
+  if (plan.places > seen.places) seen.places = plan.places
+  if (waiting > seen.places) report.violate('boundKept', node.id, waiting, plan.places)
+  const { passed } = memory.limits
+  if (passed === seen.passed) return
+  for (const whose of memory.limits.batch.slice(seen.passed - passed)) {
+    const excess = raise(truth.levels, node.id, memory.limits, whose)
+    if (excess !== null) report.violate('limitKept', whose, excess.count, excess.limit, excess.burst)
+  }
+  seen.passed = passed
+}
+
+function afterCall(seen: Seen, world: WorldView, node: NodeView, index: number, report: Report): void {
+  const { id, memory } = node
+  const call = memory!.calls[index]!
+  const { box, active, again, earned, breakers, usable } = call
+  const plan = boxPlan(node).calls[box]!
+  const most = Math.max(seen.pools[index] ?? 0, plan.pool)
+  seen.pools[index] = most
+  if (plan.pool > 0 && active > most) report.violate('poolKept', id, box, active, plan.pool)
+  const paid = MAX_TOKENS + Math.floor(earned / A_TOKEN)
+  if (again > paid) report.violate('budgetKept', id, box, again, paid)
+  if (plan.breakAt > 0)
+    for (const { state, probes } of breakers)
+      if (state === 'half' && probes > plan.probes) report.violate('probesOnly', id, box, probes, plan.probes)
+  // A cache that looks unhealthy is bypassed on purpose.
+  if (
+    usable.length === 0 &&
+    plan.cache === undefined &&
+    plan.to.some((to) => world.nodes.some((one) => one.id === to && one.up))
+  )
+    report.violate('someServe', id, box, plan.to.length)
+}

@@ -1,0 +1,167 @@
+// Does service come back? Before anything is broken, the share of requests that are answered in time is measured. When all faults
+// have been healed for a while it is measured again, and must be at least half of that. If more people come than before, or
+// the system is another, nothing of the kind is promised.
+
+import { settingsOf } from '../settings.ts'
+import type { NodeView, WorldView } from '../system.ts'
+import { burstUsed, type Level } from './levels.ts'
+
+/** Totals of the users at some moment. */
+interface Count {
+  readonly atUs: number
+  readonly wanted: number
+  readonly inTime: number
+}
+
+/** A measurement that is under way: where it began, and what the system could do then. */
+interface Stretch {
+  readonly from: Count
+  readonly system: string
+}
+
+/** How well a system served how many. */
+interface Baseline {
+  readonly share: number
+  readonly rate: number
+  readonly system: string
+}
+
+export interface Recovery {
+  /** The last change from outside that was seen. */
+  disturbedUs: number
+  /** Where the present measurement began, and what the system could do then. */
+  from: Count
+  system: string
+  /** How it was before the first fault; null until something has been broken, or while that is no measure. */
+  before: Baseline | null
+  /** Since the last change; null while a fault is in force. */
+  faultless: Stretch | null
+  /** How it was between a change and a fault that came soon after, if all was well: it may have grown since `before`. */
+  lately: Baseline | null
+  stage: 'calm' | 'disturbed' | 'measured'
+}
+
+export interface Failure {
+  readonly afterS: number
+  readonly inTime: number
+  readonly wanted: number
+}
+
+const S = 1_000_000
+const MEASURED_US = 3 * S
+/** At low rates the measurement runs longer, or a few requests in flight would look like an outage. */
+const MIN_EXPECTED_SUCCESSES = 10
+/** Over less than this the share means little. */
+const MIN_CALM_US = 2 * S
+/** A system has shown that it copes with a change when it has answered such a share for so long. */
+const COPES_SHARE = 0.9
+const COPES_US = 8 * S
+
+export function watched(world: WorldView): Recovery {
+  const from = { atUs: 0, wanted: 0, inTime: 0 }
+  return {
+    disturbedUs: world.disturbedUs,
+    from,
+    system: systemOf(world),
+    before: null,
+    faultless: null,
+    lately: null,
+    stage: 'calm',
+  }
+}
+
+/** Sees what has become of the users' requests; gives the failure when service has not come back. */
+export function recoveryAfter(
+  recovery: Recovery,
+  world: WorldView,
+  users: NodeView<'users'>,
+  levels: Readonly<Record<string, Level>>,
+): Failure | null {
+  const { nowUs, disturbedUs, faults, settings } = world
+  if (disturbedUs !== recovery.disturbedUs) disturb(recovery, world, users, burstUsed(levels))
+  if (recovery.stage === 'calm' || faults.length > 0) return null
+  const { recoveryUs } = settingsOf({ settings })
+  if (nowUs < disturbedUs + recoveryUs) return null
+  if (recovery.stage === 'disturbed') {
+    recovery.stage = 'measured'
+    recovery.from = countOf(users, nowUs)
+    return null
+  }
+  if (nowUs < recovery.from.atUs + MEASURED_US || needsMoreSamples(recovery, users)) return null
+  return judged(recovery, world, users)
+}
+
+function needsMoreSamples({ before, lately, from }: Recovery, { memory }: NodeView<'users'>): boolean {
+  const { wanted } = memory!
+  const share = Math.max(before?.share ?? 0, lately?.share ?? 0)
+  return share > 0 && share * (wanted - from.wanted) < MIN_EXPECTED_SUCCESSES
+}
+
+function disturb(recovery: Recovery, world: WorldView, users: NodeView<'users'>, burst: number): void {
+  const isFaulty = world.faults.length > 0
+  if (recovery.stage === 'calm') recovery.before = measured(recovery, world, users, burst)
+  else if (isFaulty) recovery.lately ??= coped(recovery.faultless, world, users, burst)
+  recovery.faultless = isFaulty ? null : { from: countOf(users, world.nowUs), system: systemOf(world) }
+  recovery.disturbedUs = world.disturbedUs
+  recovery.stage = 'disturbed'
+}
+
+function coped(
+  stretch: Stretch | null,
+  world: WorldView,
+  users: NodeView<'users'>,
+  burst: number,
+): Baseline | null {
+  if (stretch === null || world.nowUs - stretch.from.atUs < COPES_US) return null
+  const baseline = measured(stretch, world, users, burst)
+  return baseline !== null && baseline.share >= COPES_SHARE ? baseline : null
+}
+
+function countOf({ memory }: NodeView<'users'>, atUs: number): Count {
+  const { wanted, inTime } = memory!
+  return { atUs, wanted, inTime }
+}
+
+function measured(
+  { from, system }: Stretch,
+  world: WorldView,
+  users: NodeView<'users'>,
+  burst: number,
+): Baseline | null {
+  const { atUs, wanted, inTime } = countOf(users, world.nowUs)
+  if (atUs - from.atUs < MIN_CALM_US || wanted === from.wanted) return null
+  return {
+    // A limiter grants its burst once, so those requests do not show what the system can sustain.
+    share: (inTime - from.inTime - burst) / (wanted - from.wanted),
+    rate: (wanted - from.wanted) / (atUs - from.atUs),
+    // As it was before the fault, which may have changed what a box can do.
+    system,
+  }
+}
+
+function judged(recovery: Recovery, world: WorldView, users: NodeView<'users'>): Failure | null {
+  const now = countOf(users, world.nowUs)
+  const { from, before, lately, disturbedUs } = recovery
+  recovery.stage = 'calm'
+  recovery.from = now
+  recovery.system = systemOf(world)
+  recovery.lately = null
+  const wanted = now.wanted - from.wanted
+  const inTime = now.inTime - from.inTime
+  const rate = wanted / (now.atUs - from.atUs)
+  const isFarBelow = (baseline: Baseline | null) =>
+    baseline?.system === recovery.system &&
+    rate <= baseline.rate * MAX_MORE &&
+    inTime < (baseline.share * wanted) / 2
+  if (wanted === 0 || ![before, lately].some(isFarBelow)) return null
+  return { afterS: Math.round((now.atUs - disturbedUs) / S), inTime, wanted }
+}
+
+/** Chance alone makes a second busier than another. */
+const MAX_MORE = 1.15
+
+/** Everything that decides what the system can do, but for who comes. */
+function systemOf({ nodes }: WorldView): string {
+  const plans = nodes.map(({ process, plan }) => (process === 'users' ? plan.calls : plan))
+  return JSON.stringify(plans)
+}

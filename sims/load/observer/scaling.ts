@@ -1,0 +1,31 @@
+// Does an autoscaler stop servers that it has only just started? It must have wished for fewer during the whole window before.
+
+import { scalerPlan } from '../../../src/design/plan.ts'
+import type { NodeView, Report, WorldView } from '../system.ts'
+
+/** How many servers it wants, and when it last went up; -1 for never. */
+export interface Scaled {
+  servers: number
+  upUs: number
+}
+
+/** Its clock may run fast. */
+const SHORTEST_WINDOW = 0.9
+
+export function afterScaler(
+  seen: Record<string, Scaled>,
+  world: WorldView,
+  node: NodeView<'scaler'>,
+  report: Report,
+): void {
+  const { servers } = node.memory!
+  const { min, windowUs } = scalerPlan(node)
+  seen[node.id] ??= { servers: min, upUs: -1 }
+  const scaled = seen[node.id]!
+  if (servers === scaled.servers) return
+  const sinceUs = world.nowUs - scaled.upUs
+  if (servers > scaled.servers) scaled.upUs = world.nowUs
+  else if (scaled.upUs >= 0 && sinceUs < windowUs * SHORTEST_WINDOW)
+    report.violate('steady', node.id, scaled.servers, servers, Math.round(sinceUs / 1_000_000))
+  scaled.servers = servers
+}

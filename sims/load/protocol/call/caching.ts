@@ -1,0 +1,69 @@
+// The caller's side of caching. With a lookaside cache it reads the cache, then the origin on a miss, and then fills the
+// cache; after a write it invalidates the key. With an inline cache it calls the origin only while the cache is down.
+
+import type { CallPlan } from '../../../../src/design/plan.ts'
+import type { Job } from '../../parts/jobs.ts'
+import type { About, Answer, Why } from '../../parts/messages.ts'
+import { route } from './choose.ts'
+import { type Call, type LoadCtx, plansOf } from './known.ts'
+import type { Try } from './tries.ts'
+
+function keyIn({ cache }: CallPlan, key: number): number {
+  return cache?.keyspace === undefined ? key : key * cache.keyspace[1] + cache.keyspace[0]
+}
+
+/** The request as this callee sees it. */
+export function cacheKeyOf(about: About | null, plan: CallPlan): About | null {
+  if (plan.cache?.keyspace === undefined || about?.key === undefined) return about
+  return Object.assign({}, about, { key: keyIn(plan, about.key) })
+}
+
+/**
+ * Returns the error that remains of a finished call. A timeout of a healthy inline cache remains one: its origin is
+ * slow, and calling it again would double the load.
+ */
+export function onCacheEnd(
+  job: Job,
+  { box }: Call,
+  { cache }: CallPlan,
+  why: Why,
+  isDown: boolean,
+  ctx: LoadCtx,
+): Why {
+  if (cache === undefined || why === '') return why
+  if (cache.mode === 'inline' && (!isDown || why === 'pool')) return why
+  if (cache.mode === 'inline') job.cacheBits |= cache.bit
+  ctx.note('bypasses', job.n, box)
+  return ''
+}
+
+/** After a successful answer, from a lookaside cache or from its origin. */
+export function updateCaches(job: Job, calls: readonly Call[], one: Try, answer: Answer, ctx: LoadCtx): void {
+  const plans = plansOf(ctx)
+  const { cache, unlessHit, to } = plans[calls[one.call]!.box]!
+  if (cache?.mode === 'lookaside') {
+    const { missedUs, version } = answer
+    if (missedUs !== undefined)
+      job.misses = [...(job.misses ?? []), { call: one.call, server: to[one.server]!, missedUs }]
+    if (version === undefined) return
+    job.cacheBits |= cache.bit
+  }
+  const key = job.about?.key
+  if (unlessHit === undefined || key === undefined) return
+  const { version = 0, ageUs = 0 } = answer
+  calls.forEach((call, index) => {
+    const plan = plans[call.box]!
+    if (((plan.cache?.bit ?? 0) & unlessHit) === 0) return
+    const miss = job.misses?.findLast((each) => each.call === index)
+    if (job.about!.writes) invalidate(call, plan, key, version, ctx)
+    else if (miss !== undefined)
+      ctx.send(miss.server, { type: 'Fill', key: keyIn(plan, key), version, missedUs: miss.missedUs, ageUs })
+  })
+}
+
+/** Only the server that this caller reads the key from. Caches in other regions keep their copy until it expires. */
+function invalidate(call: Call, plan: CallPlan, key: number, version: number, ctx: LoadCtx): void {
+  const servers = plan.choose === 'key' ? [route(call, plan, key, ctx)] : call.usable
+  for (const server of servers)
+    if (server >= 0) ctx.send(plan.to[server]!, { type: 'Invalidate', key: keyIn(plan, key), version })
+}

@@ -1,0 +1,344 @@
+// How a box asks others: which server, how long it waits, whether it tries again, and when it had better not ask at all. A job
+// goes through its calls step by step; those of one step are made at once.
+
+import type { CallPlan } from '../../../../src/design/plan.ts'
+import type { NodeId } from '../../../../src/kit/index.ts'
+import { foundIn } from '../../parts/about.ts'
+import { nextDue, schedule } from '../../parts/agenda.ts'
+import { callEpoch } from '../../parts/epochs.ts'
+import type { Answer, LoadMessage, Why } from '../../parts/messages.ts'
+import type { Timer } from '../../system.ts'
+import { lets, releaseProbe } from './breaker.ts'
+import { onCacheEnd, updateCaches } from './caching.ts'
+import { choose, isSharded, route } from './choose.ts'
+import { endCall, onMoved, onProbeTimer, onRole, routeByRole, watchCalls } from './driver.ts'
+import { A_TOKEN, type Call, check, type LoadCtx, onAlive, onReady, plansOf, sweepNow } from './known.ts'
+import { breakerOf, learn } from './learn.ts'
+import { beginsStep, needs } from './steps.ts'
+import { type Asker, routingKey, transmit } from './transmit.ts'
+import { close, find, isFull, open, type Try } from './tries.ts'
+
+/** What a box does with a job whose calls are over. `why` of the job says how they ended. */
+export type Done<Memory> = (memory: Memory, job: number, ctx: LoadCtx) => void
+
+const LONGEST_BACKOFF_US = 20_000_000
+/** Tries of a call are packed beside its index. */
+const MAX_TRIES = 1000
+/** In the place of these: the entry is about a call that has no answer yet. */
+const HEDGE = -1
+
+/** Goes on with a job: the calls of its next step, or its end when there are none left. */
+export function goOn<Memory extends Asker>(
+  memory: Memory,
+  at: number,
+  ctx: LoadCtx,
+  done: Done<Memory>,
+): void {
+  const { calls, jobs } = memory
+  const job = jobs.list[at]!
+  const plans = plansOf(ctx)
+  if (job.why !== '' || job.open !== 0 || !beginsStep(job, calls, plans)) return done(memory, at, ctx)
+  const { step } = job
+  for (let i = 0; i < calls.length; i++) {
+    const { box } = calls[i]!
+    const plan = plans[box]!
+    if (plan.step === step && needs(job, box, plan)) ask(memory, i, at, 1, ctx, done)
+  }
+}
+
+/** Asks one of the servers of a box, unless something speaks against it. */
+function ask<Memory extends Asker>(
+  memory: Memory,
+  index: number,
+  at: number,
+  number: number,
+  ctx: LoadCtx,
+  done: Done<Memory>,
+): void {
+  const call = memory.calls[index]!
+  const plan = plansOf(ctx)[call.box]!
+  const job = memory.jobs.list[at]!
+  if (plan.counts && ctx.broken.countsLocally === true) return settle(memory, at, '', plan, ctx, done)
+  const key = routingKey(job, plan, ctx)
+  const server = call.driver === null ? route(call, plan, key, ctx) : routeByRole(call, plan, job, key, ctx)
+  const why = obstacle(memory, call, plan, server, ctx)
+  if (why !== '') return settle(memory, at, onCacheEnd(job, call, plan, why, true, ctx), plan, ctx, done)
+  const c = send(memory, index, at, number, server, ctx)
+  // Only one shard has the key, so there is no second server to hedge to.
+  if (plan.hedgeUs > 0 && number === 1 && !isSharded(plan) && call.driver === null)
+    later(memory, plan.hedgeUs, c, HEDGE, ctx)
+}
+
+/** Gives the number by which the answer will find it. */
+function send(
+  memory: Asker,
+  index: number,
+  at: number,
+  number: number,
+  server: number,
+  ctx: LoadCtx,
+): number {
+  const call = memory.calls[index]!
+  const plan = plansOf(ctx)[call.box]!
+  const job = memory.jobs.list[at]!
+  const nowUs = ctx.now()
+  if (call.first < 0) ctx.setTimer(call.timeout, plan.timeoutUs)
+  const dueUs = nowUs + plan.timeoutUs
+  const c = open(memory.tries, call, { call: index, job: at, number, server, sentUs: nowUs, dueUs })
+  call.active++
+  call.asked++
+  if (number > 1) {
+    call.again++
+    ctx.note('again', job.n, plan.to[server]!, number)
+  }
+  transmit(memory, find(memory.tries, c)!, ctx)
+  if (call.driver !== null) watchCalls(call, plan, ctx)
+  return c
+}
+
+/** No answer yet: another server is asked as well, and the first answer counts. Paid for like a retry. */
+function hedge(memory: Asker, c: number, ctx: LoadCtx): void {
+  const one = find(memory.tries, c)
+  if (one === null) return
+  const call = memory.calls[one.call]!
+  const plan = plansOf(ctx)[call.box]!
+  const others = { ...call, usable: call.usable.filter((server) => server !== one.server) }
+  const server = choose(others, plan.choose, memory.jobs.list[one.job]!.size, ctx)
+  const isFree = ctx.broken.retriesFreely === true
+  if ((!isFree && call.tokens < A_TOKEN) || obstacle(memory, call, plan, server, ctx) !== '') return
+  if (!isFree) call.tokens -= A_TOKEN
+  one.twin = send(memory, one.call, one.job, one.number + 1, server, ctx)
+  find(memory.tries, one.twin)!.twin = c
+}
+
+/** True if the job still waits for the other server; where that is no longer needed, it is forgotten. */
+function waitsForTwin(memory: Asker, call: Call, { twin }: Try, isFailure: boolean, ctx: LoadCtx): boolean {
+  const other = twin < 0 ? null : find(memory.tries, twin)
+  if (other === null) return false
+  other.twin = -1
+  if (isFailure) return true
+  forget(memory, call, other, ctx)
+  releaseProbe(breakerOf(call, other.server), other.sentUs)
+  return false
+}
+
+function forget(memory: Asker, call: Call, one: Try, ctx: LoadCtx): void {
+  close(memory.tries, call, one)
+  call.active--
+  call.servers[one.server]!.active--
+  waitForFirst(memory, call, ctx.now(), ctx)
+}
+
+function obstacle({ tries }: Asker, call: Call, plan: CallPlan, server: number, ctx: LoadCtx): Why {
+  if (server < 0) return 'nobody'
+  if (plan.pool > 0 && call.active >= plan.pool && ctx.broken.onePool !== true) return 'pool'
+  if (isFull(tries)) return 'pool'
+  if (plan.breakAt === 0) return ''
+  const breaker = breakerOf(call, server)
+  const before = breaker.state
+  const isLet = lets(breaker, plan, ctx.now(), ctx.broken.opensWide === true)
+  if (breaker.state !== before) ctx.note('breaker', call.box, breaker.state)
+  return isLet ? '' : 'open'
+}
+
+/** Handles the messages that concern calls, and ignores all others. */
+export function onCallMessage<Memory extends Asker>(
+  memory: Memory,
+  from: NodeId,
+  m: LoadMessage,
+  ctx: LoadCtx,
+  done: Done<Memory>,
+): void {
+  if (m.type === 'Answer') onAnswer(memory, from, m, ctx, done)
+  else if (m.type === 'Alive') onAlive(memory.calls, from, m, ctx)
+  else if (m.type === 'Ready') onReady(memory.calls, from, m, ctx)
+  else if (m.type === 'Role') onRole(memory, from, m, ctx)
+}
+
+function onAnswer<Memory extends Asker>(
+  memory: Memory,
+  from: NodeId,
+  m: Answer,
+  ctx: LoadCtx,
+  done: Done<Memory>,
+): void {
+  const one = find(memory.tries, m.c)
+  // Call numbers start over after a crash, so the epoch must match too.
+  if (one === null || callEpoch(m) !== memory.tries.bootUs) return ctx.note('tooLate', m.n)
+  if (m.why === 'moved') return onMoved(memory, one, from, ctx)
+  const found = foundIn(m)
+  const job = memory.jobs.list[one.job]!
+  if (found !== null) job.found = found
+  if (m.why === '') updateCaches(job, memory.calls, one, m, ctx)
+  end(memory, one, m.why, ctx, done)
+}
+
+/** One try is over, answered or not. */
+function end<Memory extends Asker>(
+  memory: Memory,
+  one: Try,
+  why: Why,
+  ctx: LoadCtx,
+  done: Done<Memory>,
+): void {
+  const call = memory.calls[one.call]!
+  const plan = plansOf(ctx)[call.box]!
+  const nowUs = ctx.now()
+  forget(memory, call, one, ctx)
+  if (call.driver !== null) endCall(memory, one, why, ctx)
+  // Whoever counts has done its work when it says no.
+  const isFailure = why !== '' && !(plan.counts && why === 'limit')
+  learn(call, plan, one.server, isFailure, nowUs, ctx)
+  if (waitsForTwin(memory, call, one, isFailure, ctx)) return
+  if (isFailure && mayRetry(memory, call, plan, one, nowUs, ctx))
+    return tryAgain(memory, plan, one, ctx, done)
+  const isDown = why === 'error' || call.servers[one.server]!.isDown
+  settle(
+    memory,
+    one.job,
+    onCacheEnd(memory.jobs.list[one.job]!, call, plan, why, isDown, ctx),
+    plan,
+    ctx,
+    done,
+  )
+}
+
+/** The timer stands at the first that will run out of time. */
+function waitForFirst({ tries }: Asker, call: Call, nowUs: number, ctx: LoadCtx): void {
+  const first = call.first < 0 ? null : tries.list[call.first]!
+  if (first === null) ctx.clearTimer(call.timeout)
+  else ctx.setTimer(call.timeout, Math.max(0, first.dueUs - nowUs))
+}
+
+/** Retries are paid for by successes: when everything fails they stop by themselves. */
+function mayRetry(
+  { jobs }: Asker,
+  call: Call,
+  { tries }: CallPlan,
+  { number, job }: Try,
+  nowUs: number,
+  ctx: LoadCtx,
+): boolean {
+  const { dueUs } = jobs.list[job]!
+  if (number >= tries || (dueUs > 0 && nowUs >= dueUs)) return false
+  if (ctx.broken.retriesFreely === true) return true
+  if (call.tokens < A_TOKEN) {
+    ctx.note('noBudget', call.box)
+    return false
+  }
+  call.tokens -= A_TOKEN
+  return true
+}
+
+function tryAgain<Memory extends Asker>(
+  memory: Memory,
+  { backoffUs, jitter }: CallPlan,
+  { call, job, number }: Try,
+  ctx: LoadCtx,
+  done: Done<Memory>,
+): void {
+  if (backoffUs === 0) return ask(memory, call, job, number + 1, ctx, done)
+  let waitUs = backoffUs
+  for (let i = 1; i < number && waitUs < LONGEST_BACKOFF_US; i++) waitUs *= 2
+  waitUs = Math.min(waitUs, LONGEST_BACKOFF_US)
+  if (jitter) waitUs = Math.floor(ctx.random('backoff') * waitUs)
+  later(memory, waitUs, job, call * MAX_TRIES + number + 1, ctx)
+}
+
+function later({ agenda }: Asker, waitUs: number, of: number, what: number, ctx: LoadCtx): void {
+  const atUs = ctx.now() + waitUs
+  schedule(agenda, { atUs, of, what })
+  if (agenda[0]!.atUs === atUs) ctx.setTimer('again', waitUs)
+}
+
+/** A call is over for good. Without an answer that was needed, so is the job. */
+function settle<Memory extends Asker>(
+  memory: Memory,
+  at: number,
+  why: Why,
+  { optional, counts }: CallPlan,
+  ctx: LoadCtx,
+  done: Done<Memory>,
+): void {
+  const job = memory.jobs.list[at]!
+  const isDecided = counts && (why === 'limit' || why === '')
+  if (counts && optional && !isDecided) ctx.note('uncounted', job.n, why)
+  if ((!optional || isDecided) && job.why === '') job.why = why
+  job.open--
+  if (job.open === 0) goOn(memory, at, ctx, done)
+}
+
+/** True if the timer was one of those that calls need. */
+export function onCallTimer<Memory extends Asker>(
+  memory: Memory,
+  timer: Timer,
+  ctx: LoadCtx,
+  done: Done<Memory>,
+): boolean {
+  if (timer === 'again') {
+    againNow(memory, ctx, done)
+    return true
+  }
+  for (const call of memory.calls) {
+    if (timer === call.timeout) {
+      timeOut(memory, call, ctx, done)
+      return true
+    }
+    if (timer.startsWith('check ') && timer === `check ${call.box}`) {
+      check(call, ctx)
+      if (plansOf(ctx)[call.box]!.cache !== undefined) abandonUnhealthy(memory, call, ctx, done)
+      return true
+    }
+    if (call.driver !== null && timer === `probe ${call.box}`) {
+      onProbeTimer(memory, call, ctx)
+      return true
+    }
+    if (timer.startsWith('sweep ') && timer === `sweep ${call.box}`) {
+      sweepNow(call, ctx)
+      return true
+    }
+  }
+  return false
+}
+
+/** Calls to a cache server that was just marked unhealthy end now, while there is still time to read the origin. */
+function abandonUnhealthy<Memory extends Asker>(
+  memory: Memory,
+  call: Call,
+  ctx: LoadCtx,
+  done: Done<Memory>,
+): void {
+  const isLost = (server: number) => call.servers[server]!.isDown && !call.usable.includes(server)
+  const lost = memory.tries.list.filter(
+    (one) => one !== null && memory.calls[one.call] === call && isLost(one.server),
+  )
+  for (const one of lost) if (find(memory.tries, one!.c) !== null) end(memory, one!, 'nobody', ctx, done)
+}
+
+function timeOut<Memory extends Asker>(memory: Memory, call: Call, ctx: LoadCtx, done: Done<Memory>): void {
+  const nowUs = ctx.now()
+  // The timer fires early if the clock slowed down after it was set.
+  if ((memory.tries.list[call.first]?.dueUs ?? 0) > nowUs) return waitForFirst(memory, call, nowUs, ctx)
+  for (;;) {
+    const first = call.first < 0 ? null : memory.tries.list[call.first]!
+    if (first === null || first.dueUs > nowUs) return
+    ctx.note(
+      'timedOut',
+      memory.jobs.list[first.job]!.n,
+      plansOf(ctx)[call.box]!.to[first.server]!,
+      first.number,
+    )
+    end(memory, first, first.isParked ? 'noLeader' : 'timeout', ctx, done)
+  }
+}
+
+function againNow<Memory extends Asker>(memory: Memory, ctx: LoadCtx, done: Done<Memory>): void {
+  const nowUs = ctx.now()
+  for (let entry = nextDue(memory.agenda, nowUs); entry !== null; entry = nextDue(memory.agenda, nowUs)) {
+    const { of, what } = entry
+    if (what === HEDGE) hedge(memory, of, ctx)
+    else ask(memory, Math.floor(what / MAX_TRIES), of, what % MAX_TRIES, ctx, done)
+  }
+  const next = memory.agenda[0]
+  if (next !== undefined) ctx.setTimer('again', next.atUs - nowUs)
+}

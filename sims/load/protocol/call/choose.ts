@@ -1,0 +1,84 @@
+// Which server is asked. Envoy's two choices are drawn with replacement, and on a tie the first one stays.
+
+import type { CallPlan, Choice } from '../../../../src/design/plan.ts'
+import { mix } from '../../parts/hash.ts'
+import type { Ctx } from '../../system.ts'
+import type { Health } from './health.ts'
+
+export interface Choosing {
+  readonly servers: readonly Health[]
+  readonly usable: readonly number[]
+  turn: number
+}
+
+/** Each key lives on exactly one server, and no other can answer for it. */
+export function isSharded(plan: CallPlan): boolean {
+  return plan.choose === 'key' && plan.ownsKeys === true
+}
+
+/** The server for a request, or -1 if none is available. A healthy server keeps its keys when another one fails. */
+export function route(call: Choosing, plan: CallPlan, key: number, ctx: Pick<Ctx<object>, 'random'>): number {
+  const { servers, usable } = call
+  if (plan.weights !== undefined) return chooseByWeight(usable, plan.weights, ctx.random('choice'))
+  if (plan.choose !== 'key' || usable.length === servers.length) return choose(call, plan.choose, key, ctx)
+  const running = servers.flatMap(({ isOff }, i) => (isOff ? [] : [i]))
+  const owner = running[mix(key) % running.length] ?? -1
+  if (usable.includes(owner)) return owner
+  return isSharded(plan) ? -1 : fallbackFor(key, usable)
+}
+
+function chooseByWeight(usable: readonly number[], weights: readonly number[], draw: number): number {
+  let left = draw * usable.reduce((sum, server) => sum + weights[server]!, 0)
+  for (const server of usable) {
+    left -= weights[server]!
+    if (left < 0) return server
+  }
+  return usable[0] ?? -1
+}
+
+/** Rendezvous hashing: a key stays on its fallback when further servers fail. */
+function fallbackFor(key: number, usable: readonly number[]): number {
+  const weight = (server: number): number => mix(mix(key) + server)
+  return usable.reduce((best, server) => (weight(server) > weight(best) ? server : best), usable[0] ?? -1)
+}
+
+/** Index of a server; -1 if nobody may be asked. `place`: what always belongs to the same one. */
+export function choose(
+  call: Choosing,
+  choice: Choice,
+  place: number,
+  ctx: Pick<Ctx<object>, 'random'>,
+): number {
+  const { servers, usable } = call
+  const count = usable.length
+  if (count < 2) return usable[0] ?? -1
+  switch (choice) {
+    case 'turns':
+      call.turn = (call.turn + 1) % count
+      return usable[call.turn]!
+    case 'random':
+      return usable[Math.floor(ctx.random('choice') * count)]!
+    case 'two': {
+      const one = usable[Math.floor(ctx.random('choice') * count)]!
+      const other = usable[Math.floor(ctx.random('choice') * count)]!
+      return servers[other]!.active < servers[one]!.active ? other : one
+    }
+    case 'least':
+      return leastBusy(call)
+    case 'key':
+      return usable[mix(place) % count]!
+  }
+}
+
+/** Among equals they take turns. */
+function leastBusy(call: Choosing): number {
+  const { servers, usable } = call
+  const count = usable.length
+  let best = (call.turn + 1) % count
+  for (let i = 1; i < count; i++) {
+    const at = (call.turn + 1 + i) % count
+    if (servers[usable[at]!]!.active < servers[usable[best]!]!.active) best = at
+  }
+  call.turn = best
+  return usable[best]!
+}

@@ -1,0 +1,141 @@
+// The client library of a replicated database, or of a service with a leader. It hashes the key to a shard and picks a
+// server by its role. When a call is slow or turned away it asks the shard's servers for their roles, and sends the open
+// calls to the new leader with their old identity, so that the protocol applies a write once. All of that happens within
+// one attempt: timeouts and retries stay above it.
+
+import type { CallPlan } from '../../../../src/design/plan.ts'
+import type { NodeId } from '../../../../src/kit/index.ts'
+import { isWrite } from '../../parts/about.ts'
+import { mix } from '../../parts/hash.ts'
+import type { Job } from '../../parts/jobs.ts'
+import type { Role, Why } from '../../parts/messages.ts'
+import { releaseProbe } from './breaker.ts'
+import { route } from './choose.ts'
+import { type Call, type LoadCtx, plansOf } from './known.ts'
+import { breakerOf } from './learn.ts'
+import { closeConnection, needsLeader, pickMember, shardOf } from './roles.ts'
+import { type Asker, transmit } from './transmit.ts'
+import type { Try } from './tries.ts'
+
+function isRead({ about }: Job, { counts }: CallPlan): boolean {
+  return !counts && !isWrite(about) && about?.tags?.swap === undefined
+}
+
+/** A balancer first chooses among its targets, by the usual rules. */
+export function routeByRole(call: Call, plan: CallPlan, job: Job, key: number, ctx: LoadCtx): number {
+  const { shards, size } = plan.groups![0]!
+  const target = shards * size === plan.to.length ? 0 : route(call, plan, key, ctx)
+  const group = shardOf(plan, target)?.group
+  if (group === undefined) return target
+  const first = group.first + (mix(key) % group.shards) * group.size
+  return pickMember(call.driver!, plan, { group, first }, isRead(job, plan))
+}
+
+export function watchCalls({ box, driver }: Call, { groups }: CallPlan, ctx: LoadCtx): void {
+  if (driver!.isWatching) return
+  driver!.isWatching = true
+  ctx.setTimer(`probe ${box}`, groups![0]!.probeUs)
+}
+
+export function onProbeTimer(memory: Asker, call: Call, ctx: LoadCtx): void {
+  const plan = plansOf(ctx)[call.box]!
+  const driver = call.driver!
+  driver.statuses.forEach((status, server) => {
+    if (status === 'up') return
+    driver.statuses[server] = 'silent'
+    doubtLeader(call, plan, server)
+    ctx.send(plan.to[server]!, { type: 'Probe' })
+  })
+  const slowBeforeUs = ctx.now() - plan.groups![0]!.probeUs
+  for (const one of openCalls(memory, call)) {
+    if (one.isParked || one.sentUs <= slowBeforeUs) probeShard(call, plan, one.server, ctx)
+    if (driver.statuses[one.server] === 'silent') failOverRead(memory, one, plan, ctx)
+  }
+  driver.isWatching = false
+  if (call.active > 0 || driver.statuses.some((status) => status !== 'up')) watchCalls(call, plan, ctx)
+}
+
+function openCalls({ tries }: Asker, call: Call): Try[] {
+  const calls: Try[] = []
+  for (let at = call.first; at >= 0; at = tries.list[at]!.after) calls.push(tries.list[at]!)
+  return calls
+}
+
+function probeShard({ driver }: Call, plan: CallPlan, member: number, ctx: LoadCtx): void {
+  const shard = shardOf(plan, member)
+  if (shard === null) return
+  for (let server = shard.first; server < shard.first + shard.group.size; server++) {
+    if (driver!.statuses[server] !== 'up') continue
+    driver!.statuses[server] = 'probed'
+    ctx.send(plan.to[server]!, { type: 'Probe' })
+  }
+}
+
+/** True if it was the leader, and was not in doubt before. */
+function doubtLeader({ driver }: Call, plan: CallPlan, server: number): boolean {
+  const { first } = shardOf(plan, server)!
+  if (driver!.leaders[first] !== server || driver!.terms[first] === -1) return false
+  driver!.terms[first] = -1
+  return true
+}
+
+/** A write to a leaderless database is not sent again, because nothing would stop it from being applied twice. */
+function failOverRead(memory: Asker, one: Try, plan: CallPlan, ctx: LoadCtx): void {
+  const { driver } = memory.calls[one.call]!
+  const shard = shardOf(plan, one.server)!
+  if (!isRead(memory.jobs.list[one.job]!, plan) || needsLeader(shard.group, true)) return
+  const server = pickMember(driver!, plan, shard, true)
+  if (driver!.statuses[server] !== 'silent') resend(memory, one, server, ctx)
+}
+
+export function onMoved(memory: Asker, one: Try, from: NodeId, ctx: LoadCtx): void {
+  const call = memory.calls[one.call]!
+  const plan = plansOf(ctx)[call.box]!
+  if (plan.to[one.server] !== from) return
+  one.isParked = true
+  if (doubtLeader(call, plan, one.server)) probeShard(call, plan, one.server, ctx)
+}
+
+export function onRole(memory: Asker, from: NodeId, { term }: Role, ctx: LoadCtx): void {
+  for (const call of memory.calls) {
+    const plan = plansOf(ctx)[call.box]!
+    const server = call.driver === null ? -1 : plan.to.indexOf(from)
+    if (server < 0) continue
+    call.driver!.statuses[server] = 'up'
+    if (term > 0) followLeader(memory, call, server, term, ctx)
+  }
+}
+
+function followLeader(memory: Asker, call: Call, leader: number, term: number, ctx: LoadCtx): void {
+  const plan = plansOf(ctx)[call.box]!
+  const { leaders, terms } = call.driver!
+  const { group, first } = shardOf(plan, leader)!
+  if (term < terms[first]!) return
+  if (leaders[first] !== leader) ctx.note('switches', plan.to[leader]!)
+  leaders[first] = leader
+  terms[first] = term
+  for (const one of openCalls(memory, call)) {
+    const isInShard = one.server >= first && one.server < first + group.size
+    const isMisplaced = one.isParked || one.server !== leader
+    if (isInShard && isMisplaced && needsLeader(group, isRead(memory.jobs.list[one.job]!, plan)))
+      resend(memory, one, leader, ctx)
+  }
+}
+
+function resend(memory: Asker, one: Try, server: number, ctx: LoadCtx): void {
+  const call = memory.calls[one.call]!
+  const breaker = breakerOf(call, one.server)
+  if (breaker !== breakerOf(call, server)) releaseProbe(breaker, one.sentUs)
+  call.servers[one.server]!.active--
+  one.server = server
+  one.isParked = false
+  ctx.note('resends', memory.jobs.list[one.job]!.n, plansOf(ctx)[call.box]!.to[server]!)
+  transmit(memory, one, ctx)
+}
+
+export function endCall({ calls, jobs }: Asker, one: Try, why: Why, ctx: LoadCtx): void {
+  const { box, driver } = calls[one.call]!
+  const { n, about } = jobs.list[one.job]!
+  if (why !== '') closeConnection(driver!, one.c)
+  else if (isWrite(about)) ctx.note('committed', n, plansOf(ctx)[box]!.to[one.server]!)
+}

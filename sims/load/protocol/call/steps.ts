@@ -1,0 +1,33 @@
+// Which calls a request makes, step by step.
+
+import type { CallPlan } from '../../../../src/design/plan.ts'
+import { hashOf, mix, unit } from '../../parts/hash.ts'
+import type { Job } from '../../parts/jobs.ts'
+import type { Call, Plans } from './known.ts'
+
+/**
+ * Moves a job to the next step of which it needs a call; false if there is none. Its calls are counted before any is made, so
+ * that one that ends at once does not end the step.
+ */
+export function beginsStep(job: Job, calls: readonly Call[], plans: Plans): boolean {
+  job.step++
+  let hasMore = false
+  for (const { box } of calls) {
+    const plan = plans[box]!
+    if (plan.step === job.step && needs(job, box, plan)) job.open++
+    if (plan.step >= job.step) hasMore = true
+  }
+  return job.open > 0 || (hasMore && beginsStep(job, calls, plans))
+}
+
+/** A request that needs a box needs it whenever it is tried again, too. */
+export function needs(job: Job, box: string, plan: CallPlan): boolean {
+  if (job.from === null && job.about?.tags?.swap !== undefined) return plan.lease !== undefined
+  if (plan.lease === 'only' || isSkipped(job, plan)) return false
+  return plan.share === 1 || unit(mix(job.size ^ hashOf(`needs ${box}`))) < plan.share
+}
+
+function isSkipped({ about, cacheBits }: Job, { only, unlessHit = 0, onlyIfDown = 0 }: CallPlan): boolean {
+  if (only !== undefined && (only === 'writes') !== (about?.writes === true)) return true
+  return (cacheBits & unlessHit) !== 0 || (onlyIfDown !== 0 && (cacheBits & onlyIfDown) === 0)
+}

@@ -1,0 +1,57 @@
+// The request message of an open call.
+
+import { boxPlan, type CallPlan } from '../../../../src/design/plan.ts'
+import { askAbout, isWrite } from '../../parts/about.ts'
+import type { Entry } from '../../parts/agenda.ts'
+import { jobEpoch, stamp } from '../../parts/epochs.ts'
+import { hashOf } from '../../parts/hash.ts'
+import type { Job, Jobs } from '../../parts/jobs.ts'
+import { type Counted, toCount } from '../../parts/limits.ts'
+import type { Ask } from '../../parts/messages.ts'
+import { cacheKeyOf } from './caching.ts'
+import { type Call, type LoadCtx, plansOf } from './known.ts'
+import { connectionOf } from './roles.ts'
+import type { Tries, Try } from './tries.ts'
+
+export interface Asker {
+  jobs: Jobs
+  tries: Tries
+  calls: Call[]
+  /** Retries that wait: `of` is the job, `what` the call and the number of the try. And calls that may be hedged. */
+  agenda: Entry[]
+}
+
+/** A shared rate limit is one counter, so all requests under it must reach the same shard. */
+export function routingKey(job: Job, plan: CallPlan, ctx: LoadCtx): number {
+  const limit = sharedLimit(job, plan, ctx)
+  return limit === null ? (job.about?.key ?? job.size) : hashOf(limit.whose)
+}
+
+function sharedLimit({ about, from }: Job, { counts }: CallPlan, ctx: LoadCtx): Counted | null {
+  return counts && from !== null && boxPlan(ctx).limit > 0 ? toCount(boxPlan(ctx), about, from) : null
+}
+
+export function transmit(memory: Asker, one: Try, ctx: LoadCtx): void {
+  const call = memory.calls[one.call]!
+  const plan = plansOf(ctx)[call.box]!
+  const job = memory.jobs.list[one.job]!
+  const nowUs = ctx.now()
+  // A user's second try is the second everywhere behind, too.
+  const nth = one.number + job.try - 1
+  const health = call.servers[one.server]!
+  health.active++
+  health.asked++
+  if (nth > 1) health.again++
+  const leftUs = !plan.deadline ? 0 : Math.min(one.dueUs, job.dueUs || one.dueUs) - nowUs
+  const plain: Ask = { type: 'Ask', n: job.n, c: one.c, try: nth, size: job.size, leftUs }
+  // A rate limit counter must not read or write the request's key, or apply its job.
+  const hasData = job.about?.key !== undefined || job.about?.job !== undefined
+  const about = plan.counts && hasData ? null : cacheKeyOf(job.about, plan)
+  const request = stamp(askAbout(plain, about, nowUs), memory.tries.bootUs, jobEpoch(about))
+  const extra =
+    sharedLimit(job, plan, ctx) ??
+    (call.driver !== null && (isWrite(about) || about?.tags?.swap !== undefined)
+      ? { connection: connectionOf(call.driver, one.c) }
+      : null)
+  ctx.send(plan.to[one.server]!, extra === null ? request : Object.assign({}, request, extra))
+}

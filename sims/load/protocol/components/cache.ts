@@ -1,0 +1,323 @@
+// A cache before a store. It answers what it remembers and is still valid, and asks for the rest. Writes go through it: then it
+// forgets the old value (cache-aside), keeps the new one (write-through), or saves it later (write-back).
+//
+// A lookaside cache has no calls. It only reports a miss; its caller reads the origin and fills it (see call/caching.ts).
+//
+// The race that every cache has: a read leaves the store, the key is written, and the old value arrives last. Here versions
+// decide, as leases do at Facebook (Nishtala et al. 2013).
+
+import { type CachePlan, cachePlan } from '../../../../src/design/plan.ts'
+import { ln } from '../../../../src/kit/index.ts'
+import { foundIn } from '../../parts/about.ts'
+import {
+  drop,
+  type Entries,
+  type Entry,
+  entryOf,
+  floorOf,
+  isValid,
+  keep,
+  type Missing,
+  noEntries,
+  raiseFloor,
+  used,
+} from '../../parts/entries.ts'
+import { stamp } from '../../parts/epochs.ts'
+import { addJob, newJob, removeJob } from '../../parts/jobs.ts'
+import type { Answer, Fill, Invalidate } from '../../parts/messages.ts'
+import { addReceipt, noReceipts, type Receipts } from '../../parts/receipts.ts'
+import type { Process } from '../../system.ts'
+import { goOn } from '../call/call.ts'
+import type { LoadCtx, Versions } from '../call/known.ts'
+import { find } from '../call/tries.ts'
+import { answer, type ServiceMemory, serving } from './service.ts'
+import { nameOf } from './store.ts'
+
+/** A key that is being asked for, and who waits for the same answer. */
+interface Fetch {
+  readonly leader: number
+  readonly waiting: number[]
+}
+
+export interface CacheMemory extends ServiceMemory {
+  entries: Entries
+  fills: Record<string, Fetch>
+  /** Keys that were written here, and nowhere else yet. */
+  unsaved: number[]
+  /** An answer to a question from before that was not asked by this memory. */
+  sinceUs: number
+  // Running totals of reads: answered from here, or not.
+  hits: number
+  misses: number
+  /** With a configured hit rate: how many misses it is short of that rate. */
+  missesDue?: number
+  /** The latest value that was answered from here; null if it was never saved. */
+  told: { readonly key: number; readonly version: number } | null
+  /** The latest read that it could not answer. */
+  missed: { readonly n: number; readonly key: number; readonly why: Missing } | null
+  receipts: Receipts
+}
+
+const MAX_MISSES_AHEAD = 10
+
+const box = serving<CacheMemory>('cache', { begin: lookUp, done: over }, (_disk, ctx) => ({
+  entries: noEntries(),
+  fills: {},
+  unsaved: [],
+  sinceUs: ctx.now(),
+  hits: 0,
+  misses: 0,
+  told: null,
+  missed: null,
+  receipts: noReceipts(),
+}))
+
+export const cache: Process<Versions, CacheMemory> = {
+  ...box,
+
+  onMessage(state, from, message, ctx) {
+    if (message.type === 'Invalidate') return forget(state.memory, message, ctx)
+    if (message.type === 'Fill') return onFill(state.memory, message, ctx)
+    if (message.type === 'Answer') learn(state.memory, message, ctx)
+    box.onMessage(state, from, message, ctx)
+  },
+
+  onTimer(state, timer, ctx) {
+    if (timer === 'save') save(state.memory, ctx)
+    else box.onTimer(state, timer, ctx)
+  },
+}
+
+// Reading.
+
+function lookUp(memory: CacheMemory, at: number, ctx: LoadCtx): void {
+  const { key, writes = false } = memory.jobs.list[at]!.about ?? {}
+  const plan = cachePlan(ctx)
+  if (key === undefined || (writes && plan.policy !== 'back')) return goOn(memory, at, ctx, over)
+  if (writes) return writeHere(memory, at, key, plan, ctx)
+  if (plan.hitRate !== undefined) memory.missesDue = (memory.missesDue ?? 0) + 1 - plan.hitRate
+  const entry = entryOf(memory.entries, key)
+  if (entry === null)
+    return miss(memory, at, key, floorOf(memory.entries, key) > 0 ? 'written' : 'absent', ctx)
+  if (!isValid(entry, plan.ttlUs, ctx.now())) return miss(memory, at, key, 'stale', ctx)
+  if ((memory.missesDue ?? 0) >= 1 && !entry.isUnsaved) return miss(memory, at, key, 'longTail', ctx)
+  if (refreshesEarly(entry, plan, ctx) && memory.fills[nameOf(key)] === undefined)
+    return refresh(memory, at, key, ctx)
+  hit(memory, at, key, entry, ctx)
+}
+
+function hit(memory: CacheMemory, at: number, key: number, entry: Entry, ctx: LoadCtx): void {
+  const job = memory.jobs.list[at]!
+  used(memory.entries, key)
+  memory.hits++
+  memory.told = entry.isUnsaved ? null : { key, version: entry.version }
+  job.found = entry
+  if (!entry.isUnsaved)
+    addReceipt(memory.receipts, { kind: 'hit', n: job.n, size: job.size, key, version: entry.version }, ctx)
+  ctx.note('hit', job.n, key, entry.version)
+  answer(memory, at, ctx)
+}
+
+function miss(memory: CacheMemory, at: number, key: number, why: Missing, ctx: LoadCtx): void {
+  const { n } = memory.jobs.list[at]!
+  countMiss(memory)
+  memory.missed = { n, key, why }
+  if (cachePlan(ctx).origins !== undefined) return reportMiss(memory, at, key, why, ctx)
+  const fill = memory.fills[nameOf(key)]
+  if (fill !== undefined) {
+    fill.waiting.push(at)
+    return ctx.note('joins', n, key)
+  }
+  ctx.note('miss', n, key, why)
+  ask(memory, at, key, ctx)
+}
+
+/** Real misses count toward the configured rate, but a cold start must not buy a long run of hits afterwards. */
+function countMiss(memory: CacheMemory): void {
+  memory.misses++
+  if (memory.missesDue !== undefined) memory.missesDue = Math.max(-MAX_MISSES_AHEAD, memory.missesDue - 1)
+}
+
+function reportMiss(memory: CacheMemory, at: number, key: number, why: Missing, ctx: LoadCtx): void {
+  const { n, c, from, callEpoch } = memory.jobs.list[at]!
+  removeJob(memory.jobs, at)
+  memory.served++
+  ctx.note('lookupMiss', n, key, why)
+  ctx.send(from!, stamp({ type: 'Answer', n, c, why: '', missedUs: ctx.now() }, callEpoch))
+}
+
+/** The TTL counts from the miss, so a delayed fill cannot outlive it. After a restart, earlier invalidations are forgotten. */
+function onFill(memory: CacheMemory, { key, version, missedUs, ageUs }: Fill, ctx: LoadCtx): void {
+  if (missedUs < memory.sinceUs) return
+  fill(
+    memory,
+    key,
+    { version, asOfUs: missedUs - ageUs, tookUs: ctx.now() - missedUs, isUnsaved: false },
+    ctx,
+  )
+}
+
+function ask(memory: CacheMemory, at: number, key: number, ctx: LoadCtx): void {
+  if (cachePlan(ctx).oneFill) memory.fills[nameOf(key)] = { leader: at, waiting: [] }
+  goOn(memory, at, ctx, over)
+}
+
+/**
+ * Each read refreshes early with a probability that grows as the end comes near, so that hardly ever two do (Vattani et al.
+ * 2015). The longer it takes to get the value, the earlier that begins.
+ */
+function refreshesEarly(
+  { asOfUs, tookUs, isUnsaved }: Entry,
+  { beta, ttlUs }: CachePlan,
+  ctx: LoadCtx,
+): boolean {
+  if (beta === 0 || isUnsaved) return false
+  return ctx.now() - tookUs * beta * ln(1 - ctx.random('refresh')) >= asOfUs + ttlUs
+}
+
+function refresh(memory: CacheMemory, at: number, key: number, ctx: LoadCtx): void {
+  countMiss(memory)
+  ctx.note('refreshes', memory.jobs.list[at]!.n, key)
+  ask(memory, at, key, ctx)
+}
+
+/** A request that went on to others is over, and with it those that waited for the same. */
+function over(memory: CacheMemory, at: number, ctx: LoadCtx): void {
+  const job = memory.jobs.list[at]!
+  const { key, writes = false } = job.about ?? {}
+  if (key !== undefined && job.why === '' && job.found === null && cachePlan(ctx).isUnversioned)
+    keepResponse(memory, at, key, ctx)
+  const { why, found } = job
+  answer(memory, at, ctx)
+  if (key === undefined) return
+  if (writes) return afterWrite(memory, key, why !== '', job.from === null, ctx)
+  const fill = memory.fills[nameOf(key)]
+  if (fill?.leader !== at) return
+  delete memory.fills[nameOf(key)]
+  // Whoever came after a write must not get what was there before it.
+  const isOld = found !== null && found.version < floorOf(memory.entries, key) && checksVersions(ctx)
+  for (const one of fill.waiting) {
+    if (why === '' && isOld) lookUp(memory, one, ctx)
+    else {
+      Object.assign(memory.jobs.list[one]!, { why, found })
+      answer(memory, one, ctx)
+    }
+  }
+}
+
+/** Without versions, a read caches whatever the origin answered, and a write drops it. */
+function keepResponse(memory: CacheMemory, at: number, key: number, ctx: LoadCtx): void {
+  const { about, atUs } = memory.jobs.list[at]!
+  if (about!.writes) return drop(memory.entries, key)
+  const entry = { version: 0, asOfUs: atUs, tookUs: ctx.now() - atUs, isUnsaved: false }
+  memory.jobs.list[at]!.found = entry
+  fill(memory, key, entry, ctx)
+}
+
+// What answers teach, whether somebody still waits for them or not.
+
+function learn(memory: CacheMemory, m: Answer, ctx: LoadCtx): void {
+  const found = foundIn(m)
+  const { key, writes = false, askedUs = 0 } = m
+  if (found === null || key === undefined || askedUs < memory.sinceUs) return
+  const entry = {
+    version: found.version,
+    asOfUs: found.asOfUs,
+    tookUs: ctx.now() - askedUs,
+    isUnsaved: false,
+  }
+  if (writes) return hearOfWrite(memory, key, entry, ctx)
+  if (find(memory.tries, m.c) === null) {
+    if (ctx.broken.coldStart === true) return
+    ctx.note('fillsLate', m.n, key)
+  }
+  fill(memory, key, entry, ctx)
+}
+
+function checksVersions(ctx: LoadCtx): boolean {
+  return ctx.broken.fillsBlindly !== true && cachePlan(ctx).versionCheck !== false
+}
+
+function fill(memory: CacheMemory, key: number, entry: Entry, ctx: LoadCtx): void {
+  const least = Math.max(floorOf(memory.entries, key), entryOf(memory.entries, key)?.version ?? 0)
+  if (entryOf(memory.entries, key)?.isUnsaved === true) return
+  if (entry.version < least) {
+    if (checksVersions(ctx)) return ctx.note('outdated', key, entry.version, least)
+    ctx.note('keepsOld', key, entry.version, least)
+  }
+  put(memory, key, entry, ctx)
+}
+
+function put(memory: CacheMemory, key: number, entry: Entry, ctx: LoadCtx): void {
+  const gone = keep(memory.entries, key, entry, cachePlan(ctx).size)
+  if (gone !== null && memory.unsaved.includes(gone)) save(memory, ctx)
+}
+
+// Writing.
+
+function hearOfWrite(memory: CacheMemory, key: number, entry: Entry, ctx: LoadCtx): void {
+  const { policy, tellsOthers } = cachePlan(ctx)
+  const { version } = entry
+  if (tellsOthers) for (const other of ctx.peers) ctx.send(other, { type: 'Invalidate', key, version })
+  if (policy === 'aside') return forget(memory, { key, version }, ctx)
+  const isNewest = version >= floorOf(memory.entries, key)
+  raiseFloor(memory.entries, key, version)
+  if (isNewest && !memory.unsaved.includes(key)) put(memory, key, entry, ctx)
+}
+
+function forget(
+  memory: CacheMemory,
+  { key, version }: Pick<Invalidate, 'key' | 'version'>,
+  ctx: LoadCtx,
+): void {
+  const entry = entryOf(memory.entries, key)
+  raiseFloor(memory.entries, key, version)
+  if (entry === null || (entry.version >= version && !cachePlan(ctx).isUnversioned)) return
+  drop(memory.entries, key)
+  ctx.note('invalidates', key, version)
+}
+
+/** Without an answer nobody knows whether it was written: the old value may be wrong. What was not saved is saved again. */
+function afterWrite(
+  memory: CacheMemory,
+  key: number,
+  hasFailed: boolean,
+  isOwn: boolean,
+  ctx: LoadCtx,
+): void {
+  if (isOwn && !hasFailed) addReceipt(memory.receipts, { kind: 'flushed', key }, ctx)
+  if (!hasFailed) return
+  if (isOwn) remember(memory, key, ctx)
+  else if (entryOf(memory.entries, key)?.isUnsaved !== true) drop(memory.entries, key)
+}
+
+/** It is answered before any store has it: a crash of the cache loses it. */
+function writeHere(memory: CacheMemory, at: number, key: number, plan: CachePlan, ctx: LoadCtx): void {
+  const version = Math.max(floorOf(memory.entries, key), entryOf(memory.entries, key)?.version ?? 0)
+  const entry = { version, asOfUs: ctx.now(), tookUs: 0, isUnsaved: true }
+  const gone = keep(memory.entries, key, entry, plan.size)
+  memory.jobs.list[at]!.found = entry
+  const { n, size, from, about } = memory.jobs.list[at]!
+  addReceipt(memory.receipts, { kind: 'buffered', n, size, from: from!, job: about?.job ?? 0, key }, ctx)
+  remember(memory, key, ctx)
+  answer(memory, at, ctx)
+  if (gone !== null && memory.unsaved.includes(gone)) save(memory, ctx)
+}
+
+function remember({ unsaved }: CacheMemory, key: number, ctx: LoadCtx): void {
+  if (unsaved.length === 0) ctx.setTimer('save', cachePlan(ctx).saveUs)
+  if (!unsaved.includes(key)) unsaved.push(key)
+}
+
+/** However often a key was written, it is saved once. */
+function save(memory: CacheMemory, ctx: LoadCtx): void {
+  const keys = memory.unsaved
+  memory.unsaved = []
+  ctx.clearTimer('save')
+  for (const key of keys) {
+    memory.came++
+    addReceipt(memory.receipts, { kind: 'flushing', key }, ctx)
+    const job = newJob({ n: 0, size: key, about: { key, writes: true }, atUs: ctx.now() })
+    goOn(memory, addJob(memory.jobs, job), ctx, over)
+  }
+}

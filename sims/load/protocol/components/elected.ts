@@ -1,0 +1,109 @@
+// Leader election by a lease in a database of the design, as Kubernetes controllers do it (client-go's leaderelection).
+// The lease is one number that only a compare-and-set changes. Its holder renews it, and a standby takes it once it has
+// seen the same number for a whole lease, so clocks need not agree. The number at acquisition is the fencing token.
+//
+// The lease is checked when a request arrives. A holder that pauses after that still finishes the request.
+
+import { boxPlan } from '../../../../src/design/plan.ts'
+import type { NodeId, NodeState } from '../../../../src/kit/index.ts'
+import { callEpoch } from '../../parts/epochs.ts'
+import { addJob, newJob } from '../../parts/jobs.ts'
+import { answerProbe, setTerm, turnAway } from '../../parts/leadership.ts'
+import { type Lease, startLease } from '../../parts/lease.ts'
+import type { Answer, LoadMessage } from '../../parts/messages.ts'
+import type { Process } from '../../system.ts'
+import { goOn } from '../call/call.ts'
+import type { LoadCtx, Versions } from '../call/known.ts'
+import { answer, type ServiceMemory } from './service.ts'
+
+const LEASE_KEY = -1
+const RENEWALS_PER_LEASE = 5
+/** The holder stops early, because its clock may run slower than a standby's. */
+const VALID_SHARE = 0.8
+
+export function elected<Memory extends ServiceMemory>(
+  base: Process<Versions, Memory>,
+): Process<Versions, Memory> {
+  /** A consumer starts or stops taking jobs when it learns of its new role. */
+  const update = (state: NodeState<Versions, Memory>, term: number, ctx: LoadCtx): void => {
+    const lease = state.memory.lease!
+    if (term === lease.term) return
+    if (term === 0) ctx.note('losesLease')
+    else ctx.note('acquires', term)
+    lease.token = term || lease.token
+    setTerm(lease, term, ctx)
+    base.onPlan!(state, ctx)
+  }
+  const expire = (state: NodeState<Versions, Memory>, ctx: LoadCtx): void => {
+    if (ctx.now() >= state.memory.lease!.validUntilUs) update(state, 0, ctx)
+  }
+  return {
+    ...base,
+
+    onMessage(state, from, m, ctx) {
+      const { lease } = state.memory
+      if (lease === undefined) return base.onMessage(state, from, m, ctx)
+      expire(state, ctx)
+      if (m.type === 'Answer' && m.key === LEASE_KEY && callEpoch(m) === state.memory.tries.bootUs)
+        update(state, onLeaseAnswer(lease, m, ctx), ctx)
+      if (admits(lease, from, m, ctx)) base.onMessage(state, from, m, ctx)
+    },
+
+    onTimer(state, timer, ctx) {
+      if (state.memory.lease !== undefined) expire(state, ctx)
+      if (timer === 'renew') renew(state.memory, ctx)
+      else base.onTimer(state, timer, ctx)
+    },
+
+    onPlan(state, ctx) {
+      if (boxPlan(ctx).election !== undefined) state.memory.lease ??= startLease(boxPlan(ctx), ctx)
+      base.onPlan!(state, ctx)
+    },
+  }
+}
+
+/** A job that reaches a standby is left to the queue, which delivers it again. */
+function admits(lease: Lease, from: NodeId, m: LoadMessage, ctx: LoadCtx): boolean {
+  if (m.type === 'Probe') answerProbe(lease, from, ctx)
+  else if (m.type === 'Ask' && lease.term === 0) turnAway(lease, from, m, ctx)
+  else return m.type !== 'Job' || lease.term > 0
+  return false
+}
+
+/** A standby reads the lease with a compare-and-set that cannot succeed. */
+function renew(memory: ServiceMemory, ctx: LoadCtx): void {
+  const lease = memory.lease!
+  const { box, election } = boxPlan(ctx)
+  const { leaseUs, members } = election!
+  const [index, count] = [members.indexOf(ctx.id), members.length]
+  const mayTake =
+    lease.seen === 0 ||
+    (lease.seen > 0 && (lease.seen % count === index || ctx.now() - lease.seenUs >= leaseUs))
+  if (mayTake) {
+    lease.highest = (Math.floor(lease.highest / count) + 1) * count + index
+    lease.proposed = lease.highest
+    lease.proposedUs = ctx.now()
+  }
+  const swap = { name: `${box} lease`, expected: mayTake ? lease.seen : -1, next: lease.highest }
+  const job = newJob({
+    n: 0,
+    size: lease.calls++,
+    about: { key: LEASE_KEY, tags: { swap } },
+    atUs: ctx.now(),
+  })
+  memory.came++
+  goOn(memory, addJob(memory.jobs, job), ctx, answer)
+  ctx.setTimer('renew', leaseUs / RENEWALS_PER_LEASE)
+}
+
+/** Returns its term from now on. The lease runs from when the renewal was sent. */
+function onLeaseAnswer(lease: Lease, { version }: Answer, ctx: LoadCtx): number {
+  const { leaseUs, members } = boxPlan(ctx).election!
+  const value = version!
+  if (value !== lease.seen) Object.assign(lease, { seen: value, seenUs: ctx.now() })
+  const isOwn = value > 0 && value % members.length === members.indexOf(ctx.id)
+  lease.highest = Math.max(lease.highest, value)
+  if (value !== lease.proposed) return isOwn ? lease.term : 0
+  lease.validUntilUs = lease.proposedUs + VALID_SHARE * leaseUs
+  return ctx.now() < lease.validUntilUs ? lease.term || value : 0
+}

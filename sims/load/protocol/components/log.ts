@@ -1,0 +1,235 @@
+// A log with partitions, as Kafka keeps one. Nothing is deleted: each group of consumers has a place in each partition, up to which it
+// has committed. Whoever gets a partition goes on from there.
+
+import { type QueuePlan, queuePlan } from '../../../../src/design/plan.ts'
+import type { NodeId, NodeState } from '../../../../src/kit/index.ts'
+import { aboutOf, replyTo } from '../../parts/about.ts'
+import { stamp } from '../../parts/epochs.ts'
+import { mix } from '../../parts/hash.ts'
+import type { Ask } from '../../parts/messages.ts'
+import { addReceipt, noReceipts, type Receipts } from '../../parts/receipts.ts'
+import type { Ctx, Process } from '../../system.ts'
+import { type Call, callsOf, type LoadCtx } from '../call/known.ts'
+import { type Stored, tagJob } from '../queue/disk.ts'
+import { assign, beat, freshGroup, type Group, isComplete, join, leave, silent } from '../queue/group.ts'
+import { idOf, queuesOf } from '../queue/ids.ts'
+import type { Join, Leave, Offsets } from '../queue/logMessages.ts'
+import { type Given, givenOf } from '../queue/messages.ts'
+
+/** What is kept of a group. */
+export interface Committed {
+  readonly generation: number
+  /** By partition: the first record that it has not done. */
+  readonly next: readonly number[]
+}
+
+export interface LogDisk {
+  readonly jobs: readonly Stored[]
+  /** By the name of the box whose servers are its members. */
+  readonly groups: Readonly<Record<string, Committed>>
+}
+
+/** Somebody has asked for the records of a partition from there on. */
+interface Want {
+  readonly id: NodeId
+  readonly part: number
+  readonly offset: number
+}
+
+export interface LogMemory {
+  /** By partition: places of its records among all. */
+  parts: number[][]
+  groups: Group[]
+  wants: Want[]
+  /** Records of which it is certain that no crash takes them back. */
+  safe: number
+  calls: Call[]
+  receipts: Receipts
+  readonly bootUs: number
+}
+
+type State = NodeState<LogDisk, LogMemory>
+type LogCtx = Ctx<LogDisk>
+
+/** `max.poll.records` */
+const MAX_RECORDS = 500
+/** A rebalance waits so long for members that are still busy: `max.poll.interval.ms`. */
+const REBALANCE_US = 300_000_000
+
+export const log: Process<LogDisk, LogMemory> = {
+  name: 'log',
+
+  format: () => ({ jobs: [], groups: {} }),
+
+  boot(disk, ctx) {
+    const { partitions, calls } = queuePlan(ctx)
+    const parts: number[][] = Array.from({ length: partitions }, () => [])
+    disk.jobs.forEach((job, at) => {
+      parts[partOf(job, partitions)]!.push(at)
+    })
+    const groups = Object.keys(calls).map((box) => freshGroup(box, disk.groups[box]?.generation ?? 0))
+    return {
+      parts,
+      groups,
+      wants: [],
+      safe: disk.jobs.length,
+      calls: callsOf(ctx as unknown as LoadCtx),
+      receipts: noReceipts(),
+      bootUs: ctx.now(),
+    }
+  },
+
+  onMessage(state, from, m, ctx) {
+    const group = groupOf(state.memory, from, ctx)
+    if (m.type === 'Ask') put(state, from, m, ctx)
+    else if (m.type === 'Check') ctx.send(from, { type: 'Alive', round: m.round })
+    else if (group === undefined) return
+    else if (m.type === 'Join') onJoin(state, group, from, m, ctx)
+    else if (m.type === 'Leave') onLeave(state, group, from, m, ctx)
+    else if (m.type === 'Commit') commit(state, group, from, m.generation, m.done, ctx)
+    else if (m.type === 'Heartbeat') onBeat(group, from, m.generation, ctx)
+    else if (m.type === 'Fetch') want(state.memory, from, m.from)
+    goOn(state, ctx)
+  },
+
+  onTimer: (state, _timer, ctx) => goOn(state, ctx),
+
+  onSynced({ disk, memory }, ctx) {
+    if (ctx.isSynced) memory.safe = disk.jobs.length
+  },
+}
+
+/** Records of the same key belong to the same partition, and so stay in order. */
+export function partOf({ size, about }: Pick<Stored, 'size' | 'about'>, partitions: number): number {
+  return mix(about?.key ?? size) % partitions
+}
+
+export function doneBy({ groups }: LogDisk, box: string, part: number): number {
+  return groups[box]?.next[part] ?? 0
+}
+
+function groupOf({ groups }: LogMemory, id: NodeId, ctx: LogCtx): Group | undefined {
+  const { calls } = queuePlan(ctx)
+  return groups.find(({ box }) => calls[box]!.to.includes(id))
+}
+
+function put({ disk, memory }: State, from: NodeId, ask: Ask, ctx: LogCtx): void {
+  const { n, size } = ask
+  const [at, count] = [disk.jobs.length, ask.jobs ?? 1]
+  addReceipt(memory.receipts, { kind: 'enqueued', n, size, from, job: ask.job ?? 0, at, count }, ctx)
+  const record: Stored = stamp({ n, size, atUs: ctx.now(), about: aboutOf(ask) }, 0, memory.bootUs)
+  for (let i = 0; i < count; i++) {
+    memory.parts[partOf(record, memory.parts.length)]!.push(disk.jobs.length)
+    ctx.append('jobs', tagJob(record, i, queuePlan(ctx)))
+  }
+  ctx.sync()
+  ctx.send(from, replyTo(ask, ''))
+}
+
+// The group.
+
+function onJoin(state: State, group: Group, from: NodeId, m: Join, ctx: LogCtx): void {
+  commit(state, group, from, m.generation, m.done, ctx)
+  state.memory.wants = state.memory.wants.filter(({ id }) => id !== from)
+  const isMember = group.members.some(({ id }) => id === from) && m.generation === group.generation
+  if (group.untilUs === 0) ctx.note('rebalances', group.box, from)
+  join(group, from, isMember ? m.keeps : [], ctx.now(), REBALANCE_US)
+}
+
+function onLeave(state: State, group: Group, from: NodeId, m: Leave, ctx: LogCtx): void {
+  commit(state, group, from, m.generation, m.done, ctx)
+  leave(group, from, ctx.now(), REBALANCE_US)
+}
+
+/** Whoever is no member any more, or speaks of an earlier assignment, is not heard: others have its partitions. */
+function commit(
+  { disk }: State,
+  group: Group,
+  from: NodeId,
+  generation: number,
+  done: Offsets,
+  ctx: LogCtx,
+): void {
+  const { box } = group
+  const member = group.members.find(({ id }) => id === from)
+  if (member === undefined || generation !== group.generation || done.length === 0) return
+  const next = queuePartsOf(ctx).map((part) => doneBy(disk, box, part))
+  for (const [part, offset] of done) next[part] = Math.max(next[part]!, offset)
+  write(disk, box, { generation, next }, ctx)
+}
+
+function queuePartsOf(ctx: LogCtx): number[] {
+  return Array.from({ length: queuePlan(ctx).partitions }, (_, part) => part)
+}
+
+function write({ groups }: LogDisk, box: string, committed: Committed, ctx: LogCtx): void {
+  ctx.write('groups', { ...groups, [box]: committed })
+  ctx.sync()
+}
+
+function onBeat(group: Group, from: NodeId, generation: number, ctx: LogCtx): void {
+  if (!beat(group, from, generation, ctx.now())) return
+  const isMember = group.members.some(({ id }) => id === from)
+  ctx.send(from, { type: 'Rejoin', keeps: isMember && queuePlan(ctx).isCooperative })
+}
+
+function want(memory: LogMemory, id: NodeId, from: Offsets): void {
+  const asked = new Set(from.map(([part]) => part))
+  const others = memory.wants.filter((one) => one.id !== id || !asked.has(one.part))
+  memory.wants = [...others, ...from.map(([part, offset]) => ({ id, part, offset }))]
+}
+
+/** After every event: members that are silent are left out, a rebalance ends when all are there, and records go to who wants them. */
+function goOn(state: State, ctx: LogCtx): void {
+  const plan = queuePlan(ctx)
+  const nowUs = ctx.now()
+  let dueUs = Number.MAX_SAFE_INTEGER
+  for (const group of state.memory.groups) {
+    for (const id of silent(group, nowUs, plan.sessionUs)) {
+      ctx.note('sessionOver', id, group.box, plan.sessionUs)
+      leave(group, id, nowUs, REBALANCE_US)
+    }
+    if (isComplete(group, nowUs)) giveParts(state, group, ctx)
+    dueUs = Math.min(dueUs, nextDueUs(group, plan))
+  }
+  if (dueUs < Number.MAX_SAFE_INTEGER) ctx.setTimer('group', Math.max(0, dueUs - nowUs))
+  if (state.memory.wants.length > 0) sendRecords(state, plan, ctx)
+}
+
+function nextDueUs({ members, untilUs }: Group, { sessionUs }: QueuePlan): number {
+  const overUs = members.map(({ heardUs }) => heardUs + sessionUs)
+  return Math.min(...overUs, untilUs > 0 && members.length > 0 ? untilUs : Number.MAX_SAFE_INTEGER)
+}
+
+function giveParts({ disk, memory }: State, group: Group, ctx: LogCtx): void {
+  const { box } = group
+  const shares = assign(group, memory.parts.length)
+  const next = queuePartsOf(ctx).map((part) => doneBy(disk, box, part))
+  write(disk, box, { generation: group.generation, next }, ctx)
+  ctx.note('assigns', box, group.members.length, memory.parts.length)
+  group.members.forEach(({ id }, i) => {
+    const parts = shares[i]!.map((part) => [part, next[part]!] as const)
+    ctx.send(id, { type: 'Assign', generation: group.generation, parts })
+  })
+}
+
+// Records.
+
+function sendRecords({ disk, memory }: State, plan: QueuePlan, ctx: LogCtx): void {
+  const isThere = ({ part, offset }: Want) => memory.parts[part]!.length > offset
+  const served = memory.wants.filter(isThere)
+  if (served.length === 0) return
+  memory.wants = memory.wants.filter((one) => !isThere(one))
+  const boxes = Object.values(plan.calls)
+  const queues = queuesOf(ctx)
+  for (const { id, part, offset } of served) {
+    const group = boxes.findIndex(({ to }) => to.includes(id))
+    const places = memory.parts[part]!.slice(offset, offset + MAX_RECORDS)
+    // What a record is to one group is another job than what it is to the next.
+    const jobs: readonly Given[] = places.map((at) =>
+      givenOf(disk.jobs[at]!, idOf(queues, ctx.id, at * boxes.length + group), 1, group),
+    )
+    memory.calls[group]!.servers[boxes[group]!.to.indexOf(id)]!.asked += jobs.length
+    ctx.send(id, { type: 'Records', part, offset, jobs })
+  }
+}

@@ -1,0 +1,212 @@
+// A job queue as SQS is one. A job is on disk before whoever put it is told so. It is given to somebody who has room, stays invisible
+// to all others for a while, and is deleted when its work is done.
+
+import { type QueuePlan, queuePlan } from '../../../../src/design/plan.ts'
+import type { NodeId, NodeState } from '../../../../src/kit/index.ts'
+import { aboutOf, replyTo } from '../../parts/about.ts'
+import { jobEpoch, stamp } from '../../parts/epochs.ts'
+import type { Ask } from '../../parts/messages.ts'
+import { addReceipt, noReceipts, type Receipts } from '../../parts/receipts.ts'
+import type { Ctx, Process } from '../../system.ts'
+import { type Call, callsOf, type LoadCtx } from '../call/known.ts'
+import {
+  addCell,
+  type Cell,
+  type Cells,
+  expireNext,
+  extend,
+  nextDueUs,
+  nextVisible,
+  remove,
+  take,
+} from '../queue/cells.ts'
+import { cellsFrom, emptyDisk, type QueueDisk, tagJob } from '../queue/disk.ts'
+import { idOf, queuePlaceOf, queuesOf } from '../queue/ids.ts'
+import { type Extend, givenOf, type JobDone, POLL_US, type Take } from '../queue/messages.ts'
+
+/** Somebody who takes jobs, and how many more there is room for. */
+export interface Taker {
+  readonly id: NodeId
+  /** Where it is counted: the call and the server in it. */
+  readonly call: number
+  readonly server: number
+  round: number
+  room: number
+  /** When it last asked. */
+  askedUs: number
+}
+
+export interface QueueMemory {
+  cells: Cells
+  takers: Taker[]
+  /** Whose turn it was. */
+  turn: number
+  /** The jobs on disk of which it is certain that no crash takes them back. */
+  safe: number
+  /** What went to whom, counted as calls are. */
+  calls: Call[]
+  receipts: Receipts
+  readonly bootUs: number
+}
+
+type State = NodeState<QueueDisk, QueueMemory>
+type QueueCtx = Ctx<QueueDisk>
+
+/** No more jobs than these are taken at once. */
+const MAX_IN_FLIGHT = 120_000
+/** Whoever has not asked again by then is gone. */
+const ASKED_FOR_US = 1.5 * POLL_US
+
+export const queue: Process<QueueDisk, QueueMemory> = {
+  name: 'queue',
+
+  format: emptyDisk,
+
+  boot(disk, ctx) {
+    const calls = callsOf(ctx as unknown as LoadCtx)
+    return {
+      cells: cellsFrom(disk),
+      takers: takersOf(queuePlan(ctx)),
+      turn: 0,
+      safe: disk.jobs.length,
+      calls,
+      receipts: noReceipts(),
+      bootUs: ctx.now(),
+    }
+  },
+
+  onMessage(state, from, m, ctx) {
+    if (m.type === 'Ask') put(state, from, m, ctx)
+    else if (m.type === 'Take') onTake(state.memory, from, m, ctx)
+    else if (m.type === 'Done' && isOnDisk(state.disk, m, ctx)) onDone(state, from, m.job, ctx)
+    else if (m.type === 'Extend' && isOnDisk(state.disk, m, ctx)) onExtend(state.memory, m.job, ctx)
+    else if (m.type === 'Check') ctx.send(from, { type: 'Alive', round: m.round })
+    give(state, ctx)
+  },
+
+  onTimer(state, _timer, ctx) {
+    showAgain(state, ctx)
+    give(state, ctx)
+  },
+
+  onPlan: give,
+
+  onSynced({ disk, memory }, ctx) {
+    if (ctx.isSynced) memory.safe = disk.jobs.length
+  },
+}
+
+function takersOf({ calls }: QueuePlan): Taker[] {
+  return Object.values(calls).flatMap(({ to }, call) =>
+    to.map((id, server) => ({ id, call, server, round: 0, room: 0, askedUs: 0 })),
+  )
+}
+
+function put({ disk, memory }: State, from: NodeId, ask: Ask, ctx: QueueCtx): void {
+  const { n, size } = ask
+  const [at, count] = [disk.jobs.length, ask.jobs ?? 1]
+  addReceipt(memory.receipts, { kind: 'enqueued', n, size, from, job: ask.job ?? 0, at, count }, ctx)
+  const about = aboutOf(ask)
+  const job = stamp({ n, size, atUs: ctx.now(), about }, 0, memory.bootUs)
+  for (let i = 0; i < count; i++) {
+    ctx.append('jobs', tagJob(job, i, queuePlan(ctx)))
+    addCell(memory.cells)
+  }
+  ctx.sync()
+  ctx.send(from, replyTo(ask, ''))
+}
+
+function onTake({ takers }: QueueMemory, from: NodeId, { round, more }: Take, ctx: QueueCtx): void {
+  const taker = takers.find(({ id }) => id === from)
+  if (taker === undefined || round < taker.round) return
+  taker.room = round > taker.round ? more : taker.room + more
+  taker.round = round
+  taker.askedUs = ctx.now()
+}
+
+/** False for a job that the disk has lost, even if a newer job has its id. */
+function isOnDisk({ jobs }: QueueDisk, m: JobDone | Extend, ctx: QueueCtx): boolean {
+  const stored = jobs[queuePlaceOf(queuesOf(ctx), m.job)]
+  return stored !== undefined && jobEpoch(stored) === jobEpoch(m)
+}
+
+/** It counts whoever says it, even if somebody else has the job by now. */
+function onDone({ disk, memory }: State, from: NodeId, job: number, ctx: QueueCtx): void {
+  const at = queuePlaceOf(queuesOf(ctx), job)
+  const { n } = disk.jobs[at]!
+  if (!remove(memory.cells, at)) return ctx.note('deletedBefore', n, from)
+  ctx.append('done', at)
+  ctx.sync()
+  ctx.note('deleted', n, from)
+}
+
+function onExtend({ cells }: QueueMemory, job: number, ctx: QueueCtx): void {
+  extend(cells, queuePlaceOf(queuesOf(ctx), job), ctx.now() + queuePlan(ctx).visibleUs)
+}
+
+/** Whoever had these jobs has not finished them in time. */
+function showAgain({ disk, memory }: State, ctx: QueueCtx): void {
+  const { cells, takers, calls } = memory
+  const nowUs = ctx.now()
+  for (let cell = expireNext(cells, nowUs); cell !== null; cell = expireNext(cells, nowUs)) {
+    const taker = takers[cell.by]!
+    calls[taker.call]!.servers[taker.server]!.bad++
+    ctx.note('visibleAgain', disk.jobs[cell.at]!.n, taker.id, cell.receives)
+  }
+}
+
+/** As long as there are jobs, and somebody has room for them. */
+function give(state: State, ctx: QueueCtx): void {
+  const { cells, takers } = state.memory
+  for (let cell = nextVisible(cells); cell !== null; cell = nextVisible(cells)) {
+    const by = cells.inFlight < MAX_IN_FLIGHT ? nextTaker(state.memory, ctx.now()) : -1
+    if (by < 0) break
+    if (isTakenTooOften(cell, queuePlan(ctx))) setAside(state, cell, ctx)
+    else {
+      takers[by]!.room--
+      giveTo(state, by, ctx)
+    }
+  }
+  const dueUs = nextDueUs(cells)
+  if (dueUs === null) ctx.clearTimer('visible')
+  else ctx.setTimer('visible', Math.max(0, dueUs - ctx.now()))
+}
+
+/** They take turns; -1 if nobody has room. */
+function nextTaker(memory: QueueMemory, nowUs: number): number {
+  const { takers, turn } = memory
+  for (let i = 1; i <= takers.length; i++) {
+    const at = (turn + i) % takers.length
+    const { room, askedUs } = takers[at]!
+    if (room === 0 || nowUs - askedUs > ASKED_FOR_US) continue
+    memory.turn = at
+    return at
+  }
+  return -1
+}
+
+function isTakenTooOften({ receives }: Cell, { mostReceives }: QueuePlan): boolean {
+  return mostReceives > 0 && receives >= mostReceives
+}
+
+function setAside({ disk, memory }: State, { at, receives }: Cell, ctx: QueueCtx): void {
+  remove(memory.cells, at)
+  ctx.append('dead', at)
+  ctx.sync()
+  ctx.note('setAside', disk.jobs[at]!.n, receives)
+}
+
+function giveTo({ disk, memory }: State, by: number, ctx: QueueCtx): void {
+  const { visibleUs } = queuePlan(ctx)
+  const { at, receives } = take(memory.cells, ctx.now() + visibleUs, by)
+  const { id, call, server } = memory.takers[by]!
+  const job = disk.jobs[at]!
+  ctx.append('taken', at)
+  const known = memory.calls[call]!.servers[server]!
+  known.asked++
+  if (receives > 1) {
+    known.again++
+    ctx.note('givenAgain', job.n, id, receives)
+  }
+  ctx.send(id, givenOf(job, idOf(queuesOf(ctx), ctx.id, at), receives))
+}

@@ -1,0 +1,134 @@
+// An autoscaler as that of Kubernetes. Every so often it measures how busy its servers are, works out how many there should be, and
+// starts or stops some. How many it wants is on disk; what it wished for lately is not.
+
+import { type ScalerPlan, scalerPlan } from '../../../../src/design/plan.ts'
+import type { NodeState } from '../../../../src/kit/index.ts'
+import type { Ctx, Process } from '../../system.ts'
+import type { Measurement } from '../scaler/messages.ts'
+import { type Measured, nextCount, type Wish, wishFor } from '../scaler/wish.ts'
+
+export interface ScalerDisk {
+  /** So many servers should be on; 0 before it has ever decided. */
+  readonly servers: number
+}
+
+/** How busy a server was up to some moment, and how busy it has been since the measurement before. */
+interface Sample {
+  readonly atUs: number
+  readonly busyUs: number
+  readonly busy: number | null
+}
+
+export interface ScalerMemory {
+  servers: number
+  /** What it wished for within the window, the latest last. */
+  wishes: Wish[]
+  round: number
+  /** By server: the latest measurement. */
+  samples: (Sample | null)[]
+  /** By server: it has answered in this round. */
+  heard: boolean[]
+  isDeciding: boolean
+  calls: never[]
+}
+
+type State = NodeState<ScalerDisk, ScalerMemory>
+type ScalerCtx = Ctx<ScalerDisk>
+
+/** Then it decides without those who have not answered. */
+const PATIENCE_US = 1_000_000
+
+export const scaler: Process<ScalerDisk, ScalerMemory> = {
+  name: 'scaler',
+
+  format: () => ({ servers: 0 }),
+
+  boot(disk, ctx) {
+    const { min, to, lookUs } = scalerPlan(ctx)
+    const servers = Math.max(min, disk.servers)
+    ctx.setTimer('look', lookUs)
+    return {
+      servers,
+      // What there is counts as wished for, so that a restart takes nothing away at once.
+      wishes: [wish(ctx.now(), servers)],
+      round: 0,
+      samples: to.map(() => null),
+      heard: to.map(() => false),
+      isDeciding: false,
+      calls: [],
+    }
+  },
+
+  onMessage(state, from, m, ctx) {
+    if (m.type !== 'Measured') return
+    const { memory } = state
+    const at = scalerPlan(ctx).to.indexOf(from)
+    if (m.round !== memory.round || !memory.isDeciding || at < 0) return
+    memory.heard[at] = true
+    memory.samples[at] = sampled(memory.samples[at] ?? null, m)
+    if (memory.heard.slice(0, memory.servers).every(Boolean)) decide(state, ctx)
+  },
+
+  onTimer(state, timer, ctx) {
+    if (timer === 'look') look(state.memory, ctx)
+    else if (state.memory.isDeciding) decide(state, ctx)
+  },
+}
+
+function wish(atUs: number, servers: number): Wish {
+  return Object.freeze({ atUs, servers })
+}
+
+function look(memory: ScalerMemory, ctx: ScalerCtx): void {
+  const { to, lookUs } = scalerPlan(ctx)
+  memory.round++
+  memory.isDeciding = true
+  memory.heard = to.map(() => false)
+  for (const id of to.slice(0, memory.servers)) ctx.send(id, { type: 'Measure', round: memory.round })
+  ctx.setTimer('look', lookUs)
+  ctx.setTimer('decide', Math.min(PATIENCE_US, lookUs / 2))
+}
+
+/** A server that has just started, or started again, has nothing to compare with yet. */
+function sampled(before: Sample | null, { isOn, busyUs, atUs, workers }: Measurement): Sample | null {
+  if (!isOn) return null
+  const isFirst = before === null || busyUs < before.busyUs || atUs <= before.atUs
+  const busy = isFirst ? null : (busyUs - before.busyUs) / (atUs - before.atUs) / workers
+  return { atUs, busyUs, busy }
+}
+
+function decide({ memory }: State, ctx: ScalerCtx): void {
+  const plan = scalerPlan(ctx)
+  const nowUs = ctx.now()
+  memory.isDeciding = false
+  ctx.clearTimer('decide')
+  const before = memory.servers
+  const wished = wishFor(before, measuredIn(memory), plan.target)
+  const lately = memory.wishes.filter(({ atUs }) => atUs > nowUs - plan.windowUs)
+  const servers = nextCount(before, wished, ctx.broken.noWindow === true ? [] : lately, {
+    min: plan.min,
+    max: plan.to.length,
+  })
+  memory.wishes = [...lately, wish(nowUs, wished)]
+  memory.servers = servers
+  if (servers !== before) {
+    ctx.note(servers > before ? 'scalesUp' : 'scalesDown', before, servers, wished)
+    ctx.write('servers', servers)
+    ctx.sync()
+  }
+  tellAll(servers, plan, ctx)
+}
+
+function measuredIn({ servers, samples, heard }: ScalerMemory): Measured {
+  const known = samples.slice(0, servers)
+  const busy = known.flatMap((sample, i) => (heard[i]! && sample?.busy != null ? [sample.busy] : []))
+  const missing = heard.slice(0, servers).filter((isHeard) => !isHeard).length
+  return { busy, missing, starting: servers - busy.length - missing }
+}
+
+/** Every time, for somebody may not have heard it. */
+function tellAll(servers: number, { to }: ScalerPlan, ctx: ScalerCtx): void {
+  to.forEach((id, i) => {
+    ctx.send(id, { type: i < servers ? 'Start' : 'Stop' })
+  })
+}

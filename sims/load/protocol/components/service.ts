@@ -1,0 +1,270 @@
+// A box that serves requests. A request passes the limiter, waits in the queue, keeps a worker busy, and then asks whom it needs;
+// the answer goes back when they have answered. A balancer is such a box without work of its own.
+//
+// door: limiter.ts, the queue here. work: work.ts. call: call.ts.
+
+import { merged } from '../../../../src/design/mergeRecords.ts'
+import { type BoxPlan, boxPlan } from '../../../../src/design/plan.ts'
+import type { NodeId } from '../../../../src/kit/index.ts'
+import { answerTo, replyTo } from '../../parts/about.ts'
+import { nextDue, schedule } from '../../parts/agenda.ts'
+import { stamp } from '../../parts/epochs.ts'
+import { emptyFifo, type Fifo, lengthOf, push, takeNewest, takeOldest } from '../../parts/fifo.ts'
+import { addJob, inside, jobOf, noJobs, removeJob } from '../../parts/jobs.ts'
+import { type Lease, startLease, withToken } from '../../parts/lease.ts'
+import type { Decision } from '../../parts/limiter.ts'
+import { isCountedElsewhere, type Limits, letIn, noLimits, whoseLimit } from '../../parts/limits.ts'
+import type { Ask, Check, Why } from '../../parts/messages.ts'
+import { employ, hire, rehire, release, timerOf, type Workers, workerOf, workUs } from '../../parts/work.ts'
+import type { Process } from '../../system.ts'
+import { type Done, goOn, onCallMessage, onCallTimer } from '../call/call.ts'
+import { adaptCalls, callsOf, type LoadCtx, type Versions } from '../call/known.ts'
+import type { Asker } from '../call/transmit.ts'
+import { noTries } from '../call/tries.ts'
+
+/** A request, or a check, before its turn comes. */
+export interface Waiting<M = Ask | Check> {
+  readonly ask: M
+  readonly from: NodeId
+  readonly atUs: number
+}
+
+export interface ServiceMemory extends Asker {
+  /** Left out where it is always on. */
+  power?: 'off' | 'starting' | 'on' | 'stopping'
+  /** Left out unless its component elects a leader. */
+  lease?: Lease
+  limits: Limits
+  /** Let in, but made to wait until then. */
+  delayed: { readonly atUs: number; readonly waiting: Waiting<Ask> }[]
+  queue: Fifo<Waiting>
+  workers: Workers
+  /** Checks in the queue: they are no requests. */
+  checks: number
+  // Running totals of requests: how many came, and what became of them.
+  came: number
+  served: number
+  refused: number
+  failed: number
+  expired: number
+}
+
+/** Requests that are inside: they wait, are worked on, or wait for others. */
+export function insideOf({ delayed, queue, checks, jobs }: ServiceMemory): number {
+  return delayed.length + lengthOf(queue) - checks + inside(jobs)
+}
+
+/** What a kind of box does with a request, where it is no plain service. */
+export interface Kind<Memory> {
+  /** It has been worked on. */
+  readonly begin: Done<Memory>
+  /** Its calls are over. */
+  readonly done: Done<Memory>
+  /** The request was refused, or failed before any work began. */
+  readonly rejected?: (memory: Memory, waiting: Waiting<Ask>, ctx: LoadCtx) => void
+}
+
+const SERVICE: Kind<ServiceMemory> = {
+  begin: (memory, at, ctx) => goOn(memory, at, ctx, answer),
+  done: answer,
+}
+
+/** A box that serves. What it remembers besides is up to its kind. */
+export function serving<Memory extends ServiceMemory>(
+  name: string,
+  kind: Kind<Memory>,
+  besides: (disk: Versions, ctx: LoadCtx) => Omit<Memory, keyof ServiceMemory>,
+): Process<Versions, Memory> {
+  return {
+    name,
+
+    format: () => ({}),
+
+    boot(disk, ctx) {
+      const { scaled, election } = boxPlan(ctx)
+      const memory: ServiceMemory = {
+        ...(scaled !== undefined && { power: scaled.first.includes(ctx.id) ? 'on' : 'off' }),
+        ...(election !== undefined && { lease: startLease(boxPlan(ctx), ctx) }),
+        limits: noLimits(),
+        delayed: [],
+        queue: emptyFifo(),
+        workers: hire(boxPlan(ctx).workers),
+        checks: 0,
+        jobs: noJobs(),
+        tries: noTries(ctx.now()),
+        calls: callsOf(ctx),
+        agenda: [],
+        came: 0,
+        served: 0,
+        refused: 0,
+        failed: 0,
+        expired: 0,
+      }
+      return merged(memory, besides(disk, ctx)) as Memory
+    },
+
+    onMessage({ memory }, from, message, ctx) {
+      if (message.type === 'Ask') onAsk(memory, from, message, kind, ctx)
+      else if (message.type === 'Check') enqueue(memory, { ask: message, from, atUs: ctx.now() }, kind, ctx)
+      else onCallMessage(memory, from, message, ctx, kind.done)
+      serveWaiting(memory, kind, ctx)
+    },
+
+    onTimer({ memory }, timer, ctx) {
+      if (timer === 'delay') enterDelayed(memory, kind, ctx)
+      else if (!onCallTimer(memory, timer, ctx, kind.done)) onWorked(memory, workerOf(timer), kind, ctx)
+      serveWaiting(memory, kind, ctx)
+    },
+
+    onPlan({ memory }, ctx) {
+      rehire(memory.workers, boxPlan(ctx).workers)
+      adaptCalls(memory.calls, ctx)
+      serveWaiting(memory, kind, ctx)
+    },
+  }
+}
+
+export const service = serving('service', SERVICE, () => ({}))
+export const balancer = serving('balancer', SERVICE, () => ({}))
+
+// The door.
+
+function onAsk<Memory extends ServiceMemory>(
+  memory: Memory,
+  from: NodeId,
+  m: Ask,
+  kind: Kind<Memory>,
+  ctx: LoadCtx,
+): void {
+  const waiting = { ask: m, from, atUs: ctx.now() }
+  memory.came++
+  const decision = decide(memory, waiting, ctx)
+  if (decision === 'refused') return refuse(memory, waiting, 'limit', kind, ctx)
+  if (decision > 0) ctx.note('delayed', m.n, decision)
+  const delayUs = decision + (boxPlan(ctx).latencyUs ?? 0)
+  if (delayUs === 0) return enter(memory, waiting, kind, ctx)
+  schedule(memory.delayed, { atUs: ctx.now() + delayUs, waiting })
+  ctx.setTimer('delay', memory.delayed[0]!.atUs - ctx.now())
+}
+
+/** Its own limiter decides, unless somebody counts for it and its like. */
+function decide({ limits }: ServiceMemory, { ask, from }: Waiting<Ask>, ctx: LoadCtx): Decision {
+  const plan = boxPlan(ctx)
+  if (plan.limit === 0) return 0
+  const isShared = isCountedElsewhere(plan)
+  if (isShared && ctx.broken.countsLocally !== true) return 0
+  const whose = whoseLimit(isShared ? plan.box : ctx.id, plan, ask, from)
+  return letIn(limits, whose, plan, ctx.broken.fixedWindow === true, ctx.now())
+}
+
+function enterDelayed<Memory extends ServiceMemory>(memory: Memory, kind: Kind<Memory>, ctx: LoadCtx): void {
+  const { delayed } = memory
+  for (let next = nextDue(delayed, ctx.now()); next !== null; next = nextDue(delayed, ctx.now()))
+    enter(memory, next.waiting, kind, ctx)
+  if (delayed.length > 0) ctx.setTimer('delay', delayed[0]!.atUs - ctx.now())
+}
+
+/** It waits for its turn, if there is a place. */
+function enter<Memory extends ServiceMemory>(
+  memory: Memory,
+  waiting: Waiting<Ask>,
+  kind: Kind<Memory>,
+  ctx: LoadCtx,
+): void {
+  const { places } = boxPlan(ctx)
+  const isFull = lengthOf(memory.queue) - memory.checks >= places && !hasRoom(memory, ctx)
+  if (isFull && ctx.broken.dropsSilently === true) return
+  if (isFull && ctx.broken.unbounded !== true) return refuse(memory, waiting, 'full', kind, ctx)
+  enqueue(memory, waiting, kind, ctx)
+}
+
+function refuse<Memory extends ServiceMemory>(
+  memory: Memory,
+  waiting: Waiting<Ask>,
+  why: Why,
+  kind: Kind<Memory>,
+  ctx: LoadCtx,
+): void {
+  memory.refused++
+  ctx.note('refused', waiting.ask.n, why)
+  ctx.send(waiting.from, replyTo(waiting.ask, why))
+  kind.rejected?.(memory, waiting, ctx)
+}
+
+function enqueue<Memory extends ServiceMemory>(
+  memory: Memory,
+  waiting: Waiting,
+  kind: Kind<Memory>,
+  ctx: LoadCtx,
+): void {
+  if (lengthOf(memory.queue) === 0 && hasRoom(memory, ctx)) return serve(memory, waiting, kind, ctx)
+  push(memory.queue, waiting)
+  if (waiting.ask.type === 'Check') memory.checks++
+}
+
+/** Somebody is free, and there is room for one more inside. */
+function hasRoom({ workers, jobs }: ServiceMemory, ctx: LoadCtx): boolean {
+  const { workers: count, threads, hangs } = boxPlan(ctx)
+  return !hangs && (count === 0 || workers.idle.length > 0) && (threads === 0 || inside(jobs) < threads)
+}
+
+/** After every event: whoever can be served is. */
+function serveWaiting<Memory extends ServiceMemory>(memory: Memory, kind: Kind<Memory>, ctx: LoadCtx): void {
+  const { queue } = memory
+  while (lengthOf(queue) > 0 && hasRoom(memory, ctx)) {
+    const waiting = boxPlan(ctx).order === 'newest' ? takeNewest(queue) : takeOldest(queue)
+    if (waiting.ask.type === 'Check') memory.checks--
+    serve(memory, waiting, kind, ctx)
+  }
+}
+
+// Work.
+
+function serve<Memory extends ServiceMemory>(
+  memory: Memory,
+  { ask, from, atUs }: Waiting,
+  kind: Kind<Memory>,
+  ctx: LoadCtx,
+): void {
+  if (ask.type === 'Check') return ctx.send(from, { type: 'Alive', round: ask.round })
+  const nowUs = ctx.now()
+  const job = jobOf(memory.lease === undefined ? ask : withToken(ask, memory.lease, boxPlan(ctx)), from, atUs)
+  if (job.dueUs > 0 && nowUs >= job.dueUs && ctx.broken.servesExpired !== true) {
+    memory.expired++
+    ctx.note('expired', job.n, nowUs - atUs)
+    return ctx.send(from, replyTo(ask, 'expired'))
+  }
+  const plan = boxPlan(ctx)
+  const at = addJob(memory.jobs, job)
+  if (plan.errors > 0 && ctx.random('error') < plan.errors) {
+    job.why = 'error'
+    answer(memory, at, ctx)
+    kind.rejected?.(memory, { ask, from, atUs }, ctx)
+  } else if (plan.workers === 0) kind.begin(memory, at, ctx)
+  else work(memory, at, plan, ctx)
+}
+
+function work(memory: ServiceMemory, at: number, plan: BoxPlan, ctx: LoadCtx): void {
+  const worker = employ(memory.workers, at, ctx.now())
+  ctx.setTimer(timerOf(worker), workUs(memory.jobs.list[at]!.size, plan.box, plan, ctx))
+}
+
+function onWorked<Memory extends ServiceMemory>(
+  memory: Memory,
+  worker: number,
+  kind: Kind<Memory>,
+  ctx: LoadCtx,
+): void {
+  kind.begin(memory, release(memory.workers, worker, boxPlan(ctx).workers, ctx.now()), ctx)
+}
+
+/** All is done, or something that was needed failed. */
+export function answer(memory: ServiceMemory, at: number, ctx: LoadCtx): void {
+  const job = memory.jobs.list[at]!
+  const { from, why } = job
+  removeJob(memory.jobs, at)
+  if (why === '') memory.served++
+  else if (why === 'limit') memory.refused++
+  else memory.failed++
+  if (from !== null) ctx.send(from, stamp(answerTo(job, why, ctx.now()), job.callEpoch))
+}

@@ -1,0 +1,157 @@
+// A service whose work reads and writes keys. Each write gives its key the next version. It is on disk before anybody hears of it,
+// so that no crash takes back what was acknowledged.
+
+import { boxPlan } from '../../../../src/design/plan.ts'
+import { isWrite } from '../../parts/about.ts'
+import { jobEpoch, markField } from '../../parts/epochs.ts'
+import { mix } from '../../parts/hash.ts'
+import type { Job } from '../../parts/jobs.ts'
+import { countedIn, letIn } from '../../parts/limits.ts'
+import { isMarked, marked } from '../../parts/marks.ts'
+import { addReceipt, type DataReceipt, noReceipts, type Receipts } from '../../parts/receipts.ts'
+import { goOn } from '../call/call.ts'
+import type { LoadCtx } from '../call/known.ts'
+import { answer, type ServiceMemory, serving } from './service.ts'
+
+export interface StoreMemory extends ServiceMemory {
+  /** What is on disk, or about to be. */
+  versions: Record<string, number>
+  /** How many writes there were since it started, and the latest. */
+  writes: number
+  written: { readonly key: number; readonly version: number } | null
+  /** How many jobs took effect since it started, and the latest. */
+  effects: number
+  effect: number
+  effectEpoch: number
+  receipts: Receipts
+}
+
+export const store = serving<StoreMemory>(
+  'store',
+  { begin: (memory, at, ctx) => goOn(memory, at, ctx, readOrWrite), done: readOrWrite },
+  (disk) => ({
+    versions: { ...disk },
+    writes: 0,
+    written: null,
+    effects: 0,
+    effect: 0,
+    effectEpoch: 0,
+    receipts: noReceipts(),
+  }),
+)
+
+/** No key of a record looks like a number. */
+export function nameOf(key: number): string {
+  return `k${key}`
+}
+
+/** A store can keep the counters of a shared rate limit. True if the request was for one. */
+export function countRequest({ limits }: ServiceMemory, job: Job, ctx: LoadCtx): boolean {
+  const counted = job.about === null ? null : countedIn(job.about)
+  if (counted === null || job.why !== '') return false
+  if (letIn(limits, counted.whose, counted, ctx.broken.fixedWindow === true, ctx.now()) === 'refused')
+    job.why = 'limit'
+  return true
+}
+
+function readOrWrite(memory: StoreMemory, at: number, ctx: LoadCtx): void {
+  const job = memory.jobs.list[at]!
+  const { key, writes = false, job: ofJob, tags } = job.about ?? {}
+  countRequest(memory, job, ctx)
+  if (tags !== undefined && job.why === '') applyTags(memory, job, ctx)
+  const isKnown = job.why === '' && isWrite(job.about) && isRepeated(memory, job, ctx)
+  if (key !== undefined && job.why === '' && tags?.swap === undefined) {
+    const version = writes && !isKnown ? write(memory, key, ctx) : (memory.versions[nameOf(key)] ?? 0)
+    job.found = { version, asOfUs: ctx.now() }
+  }
+  if (job.why === '' && (writes || ofJob !== undefined))
+    addReceipt(memory.receipts, receiptFor(job, isKnown), ctx)
+  answer(memory, at, ctx)
+}
+
+function receiptFor({ n, size, from, about, found }: Job, isKnown: boolean): DataReceipt {
+  const { key = 0, writes = false, job = 0 } = about!
+  if (isKnown) return { kind: 'deduplicated', n, size, from: from!, job }
+  return {
+    kind: 'stored',
+    n,
+    size,
+    from: from!,
+    job,
+    epoch: jobEpoch(about),
+    key: writes ? key : 0,
+    version: writes ? found!.version : 0,
+  }
+}
+
+function write(memory: StoreMemory, key: number, ctx: LoadCtx): number {
+  const name = nameOf(key)
+  const version = (memory.versions[name] ?? 0) + 1
+  memory.writes++
+  memory.written = { key, version }
+  ctx.note('writes', key, version)
+  // The answer leaves when the disk has it.
+  save(memory.versions, name, version, ctx)
+  return version
+}
+
+function applyTags({ versions }: StoreMemory, job: Job, ctx: LoadCtx): void {
+  const { swap, fence } = job.about!.tags!
+  if (swap !== undefined) {
+    if ((versions[swap.name] ?? 0) === swap.expected) save(versions, swap.name, swap.next, ctx)
+    job.found = { version: versions[swap.name] ?? 0, asOfUs: ctx.now() }
+  } else if (fence !== undefined && isWrite(job.about)) {
+    if (passesFence(job, versions[fence.name] ?? 0, ctx)) save(versions, fence.name, fence.token, ctx)
+  }
+}
+
+export function passesFence(job: Job, highestToken: number, ctx: LoadCtx): boolean {
+  const { token } = job.about!.tags!.fence!
+  if (token >= highestToken) return true
+  ctx.note('fenced', job.n, token, highestToken)
+  job.why = 'fenced'
+  return false
+}
+
+function save(versions: Record<string, number>, name: string, value: number, ctx: LoadCtx): void {
+  versions[name] = value
+  ctx.write(name, value)
+  ctx.sync()
+}
+
+function isRepeated(memory: StoreMemory, job: Job, ctx: LoadCtx): boolean {
+  const isKnown = boxPlan(ctx).dedupe === 'requests' && job.n > 0 && !recordKey(memory, job, ctx)
+  if (isKnown) ctx.note('knownKey', job.n)
+  return isKnown || (job.about!.job !== undefined && !recordJob(memory, job, job.about!.job, ctx))
+}
+
+const REQUESTS_PER_FIELD = 64
+const FIELDS_PER_FAN_OUT = 1024
+const TWO_32 = 4294967296
+
+/** False if the idempotency key is known. Keys are kept in short frozen lists, which checkpoints share. */
+function recordKey({ versions }: StoreMemory, { n, size, about }: Job, ctx: LoadCtx): boolean {
+  const lineage = about!.tags?.lineage ?? 0
+  const name = `keys ${Math.floor(n / REQUESTS_PER_FIELD)}.${lineage % FIELDS_PER_FAN_OUT}`
+  const key = (n % REQUESTS_PER_FIELD) * TWO_32 + mix(size ^ lineage)
+  const known = (versions[name] ?? []) as unknown as readonly number[]
+  if (known.includes(key)) return false
+  save(versions, name, Object.freeze([...known, key]) as unknown as number, ctx)
+  return true
+}
+
+/** The store keeps the number of each job beside what it writes for it, 32 in a field. False if it skips this one. */
+function recordJob(memory: StoreMemory, { n, about }: Job, job: number, ctx: LoadCtx): boolean {
+  const name = markField(job, jobEpoch(about))
+  const before = memory.versions[name] ?? 0
+  const dedupes = boxPlan(ctx).dedupe !== 'none'
+  if (dedupes && isMarked(before, job) && ctx.broken.noJobKey !== true) {
+    ctx.note('knownJob', n)
+    return false
+  }
+  save(memory.versions, name, marked(before, job), ctx)
+  if (dedupes) memory.effects++
+  memory.effect = job
+  memory.effectEpoch = jobEpoch(about)
+  return true
+}

@@ -1,0 +1,103 @@
+// A server that an autoscaler can start and stop. Starting takes time. Whoever asks it hears when it is ready, and before it stops; then
+// it still has a while to finish what it has begun.
+
+import { boxPlan } from '../../../../src/design/plan.ts'
+import type { NodeId } from '../../../../src/kit/index.ts'
+import { replyTo } from '../../parts/about.ts'
+import type { Ask, LoadMessage } from '../../parts/messages.ts'
+import { busyUsAt } from '../../parts/work.ts'
+import type { Process } from '../../system.ts'
+import type { LoadCtx, Versions } from '../call/known.ts'
+import type { ServiceMemory } from './service.ts'
+
+/** As Kubernetes waits for a pod to end: `terminationGracePeriodSeconds`. */
+const GRACE_US = 30_000_000
+
+/** The same kind of box. One that no scaler looks after is always on. */
+export function switched<Memory extends ServiceMemory>(
+  base: Process<Versions, Memory>,
+): Process<Versions, Memory> {
+  return {
+    ...base,
+
+    boot(disk, ctx) {
+      const memory = base.boot(disk, ctx)
+      if (memory.power !== undefined && ctx.now() > 0) announce(memory, ctx)
+      return memory
+    },
+
+    onMessage(state, from, m, ctx) {
+      if (state.memory.power === undefined || !isSwitching(state.memory, from, m, ctx))
+        base.onMessage(state, from, m, ctx)
+    },
+
+    onTimer(state, timer, ctx) {
+      if (timer === 'power') goOver(state.memory, ctx)
+      else base.onTimer(state, timer, ctx)
+    },
+  }
+}
+
+/** True if the message was about being on or off, or if nobody is there to hear it. */
+function isSwitching(memory: ServiceMemory, from: NodeId, m: LoadMessage, ctx: LoadCtx): boolean {
+  if (m.type === 'Measure') tellLoad(memory, from, m.round, ctx)
+  else if (m.type === 'Start') start(memory, ctx)
+  else if (m.type === 'Stop') stop(memory, ctx)
+  else if (memory.power === 'on' || memory.power === 'stopping') return false
+  else if (m.type === 'Ask') refuse(memory, from, m, ctx)
+  return true
+}
+
+function tellLoad({ workers, power }: ServiceMemory, to: NodeId, round: number, ctx: LoadCtx): void {
+  const atUs = ctx.now()
+  const busyUs = busyUsAt(workers, atUs)
+  const isOn = power === 'on'
+  ctx.send(to, { type: 'Measured', round, isOn, busyUs, atUs, workers: boxPlan(ctx).workers })
+}
+
+function start(memory: ServiceMemory, ctx: LoadCtx): void {
+  if (memory.power === 'starting') return
+  if (memory.power === 'off') {
+    memory.power = 'starting'
+    const { startUs } = boxPlan(ctx).scaled!
+    ctx.note('starts', startUs)
+    return ctx.setTimer('power', startUs)
+  }
+  if (memory.power === 'stopping') ctx.clearTimer('power')
+  memory.power = 'on'
+  announce(memory, ctx)
+}
+
+function stop(memory: ServiceMemory, ctx: LoadCtx): void {
+  if (memory.power === 'on') {
+    memory.power = 'stopping'
+    ctx.note('stops')
+    ctx.setTimer('power', GRACE_US)
+  } else if (memory.power === 'starting') {
+    memory.power = 'off'
+    ctx.clearTimer('power')
+  }
+  announce(memory, ctx)
+}
+
+function goOver(memory: ServiceMemory, ctx: LoadCtx): void {
+  if (memory.power === 'stopping') {
+    memory.power = 'off'
+    return
+  }
+  memory.power = 'on'
+  ctx.note('started')
+  announce(memory, ctx)
+}
+
+/** It may be said more than once: some who ask may not have heard it. */
+function announce({ power }: ServiceMemory, ctx: LoadCtx): void {
+  for (const asker of boxPlan(ctx).scaled!.askers) ctx.send(asker, { type: 'Ready', isOn: power === 'on' })
+}
+
+function refuse(memory: ServiceMemory, to: NodeId, ask: Ask, ctx: LoadCtx): void {
+  memory.came++
+  memory.refused++
+  ctx.note('refused', ask.n, 'off')
+  ctx.send(to, replyTo(ask, 'off'))
+}

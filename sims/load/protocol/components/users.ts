@@ -1,0 +1,183 @@
+// The load. Open: requests come whether earlier ones were answered or not, as they do from many people who know nothing of each
+// other. Closed: so many people each wait for their answer, think, and ask again. What counts is the answer in time, from
+// the moment at which it was wanted.
+
+import { usersPlan } from '../../../../src/design/plan.ts'
+import { ln, type NodeState } from '../../../../src/kit/index.ts'
+import { drawAbout } from '../../parts/about.ts'
+import { type Entry, nextDue, schedule } from '../../parts/agenda.ts'
+import { addJob, type Job, newJob, noJobs, removeJob } from '../../parts/jobs.ts'
+import { classOf, noLatencies } from '../../parts/latency.ts'
+import { addReceipt, noReceipts, type Receipts, type UserReceipt } from '../../parts/receipts.ts'
+import type { Process } from '../../system.ts'
+import { goOn, onCallMessage, onCallTimer } from '../call/call.ts'
+import { adaptCalls, callsOf, type LoadCtx, type Versions } from '../call/known.ts'
+import type { Asker } from '../call/transmit.ts'
+import { noTries } from '../call/tries.ts'
+import { BROKEN } from '../queue/messages.ts'
+
+export interface UsersMemory extends Asker {
+  /** Number of the latest request. */
+  n: number
+  /** The rate that the next arrival was drawn for, and when it is. */
+  rate: number
+  nextUs: number
+  /** People who think, where there is a fixed number of them. */
+  thinking: Entry[]
+  /** By job: a closed-loop user waits for it, and sends another request afterwards. */
+  isClosedLoop: boolean[]
+  // Running totals: requests, how they ended, and how long people waited, those included who gave up.
+  wanted: number
+  inTime: number
+  failed: number
+  waitedUs: number
+  latencies: number[]
+  /** The latest request that is kept in the history: one every so often, to be looked at. */
+  kept: { job: number; operation: number; sinceUs: number }
+  receipts: Receipts<UserReceipt>
+}
+
+type State = NodeState<Versions, UsersMemory>
+
+const S = 1_000_000
+const TWO_32 = 4294967296
+const KEEP_EVERY_US = 250_000
+/** After a request that took no time, such as one an open breaker rejects. Zero think time would stop the clock. */
+const MIN_THINK_US = 1_000
+
+export const users: Process<Versions, UsersMemory> = {
+  name: 'users',
+
+  format: () => ({}),
+
+  boot(_disk, ctx) {
+    const memory: UsersMemory = {
+      jobs: noJobs(),
+      tries: noTries(ctx.now()),
+      calls: callsOf(ctx),
+      agenda: [],
+      n: 0,
+      rate: 0,
+      nextUs: 0,
+      thinking: [],
+      isClosedLoop: [],
+      wanted: 0,
+      inTime: 0,
+      failed: 0,
+      waitedUs: 0,
+      latencies: noLatencies(),
+      kept: { job: -1, operation: -1, sinceUs: -KEEP_EVERY_US },
+      receipts: noReceipts(),
+    }
+    waitForNext(memory, ctx)
+    for (let person = 0; person < usersPlan(ctx).people; person++) think(memory, ctx)
+    return memory
+  },
+
+  onMessage: ({ memory }, from, message, ctx) => onCallMessage(memory, from, message, ctx, tell),
+
+  onTimer({ memory }, timer, ctx) {
+    if (timer === 'next') onNext(memory, ctx)
+    else if (timer === 'think') onThought(memory, ctx)
+    else onCallTimer(memory, timer, ctx, tell)
+  },
+
+  onOrder(state, order, ctx) {
+    if (order.name === 'ask')
+      want(state.memory, ctx, { isBroken: order.isBroken === true, manyJobs: Number(order.jobs ?? 0) })
+  },
+
+  onPlan: adapt,
+}
+
+/** The next arrival is only moved: no change of anything shifts the dice by which people come. */
+function adapt({ memory }: State, ctx: LoadCtx): void {
+  adaptCalls(memory.calls, ctx)
+  const { rate } = usersPlan(ctx)
+  if (rate === memory.rate) return
+  if (memory.rate === 0 || rate === 0) return waitForNext(memory, ctx)
+  const leftUs = Math.floor(((memory.nextUs - ctx.now()) * memory.rate) / rate)
+  memory.rate = rate
+  memory.nextUs = ctx.now() + leftUs
+  ctx.setTimer('next', leftUs)
+}
+
+function waitForNext(memory: UsersMemory, ctx: LoadCtx): void {
+  const { rate, arrivals } = usersPlan(ctx)
+  memory.rate = rate
+  if (rate === 0) return ctx.clearTimer('next')
+  const gaps = arrivals === 'even' ? 1 : -ln(1 - ctx.random('arrival'))
+  const waitUs = Math.floor((gaps * S) / rate + 0.5)
+  memory.nextUs = ctx.now() + waitUs
+  ctx.setTimer('next', waitUs)
+}
+
+function onNext(memory: UsersMemory, ctx: LoadCtx): void {
+  waitForNext(memory, ctx)
+  want(memory, ctx)
+}
+
+interface RequestOptions {
+  readonly isBroken?: boolean
+  readonly manyJobs?: number
+  readonly isClosedLoop?: boolean
+}
+
+function want(memory: UsersMemory, ctx: LoadCtx, options: RequestOptions = {}): void {
+  const { isBroken = false, manyJobs = 0, isClosedLoop = false } = options
+  const drawn = Math.floor(ctx.random('size') * TWO_32)
+  const size = isBroken ? BROKEN : drawn
+  const atUs = ctx.now()
+  memory.wanted++
+  const plan = usersPlan(ctx)
+  const drawnAbout = drawAbout(plan, ctx)
+  const jobs = manyJobs > 0 ? manyJobs : plan.jobs
+  const about = jobs === 1 ? drawnAbout : Object.freeze({ ...drawnAbout, jobs })
+  const job = newJob({ n: ++memory.n, size, about, atUs })
+  const at = addJob(memory.jobs, job)
+  addReceipt(memory.receipts, { kind: 'started', slot: at }, ctx)
+  if (plan.people > 0) memory.isClosedLoop[at] = isClosedLoop
+  if (memory.kept.job < 0 && atUs - memory.kept.sinceUs >= KEEP_EVERY_US) {
+    const operation = ctx.invoke({ f: 'ask', key: ctx.id, value: job.n })
+    memory.kept = { job: at, operation, sinceUs: atUs }
+  }
+  goOn(memory, at, ctx, tell)
+}
+
+/** The user has an answer, or gives up. */
+function tell(memory: UsersMemory, at: number, ctx: LoadCtx): void {
+  const { n, why, atUs } = memory.jobs.list[at]!
+  const waitedUs = ctx.now() - atUs
+  addReceipt(memory.receipts, receiptFor(memory.jobs.list[at]!, at), ctx)
+  removeJob(memory.jobs, at)
+  memory.waitedUs += waitedUs
+  memory.latencies[classOf(waitedUs)]!++
+  if (why === '') memory.inTime++
+  else {
+    memory.failed++
+    ctx.note('gaveUp', n, why, waitedUs)
+  }
+  if (memory.kept.job === at) {
+    ctx.complete(memory.kept.operation, why === '' ? 'ok' : 'fail', why === '' ? waitedUs : why)
+    memory.kept.job = -1
+  }
+  if (usersPlan(ctx).people > 0 && memory.isClosedLoop[at])
+    think(memory, ctx, waitedUs === 0 ? MIN_THINK_US : 0)
+}
+
+function receiptFor({ n, size, why, about, found }: Job, slot: number): UserReceipt {
+  if (why !== '') return { kind: 'failed', slot }
+  return { kind: 'succeeded', slot, n, size, isWrite: about?.writes === true, version: found?.version ?? 0 }
+}
+
+function think(memory: UsersMemory, ctx: LoadCtx, minUs = 0): void {
+  const waitUs = Math.floor(-ln(1 - ctx.random('think')) * usersPlan(ctx).thinkUs + 0.5)
+  schedule(memory.thinking, { atUs: ctx.now() + Math.max(minUs, waitUs), of: 0, what: 0 })
+  ctx.setTimer('think', memory.thinking[0]!.atUs - ctx.now())
+}
+
+function onThought(memory: UsersMemory, ctx: LoadCtx): void {
+  while (nextDue(memory.thinking, ctx.now()) !== null) want(memory, ctx, { isClosedLoop: true })
+  const next = memory.thinking[0]
+  if (next !== undefined) ctx.setTimer('think', next.atUs - ctx.now())
+}

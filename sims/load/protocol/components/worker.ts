@@ -1,0 +1,196 @@
+// A service that takes jobs from queues besides being asked, or instead of it. It says for how many it has room, works on a job as on
+// any request, and tells the queue when it is done. From a log it takes as a member of its group: see consumer.ts.
+
+import { workerPlan } from '../../../../src/design/plan.ts'
+import type { NodeId, NodeState } from '../../../../src/kit/index.ts'
+import { jobEpoch, stamp } from '../../parts/epochs.ts'
+import { lengthOf } from '../../parts/fifo.ts'
+import { inside, removeJob } from '../../parts/jobs.ts'
+import type { Ask, LoadMessage } from '../../parts/messages.ts'
+import { addReceipt, noReceipts, type Receipts } from '../../parts/receipts.ts'
+import type { Process } from '../../system.ts'
+import { goOn } from '../call/call.ts'
+import type { LoadCtx, Versions } from '../call/known.ts'
+import {
+  type Consuming,
+  consumersOf,
+  endRecord,
+  goOnConsuming,
+  nextRecord,
+  onConsumerMessage,
+  onConsumerTimer,
+} from '../queue/consumer.ts'
+import { BROKEN, type Given, POLL_US } from '../queue/messages.ts'
+import { answer, type ServiceMemory, serving, type Waiting } from './service.ts'
+
+/** A queue that it takes from. */
+export interface Source {
+  readonly box: string
+  readonly queue: NodeId
+  round: number
+  /** Jobs that it has asked for and not been given. */
+  asked: number
+}
+
+export interface WorkerMemory extends ServiceMemory, Consuming {
+  sources: Source[]
+  /** Jobs whose work was finished in the latest event. */
+  finished: number[]
+  receipts: Receipts
+}
+
+type State = NodeState<Versions, WorkerMemory>
+
+const base = serving<WorkerMemory>('worker', { begin, done: finish, rejected }, () => ({
+  sources: [],
+  consumers: [],
+  backlogSinceUs: null,
+  finished: [],
+  receipts: noReceipts(),
+}))
+
+export const worker: Process<Versions, WorkerMemory> = {
+  ...base,
+
+  boot(disk, ctx) {
+    const memory = base.boot(disk, ctx)
+    memory.sources = sourcesOf(ctx)
+    memory.consumers = consumersOf(ctx)
+    takeMore({ disk, memory }, ctx)
+    return memory
+  },
+
+  onMessage(state, from, m, ctx) {
+    const { memory } = state
+    memory.finished = []
+    const consumer = memory.consumers.find(({ log }) => log === from)
+    // A worker may also produce to the log that it consumes.
+    const isReply = m.type === 'Answer' || m.type === 'Alive'
+    if (consumer !== undefined && !isReply) onConsumerMessage(consumer, m, ctx)
+    else if (m.type === 'Job') {
+      onGiven(memory, from, m, ctx)
+      base.onMessage(state, from, asRequest(m), ctx)
+    } else base.onMessage(state, from, m, ctx)
+    takeMore(state, ctx)
+  },
+
+  onTimer(state, timer, ctx) {
+    const { memory } = state
+    memory.finished = []
+    const source = memory.sources.find(({ box }) => timer === `extend ${box}`)
+    if (timer === 'poll') askAnew(memory, ctx)
+    else if (source !== undefined) extendAll(memory, source.box, ctx)
+    else if (!onConsumerTimer(memory.consumers, timer, isOn(memory), ctx)) base.onTimer(state, timer, ctx)
+    takeMore(state, ctx)
+  },
+
+  onPlan(state, ctx) {
+    base.onPlan?.(state, ctx)
+    keepExtending(ctx)
+    takeMore(state, ctx)
+  },
+}
+
+function sourcesOf(ctx: LoadCtx): Source[] {
+  ctx.setTimer('poll', POLL_US)
+  keepExtending(ctx)
+  return Object.entries(workerPlan(ctx).takes).flatMap(([box, { from, commitUs }]) =>
+    commitUs === undefined ? from.map((queue) => ({ box, queue, round: ctx.now(), asked: 0 })) : [],
+  )
+}
+
+function keepExtending(ctx: LoadCtx): void {
+  for (const [box, { extendUs }] of Object.entries(workerPlan(ctx).takes))
+    if (extendUs > 0) ctx.setTimer(`extend ${box}`, extendUs)
+}
+
+/** Asks for as many jobs as there is room for, and begins with the records that it has. */
+function takeMore(state: State, ctx: LoadCtx): void {
+  const { memory } = state
+  const free = freeOf(memory, ctx)
+  for (const source of memory.sources) {
+    const more = free - source.asked
+    if (more <= 0) continue
+    source.asked += more
+    ctx.send(source.queue, { type: 'Take', round: source.round, more })
+  }
+  for (const consumer of memory.consumers) goOnConsuming(consumer, isOn(memory), ctx)
+  if (memory.consumers.length > 0) consume(state, ctx)
+}
+
+function consume(state: State, ctx: LoadCtx): void {
+  for (let free = freeOf(state.memory, ctx); free > 0; free--) {
+    const next = nextRecord(state.memory, ctx.now())
+    if (next === null) return
+    base.onMessage(state, next.log, asRequest(next.record), ctx)
+  }
+}
+
+/** A rejected record must be retried, or its partition would wait forever. */
+function rejected({ consumers }: WorkerMemory, { from, ask }: Waiting<Ask>, ctx: LoadCtx): void {
+  const consumer = consumers.find(({ log }) => log === from)
+  if (consumer !== undefined) endRecord(consumer, ask.job!, false, ctx.now())
+}
+
+function isOn({ power = 'on', lease }: WorkerMemory): boolean {
+  return power === 'on' && lease?.term !== 0
+}
+
+function freeOf(memory: WorkerMemory, ctx: LoadCtx): number {
+  const { workers, jobs, queue } = memory
+  const { threads, hangs } = workerPlan(ctx)
+  if (hangs || !isOn(memory)) return 0
+  const free = threads === 0 ? workers.idle.length : Math.min(workers.idle.length, threads - inside(jobs))
+  return free - lengthOf(queue)
+}
+
+/** Whatever it asked for before and was not given may be lost. */
+function askAnew({ sources, consumers }: WorkerMemory, ctx: LoadCtx): void {
+  for (const consumer of consumers) consumer.asked = []
+  for (const source of sources) if (source.asked > 0) Object.assign(source, { asked: 0, round: ctx.now() })
+  ctx.setTimer('poll', POLL_US)
+}
+
+function onGiven({ sources }: WorkerMemory, from: NodeId, given: Given, ctx: LoadCtx): void {
+  const source = sources.find(({ queue }) => queue === from)!
+  source.asked = Math.max(0, source.asked - 1)
+  if (ctx.broken.deletesFirst === true)
+    ctx.send(from, stamp({ type: 'Done', n: given.n, job: given.job }, 0, jobEpoch(given)))
+}
+
+/** From here on it is a request like others, but one for which nobody waits. */
+function asRequest(given: Given): LoadMessage {
+  return Object.assign({}, given, { type: 'Ask', c: 0, leftUs: 0 } as const)
+}
+
+function begin(memory: WorkerMemory, at: number, ctx: LoadCtx): void {
+  const job = memory.jobs.list[at]!
+  if (job.size === BROKEN) job.why = 'error'
+  goOn(memory, at, ctx, finish)
+}
+
+/** A queue is told only of what was done: everything else it gives to somebody again. In a partition all others wait for it. */
+function finish(memory: WorkerMemory, at: number, ctx: LoadCtx): void {
+  const { from, n, size, about, why } = memory.jobs.list[at]!
+  const consumer = memory.consumers.find(({ log }) => log === from)
+  if (consumer !== undefined) endRecord(consumer, about!.job!, why === '', ctx.now())
+  const isTaken = consumer !== undefined || memory.sources.some(({ queue }) => queue === from)
+  if (!isTaken || why !== '') return answer(memory, at, ctx)
+  const job = about!.job!
+  removeJob(memory.jobs, at)
+  memory.served++
+  memory.finished.push(job)
+  addReceipt(memory.receipts, { kind: 'processed', n, size, from: from!, job }, ctx)
+  if (consumer === undefined && ctx.broken.deletesFirst !== true)
+    ctx.send(from!, stamp({ type: 'Done', n, job }, 0, jobEpoch(about)))
+}
+
+function extendAll({ sources, jobs }: WorkerMemory, box: string, ctx: LoadCtx): void {
+  const { extendUs } = workerPlan(ctx).takes[box]!
+  if (extendUs === 0) return
+  const queues = new Set(sources.filter((source) => source.box === box).map(({ queue }) => queue))
+  for (const job of jobs.list)
+    if (job !== null && queues.has(job.from!))
+      ctx.send(job.from!, stamp({ type: 'Extend', n: job.n, job: job.about!.job! }, 0, jobEpoch(job.about)))
+  ctx.setTimer(`extend ${box}`, extendUs)
+}

@@ -1,0 +1,245 @@
+// A member of a consumer group. It works on the records of its partitions in order, notes every so often how far it is, and gives
+// partitions back when a rebalance wants that: not before the record that it is at is done.
+
+import { type TakePlan, workerPlan } from '../../../../src/design/plan.ts'
+import type { NodeId } from '../../../../src/kit/index.ts'
+import type { LoadMessage } from '../../parts/messages.ts'
+import type { Timer } from '../../system.ts'
+import type { LoadCtx } from '../call/known.ts'
+import type { Assign, Offsets, Records } from './logMessages.ts'
+import { type Given, POLL_US } from './messages.ts'
+
+/** A partition that is its own. */
+export interface Lane {
+  readonly part: number
+  /** The first record that is not done, and the first that it has not got. */
+  next: number
+  end: number
+  records: Given[]
+  /** The record that is worked on. */
+  at: Given | null
+  sinceUs: number
+  /** A record has failed: it is tried again then, and all others wait behind it. */
+  againUs: number
+  isRevoked: boolean
+}
+
+export interface Consumer {
+  readonly box: string
+  readonly log: NodeId
+  generation: number
+  /** It has to join, for the first time or again. */
+  mustJoin: boolean
+  lanes: Lane[]
+  /** Partitions whose next records it has asked for. */
+  asked: number[]
+  /** It has done something since it last committed. */
+  isAhead: boolean
+}
+
+/** The consumers of one worker, which share its capacity. */
+export interface Consuming {
+  /** One per log. */
+  consumers: Consumer[]
+  /** Since when several partitions have been competing for the worker; null while it keeps up. */
+  backlogSinceUs: number | null
+}
+
+/** Kafka's default `heartbeat.interval.ms`. */
+const HEARTBEAT_US = 3_000_000
+/** How late a heartbeat may be on a healthy network. */
+const HEARTBEAT_SLACK_US = 100_000
+const MAX_GREEDY_US = 5_000_000
+/** Whoever is busy with a record for longer does not poll in time, and loses its partitions. */
+const LONGEST_POLL_US = 300_000_000
+
+function takePlan(box: string, ctx: LoadCtx): TakePlan {
+  return workerPlan(ctx).takes[box]!
+}
+
+/** A session too short for the default interval gets three heartbeats per timeout. */
+function heartbeatUs(box: string, ctx: LoadCtx): number {
+  const { logSessionUs: sessionUs } = takePlan(box, ctx)
+  const isShort = sessionUs !== undefined && sessionUs < HEARTBEAT_US + HEARTBEAT_SLACK_US
+  return isShort ? Math.floor(sessionUs / 3) : HEARTBEAT_US
+}
+
+export function consumersOf(ctx: LoadCtx): Consumer[] {
+  return Object.entries(workerPlan(ctx).takes).flatMap(([box, { from, commitUs }]) => {
+    if (commitUs === undefined) return []
+    ctx.setTimer(`commit ${box}`, commitUs)
+    ctx.setTimer(`heartbeat ${box}`, heartbeatUs(box, ctx))
+    return from.map((log) => ({
+      box,
+      log,
+      generation: 0,
+      mustJoin: true,
+      lanes: [],
+      asked: [],
+      isAhead: false,
+    }))
+  })
+}
+
+const isBusy = ({ at }: Lane): boolean => at !== null
+const donePart = ({ part, next }: Lane) => [part, next] as const
+
+/** After every event: joins, leaves and asks for records, as far as that is due. A server that is stopped leaves its group. */
+export function goOnConsuming(consumer: Consumer, isOn: boolean, ctx: LoadCtx): void {
+  if (!isOn) revokeAll(consumer)
+  if (consumer.lanes.some((lane) => lane.isRevoked && isBusy(lane))) return
+  if (!isOn) leave(consumer, ctx)
+  else if (consumer.mustJoin) join(consumer, ctx)
+  else fetch(consumer, ctx)
+}
+
+function revokeAll({ lanes }: Consumer): void {
+  for (const lane of lanes) lane.isRevoked = true
+}
+
+function join(consumer: Consumer, ctx: LoadCtx): void {
+  const { lanes, generation, log } = consumer
+  const done = lanes.map(donePart)
+  consumer.lanes = lanes.filter(({ isRevoked }) => !isRevoked)
+  consumer.mustJoin = false
+  ctx.send(log, { type: 'Join', generation, keeps: consumer.lanes.map(({ part }) => part), done })
+}
+
+function leave(consumer: Consumer, ctx: LoadCtx): void {
+  const { lanes, generation, log } = consumer
+  if (generation === 0) return
+  Object.assign(consumer, { lanes: [], generation: 0, mustJoin: true })
+  ctx.send(log, { type: 'Leave', generation, done: lanes.map(donePart) })
+}
+
+function fetch(consumer: Consumer, ctx: LoadCtx): void {
+  const { lanes, asked, log } = consumer
+  const from: Offsets = lanes
+    .filter(({ part, records }) => records.length === 0 && !asked.includes(part))
+    .map(({ part, end }) => [part, end])
+  if (from.length === 0) return
+  asked.push(...from.map(([part]) => part))
+  ctx.send(log, { type: 'Fetch', from })
+}
+
+export function onConsumerMessage(consumer: Consumer, m: LoadMessage, ctx: LoadCtx): void {
+  if (m.type === 'Assign') onAssign(consumer, m)
+  else if (m.type === 'Rejoin') onRejoin(consumer, m.keeps)
+  else if (m.type === 'Records') onRecords(consumer, m, ctx)
+}
+
+/** What it keeps goes on; what it must give back ends with the record that it is at, and then it joins once more. */
+function onAssign(consumer: Consumer, { generation, parts }: Assign): void {
+  if (generation < consumer.generation) return
+  const mine = new Set(parts.map(([part]) => part))
+  const had = new Set(consumer.lanes.map(({ part }) => part))
+  for (const lane of consumer.lanes) lane.isRevoked = !mine.has(lane.part)
+  for (const [part, offset] of parts) if (!had.has(part)) consumer.lanes.push(freshLane(part, offset))
+  consumer.generation = generation
+  consumer.mustJoin = consumer.lanes.some(({ isRevoked }) => isRevoked)
+  consumer.asked = []
+}
+
+function freshLane(part: number, offset: number): Lane {
+  return {
+    part,
+    next: offset,
+    end: offset,
+    records: [],
+    at: null,
+    sinceUs: 0,
+    againUs: 0,
+    isRevoked: false,
+  }
+}
+
+function onRejoin(consumer: Consumer, keeps: boolean): void {
+  if (!keeps) revokeAll(consumer)
+  consumer.mustJoin = true
+}
+
+function onRecords(consumer: Consumer, { part, offset, jobs }: Records, ctx: LoadCtx): void {
+  consumer.asked = consumer.asked.filter((one) => one !== part)
+  const lane = consumer.lanes.find((one) => one.part === part)
+  if (lane === undefined || lane.end !== offset) return
+  lane.records.push(...jobs)
+  lane.end += jobs.length
+  if (ctx.broken.deletesFirst === true) commit(consumer, [[part, lane.end]], ctx)
+}
+
+/**
+ * Starts the next record, at most one per partition; null if none is ready. A short backlog is drained partition by
+ * partition, like one Kafka poll. If it outlasts MAX_GREEDY_US, partitions are served round robin so that none starves.
+ */
+export function nextRecord(worker: Consuming, nowUs: number): { log: NodeId; record: Given } | null {
+  const ready = worker.consumers.flatMap(({ log, lanes }) =>
+    lanes.filter((lane) => isReady(lane, nowUs)).map((lane) => ({ log, lane })),
+  )
+  worker.backlogSinceUs = ready.length > 1 ? (worker.backlogSinceUs ?? nowUs) : null
+  if (ready.length === 0) return null
+  const isGreedy = nowUs - (worker.backlogSinceUs ?? nowUs) < MAX_GREEDY_US
+  const { log, lane } = isGreedy
+    ? ready[0]!
+    : ready.reduce((a, b) => (b.lane.sinceUs < a.lane.sinceUs ? b : a))
+  lane.at = lane.records.shift()!
+  lane.sinceUs = nowUs
+  return { log, record: lane.at }
+}
+
+function isReady({ at, records, isRevoked, againUs }: Lane, nowUs: number): boolean {
+  return at === null && records.length > 0 && !isRevoked && nowUs >= againUs
+}
+
+/** Its partition goes on with the next record, or waits for this one to be tried again. */
+export function endRecord(consumer: Consumer, job: number, isDone: boolean, nowUs: number): void {
+  const lane = consumer.lanes.find(({ at }) => at?.job === job)
+  if (lane === undefined) return
+  const record = lane.at!
+  lane.at = null
+  if (isDone) {
+    lane.next++
+    consumer.isAhead = true
+  } else {
+    lane.records.unshift(Object.freeze({ ...record, try: record.try + 1 }))
+    lane.againUs = nowUs + POLL_US
+  }
+}
+
+/** True if the timer was one of its own. */
+export function onConsumerTimer(
+  consumers: readonly Consumer[],
+  timer: Timer,
+  isOn: boolean,
+  ctx: LoadCtx,
+): boolean {
+  const own = consumers.filter(({ box }) => timer === `commit ${box}` || timer === `heartbeat ${box}`)
+  for (const consumer of own) {
+    if (!isOn) continue
+    if (timer === `heartbeat ${consumer.box}`) beat(consumer, ctx)
+    else if (consumer.isAhead && ctx.broken.deletesFirst !== true)
+      commit(consumer, consumer.lanes.map(donePart), ctx)
+  }
+  const [first] = own
+  if (first === undefined) return false
+  ctx.setTimer(
+    timer,
+    timer.startsWith('commit') ? takePlan(first.box, ctx).commitUs! : heartbeatUs(first.box, ctx),
+  )
+  return true
+}
+
+function commit(consumer: Consumer, done: Offsets, ctx: LoadCtx): void {
+  consumer.isAhead = false
+  ctx.send(consumer.log, { type: 'Commit', generation: consumer.generation, done })
+}
+
+function beat(consumer: Consumer, ctx: LoadCtx): void {
+  const { lanes, log, generation } = consumer
+  const isStuck = lanes.some((lane) => isBusy(lane) && ctx.now() - lane.sinceUs > LONGEST_POLL_US)
+  if (!isStuck) return ctx.send(log, { type: 'Heartbeat', generation })
+  ctx.note('polledTooLate', log)
+  revokeAll(consumer)
+  consumer.mustJoin = true
+  if (generation > 0) ctx.send(log, { type: 'Leave', generation, done: [] })
+  consumer.generation = 0
+}

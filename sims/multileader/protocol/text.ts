@@ -1,0 +1,52 @@
+// Values, operations and clocks as short text, for notes, arrows and nodes.
+
+import { milliseconds } from '../../../src/kit/index.ts'
+import type { Resolution } from '../settings.ts'
+import { itemsOf, mergesOperations } from './resolution.ts'
+import { BALANCE, CART, type Task, type Value, type Vector, type Write } from './writes.ts'
+
+export function formatMoney(amount: number): string {
+  return amount < 0 ? `−$${-amount}` : `$${amount}`
+}
+
+/** "x=3", "x=3|4" for siblings, "jam+tea", "$70" */
+export function formatValue(key: string, value: Value): string {
+  if (key === CART) return itemsOf(value).join('+') || 'empty'
+  if (value === null) return `${key} unset`
+  const siblings = typeof value === 'object' ? value : [value]
+  return key === BALANCE ? siblings.map(Number).map(formatMoney).join('|') : `${key}=${siblings.join('|')}`
+}
+
+/** "x=3", "read x", "add tea", "withdraw $50" */
+export function formatTask({ op, key, arg }: Task): string {
+  if (op === 'read') return `read ${key}`
+  if (op === 'write') return `${key}=${arg}`
+  return `${op} ${key === BALANCE ? formatMoney(Number(arg)) : arg}`
+}
+
+/** "[2,1]", in the order of the regions. Actors that replaced a lost disk follow by name. */
+export function formatVector(vector: Vector): string {
+  const entries = Object.entries(vector).map(([actor, n]) => (actor.includes('@') ? `${actor}:${n}` : n))
+  return `[${entries.join(',')}]`
+}
+
+/** The clock that the strategy compares: "620 ms", "L3" or "[2,1]". */
+export function formatStamp(write: Write, resolution: Resolution): string {
+  if (resolution === 'wallClock') return `${milliseconds(write.wallUs)} ms`
+  return resolution === 'lamport' ? `L${write.lamport}` : formatVector(write.vector)
+}
+
+/** Wall-clock times that differ but round to the same text get microseconds, or they would read as a tie. */
+export function formatStamps(a: Write, b: Write, resolution: Resolution): readonly [string, string] {
+  const stamps = [formatStamp(a, resolution), formatStamp(b, resolution)] as const
+  if (resolution !== 'wallClock' || stamps[0] !== stamps[1] || a.wallUs === b.wallUs) return stamps
+  const formatExactly = ({ wallUs }: Write) => `${(wallUs / 1000).toFixed(3)} ms`
+  return [formatExactly(a), formatExactly(b)]
+}
+
+/** What other regions take from a write: its operation, or the whole new value. */
+export function formatUpdate(write: Write, resolution: Resolution): string {
+  const { key, value } = write
+  if (mergesOperations(resolution, key)) return formatTask(write)
+  return key === CART || key === BALANCE ? `${key}=${formatValue(key, value)}` : formatValue(key, value)
+}

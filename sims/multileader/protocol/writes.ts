@@ -1,0 +1,65 @@
+// What clients ask for, and the replicated record of a write with its three clocks.
+
+import type { NodeId } from '../../../src/kit/index.ts'
+
+/** These two keys hold a set and a counter. Every other key is a register. */
+export const CART = 'cart'
+export const BALANCE = 'balance'
+export const OPENING_BALANCE = 100
+
+export interface Task {
+  readonly op: 'read' | 'write' | 'add' | 'remove' | 'deposit' | 'withdraw'
+  readonly key: string
+  /** The new value, the item or the amount; null for a read. */
+  readonly arg: number | string | null
+}
+
+/** A list is the content of the cart or, for any other key, conflicting siblings. */
+export type Value = number | string | null | readonly (number | string)[]
+
+/** The number of writes seen from each actor. A missing actor counts as 0. */
+export type Vector = Readonly<Record<string, number>>
+
+export interface Write extends Task {
+  /** The id of the client's request. */
+  readonly id: number
+  /** The region that accepted it. A region that loses its disk comes back as a new actor, such as "EU@1200". */
+  readonly actor: string
+  /** Its position among the actor's writes, from 1. */
+  readonly seq: number
+  readonly wallUs: number
+  readonly lamport: number
+  /** The actor's vector clock, including this write. */
+  readonly vector: Vector
+  /** The whole value that the actor computed. CRDTs ignore it and apply the operation instead. */
+  readonly value: Value
+}
+
+export function zeroVector(regions: readonly NodeId[]): Record<string, number> {
+  return Object.fromEntries(regions.map((region) => [region, 0]))
+}
+
+export function hasSeen(vector: Vector, write: Write): boolean {
+  return (vector[write.actor] ?? 0) >= write.seq
+}
+
+/** Is every write that happened before this one in the vector? */
+export function hasDependencies(vector: Vector, write: Write): boolean {
+  for (const actor in write.vector) {
+    const needed = actor === write.actor ? write.seq - 1 : write.vector[actor]!
+    if ((vector[actor] ?? 0) < needed) return false
+  }
+  return true
+}
+
+/** How many writes `other` has seen that `vector` has not. */
+export function countMissing(vector: Vector, other: Vector): number {
+  let missing = 0
+  for (const actor in other) missing += Math.max(0, other[actor]! - (vector[actor] ?? 0))
+  return missing
+}
+
+/** The effect of a deposit or a withdrawal on the balance. */
+export function deltaOf({ op, arg }: Task): number {
+  return op === 'deposit' ? Number(arg) : -Number(arg)
+}

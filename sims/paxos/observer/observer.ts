@@ -1,0 +1,190 @@
+// Checks the guarantees after every event. A value counts as chosen once a majority holds it durably in one ballot, even if
+// no proposer finds out, and also once a proposer believes that it is chosen.
+
+import * as kit from '../../../src/kit/index.ts'
+import type { LogRecord, System } from '../system.ts'
+
+type World = kit.WorldView<System>
+type Report = kit.Report<System>
+
+interface Register {
+  proposed: number[]
+  /** In order. More than one violates agreement. */
+  chosen: number[]
+  /** By ballot and value: the acceptors that have ever had the proposal on disk. */
+  votes: Record<string, kit.NodeId[]>
+  /** The writes that succeeded, as operation ids. */
+  acknowledged: number[]
+  /** The event at which a client was first told its value. */
+  revealedRow: number | null
+}
+
+export interface Truth {
+  registers: Record<string, Register>
+  /** In order of first use. */
+  keys: string[]
+  /** How much of the history, and of each acceptor's log, has been read. */
+  operationsSeen: number
+  recordsSeen: Record<kit.NodeId, number>
+  /** By acceptor: its log as it wrote it, synced or not, and the records that were missing at its latest restart. */
+  written: Record<kit.NodeId, LogRecord[]>
+  forgotten: Record<kit.NodeId, LogRecord[]>
+  /** By proposer: its latest ballot. */
+  ballots: Record<kit.NodeId, number>
+  ballotCount: number
+  chosenCount: number
+  hasLostState: boolean
+  conflicts: kit.Incidents
+  wrong: kit.WrongOperation[]
+}
+
+const LOST_STATE = 'Paxos assumes that a synced write survives a crash, and a disk did not keep it.'
+
+export const observer: kit.Observer<Truth, System> = {
+  start: () => ({
+    registers: {},
+    keys: [],
+    operationsSeen: 0,
+    recordsSeen: {},
+    written: {},
+    forgotten: {},
+    ballots: {},
+    ballotCount: 0,
+    chosenCount: 0,
+    hasLostState: false,
+    conflicts: kit.noIncidents(),
+    wrong: [],
+  }),
+  after(truth, world, index, report) {
+    const node = world.nodes[index]!
+    if (node.process === 'acceptor') followLog(truth, node)
+    if (node.memory === null) truth.hasLostState ||= node.process !== 'client' && losesState(world, node.id)
+    else if (node.process === 'acceptor') observeAcceptor(truth, world, node, report)
+    else if (node.process === 'proposer') observeProposer(truth, world, node, report)
+    else observeClient(truth, world, node.memory.finished, report)
+  },
+}
+
+function losesState({ faults }: World, id: kit.NodeId): boolean {
+  return faults.some(
+    ({ command }) =>
+      (command.kind === 'lyingDisk' || (command.kind === 'crash' && command.loseDisk)) && command.node === id,
+  )
+}
+
+function followLog({ written, forgotten }: Truth, node: kit.NodeOf<System, 'acceptor'>): void {
+  const { id, memory, disk } = node
+  written[id] ??= []
+  const records = written[id]
+  if (memory === null) forgotten[id] = []
+  else if (records.length > disk.log.length) forgotten[id] = records.splice(disk.log.length)
+  else while (records.length < disk.log.length) records.push(disk.log[records.length]!)
+}
+
+function registerOf(truth: Truth, key: string): Register {
+  if (!(key in truth.registers)) {
+    truth.keys.push(key)
+    truth.registers[key] = { proposed: [], chosen: [], votes: {}, acknowledged: [], revealedRow: null }
+  }
+  return truth.registers[key]!
+}
+
+function observeAcceptor(
+  truth: Truth,
+  world: World,
+  { id, disk }: kit.NodeOf<System, 'acceptor'>,
+  report: Report,
+): void {
+  const seen = truth.recordsSeen[id] ?? 0
+  if (seen === disk.log.length) return
+  const durable = world.unsynced(id).syncedLengths.log!
+  truth.recordsSeen[id] = durable
+  for (let i = seen; i < durable; i++) {
+    const { key, ballot, value } = disk.log[i]!
+    if (value === null) continue
+    const { votes } = registerOf(truth, key)
+    const proposal = `${ballot}:${value}`
+    const voters = votes[proposal] ?? []
+    if (!voters.includes(id)) votes[proposal] = [...voters, id]
+    if (votes[proposal]!.length >= kit.majoritySize(kit.nodesRunning(world.nodes, 'acceptor').length))
+      choose(truth, world, key, value, report)
+  }
+}
+
+function observeProposer(
+  truth: Truth,
+  world: World,
+  node: kit.NodeOf<System, 'proposer'>,
+  report: Report,
+): void {
+  if (node.disk.ballot > (truth.ballots[node.id] ?? 0)) truth.ballotCount++
+  truth.ballots[node.id] = node.disk.ballot
+  const { lastChosenKey: key, chosen } = node.memory!
+  if (key !== null) choose(truth, world, key, chosen[key]!, report)
+}
+
+function choose(truth: Truth, world: World, key: string, value: number, report: Report): void {
+  const register = registerOf(truth, key)
+  if (register.chosen.includes(value)) return
+  register.chosen.push(value)
+  report.note('truth', key, value)
+  if (!register.proposed.includes(value)) report.violate('validity', key, value)
+  truth.chosenCount++
+  if (register.chosen.length > 1) report.violate('agreement', key, register.chosen[0]!, value)
+  if (register.chosen.length === 2) kit.recordIncident(truth.conflicts, world, explain(truth))
+  markLostWrites(truth, world, register)
+}
+
+function observeClient(truth: Truth, world: World, finished: number, report: Report): void {
+  for (; truth.operationsSeen < world.history.length; truth.operationsSeen++) {
+    const { f, key, value } = world.history[truth.operationsSeen]!
+    if (f === 'write') registerOf(truth, key).proposed.push(Number(value))
+  }
+  const operation = world.history[finished]
+  const register = truth.registers[operation?.key ?? '']
+  if (operation?.completedRow !== world.row || register === undefined) return
+  const { id, f, client, key, outcome, result, invokedRow } = operation
+  if (result !== null) register.revealedRow ??= world.row
+  if (f === 'write' && outcome === 'ok') register.acknowledged.push(id)
+  markLostWrites(truth, world, register)
+  const latest = register.chosen.at(-1)!
+  const isMissed = result === null && (register.revealedRow ?? Infinity) <= invokedRow
+  if (isMissed) report.violate('freshReads', client, key, latest)
+  if (isMissed || (f === 'read' && result !== null && result !== latest))
+    kit.markWrong(truth, world, { operation: id, word: 'stale', truth: `${key}=${latest}` }, explain(truth))
+}
+
+function markLostWrites(truth: Truth, world: World, { acknowledged, chosen }: Register): void {
+  for (const operation of acknowledged) {
+    const { key, value } = world.history[operation]!
+    if (value !== chosen.at(-1))
+      kit.markWrong(
+        truth,
+        world,
+        { operation, word: 'lost', truth: `${key}=${chosen.at(-1)}` },
+        explain(truth),
+      )
+  }
+}
+
+function explain({ hasLostState }: Truth): string | null {
+  return hasLostState ? LOST_STATE : null
+}
+
+export function outcome(view: kit.OutcomeView<Truth, System>): kit.Findings {
+  const { conflicts, chosenCount, ballotCount } = view.truth
+  const acceptors = kit.nodesRunning(view.nodes, 'acceptor')
+  const running = acceptors.filter(({ up, paused }) => up && !paused).length
+  const conflictText = `${kit.counted(conflicts.count, 'register')} with two chosen values`
+  return {
+    ...kit.countWrongAnswers(view),
+    ...(running < kit.majoritySize(acceptors.length) && {
+      outageExplanation: `Paxos needs a majority of the acceptors, and ${running} of ${acceptors.length} can reply.`,
+    }),
+    details: [
+      kit.harmfulDetail('conflicts', 'registers with two values', conflicts, conflictText),
+      { id: 'valuesChosen', title: 'values chosen', value: chosenCount },
+      { id: 'ballots', title: 'ballots started', value: ballotCount },
+    ],
+  }
+}

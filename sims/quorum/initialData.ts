@@ -1,0 +1,13 @@
+// What the copies hold before the first client asks. A node that lacks a key says nothing of it.
+
+import type { Before, Json } from '../../src/kit/index.ts'
+import type { Disk } from './protocol/state.ts'
+import { resultOf } from './protocol/versions.ts'
+
+export function before(disks: readonly Json[]): Before {
+  const copies = (disks as unknown as readonly Disk[]).flatMap(({ data }) => Object.entries(data))
+  return {
+    held: Object.fromEntries(copies.map(([key, versions]) => [key, resultOf(versions, 'siblings')])),
+    unsettled: [],
+  }
+}

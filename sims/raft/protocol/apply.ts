@@ -1,0 +1,106 @@
+// Rules for Servers, all servers: "if commitIndex > lastApplied: increment lastApplied, apply log[lastApplied] to
+// state machine" (§5.3), and the answers to the clients that wait for it (§8).
+
+import type { Json, Scalar } from '../../../src/kit/index.ts'
+import { entryAt } from './log.ts'
+import {
+  advanceTime,
+  execute,
+  isExecuted,
+  isWrite,
+  recordTransfers,
+  register,
+  sessionName,
+} from './machine.ts'
+import type { ClientReply } from './messages.ts'
+import { type Entry, type RaftCtx, type State, settingsOf } from './state.ts'
+
+/** After a restart everything is applied again; more than this is told as one. */
+const MAX_TOLD = 4
+
+export function applyCommitted(state: State, ctx: RaftCtx): void {
+  const { disk, memory } = state
+  const isTold = memory.commitIndex - memory.lastApplied <= MAX_TOLD
+  if (!isTold) ctx.note('appliedMany', memory.lastApplied + 1, memory.commitIndex)
+  while (memory.lastApplied < memory.commitIndex) {
+    memory.lastApplied++
+    const entry = entryAt(disk, memory.lastApplied)
+    if (entry.timeUs !== undefined) applyInSession(state, entry, memory.lastApplied, isTold, ctx)
+    else if (isWrite(entry)) applyEntry(state, entry, memory.lastApplied, isTold, ctx)
+    else if (entry.op === 'configure' && entry.clientId !== '')
+      memory.machine.changes = { ...memory.machine.changes, [entry.clientId]: entry.sequenceNum }
+    else if (entry.$meta !== undefined) recordTransfers(memory.machine, entry.$meta)
+  }
+  compactIfDue(state, ctx)
+}
+
+/** In an event of its own, so that it can be seen, and a fault put before it. A full disk asks too: it applies nothing more. */
+export function compactIfDue({ disk, memory }: State, ctx: RaftCtx): void {
+  const { snapshotAfter } = settingsOf(ctx)
+  if (snapshotAfter > 0 && memory.lastApplied - (disk.snapshot?.lastIndex ?? 0) >= snapshotAfter)
+    ctx.setTimer('compact', 1)
+}
+
+/** Dissertation §6.3: sessions expire by the time in the log. Without its session, a retry cannot be told from a new command. */
+function applyInSession(state: State, entry: Entry, index: number, isTold: boolean, ctx: RaftCtx): void {
+  const { machine } = state.memory
+  const timeUs = ctx.broken.expiresByOwnClock === true ? ctx.wallNow() : entry.timeUs!
+  for (const id of advanceTime(machine, timeUs)) if (isTold) ctx.note('sessionExpired', id, index)
+  if (entry.op === 'register') {
+    register(machine, entry, index)
+    if (isTold) ctx.note('sessionOpened', sessionName(index), entry.clientId)
+    answerWaiting(state, entry, 'REGISTERED', sessionName(index), ctx)
+  } else if (machine.sessions[entry.clientId] === undefined && ctx.broken.expiredIsNew !== true) {
+    if (isTold) ctx.note('noSession', entry.clientId, index)
+    answerWaiting(state, entry, 'SESSION_EXPIRED', null, ctx)
+  } else applyEntry(state, entry, index, isTold, ctx)
+}
+
+function applyEntry(state: State, entry: Entry, index: number, isTold: boolean, ctx: RaftCtx): void {
+  const { machine } = state.memory
+  const { clientId, sequenceNum } = entry
+  // §8: serial numbers make a request that stands twice in the log take effect once.
+  if (ctx.broken.noDedup !== true && isExecuted(machine, clientId, sequenceNum)) {
+    if (isTold) ctx.note('duplicateSkipped', index, clientId, sequenceNum)
+  } else {
+    execute(machine, entry, index)
+    if (isTold) ctx.note('applied', index, entry.key, scalar(entry.value), entry.op)
+  }
+  if (state.memory.waiting.length === 0) return
+  const session = machine.sessions[clientId]!
+  if (session.sequenceNum === sequenceNum) answerWaiting(state, entry, 'OK', session.response, ctx)
+}
+
+function answerWaiting(
+  state: State,
+  { clientId, sequenceNum }: Entry,
+  status: ClientReply['status'],
+  response: Json,
+  ctx: RaftCtx,
+): void {
+  const { waiting } = state.memory
+  const at = waiting.findIndex((one) => one.clientId === clientId && one.sequenceNum === sequenceNum)
+  if (at < 0) return
+  answer(state, waiting[at]!.client, sequenceNum, response, ctx, status)
+  waiting.splice(at, 1)
+}
+
+/** §8: the leader answers. It is its own best hint. What is committed is durable, also if not yet on its own disk. */
+export function answer(
+  { memory }: State,
+  client: string,
+  sequenceNum: number,
+  response: Json,
+  ctx: RaftCtx,
+  status: ClientReply['status'] = 'OK',
+): void {
+  ctx.note('answered', client, sequenceNum, scalar(response))
+  const reply: ClientReply = { type: 'ClientReply', sequenceNum, status, response, leaderHint: ctx.id }
+  if (memory.isAheadOfDisk) ctx.sendAtOnce(client, reply)
+  else ctx.send(client, reply)
+}
+
+/** For notes, which carry scalars only. */
+export function scalar(value: Json): Scalar {
+  return typeof value === 'object' && value !== null ? JSON.stringify(value) : value
+}

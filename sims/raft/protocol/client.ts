@@ -1,0 +1,199 @@
+// A client of the cluster (§8). It asks the leader, as far as it knows who that is, and follows redirects. Commands carry its name
+// and a serial number, so that each takes effect once.
+
+import {
+  type ClientDisk,
+  freshRequesting,
+  type Json,
+  type NodeId,
+  type NodeState,
+  type Order,
+  type Request,
+  Requester,
+  type Requesting,
+  think,
+} from '../../../src/kit/index.ts'
+import type { Ctx, Process, Reason } from '../system.ts'
+import { scalar } from './apply.ts'
+import type { ClientReply, RaftMessage } from './messages.ts'
+import {
+  freshOperating,
+  isOperatorOrder,
+  type Operating,
+  onAdminReply,
+  onOperatorOrder,
+  onOperatorTimer,
+} from './operator.ts'
+import { onRegisterOrder, onRegisterReply, onRegisterTimer, registerRequest } from './register.ts'
+import { settingsOf } from './state.ts'
+
+/** What it was told to do. */
+export interface Task {
+  readonly op: 'read' | 'write' | 'cas' | 'append'
+  readonly key: string
+  readonly value: Json
+  readonly expect: Json
+}
+
+export interface ClientMemory extends Requesting<Task> {
+  redirects: number
+  /** The name that its commands carry: its own, or that of a registered session; null while it must register first. */
+  session: string | null
+  /** It was told to register, and has no operation under way. */
+  isRegistering: boolean
+  /** The session of the latest command that was answered. */
+  finishedSession: string
+  /** Where followers answer reads: whom it asks first for each. */
+  reader: NodeId
+  writer: NodeId
+  /** Null until it is first told to act as operator. */
+  operating: Operating | null
+}
+
+type State = NodeState<ClientDisk, ClientMemory>
+type ClientCtx = Ctx<ClientDisk>
+
+const requester = new Requester<Task, ClientMemory, RaftMessage>({
+  servers: 'server',
+  redirects: ['redirects', 'redirectFollowed'],
+  shown: scalar,
+  taskFor: (op, key, value) => ({ op, key, value, expect: null }),
+  begin,
+  message: messageFor,
+  giveUp,
+})
+
+export const client: Process<ClientDisk, ClientMemory> = {
+  name: 'client',
+
+  format: () => ({}),
+
+  boot(_disk, ctx) {
+    think(ctx)
+    const servers = ctx.group('server')
+    const first = servers[ctx.group('client').indexOf(ctx.id) % servers.length]!
+    const requesting = freshRequesting(first, ctx)
+    const session = requesting.clientId
+    return {
+      ...requesting,
+      redirects: 0,
+      session,
+      isRegistering: false,
+      finishedSession: session,
+      reader: first,
+      writer: first,
+      operating: null,
+    }
+  },
+
+  onMessage(state, from, message, ctx) {
+    if (message.type === 'ClientReply') onReply(state, from, message, ctx)
+    const { operating } = state.memory
+    if (message.type === 'AdminReply' && operating !== null) onAdminReply(operating, from, message, ctx)
+  },
+
+  onTimer({ memory }, timer, ctx) {
+    if (timer === 'retry' && memory.isRegistering) onRegisterTimer(memory, ctx)
+    else if (timer === 'retry') requester.onRetry(memory, ctx)
+    if (timer === 'operator') onOperatorTimer(memory.operating!, ctx)
+    if (timer === 'workload') requester.onWorkload(memory, ctx)
+  },
+
+  onOrder({ memory }, order, ctx) {
+    if (isOperatorOrder(order)) {
+      memory.operating ??= freshOperating(memory.server, ctx)
+      return onOperatorOrder(memory.operating, order, ctx)
+    }
+    if (order.name === 'register') return onRegisterOrder(memory, ctx)
+    const task = taskOf(order)
+    if (task === null) return ctx.note('orderUnknown', order.name)
+    if (ctx.group('server').some((server) => server === order.to)) prefer(memory, task, String(order.to))
+    requester.accept(memory, task, ctx)
+  },
+}
+
+function taskOf(order: Order): Task | null {
+  const { name, key = '', value = null, expect = null } = order
+  if (name !== 'read' && name !== 'write' && name !== 'cas' && name !== 'append') return null
+  return { op: name, key: String(key), value: name === 'read' ? null : value, expect }
+}
+
+function prefer(memory: ClientMemory, { op }: Task, server: NodeId): void {
+  memory.server = server
+  if (op === 'read') memory.reader = server
+  else memory.writer = server
+}
+
+/** A command keeps its session through all retries, whatever becomes of the settings meanwhile. */
+function begin(memory: ClientMemory, task: Task, ctx: ClientCtx): Request {
+  const { reads, sessionTtlUs } = settingsOf(ctx)
+  memory.isRegistering = false
+  if (reads === 'follower') memory.server = task.op === 'read' ? memory.reader : memory.writer
+  if (sessionTtlUs === 0) memory.session = memory.clientId
+  else if (memory.session === memory.clientId) memory.session = null
+  return { f: task.op, key: task.key, value: historyValue(task) }
+}
+
+/** What a history records of a cas: both values. */
+function historyValue({ op, value, expect }: Task): Json {
+  return op === 'cas' ? [expect, value] : value
+}
+
+function messageFor(memory: ClientMemory, task: Task, ctx: ClientCtx): RaftMessage {
+  const { session, sequenceNum } = memory
+  const { op, key, value, expect } = task
+  if (op === 'read') return { type: 'ClientQuery', sequenceNum, key }
+  if (session !== null)
+    return { type: 'ClientRequest', clientId: session, sequenceNum, op, key, value, expect }
+  return registerRequest(memory, ctx)
+}
+
+function onReply({ memory }: State, from: NodeId, m: ClientReply, ctx: ClientCtx): void {
+  const { task } = memory
+  if (memory.isRegistering && m.sequenceNum === memory.sequenceNum)
+    return onRegisterReply(memory, from, m, ctx)
+  if (!requester.isAwaited(memory, from, m.sequenceNum, ctx) || task === null) return
+  if (m.status === 'NOT_LEADER') {
+    requester.onRedirect(memory, from, m.leaderHint === from ? null : m.leaderHint, ctx)
+    return
+  }
+  if (m.status === 'REGISTERED') return onRegistered(memory, from, String(m.response), ctx)
+  prefer(memory, task, from)
+  if (m.status === 'SESSION_EXPIRED') return onExpired(memory, task, from, ctx)
+  memory.finishedSession = memory.session ?? memory.clientId
+  if (task.op === 'read' && m.response === null) ctx.note('foundNothing', task.key, from)
+  else ctx.note('completed', answerCode(task.op, m.response), task.key, scalar(answeredValue(task, m)), from)
+  requester.end(memory, 'ok', m.response, ctx)
+}
+
+/** A retry may have opened a second session, which is left to expire. */
+function onRegistered(memory: ClientMemory, from: NodeId, session: string, ctx: ClientCtx): void {
+  if (memory.session !== null) return ctx.note('replyIgnored', from, memory.sequenceNum)
+  memory.session = session
+  memory.server = from
+  ctx.note('registered', session, from)
+  requester.ask(memory, ctx)
+}
+
+/** Dissertation §6.3: an earlier copy may have been executed, and nobody remembers. The next command gets a new session. */
+function onExpired(memory: ClientMemory, { key }: Task, from: NodeId, ctx: ClientCtx): void {
+  ctx.note('sessionLost', memory.session, key, from)
+  memory.session = null
+  requester.end(memory, 'unknown', null, ctx)
+}
+
+function answerCode(op: Task['op'], response: Json): Reason {
+  return op === 'cas' && response !== true ? 'casFailed' : `${op}Done`
+}
+
+/** A write is answered with nothing but that it is done. */
+function answeredValue({ op, value }: Task, { response }: ClientReply): Json {
+  return op === 'write' ? value : response
+}
+
+/** A read that got no answer had no effect; a command may have had one, or may still have. */
+function giveUp(memory: ClientMemory, { op, key }: Task, ctx: ClientCtx): void {
+  const outcome = op === 'read' ? 'fail' : 'unknown'
+  ctx.note('gaveUp', op, key, outcome, memory.attempts)
+  requester.end(memory, outcome, null, ctx)
+}

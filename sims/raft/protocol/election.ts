@@ -1,0 +1,361 @@
+// Leader election: §5.2, the restriction of §5.4.1, and from the dissertation PreVote (§9.6) and the rule that
+// servers which hear a leader disregard candidates (§4.2.3, on with CheckQuorum, leases and changing members).
+
+import type { NodeId } from '../../../src/kit/index.ts'
+import type { Reason } from '../system.ts'
+import {
+  adoptConfiguration,
+  countOf,
+  decidesAlone,
+  isJoint,
+  isMember,
+  isQuorum,
+  isVoter,
+  majorityOf,
+  mayStand,
+} from './configuration.ts'
+import { lastLogIndex, lastLogTerm, truncateAfter } from './log.ts'
+import type {
+  RequestPreVote,
+  RequestPreVoteReply,
+  RequestVote,
+  RequestVoteReply,
+  TimeoutNow,
+} from './messages.ts'
+import { trackMembers, untrack } from './progress.ts'
+import { freshRounds } from './quorum.ts'
+import { appendToLog, broadcastAppendEntries } from './replication.ts'
+import { becomeFollower } from './roles.ts'
+import { NOOP, persist, type RaftCtx, resetElectionTimer, type State, settingsOf } from './state.ts'
+
+/** §5.2: "if a follower receives no communication over a period of time called the election timeout …" */
+export function onElectionTimeout(state: State, ctx: RaftCtx, why: 'silence' | 'told'): void {
+  const { role } = state.memory
+  if (role === 'leader') {
+    ctx.note('timeoutIgnored', state.disk.currentTerm)
+    return
+  }
+  if (!mayStand(state, ctx)) return standNever(state, ctx)
+  if (mayHaveGivenLease(state, ctx)) return standLater(state, ctx)
+  const reason = why === 'told' || role === 'follower' ? why : 'noMajority'
+  // While it led itself there was nobody to hear from.
+  const silenceUs = Math.min(silence(state, ctx), ctx.now() - state.memory.ledUntilUs)
+  if (settingsOf(ctx).preVote) startPreVote(state, ctx, reason, silenceUs)
+  else startElection(state, ctx, reason, silenceUs)
+}
+
+/** A learner, a spare or a removed server. Its timer runs again when it hears a leader. */
+function standNever({ memory }: State, ctx: RaftCtx): void {
+  memory.leader = null
+  ctx.note('noElection', isMember(memory.configuration, ctx.id) ? 'isLearner' : 'isNoMember')
+}
+
+/** Dissertation §3.10. It skips PreVote, which all would refuse: they hear the leader. */
+export function onTimeoutNow(state: State, from: NodeId, m: TimeoutNow, ctx: RaftCtx): void {
+  const { disk, memory } = state
+  if (m.term !== disk.currentTerm || memory.role === 'leader' || !mayStand(state, ctx))
+    return ctx.note('timeoutNowIgnored', from, m.term)
+  memory.transferRequest = m.$meta ?? null
+  if (ctx.broken.transferAsksFirst === true && settingsOf(ctx).preVote)
+    startPreVote(state, ctx, 'handedOver', 0)
+  else startElection(state, ctx, 'handedOver', 0)
+}
+
+/** Candidates (§5.2): increment currentTerm, vote for self, reset election timer, send RequestVote to all others. */
+function startElection(state: State, ctx: RaftCtx, why: Reason, silenceUs: number): void {
+  const { disk, memory } = state
+  ctx.write('currentTerm', disk.currentTerm + 1)
+  ctx.write('votedFor', ctx.id)
+  memory.role = 'candidate'
+  memory.isSuccessor = why === 'handedOver'
+  memory.leader = null
+  ctx.note('candidate', disk.currentTerm, why, silenceUs)
+  beginVoting(state, ctx)
+}
+
+/** Dissertation §9.6: "a candidate only increments its term if it first learns from a majority that they would vote". */
+function startPreVote(state: State, ctx: RaftCtx, why: Reason, silenceUs: number): void {
+  const { disk, memory } = state
+  memory.role = 'preCandidate'
+  memory.leader = null
+  ctx.note('preCandidate', disk.currentTerm + 1, why, silenceUs)
+  beginVoting(state, ctx)
+  if (decidesAlone(state, ctx)) startElection(state, ctx, 'preVotes', 0)
+}
+
+function beginVoting(state: State, ctx: RaftCtx): void {
+  state.memory.votes = { [ctx.id]: true }
+  resetElectionTimer(ctx)
+  persist(ctx)
+  askForVotes(state, ctx)
+}
+
+/** "Servers retry RPCs" (§5.1). */
+export function askAgain(state: State, ctx: RaftCtx): void {
+  if (silentVoters(state, ctx).length > 0) ctx.note('asksAgain')
+  askForVotes(state, ctx)
+}
+
+function silentVoters({ memory }: State, ctx: RaftCtx): readonly NodeId[] {
+  return ctx.peers.filter((peer) => memory.votes[peer] === undefined && isVoter(memory.configuration, peer))
+}
+
+/** Asks everyone who has not answered, and again after a while. */
+function askForVotes(state: State, ctx: RaftCtx): void {
+  const { disk, memory } = state
+  const isPreVote = memory.role === 'preCandidate'
+  const message: RequestVote | RequestPreVote = {
+    type: isPreVote ? 'RequestPreVote' : 'RequestVote',
+    term: isPreVote ? disk.currentTerm + 1 : disk.currentTerm,
+    lastLogIndex: lastLogIndex(disk),
+    lastLogTerm: lastLogTerm(disk),
+    ...(memory.isSuccessor && !isPreVote && { isTransfer: true }),
+  }
+  for (const peer of silentVoters(state, ctx)) ctx.send(peer, message)
+  ctx.setTimer('retry', settingsOf(ctx).heartbeatUs)
+}
+
+/** §5.2, §5.4.1: one vote a term, first come first served, and only for a log at least as up-to-date as ours. */
+export function onRequestVote(state: State, from: NodeId, m: RequestVote, ctx: RaftCtx): void {
+  const { currentTerm, votedFor } = state.disk
+  if (m.term < currentTerm) return refuseVote(state, from, ctx, 'oldTerm', m.term, currentTerm) // rule 1
+  if (refusesAsLearner(state, ctx))
+    return refuseVote(state, from, ctx, 'believesLearner', m.term, currentTerm)
+  const isFree = votedFor === null || votedFor === from || ctx.broken.votesTwice === true
+  if (!isFree) return refuseVote(state, from, ctx, 'alreadyVoted', votedFor, currentTerm)
+  if (!mayLead(state, m, ctx)) return refuseAsBehind(state, from, m, ctx)
+  if (votedFor !== from) giveVote(state, from, m, ctx) // rule 2
+  persist(ctx)
+  ctx.send(from, { type: 'RequestVoteReply', term: currentTerm, voteGranted: true })
+}
+
+/** Dissertation §4.1: a server votes without a look at its own configuration, which may lack its promotion. */
+function refusesAsLearner({ memory }: State, ctx: RaftCtx): boolean {
+  return ctx.broken.learnersRefuse === true && !isVoter(memory.configuration, ctx.id)
+}
+
+/** Giving a vote, but not repeating it, counts as hearing from a candidate. */
+function giveVote(state: State, candidate: NodeId, m: RequestVote, ctx: RaftCtx): void {
+  const { votedFor } = state.disk
+  const why = votedFor !== null ? 'again' : isUpToDate(state, m) ? 'free' : 'notCompared'
+  ctx.note('voteGranted', candidate, m.term, why, votedFor)
+  ctx.write('votedFor', candidate)
+  resetElectionTimer(ctx)
+}
+
+function mayLead(state: State, m: RequestVote | RequestPreVote, ctx: RaftCtx): boolean {
+  return ctx.broken.ignoresUpToDate === true || isUpToDate(state, m)
+}
+
+/** §5.4.1: the later last term is more up-to-date; with equal last terms, the longer log. */
+function isUpToDate(state: State, m: RequestVote | RequestPreVote): boolean {
+  const { disk } = state
+  const ownTerm = lastLogTerm(disk)
+  return m.lastLogTerm > ownTerm || (m.lastLogTerm === ownTerm && m.lastLogIndex >= lastLogIndex(disk))
+}
+
+function refuseAsBehind(state: State, from: NodeId, m: RequestVote, ctx: RaftCtx): void {
+  const { disk } = state
+  const ownTerm = lastLogTerm(disk)
+  if (m.lastLogTerm < ownTerm) refuseVote(state, from, ctx, 'logTermBehind', m.lastLogTerm, ownTerm)
+  else refuseVote(state, from, ctx, 'logShorter', m.lastLogIndex, lastLogIndex(disk))
+}
+
+function refuseVote(
+  state: State,
+  from: NodeId,
+  ctx: RaftCtx,
+  why: Reason,
+  theirs: number | string,
+  ours: number,
+): void {
+  ctx.note('voteRefused', from, why, theirs, ours)
+  persist(ctx)
+  ctx.send(from, { type: 'RequestVoteReply', term: state.disk.currentTerm, voteGranted: false })
+}
+
+export function onRequestVoteReply(state: State, from: NodeId, m: RequestVoteReply, ctx: RaftCtx): void {
+  const { disk, memory } = state
+  if (memory.role !== 'candidate' || m.term !== disk.currentTerm) return
+  if (recordVote(state, from, m.voteGranted, ctx) && hasMajority(state, ctx)) becomeLeader(state, ctx)
+}
+
+/** False if this answer was known. */
+function recordVote(state: State, from: NodeId, voteGranted: boolean, ctx: RaftCtx): boolean {
+  const { votes } = state.memory
+  // A vote that was given stays given: a refusal that comes after it is an old one.
+  if (votes[from] === true || votes[from] === voteGranted) return false
+  votes[from] = voteGranted
+  ctx.note(voteGranted ? 'voteReceived' : 'voteDenied', from, ...tally(state, 'voters', ctx))
+  if (isJoint(state.memory.configuration)) ctx.note('outgoingVotes', ...tally(state, 'outgoing', ctx))
+  return true
+}
+
+/** The votes that it has of one half of its configuration, and those that it needs. */
+function tally({ memory }: State, half: 'voters' | 'outgoing', ctx: RaftCtx): [number, number] {
+  const voters = memory.configuration[half]
+  return [countOf(voters, (id) => memory.votes[id] === true), majorityOf(voters, ctx.broken)]
+}
+
+function hasMajority({ memory }: State, ctx: RaftCtx): boolean {
+  return isQuorum(memory.configuration, (id) => memory.votes[id] === true, ctx.broken)
+}
+
+/** The candidate's own vote counts when it is on disk: with one server, or one too few, that alone decides. */
+export function onOwnVoteSynced(state: State, ctx: RaftCtx): void {
+  if (state.memory.role === 'candidate' && hasMajority(state, ctx)) becomeLeader(state, ctx)
+}
+
+/** §5.2: "sends heartbeat messages to all of the other servers to establish its authority". */
+function becomeLeader(state: State, ctx: RaftCtx): void {
+  const { disk, memory } = state
+  ctx.note('elected', disk.currentTerm, ...tally(state, 'voters', ctx))
+  memory.role = 'leader'
+  memory.leader = ctx.id
+  ctx.clearTimer('election')
+  ctx.clearTimer('retry')
+  if (ctx.broken.dropsTail === true) dropTail(state, ctx)
+  untrack(
+    state,
+    memory.followers.filter((id) => !isMember(memory.configuration, id)),
+  )
+  memory.followers = []
+  trackMembers(state, lastLogIndex(disk) + 1, ctx)
+  memory.syncedIndex = 0
+  memory.syncingIndex = 0
+  freshRounds(state)
+  // §8: a blank no-op at the start of the term finds out which entries are committed; §5.4.2 forbids counting them.
+  appendToLog(state, memory.transferRequest === null ? NOOP : { ...NOOP, $meta: memory.transferRequest }, ctx)
+  memory.transferRequest = null
+  ctx.note('noop', lastLogIndex(disk), disk.currentTerm)
+  broadcastAppendEntries(state, ctx)
+  ctx.setTimer('heartbeat', settingsOf(ctx).heartbeatUs)
+  ctx.setTimer('quorum', settingsOf(ctx).electionMinUs)
+}
+
+function dropTail(state: State, ctx: RaftCtx): void {
+  const { disk, memory } = state
+  const count = lastLogIndex(disk) - memory.commitIndex
+  if (count > 0) ctx.note('tidied', memory.commitIndex + 1, count)
+  truncateAfter(disk, memory.commitIndex, ctx)
+  adoptConfiguration(state, ctx)
+}
+
+// Dissertation §9.6, PreVote, and §4.2.3, disruptive servers.
+
+/** Answers without changing anything: whether it would vote for the sender now. */
+export function onRequestPreVote(state: State, from: NodeId, m: RequestPreVote, ctx: RaftCtx): void {
+  const { currentTerm } = state.disk
+  const why = reasonAgainst(state, m, ctx)
+  if (why === null) ctx.note('preVoteGranted', from, m.term)
+  else
+    ctx.note(
+      'preVoteRefused',
+      from,
+      why,
+      m.term,
+      why === 'preVoteOldTerm' ? currentTerm : silence(state, ctx),
+    )
+  const voteGranted = why === null
+  const term = voteGranted ? m.term : currentTerm
+  persist(ctx)
+  ctx.send(from, { type: 'RequestPreVoteReply', term, voteGranted })
+}
+
+function reasonAgainst(state: State, m: RequestPreVote, ctx: RaftCtx): Reason | null {
+  if (m.term <= state.disk.currentTerm) return 'preVoteOldTerm'
+  if (hearsLeader(state, ctx)) return howItHears(state)
+  return mayLead(state, m, ctx) ? null : 'logBehind'
+}
+
+export function onRequestPreVoteReply(
+  state: State,
+  from: NodeId,
+  m: RequestPreVoteReply,
+  ctx: RaftCtx,
+): void {
+  const { disk, memory } = state
+  if (memory.role !== 'preCandidate') return
+  if (m.voteGranted && m.term !== disk.currentTerm + 1) return
+  if (recordVote(state, from, m.voteGranted, ctx) && hasMajority(state, ctx))
+    startElection(state, ctx, 'preVotes', 0)
+}
+
+/**
+ * Within the minimum election timeout of hearing from a leader, whatever it has become since. A server that just started
+ * counts as one that just heard, for it may have promised a leader to wait.
+ */
+function hearsLeader(state: State, ctx: RaftCtx): boolean {
+  return state.memory.role === 'leader' || silence(state, ctx) < settingsOf(ctx).electionMinUs
+}
+
+/** A server that learned of a newer term knows no leader any more, like one that just started. */
+function howItHears({ memory }: State): Reason {
+  if (memory.role === 'leader') return 'leads'
+  return memory.leader === null ? 'heardLately' : 'heardLeader'
+}
+
+/** Time since it last heard from a leader. */
+function silence(state: State, ctx: RaftCtx): number {
+  return ctx.now() - state.memory.leaderHeardUs
+}
+
+/**
+ * §4.2.3: "if a server receives a RequestVote request within the minimum election timeout of hearing from a current
+ * leader, it does not update its term or grant its vote". Nor does it answer.
+ */
+export function disregards(state: State, from: NodeId, m: RequestVote, ctx: RaftCtx): boolean {
+  if (m.isTransfer === true || !isLoyal(state, ctx) || !asksForMore(state, m)) return false
+  if (hearsLeader(state, ctx)) ctx.note('voteIgnored', from, m.term, howItHears(state), silence(state, ctx))
+  else if (isStaleOutsider(state, from, m, ctx)) ctx.note('outsiderIgnored', from, m.term)
+  else return false
+  return true
+}
+
+/**
+ * §4.2.3 leaves a gap: between two leaders a member adopts a removed server's term, and with it deposes the next leader,
+ * again and again. Learners ignore such candidates, which could not get their vote anyway, and so do voters after the
+ * first time. The log test lets through a new member that this server has not heard of yet.
+ */
+function isStaleOutsider(state: State, from: NodeId, m: RequestVote, ctx: RaftCtx): boolean {
+  const { disk, memory } = state
+  if (isVoter(memory.configuration, ctx.id) && !memory.wasDisrupted) return false
+  const isOutsider = isMember(memory.configuration, ctx.id) && !isMember(memory.configuration, from)
+  return isOutsider && m.term > disk.currentTerm && !mayLead(state, m, ctx)
+}
+
+/** A newer term, or a vote that is still free in this one. */
+function asksForMore({ disk }: State, m: RequestVote): boolean {
+  return m.term > disk.currentTerm || (m.term === disk.currentTerm && disk.votedFor === null)
+}
+
+/**
+ * Do servers stay with a leader that they hear? CheckQuorum asks for it, a lease stands on nothing else, and where members
+ * change it keeps out servers that never heard of their removal.
+ */
+function isLoyal({ memory }: State, ctx: RaftCtx): boolean {
+  if (memory.lastChangeIndex > 0 || ctx.plan.founders !== undefined)
+    return ctx.broken.removedDisturbs !== true
+  const { checkQuorum, reads } = settingsOf(ctx)
+  return checkQuorum || reads === 'lease'
+}
+
+/**
+ * §6.4.1: a lease counts on all who acknowledged it, so none of them may vote before it ends, not even for itself. Its own
+ * timer never runs out so early; a person can make it, or tell the server to stand.
+ */
+function mayHaveGivenLease(state: State, ctx: RaftCtx): boolean {
+  return settingsOf(ctx).reads === 'lease' && hearsLeader(state, ctx)
+}
+
+function standLater(state: State, ctx: RaftCtx): void {
+  const silenceUs = silence(state, ctx)
+  const waitUs = settingsOf(ctx).electionMinUs - silenceUs
+  ctx.note('standsLater', silenceUs, waitUs)
+  ctx.setTimer('election', waitUs)
+}
+
+/** CheckQuorum found the leader alone. */
+export function resign(state: State, ctx: RaftCtx): void {
+  becomeFollower(state, ctx, 'quorumLost', state.disk.currentTerm, ctx.id)
+}

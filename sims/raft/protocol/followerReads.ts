@@ -1,0 +1,61 @@
+// Reads at followers and learners (dissertation §6.4): such a server asks the leader for a read index, waits until it has
+// applied that far, and answers from its own state machine.
+
+import type { NodeId } from '../../../src/kit/index.ts'
+import { answer } from './apply.ts'
+import { valueAtKey } from './machine.ts'
+import type { ClientQuery, ReadIndexReply } from './messages.ts'
+import { onClientQuery } from './reads.ts'
+import { redirect } from './roles.ts'
+import type { FollowerRead, RaftCtx, State } from './state.ts'
+
+/** A client has one read under way: a retry takes its place, and asks the leader again. */
+export function onFollowerQuery({ memory }: State, client: NodeId, { sequenceNum, key }: ClientQuery): void {
+  const others = memory.followerReads.filter(
+    (read) => read.client !== client || read.sequenceNum > sequenceNum,
+  )
+  memory.followerReads = [...others, { client, sequenceNum, key, askedTerm: 0, readIndex: -1 }]
+}
+
+/** An index of any term will do: it was confirmed after the client began this read. */
+export function onReadIndexReply(state: State, from: NodeId, m: ReadIndexReply, ctx: RaftCtx): void {
+  const { memory } = state
+  const read = memory.followerReads.find(
+    ({ client, sequenceNum }) => client === m.client && sequenceNum === m.sequenceNum,
+  )
+  if (read === undefined || read.readIndex >= 0) return
+  if (m.readIndex >= 0) {
+    read.readIndex = m.readIndex
+    if (m.readIndex > memory.lastApplied)
+      ctx.note('readBehind', from, m.readIndex, memory.lastApplied, m.client)
+  } else if (read.askedTerm === m.term && from === memory.leader) {
+    memory.followerReads = memory.followerReads.filter((other) => other !== read)
+    redirect(state, m.client, m.sequenceNum, ctx)
+  }
+}
+
+/** After every event of a server that has such reads. */
+export function advanceFollowerReads(state: State, ctx: RaftCtx): void {
+  state.memory.followerReads = state.memory.followerReads.filter((read) => !advance(state, read, ctx))
+}
+
+/** True when the read waits here no longer. */
+function advance(state: State, read: FollowerRead, ctx: RaftCtx): boolean {
+  const { disk, memory } = state
+  const { client, sequenceNum, key, readIndex } = read
+  if (readIndex > memory.lastApplied) return false
+  if (readIndex >= 0) {
+    ctx.note('followerRead', client, key, readIndex)
+    answer(state, client, sequenceNum, valueAtKey(memory.machine.values, key), ctx)
+    return true
+  }
+  if (memory.role === 'leader') {
+    onClientQuery(state, client, { type: 'ClientQuery', sequenceNum, key }, ctx)
+    return true
+  }
+  if (memory.leader === null || read.askedTerm === disk.currentTerm) return false
+  read.askedTerm = disk.currentTerm
+  ctx.note('asksReadIndex', client, key, memory.leader)
+  ctx.send(memory.leader, { type: 'ReadIndex', term: disk.currentTerm, client, sequenceNum })
+  return false
+}

@@ -1,0 +1,184 @@
+// Membership change, the leader's side (dissertation chapter 4). An operator says what the cluster should be, and the leader
+// gets there one committed configuration after the other: newcomers become learners, catch up in rounds, and only then vote.
+// One server is added or removed by a single entry (§4.1), several at once by joint consensus (§4.3).
+
+import type { NodeId } from '../../../src/kit/index.ts'
+import type { Reason } from '../system.ts'
+import {
+  adoptConfiguration,
+  copyOfMembers,
+  isJoint,
+  isMember,
+  isSameMembers,
+  isVoter,
+} from './configuration.ts'
+import { lastLogIndex, termAt } from './log.ts'
+import type { AdminReply, AdminRequest } from './messages.ts'
+import { trackMembers, untrack } from './progress.ts'
+import { appendToLog, broadcastAppendEntries, hasCommittedInTerm } from './replication.ts'
+import { answerOperator, becomeFollower } from './roles.ts'
+import {
+  type Change,
+  type Members,
+  NOOP,
+  type Operator,
+  type RaftCtx,
+  type State,
+  settingsOf,
+} from './state.ts'
+
+/** §4.2.1: "a fixed number of rounds (such as 10)". */
+const MAX_ROUNDS = 10
+
+export function onChangeRequest(state: State, client: NodeId, m: AdminRequest, ctx: RaftCtx): void {
+  const { memory } = state
+  const { change, configuration } = memory
+  const operator = { client, sequenceNum: m.sequenceNum }
+  if (change?.client === client && change.sequenceNum === m.sequenceNum)
+    return answerOperator(state, operator, 'PENDING', ctx)
+  const isBusy = isJoint(configuration) || (change !== null && ctx.broken.changesOverlap !== true)
+  if (isBusy) return answerOperator(state, operator, 'BUSY', ctx)
+  if (m.op === 'promote' && !isMember(configuration, m.servers))
+    return answerOperator(state, operator, 'NO_LEARNER', ctx)
+  const goal = goalOf(configuration, m)
+  if (goal.voters.length === 0) return answerOperator(state, operator, 'LAST_VOTER', ctx)
+  memory.change = { ...operator, goal, isJoint: m.op === 'change', catchUp: null }
+  ctx.note('changeAccepted', client, m.op, m.servers)
+  const wait = reasonToWait(state, ctx)
+  if (wait !== null) ctx.note('changeWaits', wait, memory.lastChangeIndex)
+}
+
+function goalOf({ voters, learners }: Members, m: AdminRequest): Members {
+  const [named, learning] = [namesIn(m.servers), namesIn(m.learners)]
+  const others = (ids: readonly NodeId[]) => ids.filter((id) => !named.includes(id))
+  if (m.op === 'change')
+    return { voters: named, outgoing: [], learners: others([...new Set([...learners, ...learning])]) }
+  return {
+    voters: [...others(voters), ...(m.op === 'add' || m.op === 'promote' ? named : [])],
+    outgoing: [],
+    learners: [...others(learners), ...(m.op === 'learner' ? named : [])],
+  }
+}
+
+function namesIn(list: string): NodeId[] {
+  return list === '' ? [] : list.split(', ')
+}
+
+/**
+ * One change at a time. The dissertation lacks the second condition, which its author added in 2015: without it, changes of
+ * two leaders can each be one server away from the same configuration, and have majorities that do not overlap.
+ */
+function reasonToWait(state: State, ctx: RaftCtx): Reason | null {
+  const { lastChangeIndex, commitIndex, configuration, transfer } = state.memory
+  // With `adoptsAtCommit` as well, it would not see its own entry, and append it again at every event.
+  const mayOverlap = ctx.broken.changesOverlap === true && configuration.index === lastChangeIndex
+  if (lastChangeIndex > commitIndex && !mayOverlap) return 'changeUncommitted'
+  if (!hasCommittedInTerm(state) && ctx.broken.changesTooEarly !== true) return 'noopUncommitted'
+  return transfer === null ? null : 'transferring'
+}
+
+/** After every event of a leader: takes the next step, if one can be taken. */
+export function advanceChange(state: State, ctx: RaftCtx): void {
+  const { memory } = state
+  if (isJoint(memory.configuration)) return leaveJoint(state, ctx)
+  if (memory.lastChangeIndex <= memory.commitIndex) concludeChange(state, ctx)
+  const { change, configuration } = memory
+  if (change === null || isSameMembers(change.goal, configuration) || reasonToWait(state, ctx) !== null)
+    return
+  if (wasMade(state, change)) {
+    ctx.note('changeRepeated', change.client)
+    return endChange(state, change, 'OK', ctx)
+  }
+  const newcomers =
+    ctx.broken.addsUnprepared === true
+      ? []
+      : change.goal.voters.filter((id) => id !== ctx.id && !isVoter(configuration, id))
+  const strangers = newcomers.filter((id) => !isMember(configuration, id))
+  if (strangers.length > 0)
+    appendConfiguration(
+      state,
+      { ...configuration, learners: [...configuration.learners, ...strangers] },
+      'asLearners',
+      ctx,
+    )
+  else if (newcomers.length > 0 && !haveCaughtUp(state, change, newcomers, ctx)) return
+  else if (change.isJoint)
+    appendConfiguration(state, { ...change.goal, outgoing: configuration.voters }, 'entersJoint', ctx, change)
+  else appendConfiguration(state, change.goal, 'oneServer', ctx, change)
+}
+
+/** A late copy of a request must not undo what was changed since. Asked when every earlier change is applied. */
+export function wasMade({ memory }: State, { client, sequenceNum }: Operator): boolean {
+  return sequenceNum <= (memory.machine.changes?.[client] ?? -1)
+}
+
+/** §4.3: whichever leader finds the joint configuration committed finishes the change. */
+function leaveJoint(state: State, ctx: RaftCtx): void {
+  const { disk, memory } = state
+  if (memory.lastChangeIndex > memory.commitIndex || reasonToWait(state, ctx) !== null) return
+  if (ctx.broken.staysJoint === true && termAt(disk, memory.lastChangeIndex) !== disk.currentTerm) return
+  appendConfiguration(state, { ...memory.configuration, outgoing: [] }, 'leavesJoint', ctx)
+}
+
+/** The entry that decides a change names the request, so that later leaders know it too. */
+function appendConfiguration(state: State, members: Members, why: Reason, ctx: RaftCtx, by?: Operator): void {
+  const request = by && { clientId: by.client, sequenceNum: by.sequenceNum }
+  appendToLog(state, { ...NOOP, ...request, op: 'configure', value: copyOfMembers(members) }, ctx)
+  ctx.note('configurationProposed', lastLogIndex(state.disk), why)
+  adoptConfiguration(state, ctx)
+  trackMembers(state, lastLogIndex(state.disk), ctx)
+  broadcastAppendEntries(state, ctx)
+}
+
+/** The configuration is committed. Removed servers are told so once; §4.2.2: a removed leader steps down only now. */
+function concludeChange(state: State, ctx: RaftCtx): void {
+  const { change, configuration, followers } = state.memory
+  if (change !== null && isSameMembers(change.goal, configuration)) endChange(state, change, 'OK', ctx)
+  const removed = followers.filter((id) => !isMember(configuration, id))
+  const isRemoved = !isVoter(configuration, ctx.id)
+  if (removed.length === 0 && !isRemoved) return
+  broadcastAppendEntries(state, ctx)
+  for (const id of removed) ctx.note('dismissed', id)
+  untrack(state, removed)
+  if (isRemoved) becomeFollower(state, ctx, 'removed', state.disk.currentTerm, ctx.id)
+}
+
+function endChange(state: State, change: Change, status: AdminReply['status'], ctx: RaftCtx): void {
+  answerOperator(state, change, status, ctx)
+  state.memory.change = null
+}
+
+/**
+ * §4.2.1: a round ends when the newcomers have all that the leader had when it began. One that took less than an election
+ * timeout leaves so little to send that the cluster can wait for it. If the leader gives up, they stay learners.
+ */
+function haveCaughtUp(state: State, change: Change, newcomers: readonly NodeId[], ctx: RaftCtx): boolean {
+  const { disk, memory } = state
+  const { electionMinUs } = settingsOf(ctx)
+  const nowUs = ctx.now()
+  const position = newcomers.map((id) => positionOf(state, id)).join()
+  const begun = (round: number) => ({
+    round,
+    lastIndex: lastLogIndex(disk),
+    beganUs: nowUs,
+    position,
+    movedUs: nowUs,
+  })
+  change.catchUp ??= begun(1)
+  if (position !== change.catchUp.position) change.catchUp = { ...change.catchUp, position, movedUs: nowUs }
+  const { round, lastIndex, beganUs, movedUs } = change.catchUp
+  const isOver = newcomers.every((id) => memory.matchIndex[id]! >= lastIndex)
+  const isQuick = isOver && nowUs - beganUs < electionMinUs
+  if (isOver) ctx.note(isQuick ? 'caughtUp' : 'roundTooLong', newcomers.join(', '), round, nowUs - beganUs)
+  if (isQuick) return true
+  if (isOver ? round >= MAX_ROUNDS : nowUs - movedUs >= settingsOf(ctx).electionMaxUs)
+    endChange(state, change, 'TIMEOUT', ctx)
+  else if (isOver) change.catchUp = begun(round + 1)
+  return false
+}
+
+/** Changes whenever a follower gets on. */
+function positionOf({ memory }: State, id: NodeId): string {
+  const progress = memory.progress[id]!
+  return `${memory.matchIndex[id]} ${memory.nextIndex[id]} ${progress.mode === 'snapshot' ? progress.offset : 0}`
+}

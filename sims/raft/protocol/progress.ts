@@ -1,0 +1,167 @@
+// What a leader sends to each follower (§5.3; dissertation §10.2.2). It treats a follower in one of three ways:
+//
+//   probe      It sends from nextIndex, which moves only on answers. Without pipelining it never does more.
+//   replicate  The logs are known to agree. nextIndex moves as entries are sent, with several messages under way.
+//   snapshot   The next entry is compacted. The snapshot goes chunk by chunk, and heartbeats carry nothing.
+
+import type { NodeId } from '../../../src/kit/index.ts'
+import { isMember } from './configuration.ts'
+import { compactedIndex, entriesFrom, lastLogIndex, NO_ENTRIES, termAt } from './log.ts'
+import type { AppendEntries, InstallSnapshotReply } from './messages.ts'
+import { snapshotOf } from './snapshots.ts'
+import { type Entry, type Progress, type RaftCtx, type State, settingsOf } from './state.ts'
+
+type Installing = Extract<Progress, { mode: 'snapshot' }>
+
+const PROBE: Progress = Object.freeze({ mode: 'probe' })
+
+/** Begins to send to members that are new to this leader. A learner that is promoted keeps its progress. */
+export function trackMembers({ memory }: State, nextIndex: number, ctx: RaftCtx): void {
+  for (const id of ctx.peers) {
+    if (!isMember(memory.configuration, id) || memory.followers.includes(id)) continue
+    memory.followers.push(id)
+    memory.nextIndex[id] = nextIndex
+    memory.matchIndex[id] = 0
+    memory.sentIndex[id] = 0
+    memory.ackedRound[id] = 0
+    memory.progress[id] = PROBE
+  }
+}
+
+/** Ends sending to these. */
+export function untrack({ memory }: State, ids: readonly NodeId[]): void {
+  const { nextIndex, matchIndex, sentIndex, ackedRound, progress } = memory
+  for (const record of [nextIndex, matchIndex, sentIndex, ackedRound, progress])
+    for (const id of ids) delete record[id]
+  memory.followers = memory.followers.filter((id) => !ids.includes(id))
+}
+
+/** What the follower needs next; a heartbeat at least. */
+export function sendTo(state: State, to: NodeId, ctx: RaftCtx): void {
+  const { disk, memory } = state
+  const progress = memory.progress[to]!
+  const nextIndex = memory.nextIndex[to]!
+  if (progress.mode === 'snapshot') return awaitInstall(state, to, progress, ctx)
+  // Pipelining has been turned off meanwhile.
+  if (progress.mode === 'replicate' && settingsOf(ctx).pipelineDepth === 0)
+    return probeFrom(state, to, memory.matchIndex[to]! + 1, ctx)
+  if (nextIndex <= compactedIndex(disk)) return beginInstall(state, to, ctx)
+  // With a full window the message is empty. If all before it are lost, its refusal says so.
+  const isFull = progress.mode === 'replicate' && !hasRoom(progress, ctx)
+  const entries = isFull ? NO_ENTRIES : entriesFrom(disk, nextIndex, settingsOf(ctx).maxEntriesPerMessage)
+  const sentIndex = nextIndex - 1 + entries.length
+  memory.sentIndex[to] = sentIndex
+  sendEntries(state, to, nextIndex - 1, entries, ctx)
+  if (progress.mode !== 'replicate' || entries.length === 0) return
+  memory.nextIndex[to] = sentIndex + 1
+  progress.inFlight.push(sentIndex)
+}
+
+function hasRoom(progress: Progress, ctx: RaftCtx): boolean {
+  return progress.mode === 'replicate' && progress.inFlight.length < settingsOf(ctx).pipelineDepth
+}
+
+function sendEntries(
+  { disk, memory }: State,
+  to: NodeId,
+  prevLogIndex: number,
+  entries: readonly Entry[],
+  ctx: RaftCtx,
+): void {
+  const message: AppendEntries = {
+    type: 'AppendEntries',
+    term: disk.currentTerm,
+    prevLogIndex,
+    prevLogTerm: termAt(disk, prevLogIndex)!,
+    entries,
+    leaderCommit: memory.commitIndex,
+    round: memory.round,
+  }
+  if (memory.isAheadOfDisk) ctx.sendAtOnce(to, message)
+  else ctx.send(to, message)
+}
+
+/** The follower has all entries up to an index: what is new to us asks for what comes next. */
+export function sendAfter(state: State, to: NodeId, matchIndex: number, ctx: RaftCtx): void {
+  const { disk, memory } = state
+  const progress = memory.progress[to]!
+  const isPipelined = settingsOf(ctx).pipelineDepth > 0
+  // A copy of an answer asks for nothing: each would bring two more, and a long way behind becomes a storm.
+  const isNew = matchIndex >= memory.nextIndex[to]!
+  if (
+    progress.mode === 'snapshot' &&
+    matchIndex < Math.min(progress.snapshot.lastIndex, compactedIndex(disk))
+  )
+    return
+  if (isNew) {
+    memory.nextIndex[to] = matchIndex + 1
+    if (isPipelined) memory.progress[to] = { mode: 'replicate', inFlight: [] }
+    else if (progress.mode !== 'probe') memory.progress[to] = PROBE
+  } else if (progress.mode === 'replicate')
+    progress.inFlight = progress.inFlight.filter((index) => index > matchIndex)
+  if (isPipelined)
+    while (hasRoom(memory.progress[to]!, ctx) && memory.nextIndex[to]! <= lastLogIndex(disk))
+      sendTo(state, to, ctx)
+  else if (isNew && memory.sentIndex[to]! < lastLogIndex(disk)) sendTo(state, to, ctx)
+}
+
+export function probeFrom(state: State, to: NodeId, nextIndex: number, ctx: RaftCtx): void {
+  state.memory.progress[to] = PROBE
+  state.memory.nextIndex[to] = nextIndex
+  sendTo(state, to, ctx)
+}
+
+// InstallSnapshot, the sender's side (§7).
+
+/** The leader holds on to this snapshot until it is through, also if it takes a newer one meanwhile. */
+function beginInstall(state: State, to: NodeId, ctx: RaftCtx): void {
+  const { disk, memory } = state
+  const isSaved = disk.snapshot !== undefined && disk.snapshot.lastIndex >= compactedIndex(disk)
+  const snapshot = isSaved ? disk.snapshot : snapshotOf(state, ctx)
+  ctx.note('sendsSnapshot', to, snapshot.lastIndex, memory.nextIndex[to]!)
+  memory.sentIndex[to] = 0
+  sendChunk(state, to, { snapshot, offset: 0 }, ctx)
+}
+
+function sendChunk(
+  { disk, memory }: State,
+  to: NodeId,
+  { snapshot, offset }: Pick<Installing, 'snapshot' | 'offset'>,
+  ctx: RaftCtx,
+): void {
+  const { values, ...others } = snapshot.machine
+  const all = Object.entries(values)
+  const data = all.slice(offset, offset + (settingsOf(ctx).keysPerChunk ?? all.length))
+  const done = offset + data.length >= all.length
+  memory.progress[to] = { mode: 'snapshot', snapshot, offset, sentUs: ctx.now() }
+  ctx.send(to, {
+    type: 'InstallSnapshot',
+    term: disk.currentTerm,
+    lastIncludedIndex: snapshot.lastIndex,
+    lastIncludedTerm: snapshot.lastTerm,
+    offset,
+    data,
+    done,
+    rest: done ? { configuration: snapshot.configuration, ...others } : null,
+  })
+}
+
+/** A chunk or its answer may be lost, or the follower may crash: after an election timeout it is sent again. */
+function awaitInstall(state: State, to: NodeId, progress: Installing, ctx: RaftCtx): void {
+  sendEntries(state, to, 0, NO_ENTRIES, ctx)
+  const waitedUs = ctx.now() - progress.sentUs
+  if (waitedUs < settingsOf(ctx).electionMinUs || ctx.broken.waitsForInstall === true) return
+  ctx.note('snapshotUnanswered', to, waitedUs)
+  if (progress.offset === 0) beginInstall(state, to, ctx)
+  else sendChunk(state, to, progress, ctx)
+}
+
+/** The follower says where to go on; at 0 if it has lost what it had. */
+export function onChunkStored(state: State, from: NodeId, m: InstallSnapshotReply, ctx: RaftCtx): void {
+  const progress = state.memory.progress[from]
+  if (progress?.mode !== 'snapshot' || progress.snapshot.lastIndex !== m.lastIncludedIndex) return
+  if (m.offset === 0 && progress.offset > 0) return beginInstall(state, from, ctx)
+  if (m.offset <= progress.offset) return
+  ctx.note('sendsChunk', from, m.lastIncludedIndex, m.offset)
+  sendChunk(state, from, { snapshot: progress.snapshot, offset: m.offset }, ctx)
+}

@@ -1,0 +1,58 @@
+// RegisterClient (dissertation §6.3). A client that needs a session registers as part of its next command; here it is told to
+// do so ahead of time. That is no operation of the history, and gives way to the next one.
+
+import type { ClientDisk, NodeId, Requesting } from '../../../src/kit/index.ts'
+import type { Ctx } from '../system.ts'
+import type { ClientReply, ClientRequest } from './messages.ts'
+import { settingsOf } from './state.ts'
+
+type ClientCtx = Ctx<ClientDisk>
+type Registering = Requesting<unknown> & { session: string | null; isRegistering: boolean }
+
+export function registerRequest({ clientId, sequenceNum }: Registering, ctx: ClientCtx): ClientRequest {
+  const ttlUs = settingsOf(ctx).sessionTtlUs
+  return { type: 'ClientRequest', clientId, sequenceNum, op: 'register', key: '', value: ttlUs, expect: null }
+}
+
+/** A command under way keeps its session, or a retry would be executed again. */
+export function onRegisterOrder(memory: Registering, ctx: ClientCtx): void {
+  if (settingsOf(ctx).sessionTtlUs === 0) return ctx.note('registerNeedless', 'sessionsKept')
+  if (memory.task !== null) return ctx.note('registerNeedless', 'clientBusy')
+  memory.isRegistering = true
+  memory.session = null
+  memory.sequenceNum++
+  memory.attempts = 0
+  ask(memory, memory.server, ctx)
+}
+
+function ask(memory: Registering, server: NodeId, ctx: ClientCtx): void {
+  const { clientRetries, clientTimeoutUs } = settingsOf(ctx)
+  // One more than it may retry, for the redirect to the leader.
+  if (memory.attempts > clientRetries + 1) {
+    ctx.note('registerFailed', memory.attempts)
+    return end(memory, ctx)
+  }
+  memory.attempts++
+  memory.server = server
+  ctx.note('registers', server)
+  ctx.send(server, registerRequest(memory, ctx))
+  ctx.setTimer('retry', clientTimeoutUs)
+}
+
+export function onRegisterReply(memory: Registering, from: NodeId, m: ClientReply, ctx: ClientCtx): void {
+  if (m.status === 'REGISTERED') {
+    memory.session = String(m.response)
+    ctx.note('registered', memory.session, from)
+    end(memory, ctx)
+  } else if (from === memory.server && m.leaderHint !== null) ask(memory, m.leaderHint, ctx)
+}
+
+export function onRegisterTimer(memory: Registering, ctx: ClientCtx): void {
+  const servers = ctx.group('server')
+  ask(memory, servers[(servers.indexOf(memory.server) + 1) % servers.length]!, ctx)
+}
+
+function end(memory: Registering, ctx: ClientCtx): void {
+  memory.isRegistering = false
+  ctx.clearTimer('retry')
+}

@@ -1,0 +1,60 @@
+// Client interaction, §8: commands. The leader appends them to its log and answers when they are applied. Serial
+// numbers make them take effect exactly once, however often they are sent.
+
+import type { NodeId } from '../../../src/kit/index.ts'
+import { answer, compactIfDue, scalar } from './apply.ts'
+import { lastIndexThatFits, lastLogIndex } from './log.ts'
+import { isRegistered } from './machine.ts'
+import type { ClientRequest } from './messages.ts'
+import { appendToLog, broadcastAppendEntries } from './replication.ts'
+import { redirect } from './roles.ts'
+import type { RaftCtx, State } from './state.ts'
+import { transferToBest } from './transfer.ts'
+
+export function onClientRequest(state: State, from: NodeId, m: ClientRequest, ctx: RaftCtx): void {
+  if (state.memory.role !== 'leader') return redirect(state, from, m.sequenceNum, ctx)
+  if (ctx.broken.noDedup !== true && isExecutedBefore(state, from, m, ctx)) return
+  if (isRejected(state, from, m, ctx)) return
+  const { op, key, value, expect, clientId, sequenceNum } = m
+  awaitAnswer(state, from, m)
+  const command = { op, key, value, expect, clientId, sequenceNum }
+  const isTimed = op === 'register' || isRegistered(clientId)
+  appendToLog(state, isTimed ? { ...command, timeUs: ctx.wallNow() } : command, ctx)
+  if (op === 'register') ctx.note('registerProposed', lastLogIndex(state.disk), from)
+  else ctx.note('proposed', lastLogIndex(state.disk), key, scalar(value), from)
+  broadcastAppendEntries(state, ctx)
+}
+
+/** A leader that hands over appends nothing, or its successor would never be up to date. One with a full disk hands over. */
+function isRejected(state: State, from: NodeId, { sequenceNum }: ClientRequest, ctx: RaftCtx): boolean {
+  const { disk, memory } = state
+  const isFull = lastLogIndex(disk) >= lastIndexThatFits(disk, ctx)
+  if (!isFull && (memory.transfer === null || ctx.broken.transfersEarly === true)) return false
+  ctx.note('writeRejected', from, isFull ? 'noRoom' : 'transferring')
+  if (isFull) compactIfDue(state, ctx)
+  if (memory.transfer === null) transferToBest(state, ctx)
+  const leaderHint = memory.transfer?.target ?? null
+  ctx.send(from, { type: 'ClientReply', sequenceNum, status: 'NOT_LEADER', response: null, leaderHint })
+  return true
+}
+
+/** §8: "if it receives a command whose serial number has already been executed, it responds immediately". */
+function isExecutedBefore(state: State, from: NodeId, m: ClientRequest, ctx: RaftCtx): boolean {
+  const session = state.memory.machine.sessions[m.clientId]
+  if (session !== undefined && m.sequenceNum < session.sequenceNum) {
+    ctx.note('duplicateRequest', from, m.sequenceNum, 'old')
+    return true
+  }
+  if (session !== undefined && m.sequenceNum === session.sequenceNum) {
+    ctx.note('duplicateRequest', from, m.sequenceNum, 'executed')
+    answer(state, from, m.sequenceNum, session.response, ctx)
+    return true
+  }
+  return false // perhaps it is in the log and not applied yet; then it stands there twice and takes effect once
+}
+
+/** A client has one request under way: a newer one takes the place of the one before. */
+function awaitAnswer(state: State, client: NodeId, { clientId, sequenceNum }: ClientRequest): void {
+  const others = state.memory.waiting.filter((one) => one.clientId !== clientId)
+  state.memory.waiting = [...others, { client, clientId, sequenceNum }]
+}

@@ -1,0 +1,96 @@
+// Leadership transfer, the leader's side (dissertation §3.10): it takes no more commands, brings the target up to date, and
+// tells it to start an election at once. If that does not end its term within an election timeout, it leads on.
+
+import type { NodeId } from '../../../src/kit/index.ts'
+import { entryAt, lastLogIndex } from './log.ts'
+import type { TransferIds } from './machine.ts'
+import { wasMade } from './membership.ts'
+import type { AdminReply, AdminRequest } from './messages.ts'
+import { sendTo } from './progress.ts'
+import { answerOperator } from './roles.ts'
+import { type Operator, type RaftCtx, type State, settingsOf, type Transfer } from './state.ts'
+
+/** A healthy follower may still owe the reply to the latest heartbeat round. */
+const MAX_UNANSWERED_ROUNDS = 1
+
+export function onTransferRequest(state: State, client: NodeId, m: AdminRequest, ctx: RaftCtx): void {
+  const { configuration, transfer } = state.memory
+  const operator = { client, sequenceNum: m.sequenceNum }
+  const target = m.servers
+  if (wasTransferred(state, operator)) answerOperator(state, operator, 'OK', ctx)
+  else if (transfer !== null)
+    answerOperator(state, operator, transfer.target === target ? 'PENDING' : 'BUSY', ctx)
+  else if (target === ctx.id) answerOperator(state, operator, 'OK', ctx)
+  else if (configuration.voters.includes(target)) beginTransfer(state, target, operator, ctx)
+  else answerOperator(state, operator, 'NO_VOTER', ctx)
+}
+
+/** A successor's first entry names the request, so a retry or late copy cannot take the leadership back. */
+function wasTransferred({ disk, memory }: State, { client, sequenceNum }: Operator): boolean {
+  const covers = (ids?: TransferIds) => sequenceNum <= (ids?.transfers[client] ?? -1)
+  for (let index = lastLogIndex(disk); index > memory.lastApplied; index--)
+    if (covers(entryAt(disk, index).$meta)) return true
+  return covers(memory.machine.$meta)
+}
+
+/** A leader that cannot go on makes way for the voter that has most of its log. */
+export function transferToBest(state: State, ctx: RaftCtx): void {
+  const { configuration, matchIndex, ackedRound } = state.memory
+  const [best] = configuration.voters
+    .filter((id) => id !== ctx.id)
+    .sort((a, b) => matchIndex[b]! - matchIndex[a]! || ackedRound[b]! - ackedRound[a]!)
+  if (best !== undefined) beginTransfer(state, best, null, ctx)
+}
+
+function beginTransfer(state: State, target: NodeId, operator: Operator | null, ctx: RaftCtx): void {
+  const lacks = lastLogIndex(state.disk) - state.memory.matchIndex[target]!
+  state.memory.transfer = { target, operator, isSent: false }
+  ctx.note('transferBegins', target, lacks)
+  ctx.setTimer('transfer', settingsOf(ctx).electionMaxUs)
+  if (lacks > 0 && ctx.broken.transfersEarly !== true) sendTo(state, target, ctx)
+}
+
+/** After every event of a leader that transfers. */
+export function advanceTransfer(state: State, ctx: RaftCtx): void {
+  const { disk, memory } = state
+  const { transfer } = memory
+  if (transfer === null) return
+  if (blocksRemoval(state, transfer)) {
+    ctx.note('transferCanceled', transfer.target)
+    return abortTransfer(state, transfer, 'NO_VOTER', ctx)
+  }
+  if (transfer.isSent) return
+  const lacks = lastLogIndex(disk) - memory.matchIndex[transfer.target]!
+  if (lacks > 0 && ctx.broken.transfersEarly !== true) return
+  transfer.isSent = true
+  memory.hasSentTimeoutNow = true
+  ctx.note(lacks > 0 ? 'timeoutNowEarly' : 'timeoutNowSent', transfer.target, lacks)
+  const { operator } = transfer
+  const request = operator && { $meta: { transfers: { [operator.client]: operator.sequenceNum } } }
+  ctx.send(transfer.target, { type: 'TimeoutNow', term: disk.currentTerm, ...request })
+}
+
+/** Writes and membership changes wait for a transfer, which is pointless if its target is silent and about to lose its vote. */
+function blocksRemoval(state: State, { target }: Transfer): boolean {
+  const { change, round, ackedRound } = state.memory
+  if (change === null || change.goal.voters.includes(target) || wasMade(state, change)) return false
+  return round - ackedRound[target]! > MAX_UNANSWERED_ROUNDS
+}
+
+export function onTransferTimer(state: State, ctx: RaftCtx): void {
+  const { transfer } = state.memory
+  if (transfer === null) return
+  ctx.note('transferAbandoned', transfer.target, state.disk.currentTerm)
+  abortTransfer(state, transfer, 'TIMEOUT', ctx)
+}
+
+function abortTransfer(
+  state: State,
+  { operator }: Transfer,
+  status: AdminReply['status'],
+  ctx: RaftCtx,
+): void {
+  if (operator !== null) answerOperator(state, operator, status, ctx)
+  ctx.clearTimer('transfer')
+  state.memory.transfer = null
+}

@@ -1,0 +1,81 @@
+// The promises: what a client may rely on, and what the replicas owe each other so that it may. In words here; the
+// observer checks them after every event. Some are made only under some settings.
+
+import { defineGuarantees } from '../../src/kit/index.ts'
+import { whyLogsMayPart, whyNoSession, whyNotDurable, whyNotFresh, whyNotOnce } from './guaranteeLimits.ts'
+
+export const invariants = defineGuarantees([
+  {
+    id: 'noLostWrite',
+    title: 'No acknowledged write is lost',
+    formal: 'Durability: a write acknowledged to its client is in the log of every later primary.',
+    paper: 'Alsberg and Day 1976; Lamport, Malkhi and Zhou 2009',
+    fields: ['operation', 'write', 'primary', 'index?'],
+    broken: 'The acknowledged write {write} is lost: {primary} does not have it',
+    unless: whyNotDurable,
+  },
+  {
+    id: 'freshReads',
+    title: 'No stale reads',
+    formal:
+      'Linearizable reads: a read returns nothing older than any answer that a client got before the read began.',
+    paper: 'Budhiraja et al. 1993, Pb4; van Renesse and Schneider 2004, §2',
+    fields: ['operation', 'key', 'value', 'seenValue'],
+    broken: 'A read of {key} returned {value}, although a client had already seen {seenValue}',
+    unless: whyNotFresh,
+  },
+  {
+    id: 'onePrimary',
+    title: 'One primary at a time',
+    formal: 'Pb1: at any time at most one replica acts as primary, and none acts in an epoch that is over.',
+    paper: 'Budhiraja et al. 1993, Pb1',
+    fields: ['replica', 'epoch', 'primary', 'latestEpoch'],
+    broken:
+      '{replica} still acts as primary in epoch {epoch}, although {primary} has been the primary since epoch {latestEpoch}',
+  },
+  {
+    id: 'updatePropagation',
+    title: 'No replica is ahead of the node it copies from',
+    formal: 'Update Propagation: the log of a replica is a prefix of the log that it copies from.',
+    paper: 'van Renesse and Schneider 2004, §3',
+    fields: ['replica', 'index', 'from'],
+    broken: 'Entry {index} on {replica} differs from its source on {from}',
+  },
+  {
+    id: 'replicasAgree',
+    title: 'All replicas commit the same log',
+    formal: 'Agreement: no two replicas commit different entries at the same index.',
+    paper: 'Lamport, Malkhi and Zhou 2009',
+    fields: ['replica', 'index', 'write', 'otherWrite'],
+    broken:
+      '{replica} has committed {write} as entry {index}, where another replica had committed {otherWrite}',
+    unless: whyLogsMayPart,
+  },
+  {
+    id: 'exactlyOnce',
+    title: 'Each request takes effect once',
+    formal: 'Exactly once: no replica executes two log entries with the same client and idempotency key.',
+    paper: 'Budhiraja et al. 1993, Pb4',
+    fields: ['replica', 'client', 'sequenceNum', 'index'],
+    broken: '{replica} executed request {sequenceNum} of {client} a second time, at index {index}',
+    unless: whyNotOnce,
+  },
+  {
+    id: 'readYourWrites',
+    title: 'Clients read their own writes',
+    formal: 'Read your writes: a read shows the reader’s own acknowledged writes, or something newer.',
+    paper: 'Terry et al. 1994, “Session Guarantees for Weakly Consistent Replicated Data”',
+    fields: ['client', 'key', 'value', 'seenValue'],
+    broken: '{client} read {key} and got {value}, although it had written {seenValue} itself',
+    unless: whyNoSession,
+  },
+  {
+    id: 'monotonicReads',
+    title: 'Reads do not go back in time',
+    formal: 'Monotonic reads: a later read of a client never returns an older value.',
+    paper: 'Terry et al. 1994, “Session Guarantees for Weakly Consistent Replicated Data”',
+    fields: ['client', 'key', 'value', 'seenValue'],
+    broken: '{client} read {key} and got {value}, although it had seen {seenValue} before',
+    unless: whyNoSession,
+  },
+])

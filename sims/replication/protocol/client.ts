@@ -1,0 +1,172 @@
+// A client. It asks the replica that should know, and follows where it is pointed. Requests carry its name and a serial number, so
+// that a write takes effect once. One that it gave up may still take effect, even if everyone refused it, for the network may
+// have kept a copy.
+
+import {
+  type ClientDisk,
+  freshRequesting,
+  type Json,
+  type NodeId,
+  type NodeState,
+  type Order,
+  type Request,
+  Requester,
+  type Requesting,
+  think,
+} from '../../../src/kit/index.ts'
+import { settingsOf } from '../settings.ts'
+import type { Ctx, Process } from '../system.ts'
+import { shown } from './machine.ts'
+import type { Level, Op, ReplicationMessage, Reply } from './messages.ts'
+
+/** What it was told to do. */
+export interface Task {
+  readonly op: Op
+  readonly key: string
+  readonly value: Json
+  /** What the order asks for; null for what the settings say. */
+  readonly level: Level | null
+  /** The replica to ask; null for whoever should know. */
+  readonly to: NodeId | null
+}
+
+export interface ClientMemory extends Requesting<Task> {
+  /** How much the operation under way insists. */
+  level: Level
+  /** Which write the latest answer showed. */
+  finishedVersion: string
+  /** Who takes writes and who answers reads, as far as it knows. */
+  writer: NodeId
+  reader: NodeId
+  followed: number
+  /** Someone it asked has refused. */
+  isRefused: boolean
+  /** How far the log had been followed where it was answered: its token. */
+  seen: number
+}
+
+type State = NodeState<ClientDisk, ClientMemory>
+type ClientCtx = Ctx<ClientDisk>
+
+/** The result of an operation that was refused, by all who answered at all. */
+export const REFUSED = 'refused'
+
+const requester = new Requester<Task, ClientMemory, ReplicationMessage>({
+  servers: 'replica',
+  redirects: ['followed', 'hintFollowed'],
+  shown,
+  taskFor: (op, key, value) => ({ op, key, value, level: null, to: null }),
+  begin,
+  message: messageFor,
+  giveUp,
+})
+
+export const client: Process<ClientDisk, ClientMemory> = {
+  name: 'client',
+
+  format: () => ({}),
+
+  boot(_disk, ctx) {
+    think(ctx)
+    const first = ctx.group('replica')[0]!
+    return {
+      ...freshRequesting(first, ctx),
+      level: 'strong',
+      finishedVersion: '',
+      writer: first,
+      reader: first,
+      followed: 0,
+      isRefused: false,
+      seen: 0,
+    }
+  },
+
+  onMessage(state, from, message, ctx) {
+    if (message.type === 'Reply') onReply(state, from, message, ctx)
+  },
+
+  onTimer({ memory }, timer, ctx) {
+    if (timer === 'retry') requester.onRetry(memory, ctx)
+    if (timer === 'workload') requester.onWorkload(memory, ctx)
+  },
+
+  onOrder({ memory }, order, ctx) {
+    const task = taskOf(order, ctx)
+    if (task === null) ctx.note('orderUnknown', order.name)
+    else requester.accept(memory, task, ctx)
+  },
+}
+
+const OPS: readonly string[] = ['read', 'write', 'append', 'wipe', 'snapshot', 'restore'] satisfies Op[]
+const LEVELS: readonly Json[] = ['strong', 'available', 'eventual'] satisfies Level[]
+
+function taskOf(
+  { name, key = '', value = null, level = null, to = null }: Order,
+  ctx: ClientCtx,
+): Task | null {
+  if (!OPS.includes(name)) return null
+  return {
+    op: name as Op,
+    key: String(key),
+    value: name === 'write' || name === 'append' ? value : null,
+    level: LEVELS.includes(level) ? (level as Level) : null,
+    to: ctx.group('replica').some((id) => id === to) ? String(to) : null,
+  }
+}
+
+function begin(memory: ClientMemory, task: Task, ctx: ClientCtx): Request {
+  memory.level = levelOf(task, ctx)
+  memory.isRefused = false
+  memory.server = task.to ?? guess(memory, task, ctx)
+  return { f: task.op, key: task.key, value: task.value, level: memory.level }
+}
+
+/** What the order says; otherwise what the settings make of it. */
+function levelOf({ op, level }: Task, ctx: ClientCtx): Level {
+  const { reads, whenCutOff } = settingsOf(ctx)
+  if (level !== null && (level !== 'eventual' || op === 'read')) return level
+  if (op === 'read' && reads === 'anywhere') return 'eventual'
+  return whenCutOff === 'answer' ? 'available' : 'strong'
+}
+
+/** Reads that may be old go to the nearest replica: each client has another one. */
+function guess(memory: ClientMemory, { op }: Task, ctx: ClientCtx): NodeId {
+  if (memory.level !== 'eventual') return op === 'read' ? memory.reader : memory.writer
+  const replicas = ctx.nearest('replica')
+  return replicas[(ctx.group('client').indexOf(ctx.id) + 1) % replicas.length]!
+}
+
+function messageFor(memory: ClientMemory, { op, key, value }: Task, ctx: ClientCtx): ReplicationMessage {
+  const { clientId, sequenceNum, level } = memory
+  const seen = settingsOf(ctx).session === 'token' ? memory.seen : 0
+  return { type: 'Request', clientId, sequenceNum, op, key, value, level, seen }
+}
+
+function onReply({ memory }: State, from: NodeId, m: Reply, ctx: ClientCtx): void {
+  const { task } = memory
+  if (!requester.isAwaited(memory, from, m.sequenceNum, ctx) || task === null) return
+  if (m.status !== 'OK') return onTurnedAway(memory, from, m, ctx)
+  const { op, key, value } = task
+  memory.seen = Math.max(memory.seen, m.index)
+  // In a chain the tail answers writes, but the head takes them.
+  if (op === 'read' && memory.level !== 'eventual') memory.reader = from
+  if (op !== 'read') memory.writer = memory.server
+  if (op === 'read' && m.response === null) ctx.note('foundNothing', key, from)
+  else ctx.note('completed', `${op}Done`, key, shown(op === 'read' ? m.response : value), from)
+  memory.finishedVersion = m.version
+  requester.end(memory, 'ok', m.response, ctx)
+}
+
+function onTurnedAway(memory: ClientMemory, from: NodeId, { status, hint }: Reply, ctx: ClientCtx): void {
+  const isRefused = status === 'REFUSED'
+  const waits = requester.onRedirect(memory, from, hint, ctx, isRefused ? 'cutOff' : 'notReady')
+  if (waits && isRefused) memory.isRefused = true
+}
+
+/** A read that got no answer had no effect. Of a write nobody knows, also if it was refused: copies may be under way. */
+function giveUp(memory: ClientMemory, { op, key }: Task, ctx: ClientCtx): void {
+  const outcome = op === 'read' ? 'fail' : 'unknown'
+  ctx.note('gaveUp', op, key, memory.isRefused ? REFUSED : outcome, memory.attempts)
+  memory.finishedVersion = ''
+  requester.end(memory, outcome, memory.isRefused ? REFUSED : null, ctx)
+}

@@ -1,0 +1,86 @@
+// What people build a shop on several databases from.
+
+import {
+  CLIENT_KIND,
+  type ClusterNode,
+  nodeKind,
+  type Objection,
+  type OwnCluster,
+  ofKind,
+} from '../../src/kit/index.ts'
+import { accountName, ITEM, isCard } from './protocol/requests.ts'
+import { diskWith, type Rows, SHOP } from './scenarios/cluster.ts'
+
+export const own: OwnCluster = {
+  title: 'Build a shop on several databases and break it',
+  kit: {
+    kinds: [
+      nodeKind('participant', 'Participant', 'p'),
+      nodeKind('coordinator', 'Coordinator', 'k'),
+      nodeKind('server', 'Raft server', 'r', { least: 0 }),
+      nodeKind('provider', 'Payment provider', 'psp', { least: 0, most: 1 }),
+      CLIENT_KIND,
+    ],
+    aliases: { database: 'participant', db: 'participant', shard: 'participant' },
+    presets: [
+      { title: 'Three databases', line: 'k1 + stock + card + courier + c1' },
+      { title: 'With a payment provider', line: 'k1 + stock + card + courier + psp + c1' },
+      { title: 'Three coordinators', line: 'k*3 + stock + card + courier + c*2' },
+    ],
+  },
+  first: ['coordinator', ...SHOP],
+  objection,
+  equip: (node, nodes) => (node.kind === 'participant' ? { disk: diskWith(rowsOf(node, nodes)) } : {}),
+  settings: {
+    lockTimeoutUs: 600_000,
+    voteTimeoutUs: 1_500_000,
+    idleUs: 2_000_000,
+    inquireUs: 700_000,
+    resendUs: 700_000,
+    providerTimeoutUs: 400_000,
+    electionMinUs: 500_000,
+    electionMaxUs: 1_000_000,
+    heartbeatUs: 100_000,
+    clientTimeoutUs: 2_000_000,
+    workloadEveryUs: 600_000,
+  },
+  sandbox: {
+    line: 'k*2 + p1 + p2 + c*2',
+    settings: {
+      workload: 'transfers',
+      workloadKeys: 2,
+      workloadReads: 0.3,
+      workloadEveryUs: 1_500_000,
+      clientRetries: 1,
+    },
+  },
+  revisedSandbox: {
+    line: 'k1 + BankA + BankB + c*2',
+    settings: {
+      workload: 'transfers',
+      workloadKeys: 2,
+      workloadReads: 0.2,
+      workloadEveryUs: 1_500_000,
+      clientRetries: 1,
+      // A saga gives up on a crashed service, and compensates, before the user loses patience.
+      stepRetries: 2,
+    },
+  },
+}
+
+function objection(nodes: readonly ClusterNode[]): Objection | null {
+  const node = ofKind(nodes, 'client').find(({ id }) => !isCard(id))
+  return node === undefined
+    ? null
+    : { error: `${node.id} is the name of a row: give the client another name`, node }
+}
+
+/** As an order uses them: the second keeps the cards, the third the slots, all others items. Accounts go round. */
+function rowsOf(node: ClusterNode, nodes: readonly ClusterNode[]): Rows {
+  const sites = ofKind(nodes, 'participant')
+  const place = sites.indexOf(node)
+  const rows: Record<string, number> = place === 1 ? { shop: 0 } : { [place === 2 ? 'slot' : ITEM]: 500 }
+  if (place === 1) for (const { id } of ofKind(nodes, 'client')) rows[id] = 10_000
+  for (let n = place; n < Math.max(3, sites.length); n += sites.length) rows[accountName(n)] = 100
+  return rows
+}

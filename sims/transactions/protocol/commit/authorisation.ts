@@ -1,0 +1,60 @@
+// What a participant makes of the provider's answer, or of its silence, while its vote waits for money to be held.
+
+import type { NodeId } from '../../../../src/kit/index.ts'
+import { ask, lookUp, settle } from '../payment/hold.ts'
+import type { Hold } from '../payment/paymentState.ts'
+import type { Told } from '../payment/providerMessages.ts'
+import { touch } from '../site/siteLog.ts'
+import { type SiteCtx, type State, settingsOf } from '../state.ts'
+import { castVote, voteNo } from './participant.ts'
+
+/** No answer: before the vote nobody knows whether the money is held; after the end it is only asked for again. */
+export function onHoldDue(state: State, hold: Hold, ctx: SiteCtx): void {
+  if (hold.wants !== 'hold') return ask(state, hold, ctx)
+  const { unknownBy } = settingsOf(ctx)
+  hold.isUnknown = true
+  ctx.note('holdUnknown', hold.key, hold.card, hold.asks)
+  if (unknownBy === 'again') return ask(state, hold, ctx)
+  if (unknownBy === 'failed') return turnDown(state, hold, 'takesForFailed', 'unheard', ctx)
+  lookUp(state, hold, ctx)
+}
+
+export function onHoldTold(state: State, from: NodeId, m: Told, ctx: SiteCtx): void {
+  const hold = state.memory.holds[m.key.split('#')[0]!]
+  if (hold === undefined || !isAnswer(hold, m)) return ctx.note('toldLate', from, m.key, m.standing)
+  ctx.note(hold.isUnknown ? 'reconciles' : 'heardProvider', from, m.key, m.standing)
+  if (hold.wants !== 'hold') return settle(state, hold, ctx)
+  if (m.standing === 'onHold') return onHeld(state, hold, ctx)
+  if (m.standing !== 'none') return turnDown(state, hold, null, 'declined', ctx)
+  // It may still be on its way: only asking for it again, under the same key, can tell.
+  if (ctx.broken.lookupIsFinal === true) return turnDown(state, hold, 'takesForNever', 'unheard', ctx)
+  ask(state, hold, ctx)
+}
+
+function isAnswer({ wants, isHeld, dueUs }: Hold, { asked }: Told): boolean {
+  if (wants === 'hold') return !isHeld && dueUs >= 0 && (asked === 'charge' || asked === 'lookup')
+  return asked === (wants === 'capture' ? 'capture' : 'refund')
+}
+
+function onHeld(state: State, hold: Hold, ctx: SiteCtx): void {
+  Object.assign(hold, { isHeld: true, isUnknown: false, dueUs: -1 })
+  const task = state.memory.tasks[hold.tx]
+  touch(state, hold.tx)
+  if (task?.phase === 'worked') castVote(state, task, ctx)
+}
+
+/** There is nothing to let go of, or so it is said. */
+function turnDown(
+  state: State,
+  hold: Hold,
+  code: 'takesForFailed' | 'takesForNever' | null,
+  why: string,
+  ctx: SiteCtx,
+): void {
+  if (code !== null) ctx.note(code, hold.key, hold.card)
+  settle(state, hold, ctx)
+  const task = state.memory.tasks[hold.tx]
+  if (task?.phase !== 'worked') return
+  ctx.note('votesNo', hold.tx, why, '')
+  voteNo(state, task, why, ctx)
+}

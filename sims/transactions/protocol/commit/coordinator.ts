@@ -1,0 +1,154 @@
+// The coordinator of two-phase commit. It hands out the work, asks everybody to prepare, and decides: commit if all voted yes,
+// abort as soon as one did not. The decision is made when its record is on disk, and not a moment earlier. Then it tells
+// everybody, until all whose word it needs have acknowledged it, and only then may it forget.
+
+import type { NodeId } from '../../../../src/kit/index.ts'
+import type { Ack, Inquiry, Order, Part, Presumption, Vote, Worked } from '../messages.ts'
+import { acceptorGroupFor, freshLead } from '../paxosCommit/acceptorGroup.ts'
+import { claim, learnsByAck, onDoubt, onRefusal } from '../paxosCommit/leader.ts'
+import { tellOutcome } from '../phases/outcome.ts'
+import { isPaxosCommit, isReplicated, isThreePhase } from '../phases/protocol.ts'
+import { freshTransaction, isLastVoter, recordOf, writersOf } from '../phases/transaction.ts'
+import { forget, prepare, tellFirst, tellNext } from '../phases/twoPhases.ts'
+import { freshName, isRepeated } from '../site/repeats.ts'
+import { log, post, touch, watch } from '../site/siteLog.ts'
+import { type Outcome, type SiteCtx, type State, settingsOf, type Transaction } from '../state.ts'
+import { cancel, decideAbort, decideCommit } from './decision.ts'
+import { proposeAbort } from './replicated.ts'
+import { askSites, goAhead, preCommit } from './thirdPhase.ts'
+
+// The order, and the work.
+
+export function onOrder(state: State, from: NodeId, m: Order, ctx: SiteCtx): void {
+  const { memory } = state
+  if (isRepeated(state, from, m, ctx)) return
+  const { voteTimeoutUs } = settingsOf(ctx)
+  const presumption = isThreePhase(ctx) || isPaxosCommit(ctx) ? 'nothing' : settingsOf(ctx).presumption
+  const tx = freshName(state, m.request)
+  const sinceUs = ctx.now()
+  const council = acceptorGroupFor(m.parts, ctx)
+  const transaction = freshTransaction(
+    { tx, request: m.request, client: from, presumption, parts: m.parts },
+    sinceUs,
+  )
+  transaction.dueUs = watch(state, 'deals', tx, sinceUs + voteTimeoutUs, ctx)
+  memory.deals[tx] =
+    council === undefined ? transaction : Object.assign(transaction, { council, lead: freshLead() })
+  memory.requests[m.request] = { tx, outcome: null, why: '', values: [] }
+  touch(state, tx)
+  ctx.note('begins', tx, m.parts.length, from)
+  if (council !== undefined && writersOf(m.parts).length > 0) noteBeginning(state, transaction, ctx)
+  const isInOrder = settingsOf(ctx).workOrder === 'inOrder'
+  for (const part of isInOrder ? m.parts.slice(0, 1) : m.parts) sendWork(state, transaction, part, ctx)
+}
+
+/**
+ * Paxos Commit keeps no decision here, so a coordinator that starts again could not know that it was asked for this before. It puts
+ * the name down before anybody hears of it, and finds out what became of it (Helland 2007; no part of the protocol).
+ */
+function noteBeginning(state: State, transaction: Transaction, ctx: SiteCtx): void {
+  const sites = transaction.parts.map(({ site }) => site)
+  log(state, recordOf(transaction, 'begin', true, sites), ctx)
+}
+
+function sendWork(state: State, transaction: Transaction, { site, ops }: Part, ctx: SiteCtx): void {
+  const { tx, presumption, parts, council } = transaction
+  const isLast = isLastVoter(transaction, site, ctx)
+  const work = { type: 'Work', tx, presumption, ops, writers: writersOf(parts), isLast } as const
+  post(state, site, council === undefined ? work : { ...work, council }, ctx)
+}
+
+export function onWorked(state: State, from: NodeId, m: Worked, ctx: SiteCtx): void {
+  const transaction = state.memory.deals[m.tx]
+  if (transaction === undefined || transaction.phase !== 'works' || transaction.worked[from] !== undefined)
+    return ctx.note('notMine', from, m.tx, 'worked')
+  touch(state, m.tx)
+  if (!m.isDone) return cancel(state, transaction, m.why, ctx)
+  transaction.worked[from] = true
+  transaction.values = [...transaction.values, ...m.values]
+  const left = transaction.parts.filter(({ site }) => transaction.worked[site] === undefined)
+  if (left.length === 0) return prepare(state, transaction, ctx)
+  ctx.note('workLeft', m.tx, from, left.length)
+  if (settingsOf(ctx).workOrder === 'inOrder') sendWork(state, transaction, left[0]!, ctx)
+}
+
+// Phase one.
+
+export function onVote(state: State, from: NodeId, m: Vote, ctx: SiteCtx): void {
+  const transaction = state.memory.deals[m.tx]
+  if (transaction?.council !== undefined) return onRefusal(state, transaction, from, m, ctx)
+  const isEarly = transaction?.phase === 'works' && isLastVoter(transaction, from, ctx)
+  if (
+    transaction === undefined ||
+    !(transaction.phase === 'votes' || isEarly) ||
+    transaction.votes[from] !== undefined
+  )
+    return ctx.note('notMine', from, m.tx, 'vote')
+  transaction.votes[from] = m.vote
+  touch(state, m.tx)
+  if (m.vote === 'no' && ctx.broken.ignoresNo !== true) {
+    ctx.note('heardNo', from, m.tx, m.why)
+    return decideAbort(state, transaction, m.why, ctx)
+  }
+  if (isEarly) return prepare(state, transaction, ctx)
+  const left = transaction.parts.filter(({ site }) => transaction.votes[site] === undefined).length
+  if (left > 0 && ctx.broken.impatient === true) return decideAbort(state, transaction, 'noVote', ctx)
+  if (left === 0 && isThreePhase(ctx)) return preCommit(state, transaction, ctx)
+  if (left === 0) return decideCommit(state, transaction, ctx)
+  ctx.note('heardVote', from, m.tx, m.vote, left)
+}
+
+// Phase two.
+
+/** The decision is on disk. */
+export function onLogged(state: State, tx: string, ctx: SiteCtx): void {
+  const transaction = state.memory.deals[tx]
+  if (transaction === undefined || transaction.phase !== 'decides') return
+  touch(state, tx)
+  tellFirst(state, transaction, ctx)
+}
+
+export function onAck(state: State, from: NodeId, { tx, outcome }: Ack, ctx: SiteCtx): void {
+  const transaction = state.memory.deals[tx]
+  if (transaction !== undefined && outcome !== undefined && learnsByAck(state, transaction, from, ctx)) return
+  if (transaction === undefined || transaction.phase !== 'tells') return ctx.note('notMine', from, tx, 'ack')
+  transaction.acks[from] = true
+  touch(state, tx)
+  const left = transaction.tell.filter((site) => transaction.acks[site] === undefined).length
+  ctx.note('heardAck', from, tx, left)
+  if (left === 0) forget(state, transaction, ctx)
+}
+
+/** It waited long enough: for work, for votes, for room on the line, or for acknowledgements. */
+export function onTransactionDue(state: State, transaction: Transaction, ctx: SiteCtx): void {
+  transaction.dueUs = -1
+  if (transaction.phase === 'works') return cancel(state, transaction, 'tooSlow', ctx)
+  if (transaction.council !== undefined && transaction.phase !== 'tells')
+    return claim(state, transaction, ctx)
+  if (transaction.phase === 'votes') return decideAbort(state, transaction, 'noVote', ctx)
+  if (transaction.phase === 'asks') return askSites(state, transaction, ctx)
+  if (transaction.phase === 'precommits') return goAhead(state, transaction, ctx)
+  if (transaction.phase !== 'tells') return
+  if (transaction.queue.length === 0) {
+    transaction.queue = transaction.tell.filter((site) => transaction.acks[site] === undefined)
+    ctx.note('tellsAgain', transaction.tx, transaction.queue.length)
+  }
+  tellNext(state, transaction, ctx)
+}
+
+/** What it remembers, or else what is presumed. While it has not decided it says nothing. */
+export function onInquiry(state: State, from: NodeId, m: Inquiry, ctx: SiteCtx): void {
+  const { tx, council } = m
+  const transaction = state.memory.deals[tx]
+  if (council !== undefined) return onDoubt(state, from, m, council, ctx)
+  if (transaction !== undefined && transaction.phase !== 'tells') return ctx.note('undecided', from, tx)
+  if (transaction === undefined && isThreePhase(ctx)) return ctx.note('undecided', from, tx)
+  if (transaction === undefined && isReplicated(ctx)) return proposeAbort(state, from, m, ctx)
+  const outcome = transaction?.outcome ?? presumedOf(m.presumption)
+  ctx.note(transaction === undefined ? 'presumes' : 'tellsInquirer', from, tx, outcome)
+  tellOutcome(state, from, m, outcome, ctx)
+}
+
+function presumedOf(presumption: Presumption): Outcome {
+  return presumption === 'commit' ? 'commit' : 'abort'
+}

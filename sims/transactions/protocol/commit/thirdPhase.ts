@@ -1,0 +1,79 @@
+// The coordinator's part of three-phase commit: the phase between the votes and the decision and, after a crash, finding out
+// how others have finished meanwhile.
+
+import type { NodeId } from '../../../../src/kit/index.ts'
+import type { PreAck } from '../messages.ts'
+import { isAcknowledged, recordOf, settle } from '../phases/transaction.ts'
+import { log, post, touch, watch } from '../site/siteLog.ts'
+import { type Outcome, type SiteCtx, type State, settingsOf, type Transaction } from '../state.ts'
+import { decideCommit } from './decision.ts'
+
+export function preCommit(state: State, transaction: Transaction, ctx: SiteCtx): void {
+  const sites = transaction.parts.map(({ site }) => site).filter((site) => transaction.votes[site] === 'yes')
+  if (sites.length === 0) return decideCommit(state, transaction, ctx)
+  transaction.phase = 'precommits'
+  transaction.dueUs = watch(state, 'deals', transaction.tx, ctx.now() + settingsOf(ctx).voteTimeoutUs, ctx)
+  ctx.note('tellsItWillCommit', transaction.tx, sites.length)
+  for (const site of sites) post(state, site, { type: 'PreCommit', tx: transaction.tx }, ctx)
+}
+
+export function onPreAck(state: State, from: NodeId, { tx }: PreAck, ctx: SiteCtx): void {
+  const transaction = state.memory.deals[tx]
+  if (transaction?.phase !== 'precommits') return ctx.note('notMine', from, tx, 'pre-ack')
+  transaction.acks[from] = true
+  touch(state, tx)
+  const left = transaction.parts.filter(
+    ({ site }) => transaction.votes[site] === 'yes' && transaction.acks[site] === undefined,
+  ).length
+  ctx.note('heardAck', from, tx, left)
+  if (left === 0) goAhead(state, transaction, ctx)
+}
+
+/** Whoever has not answered is down, if nodes only crash: it will learn of the commit when it is back. */
+export function goAhead(state: State, transaction: Transaction, ctx: SiteCtx): void {
+  transaction.acks = {}
+  decideCommit(state, transaction, ctx)
+}
+
+/** It was down, and others have finished without it. */
+export function onLearned(state: State, from: NodeId, tx: string, outcome: Outcome, ctx: SiteCtx): boolean {
+  const transaction = state.memory.deals[tx]
+  if (transaction?.phase !== 'asks') return false
+  ctx.note('learns', tx, outcome, from)
+  conclude(state, transaction, outcome, ctx)
+  return true
+}
+
+/** What it did not decide itself, and tells all who may still be in doubt. */
+function conclude(state: State, transaction: Transaction, outcome: Outcome, ctx: SiteCtx): void {
+  transaction.phase = 'decides'
+  transaction.dueUs = -1
+  settle(state, transaction, outcome, outcome === 'commit' ? '' : 'restarted')
+  log(state, recordOf(transaction, outcome, true, transaction.tell), ctx)
+  post(state, ctx.id, { type: 'Logged', tx: transaction.tx }, ctx)
+}
+
+/**
+ * A site is in doubt, and was down like this one. When all of them were, nobody is left who may have finished meanwhile, and
+ * none of them ever will alone: so nobody has committed, and nobody need. Skeen 1981, on total failure.
+ */
+export function onRecovered(state: State, from: NodeId, tx: string, ctx: SiteCtx): boolean {
+  const transaction = state.memory.deals[tx]
+  if (transaction?.phase !== 'asks') return false
+  transaction.acks[from] = true
+  touch(state, tx)
+  ctx.note('heardStanding', from, tx, 'recovered')
+  if (isAcknowledged(transaction)) {
+    ctx.note('allWereDown', tx, transaction.tell.length)
+    transaction.acks = {}
+    conclude(state, transaction, 'abort', ctx)
+  }
+  return true
+}
+
+export function askSites(state: State, transaction: Transaction, ctx: SiteCtx): void {
+  const { tx, presumption, tell: sites } = transaction
+  transaction.dueUs = watch(state, 'deals', transaction.tx, ctx.now() + settingsOf(ctx).resendUs, ctx)
+  ctx.note('asksSites', tx, sites.length)
+  for (const site of sites) post(state, site, { type: 'Inquiry', tx, presumption, asks: 'peer' }, ctx)
+}

@@ -1,0 +1,191 @@
+// The leader of Paxos Commit. The coordinator that was asked leads while nothing goes wrong: it hears from the acceptors what
+// they have accepted. If it loses patience, if it was down, or if a participant in doubt asks another coordinator, a ballot is
+// led: what may have been chosen is found out, and chosen again; where nothing was, a no is. One that is outbid gives way,
+// unless it owes a client an answer; and it waits longer each time, so that two do not outbid each other for ever.
+
+import { type NodeId, proposalToAdopt } from '../../../../src/kit/index.ts'
+import type { Accepted, AcceptorGroup, Inquiry, Kept, Outbid, Promised, Settled, Vote } from '../messages.ts'
+import { tellOutcome } from '../phases/outcome.ts'
+import { freshTransaction, recordOf, settle, writersOf } from '../phases/transaction.ts'
+import { tellFirst } from '../phases/twoPhases.ts'
+import { log, post, touch, watch } from '../site/siteLog.ts'
+import { type Outcome, type SiteCtx, type State, settingsOf, type Transaction } from '../state.ts'
+import { onClaim } from './acceptor.ts'
+import { ballotAbove, freshLead, majorityOf } from './acceptorGroup.ts'
+import { type Open, openTransaction } from './earlyVotes.ts'
+
+// Ballot 0, which the participants lead.
+
+/** A no comes without an acceptor. Whoever wrote something has it on its log, and will never say yes. */
+export function onRefusal(
+  state: State,
+  transaction: Transaction,
+  from: NodeId,
+  { why }: Vote,
+  ctx: SiteCtx,
+): void {
+  const open = openTransaction(state, transaction.tx)
+  if (open === null) return ctx.note('notMine', from, transaction.tx, 'vote')
+  ctx.note('heardNo', from, transaction.tx, why)
+  touch(state, transaction.tx)
+  if (ctx.broken.ignoresNo === true) return
+  if (!writersOf(transaction.parts).includes(from))
+    return transaction.phase === 'votes' ? claim(state, open, ctx) : undefined
+  transaction.votes[from] = 'no'
+  decide(state, open, 'abort', why, ctx)
+}
+
+/** Phase 2b. A majority in one ballot is enough, whatever the ballot. */
+export function onAccepted(state: State, from: NodeId, m: Accepted, ctx: SiteCtx): void {
+  const transaction = openTransaction(state, m.tx)
+  if (transaction === null) return
+  touch(state, m.tx)
+  const { accepted } = transaction.lead
+  if ((accepted[from]?.ballot ?? -1) <= m.ballot) accepted[from] = { ballot: m.ballot, kept: m.kept }
+  const count = Object.values(accepted).filter(({ ballot }) => ballot === m.ballot).length
+  const left = (ctx.broken.countsMinority === true ? 1 : majorityOf(transaction.council)) - count
+  if (left > 0) return ctx.note('heardAccepted', from, m.tx, left)
+  for (const { site, vote } of m.kept) if (vote !== 'no') transaction.votes[site] ??= vote
+  const outcome = m.kept.every(({ vote }) => vote !== 'no') ? 'commit' : 'abort'
+  ctx.note('isChosen', m.tx, outcome, m.ballot)
+  decide(state, transaction, outcome, outcome === 'commit' ? '' : 'noVote', ctx)
+}
+
+/** In faster Paxos Commit participants learn a commit first, and tell the leader. */
+export function learnsByAck(state: State, transaction: Transaction, from: NodeId, ctx: SiteCtx): boolean {
+  const open = openTransaction(state, transaction.tx)
+  if (open === null) return false
+  ctx.note('learnsByAck', from, transaction.tx)
+  transaction.acks[from] = true
+  decide(state, open, 'commit', '', ctx)
+  return true
+}
+
+// Higher ballots, which coordinators lead.
+
+/** Somebody in doubt asks. Whoever knows says it; whoever leads goes on; anybody else takes over. */
+export function onDoubt(state: State, from: NodeId, m: Inquiry, council: AcceptorGroup, ctx: SiteCtx): void {
+  const { memory } = state
+  const { tx } = m
+  if (openTransaction(state, tx) !== null) return ctx.note('undecided', from, tx)
+  const outcome = memory.deals[tx]?.outcome ?? memory.acceptances[tx]?.outcome
+  if (outcome === undefined) return takeOver(state, from, tx, council, ctx)
+  ctx.note('tellsInquirer', from, tx, outcome)
+  tellOutcome(state, from, m, outcome, ctx)
+}
+
+function takeOver(state: State, from: NodeId, tx: string, council: AcceptorGroup, ctx: SiteCtx): void {
+  const unknown = { tx, request: '', client: null, presumption: 'nothing', parts: [] } as const
+  const transaction: Open = Object.assign(freshTransaction(unknown, ctx.now()), {
+    council,
+    lead: freshLead(),
+  })
+  state.memory.deals[tx] = transaction
+  ctx.note('takesOver', tx, from)
+  claim(state, transaction, ctx)
+}
+
+/**
+ * Phase 1a. Its own promise comes first, and nothing leaves before that is on disk: so no ballot is led twice, although it may
+ * crash in between.
+ */
+export function claim(state: State, transaction: Transaction, ctx: SiteCtx): void {
+  const { tx, council, lead } = transaction as Open
+  touch(state, tx)
+  const highest = Math.max(lead.seen, state.memory.acceptances[tx]?.promised ?? 0)
+  const ballot = ballotAbove(highest, ctx.id, council)
+  lead.ballot = ballot
+  lead.promised = {}
+  transaction.phase = 'claims'
+  transaction.dueUs = watch(
+    state,
+    'deals',
+    transaction.tx,
+    ctx.now() + patienceUs(lead.tries, council, ctx),
+    ctx,
+  )
+  lead.tries++
+  ctx.note('claims', tx, ballot)
+  const message = { type: 'Claim', tx, ballot, council } as const
+  onClaim(state, ctx.id, message, ctx)
+  if (ctx.broken.choosesFreely === true) return propose(state, transaction as Open, ctx)
+  for (const acceptor of council.acceptors) if (acceptor !== ctx.id) post(state, acceptor, message, ctx)
+}
+
+const GROWTH = [1, 2, 4]
+
+/** Each place has a time of its own, and it grows. */
+function patienceUs(tries: number, { acceptors }: AcceptorGroup, ctx: SiteCtx): number {
+  const base = settingsOf(ctx).resendUs * GROWTH[Math.min(tries, GROWTH.length - 1)]!
+  return base + Math.floor((base * acceptors.indexOf(ctx.id)) / acceptors.length)
+}
+
+/** Phase 1b. */
+export function onPromised(state: State, from: NodeId, m: Promised, ctx: SiteCtx): void {
+  const transaction = openTransaction(state, m.tx)
+  if (transaction === null || transaction.phase !== 'claims' || transaction.lead.ballot !== m.ballot)
+    return ctx.note('notMine', from, m.tx, 'promise')
+  touch(state, m.tx)
+  transaction.lead.promised[from] = m.kept
+  const left = majorityOf(transaction.council) - Object.keys(transaction.lead.promised).length
+  ctx.note('heardPromise', from, m.tx, m.kept.length, Math.max(0, left))
+  if (left <= 0) propose(state, transaction, ctx)
+}
+
+/** Phase 2a: in each instance what was accepted in the highest ballot, and a no where nothing was. */
+function propose(state: State, transaction: Open, ctx: SiteCtx): void {
+  const { tx, council, lead } = transaction
+  const { ballot } = lead
+  const known = Object.values(lead.promised).flat()
+  const kept = council.members.map((site): Kept => {
+    const accepted = known.filter((one) => one.site === site)
+    const vote = ctx.broken.choosesFreely === true ? null : proposalToAdopt(accepted)
+    return { site, vote: vote?.vote ?? 'no', ballot }
+  })
+  transaction.phase = 'proposes'
+  const free = kept.filter(({ vote }) => vote === 'no').length
+  ctx.note(free === 0 ? 'proposesYes' : 'proposesNo', tx, ballot, free)
+  for (const acceptor of council.acceptors)
+    post(state, acceptor, { type: 'Propose', tx, ballot, council, kept }, ctx)
+}
+
+/** Another leads a higher ballot. Whoever only helped out leaves it to that one; participants will ask again if it dies. */
+export function onOutbid(state: State, from: NodeId, { tx, ballot }: Outbid, ctx: SiteCtx): void {
+  const transaction = openTransaction(state, tx)
+  if (transaction === null || ballot <= transaction.lead.ballot)
+    return ctx.note('notMine', from, tx, 'ballot')
+  touch(state, tx)
+  transaction.lead.seen = Math.max(transaction.lead.seen, ballot)
+  if (isOwn(transaction, ctx)) return ctx.note('isOutbid', from, tx, ballot)
+  ctx.note('givesWay', from, tx, ballot)
+  delete state.memory.deals[tx]
+}
+
+function isOwn({ council }: Open, ctx: SiteCtx): boolean {
+  return council.acceptors[0] === ctx.id
+}
+
+// The end.
+
+/** It was found out by another one, which tells the participants as well. */
+export function onSettled(state: State, from: NodeId, { tx, outcome }: Settled, ctx: SiteCtx): void {
+  const transaction = openTransaction(state, tx)
+  if (transaction === null) return ctx.note('notMine', from, tx, 'outcome')
+  ctx.note('hearsOutcome', from, tx, outcome)
+  decide(state, transaction, outcome, outcome === 'commit' ? '' : 'noVote', ctx)
+}
+
+/** It is so already. Nothing is forced: whoever forgets it can find it out again. */
+function decide(state: State, transaction: Open, outcome: Outcome, why: string, ctx: SiteCtx): void {
+  const { tx, council, votes, lead } = transaction
+  touch(state, tx)
+  transaction.tell = council.members.filter((site) => (votes[site] ?? 'yes') === 'yes')
+  const isToldAlready = settingsOf(ctx).faster && outcome === 'commit' && lead.ballot === 0
+  transaction.queue = isToldAlready ? [] : [...transaction.tell]
+  settle(state, transaction, outcome, why)
+  const acceptance = state.memory.acceptances[tx]
+  if (acceptance !== undefined) acceptance.outcome = outcome
+  log(state, recordOf(transaction, outcome, false, transaction.tell), ctx)
+  if (!isOwn(transaction, ctx)) post(state, council.acceptors[0]!, { type: 'Settled', tx, outcome }, ctx)
+  tellFirst(state, transaction, ctx)
+}

@@ -1,0 +1,80 @@
+// The two phases of a coordinator, as all commit protocols have them: in the first it asks everybody to prepare, in the second
+// it tells everybody what was decided, until all whose word it needs have acknowledged it. Only then may it forget. How it is
+// decided between the two is what the protocols differ in.
+
+import type { NodeId } from '../../../../src/kit/index.ts'
+import { answer } from '../site/repeats.ts'
+import { log, post, touch, watch } from '../site/siteLog.ts'
+import { type SiteCtx, type State, settingsOf, type Transaction } from '../state.ts'
+import { tellOutcome } from './outcome.ts'
+import { isReplicated, isThreePhase } from './protocol.ts'
+import { isAcknowledged, recordOf, writersOf } from './transaction.ts'
+import { isOptimistic, readersLeave } from './validation.ts'
+
+// Phase one.
+
+/** Where a commit is presumed, that it began must be on disk before anybody is asked. */
+export function prepare(state: State, transaction: Transaction, ctx: SiteCtx): void {
+  const { tx, presumption, parts } = transaction
+  const writers = writersOf(parts)
+  // In three-phase commit sites may be asked how it ended: not those that left at the vote.
+  const isLeft = isThreePhase(ctx) && readersLeave(writers, isOptimistic(ctx), ctx)
+  const sites = isLeft ? writers : parts.map(({ site }) => site)
+  transaction.phase = 'votes'
+  transaction.dueUs = watch(state, 'deals', transaction.tx, ctx.now() + settingsOf(ctx).voteTimeoutUs, ctx)
+  ctx.note('asksToPrepare', tx, parts.length - Object.keys(transaction.votes).length)
+  if ((presumption === 'commit' && !isReplicated(ctx)) || isThreePhase(ctx))
+    log(state, recordOf(transaction, 'begin', true, sites), ctx)
+  for (const { site } of parts.filter((part) => transaction.votes[part.site] === undefined))
+    post(state, site, { type: 'Prepare', tx, presumption, isReader: !writers.includes(site) }, ctx)
+}
+
+// Phase two.
+
+export function tellFirst(state: State, transaction: Transaction, ctx: SiteCtx): void {
+  const { sendGapUs } = settingsOf(ctx)
+  transaction.phase = 'tells'
+  reply(state, transaction, ctx)
+  if (sendGapUs === 0) tellNext(state, transaction, ctx)
+  else transaction.dueUs = watch(state, 'deals', transaction.tx, ctx.now() + sendGapUs, ctx)
+}
+
+export function reply(state: State, transaction: Transaction, ctx: SiteCtx): void {
+  if (transaction.client !== null) answer(state, transaction.client, transaction.request, ctx)
+}
+
+/** To all at once, or one after the other where sending takes time. */
+export function tellNext(state: State, transaction: Transaction, ctx: SiteCtx): void {
+  const { sendGapUs, resendUs } = settingsOf(ctx)
+  for (const site of transaction.queue.splice(0, sendGapUs === 0 ? transaction.queue.length : 1))
+    tell(state, transaction, site, ctx)
+  const isAll = transaction.queue.length === 0
+  transaction.dueUs = watch(state, 'deals', transaction.tx, ctx.now() + (isAll ? resendUs : sendGapUs), ctx)
+  if (isAll && isForgettable(transaction, ctx)) forget(state, transaction, ctx)
+}
+
+function tell(state: State, transaction: Transaction, site: NodeId, ctx: SiteCtx): void {
+  ctx.note('tells', transaction.tx, site, transaction.outcome)
+  tellOutcome(state, site, transaction, transaction.outcome, ctx)
+}
+
+/** A commit is remembered until all have it, except where who asks is told commit anyway; and so it is with aborts. */
+function needsAcks({ presumption, outcome }: Transaction, ctx: SiteCtx): boolean {
+  // The cluster never forgets.
+  if (isReplicated(ctx)) return false
+  return presumption === 'nothing' || presumption !== outcome
+}
+
+function isForgettable(transaction: Transaction, ctx: SiteCtx): boolean {
+  if (!needsAcks(transaction, ctx)) return true
+  if (ctx.broken.forgetsCommit === true && transaction.outcome === 'commit') return true
+  return isAcknowledged(transaction)
+}
+
+/** Whoever asks from now on is told what is presumed. */
+export function forget(state: State, transaction: Transaction, ctx: SiteCtx): void {
+  ctx.note('forgets', transaction.tx, transaction.outcome)
+  if (needsAcks(transaction, ctx)) log(state, recordOf(transaction, 'end', false, []), ctx)
+  delete state.memory.deals[transaction.tx]
+  touch(state, transaction.tx)
+}

@@ -1,0 +1,68 @@
+// What a step makes of the provider's answer, or of its silence.
+
+import type { NodeId } from '../../../../src/kit/index.ts'
+import { ask, lookUp } from '../payment/charge.ts'
+import type { Told } from '../payment/providerMessages.ts'
+import { touch } from '../site/siteLog.ts'
+import { stepName, undoName } from '../site/step.ts'
+import { type PendingStep, type SiteCtx, type State, settingsOf } from '../state.ts'
+import { book, conclude, refuse } from './steps.ts'
+
+/** No answer. A refund is simply asked for again; a charge is neither done nor failed. */
+export function onSilence(state: State, pendingStep: PendingStep, ctx: SiteCtx): void {
+  const payment = pendingStep.payment!
+  if (payment.wants === 'refund') return ask(state, pendingStep, ctx)
+  payment.isUnknown = true
+  touch(state, pendingStep.id)
+  ctx.note('outcomeUnknown', pendingStep.id, payment.card, payment.asks)
+  const { unknownBy } = settingsOf(ctx)
+  if (unknownBy === 'again') return ask(state, pendingStep, ctx)
+  if (unknownBy === 'failed') return giveUp(state, pendingStep, 'takesForFailed', ctx)
+  lookUp(state, pendingStep, ctx)
+}
+
+function giveUp(
+  state: State,
+  pendingStep: PendingStep,
+  code: 'takesForFailed' | 'takesForNever',
+  ctx: SiteCtx,
+): void {
+  ctx.note(code, pendingStep.id, pendingStep.payment!.card)
+  turnDown(state, pendingStep, 'unheard', ctx)
+}
+
+function turnDown(state: State, pendingStep: PendingStep, why: string, ctx: SiteCtx): void {
+  pendingStep.payment!.isUnknown = false
+  pendingStep.why = why
+  refuse(state, pendingStep, why, ctx)
+}
+
+export function onChargeTold(state: State, from: NodeId, m: Told, ctx: SiteCtx): void {
+  const pendingStep = pendingStepFor(state, m)
+  if (pendingStep === undefined) return ctx.note('toldLate', from, m.key, m.standing)
+  const { wants, isUnknown } = pendingStep.payment!
+  touch(state, pendingStep.id)
+  ctx.note(isUnknown ? 'reconciles' : 'heardProvider', from, m.key, m.standing)
+  if (wants === 'refund' || m.standing === 'captured') return settle(state, pendingStep, ctx)
+  if (m.standing !== 'none') return turnDown(state, pendingStep, 'declined', ctx)
+  // It may still be on its way: only asking for it again, under the same key, can tell.
+  if (ctx.broken.lookupIsFinal === true) return giveUp(state, pendingStep, 'takesForNever', ctx)
+  ask(state, pendingStep, ctx)
+}
+
+/** Whose question it answers. */
+function pendingStepFor({ memory }: State, { key, asked }: Told): PendingStep | undefined {
+  const name = key.split('#')[0]!
+  const pendingStep = memory.errands[asked === 'refund' ? undoName(name) : name]
+  return pendingStep?.phase === 'pays' ? pendingStep : undefined
+}
+
+/** The money has moved, and now the books follow. Of a charge that was never booked a refund leaves nothing to book. */
+function settle(state: State, pendingStep: PendingStep, ctx: SiteCtx): void {
+  const { payment, message } = pendingStep
+  Object.assign(payment!, { isUnknown: false, isSettled: true })
+  pendingStep.dueUs = -1
+  const isBooked = state.memory.steps[stepName(message.tx, message.step)] === 'done'
+  if (payment!.wants === 'refund' && !isBooked) conclude(state, pendingStep, 'undone', [], ctx)
+  else book(state, pendingStep, ctx)
+}

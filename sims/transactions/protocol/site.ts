@@ -1,0 +1,264 @@
+// Two-phase commit: one transaction on several sites, all of it or nothing of it, although sites crash and messages get lost.
+// After Gray 1978; Bernstein, Hadzilacos and Goodman, "Concurrency Control and Recovery", chapter 7; Mohan, Lindsay and
+// Obermarck 1986 for presumed abort and presumed commit; Lampson and Lomet 1993 for what each of them costs.
+//
+// A client asks a coordinator for a transaction with a part on each of several participants. The coordinator hands the parts
+// out; each participant locks the rows, reads, and works out what they are to become. So far anybody may give up.
+//
+// Then, in the first phase, the coordinator asks all to prepare. A participant that can keep its part writes so to its log,
+// forces the log to disk, and votes yes; one that cannot votes no; one that only read votes "read" and is done. In the
+// second phase the coordinator decides, commit if nobody said no, forces that to its own log, and tells everybody. They do as
+// they are told, let go of their locks and acknowledge. When all have, the coordinator may forget.
+//
+// Between its yes and the outcome a participant is in doubt. It may neither commit nor abort, and must keep its locks. If
+// the coordinator dies in that time, all who voted yes are blocked until it is back: that is the price of this protocol,
+// and the reason for the others.
+//
+// A coordinator that remembers nothing of a transaction must still answer who asks. It presumes: an abort, unless it made
+// sure beforehand that only commits are ever forgotten. Each presumption saves messages and forced writes somewhere else.
+//
+// A third phase between the two takes that price away, as long as the network never splits: threePhase.ts. Paxos Commit takes
+// it away for good, as long as a majority of acceptors can be reached: paxosCommit/, where council.ts says how it goes.
+//
+// How to read on: messages.ts, and state.ts for what is on disk and in memory. Then the folders, each of which imports only those
+// named before it:
+//   site         rows, locks, the log, who loses patience when, and requests that come twice
+//   payment      money at a provider outside: charged by a step, or held until a vote is over
+//   phases       what all commit protocols share: a transaction at its coordinator, a task at a participant, the two phases
+//   paxosCommit  votes that acceptors keep
+//   commit       participant.ts and coordinator.ts; termination.ts, what one in doubt may do; probes.ts, for deadlocks; and
+//                replicated.ts, decisions that a Raft cluster keeps
+//   saga         the other way to come to all or nothing: steps.ts at a site, saga.ts where one node conducts, outbox.ts where
+//                nobody does
+// recovery.ts says what a log is worth after a crash, observer checks the promises AC1 to AC5, and rules.ts has what can be left
+// out.
+
+import type { NodeId } from '../../../src/kit/index.ts'
+import type { Process } from '../system.ts'
+import { onHoldDue, onHoldTold } from './commit/authorisation.ts'
+import {
+  onAck,
+  onInquiry,
+  onLogged,
+  onOrder,
+  onTransactionDue,
+  onVote,
+  onWorked,
+} from './commit/coordinator.ts'
+import { goOn, onAbort, onCancel, onCommit, onPrepare, onWork } from './commit/participant.ts'
+import { onGiveWay, onProbe } from './commit/probes.ts'
+import { onClientReply, onProposalDue } from './commit/replicated.ts'
+import { onImpatient, onPeerInquiry, onUnsure } from './commit/termination.ts'
+import { onLearned, onPreAck, onRecovered } from './commit/thirdPhase.ts'
+import { onPreCommit, onStateAsk, onStateTell } from './commit/threePhase.ts'
+import type { Event, Order, TransactionMessage } from './messages.ts'
+import { onClaim, onPropose } from './paxosCommit/acceptor.ts'
+import { onAccepted, onOutbid, onPromised, onSettled } from './paxosCommit/leader.ts'
+import { onAcceptedHere } from './paxosCommit/voter.ts'
+import type { Told } from './payment/providerMessages.ts'
+import { recover } from './recovery.ts'
+import { emit, onEnded, onGot, onOrderHere } from './saga/outbox.ts'
+import { onSagaDue, onSagaOrder, onStepped } from './saga/saga.ts'
+import { onChargeTold, onSilence } from './saga/settlement.ts'
+import { onStep, onStepLogged, onUndo, refuse, wake } from './saga/steps.ts'
+import { actual, appointAll, nextUs, takeDue } from './site/deadlines.ts'
+import { nextOwn, onForced, wakeAt } from './site/siteLog.ts'
+import { type Disk, type Memory, type PendingStep, type SiteCtx, type State, settingsOf } from './state.ts'
+
+/** Participants and coordinators run the same code: a coordinator may stand beside a participant. */
+export function siteNamed(name: 'participant' | 'coordinator'): Process<Disk, Memory> {
+  return {
+    name,
+
+    format: () => ({ rows: {}, log: [], epoch: 0 }),
+
+    boot(disk, ctx) {
+      ctx.write('epoch', disk.epoch + 1)
+      ctx.sync()
+      const memory = recover(disk, ctx.now(), ctx.broken.forgetsPrepared === true)
+      memory.writes = memory.asked = memory.pending = 1
+      const state = { disk, memory }
+      const inDoubt = Object.keys(memory.tasks).length
+      const { deals, sagas, outbox, errands, holds } = memory
+      const open = [deals, sagas, outbox].reduce((sum, all) => sum + Object.keys(all).length, 0)
+      if (disk.epoch > 1) ctx.note('recovers', inDoubt, open)
+      const unpaid =
+        Object.keys(errands).length + Object.values(holds).filter(({ dueUs }) => dueUs >= 0).length
+      if (unpaid > 0) ctx.note('recoversCharges', unpaid)
+      appointAll(memory)
+      if (inDoubt + open + unpaid > 0) wakeAt(state, ctx.now(), ctx)
+      return memory
+    },
+
+    onMessage(state, from, message, ctx) {
+      if (state.memory.touched.length > 0) state.memory.touched = []
+      if (message.type === 'ClientReply') onClientReply(state, from, message, ctx)
+      else receive(state, from, message as TransactionMessage, ctx)
+      hearOneself(state, ctx)
+    },
+
+    onTimer(state, timer, ctx) {
+      if (state.memory.touched.length > 0) state.memory.touched = []
+      if (timer === 'tick') onTick(state, ctx)
+      hearOneself(state, ctx)
+    },
+
+    onOrder(state, order, ctx) {
+      if (state.memory.touched.length > 0) state.memory.touched = []
+      ctx.note('orderUnknown', order.name)
+    },
+
+    onSynced(state, ctx) {
+      if (state.memory.touched.length > 0) state.memory.touched = []
+      onForced(state)
+      hearOneself(state, ctx)
+    },
+  }
+}
+
+function hearOneself(state: State, ctx: SiteCtx): void {
+  for (;;) {
+    serveLucky(state, ctx)
+    const message = nextOwn(state)
+    if (message === null) return
+    receive(state, ctx.id, message, ctx)
+  }
+}
+
+/** Those who got a lock go on. */
+function serveLucky(state: State, ctx: SiteCtx): void {
+  const { memory } = state
+  for (let id = memory.ready.shift(); id !== undefined; id = memory.ready.shift()) {
+    const task = memory.tasks[id]
+    const pendingStep = memory.errands[id]
+    if (task !== undefined) goOn(state, task, ctx)
+    if (pendingStep !== undefined) wake(state, pendingStep, ctx)
+  }
+}
+
+function receive(state: State, from: NodeId, message: TransactionMessage, ctx: SiteCtx): void {
+  switch (message.type) {
+    case 'Order':
+      return begin(state, from, message, ctx)
+    case 'Work':
+      return onWork(state, from, message, ctx)
+    case 'Worked':
+      return onWorked(state, from, message, ctx)
+    case 'Cancel':
+      return onCancel(state, from, message, ctx)
+    case 'Prepare':
+      return onPrepare(state, from, message, ctx)
+    case 'Vote':
+      return onVote(state, from, message, ctx)
+    case 'Commit':
+      if (!onLearned(state, from, message.tx, 'commit', ctx)) onCommit(state, from, message, ctx)
+      return
+    case 'Abort':
+      if (!onLearned(state, from, message.tx, 'abort', ctx)) onAbort(state, from, message, ctx)
+      return
+    case 'PreCommit':
+      return onPreCommit(state, from, message, ctx)
+    case 'PreAck':
+      return onPreAck(state, from, message, ctx)
+    case 'StateAsk':
+      return onStateAsk(state, from, message, ctx)
+    case 'StateTell':
+      if (message.standing !== 'recovered') onStateTell(state, from, message, ctx)
+      else if (!onRecovered(state, from, message.tx, ctx)) ctx.note('heardUnsure', from, message.tx)
+      return
+    case 'Claim':
+      return onClaim(state, from, message, ctx)
+    case 'Promised':
+      return onPromised(state, from, message, ctx)
+    case 'Propose':
+      return onPropose(state, from, message, ctx)
+    case 'Accepted':
+      onAccepted(state, from, message, ctx)
+      return onAcceptedHere(state, from, message, ctx)
+    case 'Outbid':
+      return onOutbid(state, from, message, ctx)
+    case 'Settled':
+      return onSettled(state, from, message, ctx)
+    case 'Ack':
+      return onAck(state, from, message, ctx)
+    case 'Inquiry':
+      return message.asks === 'peer'
+        ? onPeerInquiry(state, from, message, ctx)
+        : onInquiry(state, from, message, ctx)
+    case 'Unsure':
+      return onUnsure(state, from, message, ctx)
+    case 'Logged':
+      return onOwnLogged(state, message.tx, ctx)
+    case 'Probe':
+      return onProbe(state, from, message, ctx)
+    case 'GiveWay':
+      return onGiveWay(state, from, message, ctx)
+    case 'Step':
+      return onStep(state, from, message, ctx)
+    case 'Undo':
+      return onUndo(state, from, message, ctx)
+    case 'Stepped':
+      return onStepped(state, from, message, ctx)
+    case 'Event':
+      return onEvent(state, from, message, ctx)
+    case 'Got':
+      return onGot(state, from, message, ctx)
+    case 'Told':
+      return onTold(state, from, message, ctx)
+    case 'Answer':
+    case 'Charge':
+    case 'Capture':
+    case 'Refund':
+    case 'Lookup':
+      return
+  }
+}
+
+function begin(state: State, from: NodeId, message: Order, ctx: SiteCtx): void {
+  const { protocol } = settingsOf(ctx)
+  if (protocol === 'choreographed') onOrderHere(state, from, message, ctx)
+  else if (protocol === 'orchestrated') onSagaOrder(state, from, message, ctx)
+  else onOrder(state, from, message, ctx)
+}
+
+function onEvent(state: State, from: NodeId, message: Event, ctx: SiteCtx): void {
+  if (message.kind === 'do') onStep(state, from, message, ctx)
+  else if (message.kind === 'undo') onUndo(state, from, message, ctx)
+  else onEnded(state, from, message, ctx)
+}
+
+/** A lock did not come, or the provider did not answer. */
+function onPendingStepDue(state: State, pendingStep: PendingStep, ctx: SiteCtx): void {
+  if (pendingStep.phase === 'pays') onSilence(state, pendingStep, ctx)
+  else refuse(state, pendingStep, 'lockTimeout', ctx)
+}
+
+function onOwnLogged(state: State, name: string, ctx: SiteCtx): void {
+  const pendingStep = state.memory.errands[name]
+  if (pendingStep === undefined) onLogged(state, name, ctx)
+  else onStepLogged(state, pendingStep, ctx)
+}
+
+/** A charge has the name of its step, money that is held that of its transaction. */
+function onTold(state: State, from: NodeId, message: Told, ctx: SiteCtx): void {
+  if (message.key.includes('/')) onChargeTold(state, from, message, ctx)
+  else onHoldTold(state, from, message, ctx)
+}
+
+/** Everybody whose patience is at an end acts; then the timer is set for the next. */
+function onTick(state: State, ctx: SiteCtx): void {
+  const { memory } = state
+  const nowUs = ctx.now()
+  const due = takeDue(memory, nowUs)
+  memory.tickUs = -1
+  for (const task of actual(memory.tasks, due.tasks, nowUs)) onImpatient(state, task, ctx)
+  for (const transaction of actual(memory.deals, due.deals, nowUs)) onTransactionDue(state, transaction, ctx)
+  for (const pendingStep of actual(memory.errands, due.errands, nowUs))
+    onPendingStepDue(state, pendingStep, ctx)
+  for (const hold of actual(memory.holds, due.holds, nowUs)) onHoldDue(state, hold, ctx)
+  for (const saga of actual(memory.sagas, due.sagas, nowUs)) onSagaDue(state, saga, ctx)
+  for (const proposal of actual(memory.proposals, due.proposals, nowUs)) onProposalDue(state, proposal, ctx)
+  for (const outgoing of actual(memory.outbox, due.outbox, nowUs)) emit(state, outgoing, ctx)
+  const next = nextUs(memory)
+  if (next !== null) wakeAt(state, next, ctx)
+}

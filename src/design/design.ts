@@ -1,0 +1,101 @@
+// A design as plain data: what its text says, without defaults. The canvas edits it, and the load system compiles it.
+
+import type { Distance } from '../kit/topology/topology.ts'
+import { groupSizeOf } from './database.ts'
+import type { Kind } from './kinds.ts'
+
+export type OptionValue = number | boolean | string
+/** By option key. An option that is left out has its default. */
+export type Options = Readonly<Record<string, OptionValue>>
+
+export interface Placement {
+  readonly region: string
+  readonly count: number
+}
+
+export interface Component {
+  readonly name: string
+  readonly kind: Kind
+  /** Servers. For a plain database these are its shards; for a replicated one, the nodes of one shard. */
+  readonly count: number
+  /** Empty, or adds up to `count`. Servers are numbered in this order, so a primary is in the first region. */
+  readonly placement: readonly Placement[]
+  readonly options: Options
+}
+
+export interface Connection {
+  readonly from: string
+  readonly to: string
+  /** A caller makes the calls of one step in parallel, and its steps in sequence. */
+  readonly step: number
+  readonly options: Options
+}
+
+export interface Design {
+  readonly components: readonly Component[]
+  readonly connections: readonly Connection[]
+  /** Only those that were set. */
+  readonly distances: readonly Distance[]
+  /** N of a 1:N slice; 1 simulates the whole design. */
+  readonly slice: number
+}
+
+export const EMPTY_DESIGN: Design = { components: [], connections: [], distances: [], slice: 1 }
+/** The one-way latency between two regions, unless the design sets it. */
+export const REGION_DISTANCE_US = 40_000
+/** Before slicing. What runs is limited to `MAX_NODES`. */
+export const MAX_SERVERS = 1_000_000
+export const MAX_SLICE = 100_000
+
+export function findComponent({ components }: Design, name: string): Component | undefined {
+  return components.find((component) => component.name === name)
+}
+
+export function regionsOf({ components }: Pick<Design, 'components'>): string[] {
+  const managers = components.flatMap(({ options }) =>
+    'managerRegion' in options ? [String(options.managerRegion)] : [],
+  )
+  return [
+    ...new Set([
+      ...components.flatMap(({ placement }) => placement.map(({ region }) => region)),
+      ...managers,
+    ]),
+  ]
+}
+
+/** The canonical form, in which equal designs are equal data. The parser and every edit return it. */
+export function normalize(design: Design): Design {
+  const components = design.components.map(normalizeComponent)
+  const connections = components.flatMap(({ name }) => {
+    const calls = design.connections.filter(({ from }) => from === name).sort((a, b) => a.step - b.step)
+    const steps = [...new Set(calls.map(({ step }) => step))]
+    return calls.map((call) => ({ ...call, step: steps.indexOf(call.step) }))
+  })
+  const regions = regionsOf({ components })
+  const distances = design.distances.filter(({ between }) => between.every((one) => regions.includes(one)))
+  return { components, connections, distances, slice: design.slice }
+}
+
+export function serverCountOf({ kind, count, options }: Omit<Component, 'name' | 'placement'>): number {
+  return kind === 'store' ? (groupSizeOf(options) ?? Number(options.shards ?? count)) : count
+}
+
+function normalizeComponent(component: Component): Component {
+  const count = serverCountOf(component)
+  const { placement } = component
+  const placed = placement.reduce((sum, each) => sum + each.count, 0)
+  const regions = placement.map(({ region }) => region)
+  return { ...component, count, placement: placed === count ? placement : spread(count, regions) }
+}
+
+/** As evenly as possible. The first regions take the remainder, and a region that gets no server is left out. */
+export function spread(servers: number, regions: readonly string[]): Placement[] {
+  return regions
+    .map((region, i) => ({ region, count: Math.ceil((servers - i) / regions.length) }))
+    .filter(({ count }) => count > 0)
+}
+
+/** A lease or fencing tokens imply an election. */
+export function isElected({ options }: Component): boolean {
+  return Boolean(options.leaderElection ?? ('leaseUs' in options || options.fencing))
+}

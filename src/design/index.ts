@@ -1,0 +1,56 @@
+// What the load system may import of the design model. It is apart from the kit's index, so that other systems do not load it.
+
+export type { ChallengeBrief, Mistake, ModelAnswer, UnitCost } from '../kit/challenge/brief.ts'
+export { createDrillId } from '../kit/challenge/drillId.ts'
+export type { Grader, Measurement, Scored, Submission, Trial, TrialResult } from '../kit/challenge/grader.ts'
+export type { Cost, Figure } from '../kit/challenge/score.ts'
+export { distanceBetween, locatedIn } from '../kit/cluster/distances.ts'
+export { type Notice, note, warning } from '../kit/topology/grammar.ts'
+export { BETWEEN_ZONES_US, defaultDistanceUs, isUnnamedZone, pairsOf } from '../kit/topology/regionText.ts'
+export type { NodesReading, Refusal, TextReading } from '../kit/topology/topology.ts'
+export { grouped, type Result } from '../kit/util/result.ts'
+export { completeDesign } from './complete.ts'
+export { type Database, databaseOf, type Replication } from './database.ts'
+export {
+  type Component,
+  type Connection,
+  type Design,
+  findComponent,
+  isElected,
+  normalize,
+  type Options,
+  type OptionValue,
+  REGION_DISTANCE_US,
+  regionsOf,
+} from './design.ts'
+export {
+  connect,
+  disconnect,
+  type Edited,
+  findFreeName,
+  renameComponent,
+  setCount,
+  setOption,
+  setSlice,
+} from './edit.ts'
+export { isCacheKind, isQueueKind, isRouterKind, type Kind, nounOf, wordsOf } from './kinds.ts'
+export { type ParsedDesign, parseDesign } from './legacy/grammar2/parse.ts'
+export { serializeDesign } from './legacy/grammar2/serialize.ts'
+export type {
+  ComponentModel,
+  ComponentTotal,
+  ConnectionModel,
+  ConnectionRole,
+  DesignModel,
+  OptionField,
+} from './model.ts'
+export {
+  COMPONENT_GROUPS,
+  CONNECTION_GROUPS,
+  componentOptions,
+  connectionOptions,
+} from './options/catalog.ts'
+export { formatOption, formatValue } from './options/match.ts'
+export { formatQuantity } from './options/quantity.ts'
+export { MAX_RATE, USERS_OPTIONS } from './options/servers.ts'
+export type { OptionSpec } from './options/spec.ts'

@@ -1,0 +1,189 @@
+// The kinds of components, and the kind that a name implies.
+
+import { editsBetween } from '../kit/util/suggestions.ts'
+
+export type Kind = 'users' | 'balancer' | 'service' | 'cache' | 'store' | 'queue' | 'log' | 'cdn' | 'limiter'
+
+export interface KindSpec {
+  readonly kind: Kind
+  readonly title: string
+  /** The name of a new component. */
+  readonly name: string
+  /** Words that describe the role, and names of products. */
+  readonly words: readonly string[]
+  readonly products: readonly string[]
+}
+
+function defineKind(kind: Kind, title: string, name: string, words: string, products = ''): KindSpec {
+  return { kind, title, name, words: words.split(' '), products: products.match(/\S+/g) ?? [] }
+}
+
+export const KINDS: readonly KindSpec[] = [
+  defineKind(
+    'users',
+    'Users',
+    'users',
+    'user client people visitor browser mobile customer traffic internet device phone ios android',
+  ),
+  defineKind(
+    'balancer',
+    'Load balancer',
+    'lb',
+    'lb balancer loadbalancer proxy ingress dns gslb balancing',
+    'nginx haproxy envoy traefik caddy alb elb nlb glb f5 route53 pgbouncer slb gclb herokurouter pingora applicationgateway frontdoor trafficmanager netscaler proxysql pgpool',
+  ),
+  defineKind(
+    'service',
+    'Service',
+    'api',
+    'api service svc microservice app application web webserver appserver backend frontend gateway worker consumer ' +
+      'processor handler function monolith',
+    'lambda ec2 ecs fargate kong flink spark celery sidekiq django rails flask express tomcat nodejs',
+  ),
+  defineKind(
+    'cache',
+    'Cache',
+    'cache',
+    'cache',
+    'redis memcached memcache valkey elasticache hazelcast varnish memorystore dragonfly upstash ehcache caffeine dax',
+  ),
+  defineKind(
+    'store',
+    'Database',
+    'db',
+    'db database store datastore storage ledger disk sql nosql rdbms kv blob bucket warehouse repository lake index table shard primary master',
+    'postgres postgresql pg mysql mariadb sqlite oracle mssql sqlserver rds aurora mongo mongodb cassandra scylla ' +
+      'scylladb dynamo dynamodb ddb cosmos cosmosdb spanner cockroach cockroachdb tidb yugabyte vitess bigtable hbase ' +
+      'firestore couchbase couchdb riak neo4j elasticsearch opensearch solr clickhouse influxdb timescaledb bigquery ' +
+      'redshift s3 gcs minio hdfs etcd zookeeper consul druid pinot snowflake planetscale supabase neon alloydb cloudsql ' +
+      'db2 aerospike foundationdb documentdb neptune timescale influx prometheus victoriametrics timestream pinecone ' +
+      'milvus weaviate qdrant pgvector algolia meilisearch tikv lucene vespa elastic ceph r2 efs nfs citus singlestore postgis',
+  ),
+  defineKind(
+    'queue',
+    'Queue',
+    'queue',
+    'queue jobs log topic inbox mq broker bus',
+    'sqs rabbitmq rabbit activemq nats zeromq beanstalkd servicebus bullmq mqtt mosquitto nsq cloudtasks',
+  ),
+  defineKind(
+    'log',
+    'Event log',
+    'stream',
+    'stream pubsub',
+    'kafka kinesis pulsar redpanda msk sns eventhub eventbridge',
+  ),
+  defineKind(
+    'cdn',
+    'CDN',
+    'cdn',
+    'cdn deliverynetwork',
+    'cloudfront cloudflare akamai fastly bunny verceledge originshield',
+  ),
+  defineKind(
+    'limiter',
+    'Rate limiter',
+    'rate-limiter',
+    'limiter ratelimiter ratelimit throttle throttler tokenbucket leakybucket',
+  ),
+]
+
+export function kindSpecOf(kind: Kind): KindSpec {
+  return KINDS.find((spec) => spec.kind === kind)!
+}
+
+/** "load balancer", "CDN": the title inside a sentence. */
+export function nounOf(kind: Kind): string {
+  return kind === 'cdn' ? 'CDN' : kindSpecOf(kind).title.toLowerCase()
+}
+
+export function isQueueKind(kind: Kind): boolean {
+  return kind === 'queue' || kind === 'log'
+}
+
+export function isCacheKind(kind: Kind): boolean {
+  return kind === 'cache' || kind === 'cdn'
+}
+
+/** It forwards each request to one of its targets. */
+export function isRouterKind(kind: Kind): boolean {
+  return kind === 'balancer' || kind === 'limiter'
+}
+
+const BY_WORD = new Map(KINDS.flatMap(({ kind, words }) => words.map((word) => [word, kind] as const)))
+const BY_PRODUCT = new Map(
+  KINDS.flatMap(({ kind, products }) => products.map((word) => [word, kind] as const)),
+)
+
+/** These say nothing about the kind: "redis cluster", "db servers". */
+export const GENERIC_WORD =
+  /^(?:server|instance|node|host|machine|pod|container|cluster|tier|layer|pool|fleet)s?$/i
+export const REPLICA_WORD = /^(?:replica|standby|slave|secondary|secondarie|follower)s?$/i
+
+/** The lowercase words of a name, without its numbering: "UserDB-2" has "user" and "db". */
+export function wordsOf(name: string): string[] {
+  return name
+    .split(/[-_ ]/)
+    .flatMap((part) =>
+      lookUp(part.toLowerCase()) ? [part] : part.replace(/(\p{Ll})(\p{Lu})/gu, '$1 $2').split(' '),
+    )
+    .map((word) => word.toLowerCase())
+    .map((word) => (BY_PRODUCT.has(word) ? word : word.replace(/\d+$/, '')))
+    .filter((word) => word.length > 1)
+}
+
+function lookUp(word: string): Kind | undefined {
+  const find = (form: string) => BY_WORD.get(form) ?? BY_PRODUCT.get(form)
+  return find(word) ?? (word === 'logs' ? undefined : find(word.replace(/s$/, '')))
+}
+
+/** Common words that no other English word is one letter away from. */
+const OFTEN_MISSPELLED = [
+  'cache',
+  'database',
+  'loadbalancer',
+  'postgres',
+  'kafka',
+  'queue',
+  'cassandra',
+  'memcached',
+]
+
+function lookUpMisspelled(word: string): Kind | undefined {
+  const meant = OFTEN_MISSPELLED.find((each) => editsBetween(word, each) === 1)
+  return meant === undefined ? undefined : lookUp(meant)
+}
+
+/** The last word decides, as in English: "user-db" is a database and "db-proxy" a balancer. Null if it implies no kind. */
+export function kindOfName(name: string): Kind | null {
+  const words = wordsOf(name).filter((word) => !GENERIC_WORD.test(word) && !REPLICA_WORD.test(word))
+  const last = words.at(-1) ?? ''
+  const product = words.map((word) => BY_PRODUCT.get(word)).findLast((kind) => kind !== undefined)
+  const joined = lookUp(words.slice(-2).join('')) ?? lookUp(name.toLowerCase().replace(/[-_ ]/g, ''))
+  const head =
+    joined ?? lookUp(last) ?? lookUp(/.(db|cache)$/.exec(last)?.[1] ?? '') ?? lookUpMisspelled(last)
+  // "kafka topic" is a log, and "redis primary" a cache.
+  if (head === 'queue' && product === 'log') return 'log'
+  if (product !== undefined && /^(?:primary|master|shards?)$/.test(last)) return product
+  if (head !== undefined) return head
+  // "redis-sessions" and "db-eu" are what their first word says, but "cache-warmer" is a service.
+  const first = product ?? lookUp(words[0] ?? '')
+  if (/(?:er|or|sync|job)s?$/.test(last) && !/^(?:user|order|customer|counter)s?$/.test(last)) return null
+  return product ?? (first === 'service' || /^(?:db|cache|lb|queue)$/.test(words[0] ?? '') ? first! : null)
+}
+
+/** A kind by its id, or by a name that consists only of known words: "database", "load balancer", "Postgres". */
+export function parseKind(text: string): Kind | null {
+  const words = wordsOf(text).filter(
+    (word) =>
+      !GENERIC_WORD.test(word) &&
+      !/^(?:aws|amazon|apache|google|azure|message|load|rate|reverse)$/.test(word),
+  )
+  const isKnown = /^[\p{L}][\p{L}\p{N} _-]*$/u.test(text) && words.length > 0 && words.every(lookUp)
+  if (text === 'log') return 'log'
+  return isKnown ? kindOfName(text) : null
+}
+
+export function isProduct(text: string): boolean {
+  return wordsOf(text).some((word) => BY_PRODUCT.has(word))
+}

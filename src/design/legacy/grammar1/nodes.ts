@@ -1,0 +1,259 @@
+// A topology as nodes that can run: each box becomes as many nodes as it has, with all its options.
+
+import {
+  type Box,
+  distanceBetween,
+  distancesProblem,
+  type Json,
+  locatedIn,
+  MAX_NODES,
+  type Mention,
+  type Plan,
+  readTopology,
+  type ScenarioNode,
+  type Span,
+  type Topology,
+} from '../../../kit/index.ts'
+import { merged } from '../../mergeRecords.ts'
+import {
+  CALL_DEFAULTS,
+  COMMIT_US,
+  DEFAULTS,
+  optionsFor,
+  readOption,
+  type Said,
+  TAKE_DEFAULTS,
+} from './options.ts'
+import { SCALING_DEFAULTS, type Scaling, withScaler } from './scaling.ts'
+
+export type Built =
+  | { readonly ok: true; readonly value: readonly ScenarioNode[] }
+  | ({ readonly ok: false; readonly error: string } & Span)
+
+/** What is called so is so, unless it is said otherwise. */
+const NAMES: Readonly<Record<string, readonly string[]>> = {
+  users: ['users', 'user', 'clients', 'client', 'people', 'visitors', 'app'],
+  balancer: ['lb', 'balancer', 'proxy', 'ingress'],
+  queue: ['queue', 'jobs', 'log', 'topic', 'inbox'],
+  cache: ['cache', 'redis', 'memcached', 'cdn'],
+  store: ['db', 'database', 'store', 'postgres', 'mysql', 'ledger', 'disk'],
+}
+
+const KEEPING: ReadonlySet<string> = new Set(['cache', 'store'])
+
+export const BOX_KINDS = Object.keys(DEFAULTS)
+
+/** Nodes of a text that is known to be right. */
+export function boxes(text: string): readonly ScenarioNode[] {
+  const built = nodesOf(text)
+  if (!built.ok) throw new Error(`assertion failed: ${text}: ${built.error}`)
+  return built.value
+}
+
+export function nodesOf(text: string): Built {
+  const read = readTopology(text)
+  return read.ok ? (distancesProblem(text, read.value.distances) ?? build(read.value)) : read
+}
+
+/** By name of the box. */
+type Kinds = ReadonlyMap<string, string>
+
+interface Problem extends Span {
+  readonly error: string
+}
+
+function build(topology: Topology): Built {
+  const problems: Problem[] = []
+  const kinds = kindsOf(topology, problems)
+  const said = topology.mentions.map((mention) => saidAt(mention, kinds, problems))
+  const circle = circleIn(topology, kinds)
+  if (circle !== null) problems.push(circle)
+  problems.push(...unmeasuredWires(topology))
+  const scalings = scalingsOf(topology, said, problems)
+  const [problem] = problems
+  if (problem !== undefined) return { ok: false, ...problem }
+  const nodes: readonly ScenarioNode[] = topology.boxes.flatMap((box) => {
+    const plan = planOf(box, kinds, topology, said)
+    const process = Number(plan.partitions ?? 0) > 0 ? 'log' : kinds.get(box.name)!
+    const located = locatedIn(box.region, topology.regions, topology.distances)
+    return idsOf(box).map((id) => ({ id, process, plan, ...located }))
+  })
+  const value = scalings.reduce((all, [box, scaling]) => withScaler(all, box, scaling), nodes)
+  return { ok: true, value }
+}
+
+/** A box in no region is near all others, and so are regions in a line that names no distance at all. */
+function unmeasuredWires({ boxes: all, mentions, distances }: Topology): readonly Problem[] {
+  if (distances.length === 0) return []
+  return mentions.flatMap(({ box, by, from, to }) => {
+    const [here, there] = [box, by].map((name) => all.find((one) => one.name === name)?.region)
+    if (!here || !there || here === there || distanceBetween(distances, here, there)) return []
+    return [{ error: `${box} is in ${here}, which has no distance to ${there}`, from, to }]
+  })
+}
+
+function scalingsOf(
+  { boxes: all, mentions }: Topology,
+  said: readonly (readonly Said[])[],
+  problems: Problem[],
+): readonly (readonly [string, Scaling])[] {
+  return all.flatMap(({ name, count, from, to }) => {
+    const own = mentions.flatMap((mention, i) => (mention.box === name ? said[i]! : []))
+    const fields = fieldsOf(own.filter(({ spec }) => spec.about === 'scaled'))
+    if (Object.keys(fields).length === 0) return []
+    const scaling: Scaling = { ...SCALING_DEFAULTS, ...fields }
+    const otherNodes = all.reduce((sum, box) => sum + box.count, 0) - count
+    const suggested = Math.min(scaling.min + 8, MAX_NODES - otherNodes)
+    if (scaling.min >= count)
+      problems.push({
+        error: `“${name}” has no room to scale beyond ${count}. Write ${name}*${suggested} to allow up to ${suggested} servers`,
+        from,
+        to,
+      })
+    return [[name, scaling] as const]
+  })
+}
+
+/** api*3 is api1, api2 and api3. */
+export function idsOf({ name, count }: Pick<Box, 'name' | 'count'>): readonly string[] {
+  return count === 1 ? [name] : Array.from({ length: count }, (_, i) => `${name}${i + 1}`)
+}
+
+/** A service behind a queue is a worker: it takes from it. */
+function kindsOf(topology: Topology, problems: Problem[]): Kinds {
+  const kinds = new Map(topology.boxes.map((box) => [box.name, kindOf(box, topology, problems)]))
+  for (const { box, by, from, to } of topology.mentions) {
+    if (by === null || kinds.get(by) !== 'queue') continue
+    const kind = kinds.get(box)!
+    if (kind === 'service') kinds.set(box, 'worker')
+    else if (kind !== 'worker')
+      problems.push({
+        error: `“${box}” is a ${kind} and cannot consume jobs. Put a service in front of it`,
+        from,
+        to,
+      })
+  }
+  return kinds
+}
+
+function kindOf({ name, kind, from, to }: Box, { mentions }: Topology, problems: Problem[]): string {
+  if (kind !== null) {
+    if (BOX_KINDS.includes(kind)) return kind
+    problems.push({
+      error: `Unknown component type “${kind}”. Use one of: ${BOX_KINDS.join(', ')}`,
+      from,
+      to,
+    })
+    return 'service'
+  }
+  const plain = name.toLowerCase().replace(/\d+$/, '')
+  const named = Object.keys(NAMES).find((one) => NAMES[one]!.includes(plain))
+  if (named !== undefined) return named
+  // Whoever asks and is asked by nobody brings the load.
+  const isAsked = mentions.some(({ box, by }) => box === name && by !== null)
+  return !isAsked && mentions.some(({ by }) => by === name) ? 'users' : 'service'
+}
+
+function saidAt({ box, by, options }: Mention, kinds: Kinds, problems: Problem[]): readonly Said[] {
+  const specs = optionsFor(kinds.get(box)!, by === null ? null : kinds.get(by)!)
+  return options.flatMap(({ text, from, to }) => {
+    const said = readOption(text, specs)
+    if (said !== null && typeof said !== 'string') return [said]
+    const known = specs.slice(0, 6).map(({ phrase }) => phrase.template.replace(/\{(\w+)\}/, '…'))
+    const error = said ?? `Unknown option “${text}” for ${box}. Try ${known.join(', ')}`
+    problems.push({ error, from, to })
+    return []
+  })
+}
+
+function planOf(
+  box: Box,
+  kinds: Kinds,
+  { mentions, boxes: all }: Topology,
+  said: readonly (readonly Said[])[],
+): Plan {
+  const kind = kinds.get(box.name)!
+  const idsAt = (name: string) => idsOf(all.find((one) => one.name === name)!)
+  const optionsOf = (name: string) => mentions.flatMap((mention, i) => (mention.box === name ? said[i]! : []))
+  const own = optionsOf(box.name)
+  const about = (...which: readonly Said['spec']['about'][]) =>
+    fieldsOf(own.filter(({ spec }) => which.includes(spec.about)))
+  const asks = {
+    ...about(...(kind === 'users' ? (['asks', 'asked'] as const) : (['asks'] as const))),
+  }
+  const calls: Record<string, Json> = {}
+  const takes: Record<string, Json> = {}
+  mentions.forEach((mention, i) => {
+    const fields = (which: string) => fieldsOf(said[i]!.filter(({ spec }) => spec.about === which))
+    // Each of several stores, or caches, has keys of its own.
+    const choose = KEEPING.has(kinds.get(mention.box)!) ? 'key' : CALL_DEFAULTS.choose
+    const ownsKeys = kinds.get(mention.box) === 'store' || isLog(optionsOf(mention.box))
+    const wire = { ...CALL_DEFAULTS, choose, ownsKeys, ...asks, ...fields('asked') }
+    if (mention.by === box.name)
+      calls[mention.box] = merged(wire, { to: idsAt(mention.box), step: mention.step })
+    else if (mention.box === box.name && mention.by !== null && kinds.get(mention.by) === 'queue') {
+      const { commitUs = COMMIT_US, ...take } = fields('takes')
+      const from = idsAt(mention.by)
+      const source = optionsOf(mention.by)
+      const { sessionUs } = fieldsOf(source)
+      const session = sessionUs !== undefined && { logSessionUs: sessionUs }
+      takes[mention.by] = { ...TAKE_DEFAULTS, ...take, ...(isLog(source) && { commitUs, ...session }), from }
+    }
+  })
+  const chosen = about('users', 'cache', 'box', 'queue')
+  // Closed-loop users replace the default arrival rate. An explicit rate adds open-loop traffic.
+  const plan = withCapacity({ ...DEFAULTS[kind], ...('people' in chosen && { rate: 0 }), ...chosen })
+  return { box: box.name, ...plan, calls, ...(kind === 'worker' && { takes }) }
+}
+
+/** A queue with partitions. */
+function isLog(said: readonly Said[]): boolean {
+  return said.some(({ spec }) => spec.key === 'partitions')
+}
+
+function fieldsOf(said: readonly Said[]): Record<string, Json> {
+  return Object.fromEntries(said.map(({ spec, value }) => [spec.key, value]))
+}
+
+/** What a box can do a second follows from its workers and their work, or the other way round. */
+function withCapacity({ capacity, ...plan }: Record<string, Json>): Record<string, Json> {
+  if (capacity === undefined) return plan
+  if (plan.workers === 0) return { ...plan, limit: capacity }
+  return { ...plan, workUs: Math.round((Number(plan.workers) * 1_000_000) / Number(capacity)) }
+}
+
+/** A box that asks itself by way of others would never answer. For what is behind a queue nobody waits. */
+function circleIn({ mentions }: Topology, kinds: Kinds): Problem | null {
+  const asked = (name: string) =>
+    kinds.get(name) === 'queue' ? [] : mentions.filter(({ by }) => by === name).map(({ box }) => box)
+  for (const { box, by, from, to } of mentions) {
+    if (by === null || kinds.get(by) === 'queue') continue
+    const way = wayBetween(box, by, asked)
+    if (way !== null)
+      return {
+        error: `Circular dependency: ${[by, ...way].join(' calls ')}. Remove a call or put a queue in between`,
+        from,
+        to,
+      }
+  }
+  return null
+}
+
+function wayBetween(
+  from: string,
+  to: string,
+  asked: (name: string) => readonly string[],
+): readonly string[] | null {
+  const ways: (readonly string[])[] = [[from]]
+  const seen = new Set([from])
+  for (let way = ways.shift(); way !== undefined; way = ways.shift()) {
+    const last = way.at(-1)!
+    if (last === to) return way
+    for (const next of asked(last)) {
+      if (seen.has(next)) continue
+      seen.add(next)
+      ways.push([...way, next])
+    }
+  }
+  return null
+}

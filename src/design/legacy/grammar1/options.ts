@@ -1,0 +1,301 @@
+// Everything that can be said of a box in brackets, in the words in which it is said. One list reads the text of a topology, writes
+// it, and tells people what they can say.
+
+import { type Json, MAX_NODES } from '../../../kit/index.ts'
+import type { CallPlan, QueuePlan, TakePlan, UsersPlan } from '../../plan.ts'
+import { type Phrase, phrase, readPhrase, writePhrase } from './phrase.ts'
+
+/** Whom an option concerns: the box itself by its kind, or an arrow: how it asks others, is asked, or takes jobs from a queue. */
+export type About = 'users' | 'cache' | 'box' | 'queue' | 'scaled' | 'asks' | 'asked' | 'takes'
+
+export interface OptionSpec {
+  readonly about: About
+  readonly phrase: Phrase
+  readonly key: string
+  /** What the phrase sets where it has no number. */
+  readonly value: Json | null
+  /** What it must lie between. */
+  readonly min: number
+  readonly max: number
+  /** The description in docs/own-system.md. */
+  readonly help: string
+}
+
+function option(
+  about: About,
+  template: string,
+  key: string,
+  help: string,
+  { value = null, min = 0, max = 1_000_000_000 }: Partial<Pick<OptionSpec, 'value' | 'min' | 'max'>> = {},
+): OptionSpec {
+  return { about, phrase: phrase(template), key, value, min, max, help }
+}
+
+/** Beyond this no run would get anywhere. */
+const MAX_RATE = 20_000
+const FROM_ONE = { min: 1, max: 10_000 }
+const MANY = { min: 1, max: 100_000 }
+const SHARE = { max: 1 }
+
+export const OPTIONS: readonly OptionSpec[] = [
+  option('users', '{rate}', 'rate', 'Open-loop request rate', { max: MAX_RATE }),
+  option('users', 'evenly', 'arrivals', 'Evenly spaced arrivals instead of Poisson arrivals', {
+    value: 'even',
+  }),
+  option('users', '{count} people', 'people', 'Closed-loop users: each waits for a response', FROM_ONE),
+  option('users', 'think {time}', 'thinkUs', 'Think time between a closed-loop user’s requests'),
+  option('users', '{count} keys', 'keys', 'Number of keys; a few of them get most requests', MANY),
+  option('users', '{share} writes', 'writes', 'Share of requests that are writes', SHARE),
+  option('users', '{count} jobs each', 'jobs', 'Jobs that each request adds to a queue', MANY),
+  option('users', 'from {count} users', 'users', 'Distinct users, for per-user rate limits', MANY),
+
+  option('cache', '{time}', 'ttlUs', 'Time to live (TTL)', { min: 1_000 }),
+  option('cache', '{count} entries', 'size', 'Capacity, with LRU eviction', MANY),
+  option('cache', 'one fill for all', 'oneFill', 'Request coalescing: concurrent misses share one fetch', {
+    value: true,
+  }),
+  option('cache', 'early refresh', 'beta', 'Probabilistic refresh before an entry expires', { value: 1 }),
+  option('cache', 'cache-aside', 'policy', 'A write invalidates the entry', { value: 'aside' }),
+  option('cache', 'write-through', 'policy', 'A write updates the store and the entry', { value: 'through' }),
+  option('cache', 'write-back', 'policy', 'A write is acknowledged first, stored later', { value: 'back' }),
+  option('cache', 'saves every {time}', 'saveUs', 'Write-back flush interval', { min: 1_000 }),
+  option('cache', 'tells other caches', 'tellsOthers', 'Notifies the other caches of every write', {
+    value: true,
+  }),
+
+  option('box', '{count} workers', 'workers', 'Requests processed concurrently', FROM_ONE),
+  option('box', '{time}', 'workUs', 'Mean service time', { min: 1 }),
+  option('box', 'always the same', 'spread', 'Constant instead of exponential service time', {
+    value: 'constant',
+  }),
+  option(
+    'box',
+    '{rate}',
+    'capacity',
+    'Capacity: sets the service time, or the rate limit of a balancer or cache',
+    { min: 0.001 },
+  ),
+  option('box', '{share} luck', 'luck', 'Share of attempts whose service time is drawn afresh', SHARE),
+  option('box', '{count} threads', 'threads', 'Concurrency limit, including blocked requests', FROM_ONE),
+  option('box', '{count} places', 'places', 'Queue size; excess requests are rejected', { max: 1_000_000 }),
+  option('box', 'newest first', 'order', 'LIFO instead of FIFO queue', { value: 'newest' }),
+  option('box', 'at most {rate}', 'limit', 'Rate limit', { min: 0.001 }),
+  option('box', 'bursts of {count}', 'burst', 'Burst size of the rate limiter', FROM_ONE),
+  option('box', 'for each user', 'byUser', 'Applies the rate limit per user', { value: true }),
+  option('box', 'token bucket', 'limiter', 'Token bucket limiter, as in Envoy', { value: 'bucket' }),
+  option('box', 'cell rate', 'limiter', 'Generic cell rate algorithm (GCRA)', { value: 'gcra' }),
+  option('box', 'leaky bucket', 'limiter', 'Leaky bucket limiter, as in nginx', { value: 'leaky' }),
+  option('box', 'no delay', 'undelayed', 'The leaky bucket admits bursts immediately', {
+    value: 1_000_000_000,
+  }),
+  option('box', '{count} undelayed', 'undelayed', 'Burst requests the leaky bucket does not delay', FROM_ONE),
+  option('box', 'fixed window', 'limiter', 'Counts requests per clock second', { value: 'fixed' }),
+  option('box', 'sliding window', 'limiter', 'Also weighs in the previous window', { value: 'sliding' }),
+  option('box', 'sliding log', 'limiter', 'Tracks every request of the last second', { value: 'log' }),
+
+  option('queue', '{time}', 'visibleUs', 'Visibility timeout before a job is redelivered', {
+    min: 1_000,
+  }),
+  option('queue', 'aside after {count}', 'mostReceives', 'Attempts before a job is dead-lettered', FROM_ONE),
+
+  option('queue', '{count} partitions', 'partitions', 'Makes it a partitioned log, ordered per key', {
+    min: 1,
+    max: 1_000,
+  }),
+  option('queue', 'session of {time}', 'sessionUs', 'Consumer session timeout', {
+    min: 1_000,
+  }),
+  option('queue', 'cooperative', 'isCooperative', 'A rebalance pauses only the partitions that move', {
+    value: true,
+  }),
+
+  option('takes', 'commits every {time}', 'commitUs', 'Offset commit interval, for logs', { min: 1_000 }),
+  option('takes', 'extends every {time}', 'extendUs', 'Interval for extending the visibility timeout', {
+    min: 1_000,
+  }),
+
+  option('scaled', 'scales from {count}', 'min', 'Minimum and initial number of servers', {
+    min: 1,
+    // Leaves room for the users and for one server to add.
+    max: MAX_NODES - 2,
+  }),
+  option('scaled', 'target {share}', 'target', 'Target utilization', { min: 0.01, max: 1 }),
+  option('scaled', 'starts in {time}', 'startUs', 'Startup time of a new server'),
+  option('scaled', 'looks every {time}', 'lookUs', 'Evaluation interval', { min: 10_000 }),
+  option('scaled', 'window of {time}', 'windowUs', 'Scale-down stabilization window'),
+
+  option('asks', 'by turns', 'choose', 'Round robin', { value: 'turns' }),
+  option('asks', 'random', 'choose', 'A random server', { value: 'random' }),
+  option('asks', 'two choices', 'choose', 'The less busy of two random servers', { value: 'two' }),
+  option('asks', 'least busy', 'choose', 'Least connections', { value: 'least' }),
+  option('asks', 'by key', 'choose', 'Hash routing; the default for calls to stores and caches', {
+    value: 'key',
+  }),
+  option('asks', 'checks every {time}', 'checkUs', 'Health check interval', { min: 1_000 }),
+  option(
+    'asks',
+    '{count} failed checks',
+    'fall',
+    'Consecutive failures that mark a server unhealthy',
+    FROM_ONE,
+  ),
+  option('asks', '{count} good checks', 'rise', 'Consecutive passes that mark it healthy again', FROM_ONE),
+  option(
+    'asks',
+    'out after {count} errors',
+    'ejectAfter',
+    'Outlier ejection after consecutive errors',
+    FROM_ONE,
+  ),
+  option('asks', 'out for {time}', 'ejectUs', 'Base ejection time, multiplied by recent ejections'),
+  option('asks', 'panic below {share}', 'panic', 'Healthy share below which all servers get traffic', SHARE),
+
+  option('asked', '{time} timeout', 'timeoutUs', 'Timeout per attempt', { min: 1_000 }),
+  option('asked', '{count} tries', 'tries', 'Maximum attempts, including the first', { min: 1, max: 100 }),
+  option('asked', 'backoff {time}', 'backoffUs', 'Delay before the first retry; doubles with each retry'),
+  option('asked', 'no jitter', 'jitter', 'Disables backoff jitter', { value: false }),
+  option('asked', 'budget {share}', 'budget', 'Retry budget: retries earned per successful call', SHARE),
+  option('asked', '{share} of requests', 'share', 'Share of requests that make this call', SHARE),
+  option('asked', 'optional', 'optional', 'The request succeeds even if this call fails', { value: true }),
+  option('asked', 'counts for all', 'counts', 'The callee holds a rate limit shared by the calling servers', {
+    value: true,
+  }),
+  option('asked', 'tells no deadline', 'deadline', 'Disables deadline propagation', { value: false }),
+  option('asked', 'pool of {count}', 'pool', 'Connection pool size', FROM_ONE),
+  option('asked', 'breaker at {share}', 'breakAt', 'Failure rate that opens the circuit breaker', SHARE),
+  option('asked', 'breaker of {count}', 'breakOf', 'Calls in the breaker’s window', FROM_ONE),
+  option('asked', 'tries again after {time}', 'openUs', 'Time until an open breaker becomes half-open'),
+  option('asked', 'hedge after {time}', 'hedgeUs', 'Delay before a hedged request to another server', {
+    min: 1_000,
+  }),
+  option('asked', '{count} probes', 'probes', 'Calls allowed while the breaker is half-open', FROM_ONE),
+  option('asked', 'a breaker each', 'breakEach', 'One circuit breaker per server', { value: true }),
+]
+
+/** Options of all that can be meant where this kind of box is named: at the beginning, or behind an arrow from a kind `by`. */
+export function optionsFor(kind: string, by: string | null): readonly OptionSpec[] {
+  return OPTIONS.filter(({ about, key }) => {
+    if (about === 'takes') return by === 'queue'
+    if (about === 'scaled') return kind === 'service' || kind === 'worker'
+    if (about === 'asked') return (by !== null && by !== 'queue') || kind === 'users'
+    if (about === 'queue' || kind === 'queue') return about === kind
+    if (about === 'asks') return kind !== 'users'
+    if (kind === 'users' || about === 'users') return kind === about
+    if (about === 'cache') return kind === about
+    // Balancers and caches do no work: what they can do a second is what they let in.
+    return (kind !== 'balancer' && kind !== 'cache') || !WORK.has(key)
+  })
+}
+
+const WORK = new Set(['workers', 'workUs', 'spread', 'luck'])
+
+export interface Said {
+  readonly spec: OptionSpec
+  readonly value: Json
+}
+
+/** null if no option is said like that; a sentence if its number will not do. */
+export function readOption(text: string, specs: readonly OptionSpec[]): Said | string | null {
+  for (const spec of specs) {
+    const value = readPhrase(spec.phrase, text)
+    if (value === null) continue
+    if (value === true) return { spec, value: spec.value ?? true }
+    if (value < spec.min || value > spec.max)
+      return `“${text}” must be between ${limitText(spec, spec.min)} and ${limitText(spec, spec.max)}`
+    return { spec, value }
+  }
+  return null
+}
+
+function limitText({ phrase }: OptionSpec, value: number): string {
+  return writePhrase(phrase, value)
+}
+
+export const CALL_DEFAULTS: Omit<CallPlan, 'to' | 'step'> = {
+  share: 1,
+  optional: false,
+  counts: false,
+  choose: 'turns',
+  timeoutUs: 1_000_000,
+  tries: 1,
+  backoffUs: 0,
+  jitter: true,
+  budget: 0.1,
+  deadline: true,
+  pool: 0,
+  breakAt: 0,
+  breakOf: 100,
+  openUs: 10_000_000,
+  probes: 10,
+  hedgeUs: 0,
+  breakEach: false,
+  checkUs: 0,
+  fall: 3,
+  rise: 2,
+  ejectAfter: 0,
+  ejectUs: 30_000_000,
+  panic: 0.5,
+}
+
+export const USERS_DEFAULTS: Omit<UsersPlan, 'box' | 'calls'> = {
+  rate: 100,
+  arrivals: 'random',
+  people: 0,
+  thinkUs: 1_000_000,
+  keys: 0,
+  writes: 0,
+  users: 0,
+  jobs: 1,
+}
+
+const BOX_DEFAULTS = {
+  limit: 0,
+  burst: 10,
+  limiter: 'bucket',
+  undelayed: 0,
+  byUser: false,
+  places: 100,
+  order: 'oldest',
+  workers: 4,
+  workUs: 20_000,
+  spread: 'exponential',
+  luck: 0,
+  threads: 0,
+  slower: 1,
+  errors: 0,
+  hangs: false,
+} as const
+
+const QUEUE_DEFAULTS: Omit<QueuePlan, 'box' | 'calls'> = {
+  visibleUs: 30_000_000,
+  mostReceives: 0,
+  partitions: 0,
+  sessionUs: 45_000_000,
+  isCooperative: false,
+}
+
+/** `auto.commit.interval.ms` */
+export const COMMIT_US = 5_000_000
+
+export const TAKE_DEFAULTS: Omit<TakePlan, 'from'> = { extendUs: 0 }
+/** It passes requests on and keeps none waiting. */
+const IDLE = { ...BOX_DEFAULTS, workers: 0, workUs: 0, places: 1_000_000 }
+
+export const DEFAULTS: Readonly<Record<string, Readonly<Record<string, Json>>>> = {
+  users: USERS_DEFAULTS,
+  service: BOX_DEFAULTS,
+  worker: BOX_DEFAULTS,
+  queue: QUEUE_DEFAULTS,
+  store: { ...BOX_DEFAULTS, workers: 8, workUs: 10_000 },
+  balancer: IDLE,
+  cache: {
+    ...IDLE,
+    ttlUs: 60_000_000,
+    size: 0,
+    policy: 'aside',
+    oneFill: false,
+    beta: 0,
+    saveUs: 1_000_000,
+    tellsOthers: false,
+  },
+}

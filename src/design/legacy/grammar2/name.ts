@@ -1,0 +1,81 @@
+// Turns the words that name a component into its name, and refuses a sentence or a list in that place.
+
+import { ParseError } from '../../../kit/topology/grammar.ts'
+import { LONGEST_NAME, nameProblem } from '../../../kit/topology/topology.ts'
+import { quoted } from '../../../kit/util/result.ts'
+import { GENERIC_WORD, kindOfName } from '../../kinds.ts'
+import type { Mention } from './draft.ts'
+import { type Fragment, HIDDEN, mask, slice } from './fragment.ts'
+
+export const NAME = /^[\p{L}_][\p{L}\p{N}_]*(?:-[\p{L}\p{N}_]+)*$/u
+const VERB =
+  /^(?:reads|writes|sends|uses|has|have|is|are|goes|hits|feeds|behind|via|from|into|through|which|that|each|every|or|not|no|without|by|on|for|per|if|plus|stores|connects?|queries|talks?)$/i
+/** At the end of a name these are nouns: "news feeds". */
+const NOUN = /^(?:feeds|reads|writes|hits|stores|queries|connect)$/i
+/** Products whose names would read like a sentence. */
+const PRODUCT_PHRASE = /^(?:azure|amazon|aws) \w+ for \w+$/i
+const PURPOSE = /^(\w+(?: \w+)?) for (\w+(?: \w+)?)$/
+
+/** Node ids contain no spaces, so the words of a name are joined by hyphens. */
+export function toName(text: string): string {
+  const words = text.replace(/^3rd/, 'third').match(/[\p{L}\p{N}_]+/gu) ?? []
+  return words.join('-').replace(/^[^\p{L}_]+/u, '')
+}
+
+export function parseName(fragment: Fragment, isLabel: boolean): Pick<Mention, 'name' | 'key'> {
+  // "redis for sessions" is "sessions redis", because the last word gives the kind.
+  const text = fragment.text.replace(PURPOSE, (all, thing: string, purpose: string) =>
+    kindOfName(thing) !== null && (kindOfName(purpose) ?? 'users') === 'users' ? `${purpose} ${thing}` : all,
+  )
+  if (text === '') throw new ParseError('A component name is missing here', fragment, 'api')
+  const isFree = isLabel || new RegExp(`^(?:["“]${HIDDEN}+["”]|'.+')$`).test(mask(fragment))
+  const words = text.split(/\s+/)
+  if (!isFree) checkWords({ ...fragment, text }, words)
+  const full = toName(text)
+  const name = isLabel ? toName(full.slice(0, LONGEST_NAME)) : full
+  const problem = NAME.test(name) ? nameProblem(name) : `“${quoted(text)}” is not a name: begin with a letter`
+  if (problem !== null)
+    throw new ParseError(problem, fragment, toName(name.slice(0, LONGEST_NAME - 2)) + '-1')
+  return { name, key: keyOf(words.length > 1 ? shorten(name) : name) }
+}
+
+function checkWords(fragment: Fragment, words: readonly string[]): void {
+  const { text } = fragment
+  const sign = /^\d+(?!rd)|[^\p{L}\p{N}\s_./-]|^[.-]|-$/u.exec(text)
+  if (sign !== null) {
+    const at = slice(fragment, sign.index, sign.index + sign[0].length)
+    throw new ParseError(
+      `“${quoted(sign[0])}” is not expected here. Connect components with “->”, and put options in brackets`,
+      at,
+      /^\d/.test(sign[0]) ? null : '',
+    )
+  }
+  const kinds = new Set(words.flatMap((word) => kindOfName(word) ?? []))
+  const isList = words.length > 1 && words.every((word) => /^\p{L}.*\d$/u.test(word))
+  if (isList || kinds.size > 2)
+    throw new ParseError(
+      `“${quoted(text)}” looks like several components. Separate them with commas or arrows`,
+      fragment,
+      words.join(isList ? ', ' : ' -> '),
+    )
+  if (text.includes('..') || words.slice(1).some((word) => /^x\d+$/i.test(word)))
+    throw new ParseError(`“${quoted(text)}” is not a name. Write a count as in “api x3”`, fragment)
+  const isSentence =
+    words.slice(1).some((word, i) => VERB.test(word) && !(i === words.length - 2 && NOUN.test(word))) ||
+    words.slice(2, -1).some((word) => /^(?:check|query|use|hit)s?$/i.test(word)) ||
+    /^(?:which|that) |^\w+s (?:call|use|hit) /.test(text)
+  if ((!isSentence && words.length <= 4) || PRODUCT_PHRASE.test(text)) return
+  const advice = 'Connect components with arrows, as in “users -> api -> db”, or put a name in quotes'
+  throw new ParseError(`“${quoted(text)}” reads like a sentence. ${advice}`, fragment)
+}
+
+/** "API servers" can later be called "api". */
+function shorten(name: string): string {
+  const words = name.split('-')
+  return GENERIC_WORD.test(words.at(-1)!) ? words.slice(0, -1).join('-') : name
+}
+
+/** Names that differ only in case are the same component. */
+export function keyOf(name: string): string {
+  return name.toLowerCase()
+}

@@ -1,0 +1,80 @@
+// A design as an editor shows it: every kind, option and default, and what is wrong with it. Plain data, which the load
+// system fills in and `Lab.readDesign` returns.
+
+import type { Notice } from '../kit/topology/grammar.ts'
+import type { Distance, Refusal, Span } from '../kit/topology/topology.ts'
+import type { Database } from './database.ts'
+import type { Design, OptionValue, Placement } from './design.ts'
+import type { Kind } from './kinds.ts'
+import type { Choice, OptionType } from './options/spec.ts'
+
+export interface OptionField {
+  readonly key: string
+  readonly title: string
+  readonly help: string
+  /** The heading that it belongs under: "Rate limiting". */
+  readonly group: string
+  readonly type: OptionType
+  /** Of `value`, `min` and `max`. A share runs from 0 to 1. */
+  readonly unit: 'µs' | 'req/s' | 'share' | null
+  readonly min: number
+  readonly max: number
+  readonly choices: readonly Omit<Choice, 'spellings'>[]
+  /** What 0 means, where it turns the feature off. */
+  readonly zero: 'none' | 'unlimited' | null
+  /** The value in effect, before slicing. Null for an option that is unset and has no default. */
+  readonly value: OptionValue | null
+  /** The value for display: "500ms", "Round robin", "unlimited". */
+  readonly text: string
+  readonly isDefault: boolean
+  readonly isBasic: boolean
+}
+
+export interface ComponentModel {
+  readonly name: string
+  readonly kind: Kind
+  readonly isKindInferred: boolean
+  readonly count: number
+  readonly placement: readonly Placement[]
+  /** The ids of its nodes in the run. Empty while the design cannot run. */
+  readonly nodes: readonly string[]
+  readonly options: readonly OptionField[]
+  readonly database: Database | null
+  /** Where the text first names it; null for a component that was added. */
+  readonly span: Span | null
+}
+
+/**
+ * `balanced`: the caller picks one of these. `lookup`: a cache that the caller reads first. `miss`: called for writes and
+ * cache misses. `fallback`: called only while a cache is down. `consume`: a queue delivers jobs.
+ */
+export type ConnectionRole = 'call' | 'balanced' | 'lookup' | 'miss' | 'fallback' | 'consume'
+
+export interface ConnectionModel {
+  readonly from: string
+  readonly to: string
+  readonly step: number
+  readonly role: ConnectionRole
+  readonly options: readonly OptionField[]
+}
+
+export interface DesignModel {
+  /** What the edit functions take. It includes the components that were added. */
+  readonly design: Design
+  readonly components: readonly ComponentModel[]
+  readonly connections: readonly ConnectionModel[]
+  /** Every pair of regions. */
+  readonly distances: readonly (Distance & { readonly isDefault: boolean })[]
+  /** "1:100 slice: simulating 1,000 of 100,000 req/s" */
+  readonly slice: { readonly factor: number; readonly label: string } | null
+  readonly notices: readonly Notice[]
+  /** Why it cannot run; null if it can. */
+  readonly problem: Refusal | null
+}
+
+export interface ComponentTotal {
+  readonly name: string
+  readonly kind: Kind
+  /** Attempts that reached any of its servers, including retries and jobs. For users, the requests that they made. */
+  readonly requests: number
+}

@@ -1,0 +1,188 @@
+// Matches the text of an option against the spellings in the catalog, and writes an option in its standard spelling.
+
+import { nearest } from '../../kit/util/suggestions.ts'
+import type { OptionValue } from '../design.ts'
+import { formatQuantity, type Quantity, type Token, tokenize, withSpelledNumbers } from './quantity.ts'
+import type { NumberType, OptionSpec } from './spec.ts'
+
+export interface Match {
+  readonly spec: OptionSpec
+  readonly value: OptionValue
+  /** The value is not the one in the text, or the text named only the feature. */
+  readonly isAssumed?: true
+}
+
+interface Form {
+  readonly spelling: string
+  readonly words: readonly string[]
+  readonly exact: string
+  readonly loose: string
+  /** Null if the quantity has the wrong unit. */
+  readonly read: (quantity: Quantity | undefined) => Match | null
+}
+
+const FILLERS = new Set(
+  'of at after every each a an the is to from for on interval strategy algorithm algo policy mode'.split(' '),
+)
+const CONNECTORS = new Set(['+', '&', '/', 'x', '×', '*', 'with', 'and', 'plus', 'each', 'per shard'])
+const MAX_TOKENS = 16
+
+const wordOf = (token: Token): string => (typeof token === 'string' ? token : '#')
+const looseKey = (words: readonly string[]): string =>
+  words
+    .filter((word) => !FILLERS.has(word))
+    .sort()
+    .join(' ')
+
+function defineForm(spelling: string, read: Form['read']): Form {
+  const words = tokenize(spelling).map((token) => (typeof token === 'string' ? token : `#${token.value}`))
+  return { spelling, words, exact: words.join(' '), loose: looseKey(words), read }
+}
+
+/** A number without a unit is a count, a share, or, after a keyword, a rate per second. */
+function valueFor({ type }: OptionSpec, spelling: string, { type: unit, value }: Quantity): number | null {
+  if (unit !== 'number') return unit === type ? value : null
+  if (type === 'count') return value
+  return (type === 'share' && spelling !== '#') || (type === 'rate' && /^(?!max)\w.* #$/.test(spelling))
+    ? value
+    : null
+}
+
+const formsBySpec = new WeakMap<OptionSpec, readonly Form[]>()
+
+function formsOf(spec: OptionSpec): readonly Form[] {
+  const known = formsBySpec.get(spec)
+  if (known !== undefined) return known
+  const fixed = (spellings: readonly string[], match: Omit<Match, 'spec'>) =>
+    spellings.map((spelling) => defineForm(spelling, () => ({ spec, ...match })))
+  const numeric = (spellings: readonly string[], convert = (value: number) => value, reported?: 'assumed') =>
+    spellings.map((spelling) =>
+      defineForm(spelling, (quantity) => {
+        const value = quantity === undefined ? null : valueFor(spec, spelling, quantity)
+        return value === null ? null : { spec, value: convert(value), ...(reported && { isAssumed: true }) }
+      }),
+    )
+  const { zero, bare, derived } = spec
+  const forms = [
+    ...(spec.type === 'region' ? [] : numeric(spec.spellings)),
+    ...spec.choices.flatMap(({ spellings, value }) => fixed(spellings, { value })),
+    ...(zero ? fixed(zero[1].split('|'), { value: 0 }) : []),
+    ...(bare ? fixed(bare[0].split('|'), { value: bare[1], isAssumed: true }) : []),
+    ...(derived ? numeric(derived[0].split('|'), derived[1], derived[2]) : []),
+  ]
+  formsBySpec.set(spec, forms)
+  return forms
+}
+
+/** The exact wording wins over one with reordered or left-out words: "breaker at 1" is not "breaker of 1". */
+function matchPhrase(tokens: readonly Token[], forms: readonly Form[]): Match | null {
+  const quantities = tokens.filter((token) => typeof token !== 'string')
+  if (quantities.length > 1) return null
+  const words = tokens.map(wordOf)
+  const [exact, loose] = [words.join(' '), looseKey(words)]
+  const literal = exact.replace('#', `#${quantities[0]?.value}`)
+  const tests = [
+    (form: Form) => form.exact === literal,
+    (form: Form) => form.exact === exact,
+    (form: Form) => form.loose === loose && (form.words.length === 1 ? loose !== '#' : loose.includes(' ')),
+  ]
+  for (const test of tests)
+    for (const form of forms) {
+      const match = test(form) ? form.read(quantities[0]) : null
+      if (match !== null) return match
+    }
+  return null
+}
+
+/** The fewest phrases that cover the tokens: "primary + 2 replicas", "N=3 R=2 W=2", "3 retries with backoff". */
+function matchSequence(tokens: readonly Token[], forms: readonly Form[]): Match[] | null {
+  const best: (Match[] | null)[] = [[]]
+  for (let end = 1; end <= tokens.length; end++) {
+    best[end] = CONNECTORS.has(wordOf(tokens[end - 1]!)) ? best[end - 1]! : null
+    for (let start = 0; start < end; start++) {
+      const before = best[start]
+      if (!before || (best[end] && best[end]!.length <= before.length + 1)) continue
+      const phrase = tokens.slice(start, end)
+      const match = isLoneQuantity(phrase) && tokens.length > 1 ? null : matchPhrase(phrase, forms)
+      if (match !== null) best[end] = [...before, match]
+    }
+  }
+  return best[tokens.length]?.length ? best[tokens.length]! : null
+}
+
+/** Beside other words, a bare time or number more likely belongs to them: "retry 100ms" is no service time. */
+function isLoneQuantity([first, ...rest]: readonly Token[]): boolean {
+  return rest.length === 0 && typeof first !== 'string' && first!.type !== 'rate'
+}
+
+/** Null if the text is no option of these, nor several in a row. */
+export function matchOptions(text: string, specs: readonly OptionSpec[]): Match[] | null {
+  const tokens = tokenize(text)
+  if (tokens.length === 0 || tokens.length > MAX_TOKENS) return null
+  const forms = specs.flatMap(formsOf)
+  const whole = matchPhrase(tokens, forms)
+  if (whole !== null) return [whole]
+  return matchSequence(tokens, forms) ?? matchSequence(withSpelledNumbers(tokens), forms)
+}
+
+const UNIT_GUESSES: Readonly<Record<string, (value: number) => string>> = {
+  time: (value) => `${value}${value >= 100 && value % 60 !== 0 ? 'ms' : 's'}`,
+  rate: (value) => `${value} req/s`,
+  share: (value) => `${value}%`,
+}
+
+/** A valid option that is spelled almost like this text, or that only lacks its unit; null if there is none. */
+export function suggestOption(text: string, specs: readonly OptionSpec[]): string | null {
+  const tokens = tokenize(text)
+  const quantity = tokens.find((token) => typeof token !== 'string')
+  const typed = looseKey(tokens.map(wordOf))
+  const candidates = specs.flatMap((spec) =>
+    formsOf(spec).flatMap((form) => {
+      const unitOf = /^(?:service|latency)Us$/.test(spec.key)
+        ? (value: number) => `${value}ms`
+        : UNIT_GUESSES[spec.type]
+      const guess = quantity?.type === 'number' ? unitOf?.(quantity.value) : undefined
+      const match = form.read(quantity)
+      const isNumeric = form.words.includes('#')
+      if (isNumeric !== (quantity !== undefined)) return []
+      if (match !== null) return [{ key: form.loose, text: formatOption(spec, match.value) }]
+      return guess === undefined ? [] : [{ key: form.loose, text: form.spelling.replace('#', guess) }]
+    }),
+  )
+  const [key] = nearest(
+    typed,
+    candidates.map((candidate) => candidate.key),
+    1,
+  )
+  return key !== undefined && isClose(typed, key) ? candidates.find((one) => one.key === key)!.text : null
+}
+
+/** They share most of their letters. */
+function isClose(a: string, b: string): boolean {
+  const left = [...b]
+  const shared = [...a].filter(
+    (letter) => left.includes(letter) && left.splice(left.indexOf(letter), 1),
+  ).length
+  return shared >= 0.75 * Math.max(a.length, b.length)
+}
+
+/** The value alone: "500ms", "Round robin", "unlimited". */
+export function formatValue(spec: Pick<OptionSpec, 'type' | 'choices' | 'zero'>, value: OptionValue): string {
+  if (typeof value !== 'number')
+    return spec.choices.find((choice) => choice.value === value)?.title ?? String(value)
+  return value === 0 && spec.zero ? spec.zero[0] : formatQuantity(spec.type as NumberType, value)
+}
+
+/** The standard spelling, which `matchOptions` reads as the same value. */
+export function formatOption(spec: OptionSpec, value: OptionValue): string {
+  const choice = spec.choices.find((each) => each.value === value)
+  if (choice !== undefined) return choice.spellings[0]!
+  if (value === 0 && spec.zero) return spec.zero[1].split('|')[0]!
+  const amount = typeof value === 'number' ? formatQuantity(spec.type as NumberType, value) : String(value)
+  const spelling = spec.spellings[0]!
+  const isSingular = value === 1 && spec.type === 'count'
+  return (isSingular ? spelling.replace(/(#.*)ies$/, '$1y').replace(/(#.*)s$/, '$1') : spelling).replace(
+    '#',
+    amount,
+  )
+}

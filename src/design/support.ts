@@ -1,0 +1,22 @@
+// The functions that a system provides so that its designs can be edited and reported on.
+
+import type { Scenario, ScenarioNode } from '../kit/story/scenario.ts'
+import type { Sim } from '../kit/system/sim.ts'
+import type { TextReading } from '../kit/topology/topology.ts'
+import type { ComponentTotal, DesignModel } from './model.ts'
+
+export interface DesignSupport {
+  readonly read: (text: string) => TextReading<DesignModel>
+  /** `truth` is the observer's state. */
+  listComponents(scenario: Scenario, truth: unknown): readonly ComponentTotal[]
+  /** How the nodes of grammar 2 behave differently from those of grammar 1. */
+  readonly describeUpgrade: (
+    before: readonly ScenarioNode[],
+    after: readonly ScenarioNode[],
+  ) => readonly string[]
+}
+
+/** Undefined for a system without designs. */
+export function designsOf({ designs }: Pick<Sim, 'designs'>): DesignSupport | undefined {
+  return designs as DesignSupport | undefined
+}

@@ -1,0 +1,153 @@
+// Builds the account of a run. One builder serves a whole session: it keeps what it has found, so a call costs only what
+// is new since the last one.
+
+import { LONGEST_US } from '../../../document/schema.ts'
+import { firstWhere } from '../../../engine/firstWhere.ts'
+import { createWorld, type WorldSpec } from '../../../engine/world.ts'
+import type { Sim } from '../../../kit/system/sim.ts'
+import type { Playhead } from '../../run/timeline/seek.ts'
+import type { Timeline } from '../../run/timeline/timeline.ts'
+import { doersOf, namesOf } from '../../run/words/narrate.ts'
+import { type Action, groupActions } from './actions.ts'
+import { describeAction } from './actionText.ts'
+import { Blame } from './blame.ts'
+import { type Horizon, listConsequences, selectLines } from './consequences.ts'
+import { defaultWords } from './defaultWords.ts'
+import type { Account, ActionAccount, Consequence } from './picture.ts'
+import { listRequestLines } from './requestLines.ts'
+import type { System } from './requestWatch.ts'
+import { StartPoints } from './startPoints.ts'
+import { findVerdict, lowerFirst, type Verdict } from './verdict.ts'
+
+/** How far the account looks ahead of the playhead. Under heavy load it stops sooner. */
+const LOOKAHEAD_US = 3_000_000
+const MAX_ROWS_AHEAD = 8_000
+
+export interface AccountedRun {
+  readonly timeline: Pick<Timeline, 'spec' | 'marks'>
+  /** The interventions that are not the user's. */
+  readonly plannedIds: ReadonlySet<string>
+}
+
+export async function loadSystem(sim: Sim, spec: WorldSpec): Promise<System> {
+  const words = (await sim.account?.()) ?? defaultWords(sim)
+  return { sim, words, isSampled: sim.outcome?.(createWorld(spec)).traffic !== undefined }
+}
+
+export function lookAheadOf({ us }: Playhead): Playhead {
+  return { row: Number.POSITIVE_INFINITY, us: us + LOOKAHEAD_US }
+}
+
+export class AccountBuilder {
+  readonly system: System
+  readonly blame: Blame
+  private readonly starts = new StartPoints()
+  private run: AccountedRun
+  private spec: WorldSpec
+  private actions: readonly Action[]
+  // By the id of an action:
+  private readonly texts = new Map<string, string>()
+  private readonly verdicts = new Map<string, Verdict>()
+
+  constructor(system: System, run: AccountedRun) {
+    this.system = system
+    this.run = run
+    this.spec = run.timeline.spec
+    this.actions = groupActions(system.sim, system.words, this.spec, run.plannedIds)
+    this.blame = new Blame(system, { spec: this.spec, starts: this.starts, actions: this.actions })
+    this.starts.checkpoints = run.timeline.marks
+  }
+
+  /** Goes on with this run, which must have the same start as the previous one. */
+  follow(run: AccountedRun): void {
+    const { spec, marks } = run.timeline
+    if (spec !== this.spec || run.plannedIds.size !== this.run.plannedIds.size) {
+      this.actions = groupActions(this.system.sim, this.system.words, spec, run.plannedIds)
+      this.texts.clear()
+    }
+    this.run = run
+    this.spec = spec
+    this.starts.checkpoints = marks
+    const staleUs = this.blame.setSubject({ spec, starts: this.starts, actions: this.actions })
+    for (const [id, { knownUs }] of this.verdicts) if (knownUs > staleUs) this.verdicts.delete(id)
+  }
+
+  /** The account at the playhead, with the lines that follow until `limit`. */
+  build(playhead: Playhead, limit: Playhead): Account {
+    const lastUs = this.blame.advanceTo(playhead.us, Math.min(limit.us, LONGEST_US), MAX_ROWS_AHEAD)
+    const lastRow = limit.row
+    const horizon = { playheadRow: playhead.row, lastRow, lastUs }
+    const isVisible = ({ row, atUs }: Pick<Consequence, 'row' | 'atUs'>) => row <= lastRow && atUs <= lastUs
+    const { items: ticks } = this.blame.log.ticks
+    const now = ticks[firstWhere(ticks.length, (i) => ticks[i]!.row > playhead.row) - 1]
+    const lasting = [...(now?.stuck ?? []), ...(now?.safe ? [now.safe] : [])].map((text) => text.slice(1))
+    const inTense = (line: Consequence) =>
+      setTense(line, this.spec, line.row > playhead.row || lasting.some((text) => line.text.endsWith(text)))
+    const requestLines = listRequestLines(this.actions, this.blame, this.system.words)
+    const actions = this.actions.flatMap((action): ActionAccount[] => {
+      const { id, isPlanned, interventions, ends } = action
+      const occurrence = this.blame.log.occurrences.get(interventions.at(-1)!.id)
+      if (action.isSetup || occurrence === undefined || !isVisible(occurrence)) return []
+      const { row, atUs } = occurrence
+      const consequences = (requestLines.get(id) ?? this.listEffects(action, horizon))
+        .filter(isVisible)
+        .map((line) => inTense(notBefore(line, row)))
+      const ids = interventions.map((each) => each.id)
+      const { kind } = interventions[0]!.do
+      return [{ id, ids, ends, kind, isPlanned, text: this.describe(action), row, atUs, consequences }]
+    })
+    return { actions }
+  }
+
+  private listEffects(action: Action, horizon: Horizon): readonly Consequence[] {
+    const ranked = listConsequences(this.blame.effects.get(action.id) ?? new Map(), horizon)
+    if (ranked.some(({ line }) => line.tone !== 'event')) return selectLines(ranked)
+    const verdict = this.verdictOn(action, horizon.lastUs)
+    if (verdict === null || (verdict.isEarly && ranked.length > 0)) return selectLines(ranked)
+    return selectLines([...ranked, { line: verdict.line, rank: 2 }])
+  }
+
+  private verdictOn(action: Action, lastUs: number): Verdict | null {
+    const known = this.verdicts.get(action.id)
+    if (known !== undefined) return known.knownUs <= lastUs ? known : null
+    const next = this.actions.slice(this.actions.indexOf(action) + 1).find(({ isRequest }) => !isRequest)
+    const verdict = findVerdict(this.blame, action, next, lastUs)
+    if (verdict !== null) this.verdicts.set(action.id, verdict)
+    return verdict
+  }
+
+  private describe(action: Action): string {
+    if (!this.texts.has(action.id)) {
+      const { sim, words } = this.system
+      const names = namesOf({ sim, interventionOf: doersOf(this.spec.interventions, []) })
+      const { roles } = this.blame.log.occurrences.get(action.id)!
+      this.texts.set(
+        action.id,
+        describeAction(action, {
+          words,
+          names,
+          isRequest: action.isRequest,
+          nodes: this.spec.nodes,
+          servers: sim.servers,
+          roles,
+        }),
+      )
+    }
+    return this.texts.get(action.id)!
+  }
+}
+
+/** An action stands at its last intervention, and the first may have had consequences by then. */
+function notBefore(line: Consequence, row: number): Consequence {
+  if (line.row >= row) return line
+  const { until, ...rest } = line
+  return { ...rest, row, ...(until !== undefined && until.row > row && { until }) }
+}
+
+/** A condition is in the present tense while it lasts. */
+function setTense(line: Consequence, spec: WorldSpec, isPresent: boolean): Consequence {
+  const text = line.text.replace(/\[([a-z ]+)\|([a-z ]+)\]/g, isPresent ? '$1' : '$2')
+  if (text === line.text) return line
+  const isOldTrouble = line.topic === 'verdict' && line.tone === 'stuck'
+  return { ...line, text: isOldTrouble ? `Still stuck: ${lowerFirst(text, spec)}` : text }
+}

@@ -1,0 +1,133 @@
+// An action as a sentence in the past tense: "You crashed the leader, n1".
+
+import type { WorldSpec } from '../../../engine/world.ts'
+import { listNodes } from '../../../kit/account/reach.ts'
+import type { AccountWords } from '../../../kit/account/words.ts'
+import type { Command, Order } from '../../../kit/engineTypes.ts'
+import { listed } from '../../../kit/explain/obstacles.ts'
+import { milliseconds } from '../../../kit/system/words.ts'
+import { findDoer } from '../../run/words/doer.ts'
+import { cutTitle, interventionSentence, type Names, resolveHeal } from '../../run/words/titles.ts'
+import type { Action } from './actions.ts'
+
+export interface ActionContext {
+  readonly words: AccountWords
+  readonly names: Names
+  readonly isRequest: boolean
+  readonly nodes: WorldSpec['nodes']
+  /** The processes that are not clients. */
+  readonly servers: readonly string[]
+  /** Just before the action, by node. */
+  readonly roles: ReadonlyMap<string, string>
+}
+
+const IRREGULAR: Readonly<Record<string, string>> = {
+  cut: 'cut',
+  drop: 'dropped',
+  hold: 'held',
+  leave: 'left',
+  make: 'made',
+  read: 'read',
+  run: 'ran',
+  send: 'sent',
+  set: 'set',
+  tell: 'told',
+  withdraw: 'withdrew',
+}
+
+const MAX_PHRASES = 3
+
+export function describeAction(action: Action, context: ActionContext): string {
+  const commands = action.interventions.map((each) => resolveHeal(each.do, context.names))
+  const first = commands[0]!
+  const client = action.isRequest && first.kind === 'tell' ? first.node : null
+  const phrases = [...new Set(commands.map((command) => describeAmong(command, commands, context)))]
+  const named =
+    phrases.length > MAX_PHRASES ? [phrases[0]!, `made ${phrases.length - 1} more changes`] : phrases
+  const doer = findDoer(action.id, action.isPlanned)
+  if (doer === 'scenario' && client !== null) return `${client} ${listed(named)}`
+  return `${doer === 'you' ? 'You' : `The ${doer}`} ${listed(named)}${client !== null && context.words.namesClient ? ` as ${client}` : ''}`
+}
+
+/** Commands that do the same to several nodes share one phrase. */
+function describeAmong(command: Command, all: readonly Command[], context: ActionContext): string {
+  if (command.kind === 'tell') return describeTell(command, context)
+  if (command.kind === 'align') {
+    const nodes = all.flatMap((each) =>
+      each.kind === 'align' && each.timer === command.timer ? each.nodes : [],
+    )
+    return `set the ${command.timer} ${nodes.length === 1 ? 'timer' : 'timers'} of ${listNodes(nodes)}`
+  }
+  if (!('node' in command)) return describeCommand(command, context)
+  const shapeOf = (each: Command) => JSON.stringify({ ...each, node: '' })
+  const nodes = all.flatMap((each) => ('node' in each && shapeOf(each) === shapeOf(command) ? each.node : []))
+  const target = nameNodes(nodes, context)
+  // A role needs a closing comma where the sentence goes on.
+  const inner = nodes.length === 1 && target !== command.node ? `${target},` : target
+  if (command.kind === 'crash' && command.loseDisk === true)
+    return `crashed ${inner} and wiped ${nodes.length === 1 ? 'its disk' : 'their disks'}`
+  if (command.kind === 'clock' && command.offsetUs !== 0 && command.driftPpm === 0) {
+    const offset = `${milliseconds(Math.abs(command.offsetUs))} ms ${command.offsetUs > 0 ? 'ahead' : 'behind'}`
+    return `set ${nodes.length === 1 ? `${command.node}’s clock` : `the clocks of ${target}`} ${offset}`
+  }
+  const isSimple = ['crash', 'pause', 'restart', 'resume'].includes(command.kind)
+  return toPast({ ...command, node: isSimple ? target : listNodes(nodes) }, context.names)
+}
+
+function describeTell({ order, node }: Extract<Command, { kind: 'tell' }>, context: ActionContext): string {
+  const { words, names, isRequest } = context
+  const phrase = names.order(order)
+  if (phrase !== null) return isRequest ? inPastTense(phrase) : `told ${node} to ${phrase}`
+  return words.order?.(order, node) ?? describeOrder(order, isRequest ? null : node)
+}
+
+function describeCommand(command: Command, context: ActionContext): string {
+  if (command.kind === 'cut') return describeCut(command, context)
+  const healed =
+    command.kind === 'heal' && command.fault !== undefined ? context.names.fault(command.fault) : null
+  if (healed?.kind === 'cut') return 'healed the partition'
+  if (healed?.kind === 'clock') return `corrected ${healed.node}’s clock`
+  if (healed?.kind === 'loss') return 'ended the message loss'
+  if (healed?.kind === 'hold') return 'released the held messages'
+  if (healed?.kind === 'degrade') return `restored ${healed.node} to normal`
+  const text = toPast(command, context.names).replace(/(\S+)→(\S+)/, 'from $1 to $2')
+  // The title of a choice may be a whole clause, and end in a warning.
+  const isChoice = command.kind === 'set' && typeof command.value === 'string'
+  return isChoice ? text.replace(/” to (.*?)(?: \([^)]*\))?$/, '” to “$1”') : text
+}
+
+function describeCut({ name, links }: Extract<Command, { kind: 'cut' }>, context: ActionContext): string {
+  const side = /^(.+) cut off(?: from the others)?$/.exec(name)?.[1]
+  if (side !== undefined) return `cut off ${nameNodes(side.split(/, | and /), context)}`
+  const ends = [...new Set(links.flat())]
+  if (ends.length !== 2) return `partitioned the network: ${cutTitle(name)}`
+  return `cut the link ${links.length === 1 ? `from ${ends[0]} to ${ends[1]}` : `between ${listed(ends)}`}`
+}
+
+function nameNodes(ids: readonly string[], { nodes, servers, roles }: ActionContext): string {
+  if (ids.length === 1) return roles.has(ids[0]!) ? `${roles.get(ids[0]!)}, ${ids[0]}` : ids[0]!
+  const region = nodes.find(({ id }) => id === ids[0])?.region
+  const inside = nodes.filter((node) => region !== undefined && node.region === region)
+  const isAll = (some: typeof nodes) => some.length === ids.length && some.every(({ id }) => ids.includes(id))
+  if (isAll(inside)) return `every node in ${region}`
+  return isAll(inside.filter(({ process }) => servers.includes(process.name)))
+    ? `every server in ${region}`
+    : listNodes(ids)
+}
+
+function describeOrder({ name, key, value, to }: Order, node: string | null): string {
+  const place = to === undefined ? '' : ` at ${to}`
+  if (name === 'write' && key !== undefined) return `wrote ${key}=${value}${place}`
+  if (name === 'read' && key !== undefined) return `read ${key}${place}`
+  if (name === 'append') return `appended ${value} to ${key}${place}`
+  const command = `sent the command “${key === undefined ? name : `${name} ${key}`}”`
+  return node === null ? command : `${command} to ${node}`
+}
+
+function toPast(command: Command, names: Names): string {
+  return inPastTense(interventionSentence(command, 'you', names).slice('You '.length))
+}
+
+function inPastTense(phrase: string): string {
+  return phrase.replace(/^\w+/, (verb) => IRREGULAR[verb] ?? `${verb.replace(/e$/, '')}ed`)
+}

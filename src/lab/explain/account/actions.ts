@@ -1,0 +1,100 @@
+// Groups the interventions of a run into actions: what a user or a scenario did in one go.
+
+import { faultsAfter } from '../../../engine/faultsInForce.ts'
+import { type ActiveFault, type Intervention, inOrder } from '../../../engine/intervention.ts'
+import type { WorldSpec } from '../../../engine/world.ts'
+import type { AccountWords } from '../../../kit/account/words.ts'
+import { START_WORKLOAD } from '../../../kit/client/workload.ts'
+import type { Sim } from '../../../kit/system/sim.ts'
+import { SANDBOX_ID } from '../../run/document/sandboxMarker.ts'
+import { findDoer } from '../../run/words/doer.ts'
+
+export interface Action {
+  /** The id of its first intervention. */
+  readonly id: string
+  readonly atUs: number
+  readonly interventions: readonly Intervention[]
+  readonly isPlanned: boolean
+  /** A client request. It is part of the workload, so it is never blamed for a harm. */
+  readonly isRequest: boolean
+  /** It starts the traffic of a sandbox. It counts as a request, and is not listed. */
+  readonly isSetup: boolean
+  /** It is done to a client, so it may move that client's later requests. */
+  readonly isOnClient: boolean
+  /** Ids of the faults that it ends. */
+  readonly ends: readonly string[]
+  /** When its last fault ends: Infinity if none does, `atUs` if it starts none. */
+  readonly untilUs: number
+}
+
+type Draft = { -readonly [Key in keyof Action]: Action[Key] }
+
+export function groupActions(
+  sim: Sim,
+  words: AccountWords,
+  spec: WorldSpec,
+  plannedIds: ReadonlySet<string>,
+): readonly Action[] {
+  const clients = spec.nodes.filter(({ process }) => !sim.servers.includes(process.name)).map(({ id }) => id)
+  const actions: Draft[] = []
+  const endedUs = new Map<string, number>()
+  let faults: readonly ActiveFault[] = []
+  for (const intervention of inOrder(spec.interventions)) {
+    const { id, atUs, do: command } = intervention
+    const isPlanned = plannedIds.has(id)
+    const isSetup =
+      id === SANDBOX_ID || (command.kind === 'tell' && command.order.name === START_WORKLOAD.name)
+    const isRequest =
+      isSetup ||
+      (command.kind === 'tell' &&
+        clients.includes(command.node) &&
+        !words.commands?.includes(command.order.name))
+    const isOnClient = 'node' in command && clients.includes(command.node)
+    const fresh = {
+      id,
+      atUs,
+      interventions: [],
+      isPlanned,
+      isRequest,
+      isSetup,
+      isOnClient,
+      ends: [],
+      untilUs: atUs,
+    }
+    const last = actions.at(-1)
+    if (last === undefined || !isSameAction(last, fresh, intervention)) actions.push(fresh)
+    const action = actions.at(-1)!
+    const before = faults
+    faults = faultsAfter(before, intervention)
+    const ended = before.filter((fault) => !faults.includes(fault)).map((fault) => fault.id)
+    for (const fault of ended) endedUs.set(fault, atUs)
+    action.interventions = [...action.interventions, intervention]
+    action.isOnClient ||= isOnClient
+    action.ends = [...action.ends, ...ended]
+  }
+  for (const { id } of faults) endedUs.set(id, Number.POSITIVE_INFINITY)
+  for (const action of actions)
+    action.untilUs = Math.max(...action.interventions.map(({ id, atUs }) => endedUs.get(id) ?? atUs))
+  return actions
+}
+
+/** Commands that are injected together share `after`; separate clicks on a paused run do not. */
+function isSameAction(last: Action, next: Action, { after = 0 }: Intervention): boolean {
+  const isSameMoment = last.atUs === next.atUs && (last.interventions[0]!.after ?? 0) === after
+  const isSameDoer = findDoer(last.id, last.isPlanned) === findDoer(next.id, next.isPlanned)
+  return isSameMoment && isSameDoer && !last.isRequest && !next.isRequest
+}
+
+/** It only ends faults. */
+export function isRepair({ interventions }: Action): boolean {
+  return interventions.every(({ do: { kind } }) => kind === 'heal' || kind === 'restart' || kind === 'resume')
+}
+
+export function isEndedBy({ interventions }: Action, { ends }: Action): boolean {
+  return interventions.some(({ id }) => ends.includes(id))
+}
+
+/** It causes things at random moments for as long as it is in force. */
+export function isRandomFault({ interventions }: Action): boolean {
+  return interventions.some((each) => ['loss', 'latency', 'reorder', 'duplicate'].includes(each.do.kind))
+}

@@ -1,0 +1,137 @@
+// Leads a chain of causes to the action that is to blame. The trace knows only which event triggered which; that a
+// timeout or a full queue is due to a fault shows only when the run is repeated without it.
+
+import { type CausalRun, chainOf } from '../../run/timeline/causes.ts'
+import { type Action, isRepair } from './actions.ts'
+import type { Blame } from './blame.ts'
+import { type Finding, requestHarmOf } from './findings.ts'
+import { noteTopic, TICK_US } from './replay.ts'
+
+/** Only so many events at the head of a chain are tested by a rerun of their own. */
+const MAX_TESTED = 3
+/** A missing message is looked for among this many events. */
+const MAX_SCANNED = 20_000
+/** A waiting request is among the latest so many findings of its topic. */
+const MAX_WAITING = 30
+
+/** Rows from the event back to its root. `blame` must have reached the event. */
+export function explainEvent(run: CausalRun, blame: Blame, row: number): readonly number[] {
+  const chain = chainOf(run, row)
+  const found = findBlamed(run, blame, chain)
+  if (found === null) return chain
+  const { action, index } = found
+  const linked = [...chain.slice(0, index), ...linkTo(run, chain.slice(index), action)]
+  // A repair has consequences only because of its fault.
+  const ended = action.ends.flatMap((id) => run.rowOfIntervention(id) ?? [])
+  const times = new Set(ended.map((each) => run.trace.atUs(each)))
+  return times.size === 1 && isRepair(action) ? [...linked, ended[0]!] : linked
+}
+
+function findBlamed(run: CausalRun, blame: Blame, chain: readonly number[]) {
+  for (const [index, row] of chain.entries()) {
+    const action = blameFinding(run, blame, row)
+    if (action !== null) return { action, index }
+  }
+  const root =
+    run.trace.kind(chain.at(-1)!) === 'intervention' && run.commandOf(run.trace.label(chain.at(-1)!))
+  if (root && root.kind !== 'tell') return null
+  const noted = chain.filter((row) => run.trace.notes(row).length > 0).slice(0, MAX_TESTED)
+  for (const row of noted) {
+    const action = blameNotes(run, blame, row)
+    if (action !== null) return { action, index: chain.indexOf(row) }
+  }
+  return null
+}
+
+/** The cause of what the account found in this event, in the wait of its request, or in the queue of a node that it is about. */
+function blameFinding({ trace }: CausalRun, blame: Blame, row: number): Action | null {
+  const atUs = trace.atUs(row)
+  const node = trace.nodeIds[trace.node(row)]
+  const named = trace.notes(row).flatMap(({ params }) => params)
+  const isRelated = (each: Finding) =>
+    requestHarmOf(each) !== null
+      ? each.row <= row && row <= (each.wait?.endRow ?? Number.POSITIVE_INFINITY)
+      : each.row <= row && atUs - each.seenUs <= TICK_US
+  let best: { readonly action: Action; readonly rank: number } | null = null
+  for (const [topic, series] of blame.log.topics) {
+    const end = series.lengthAt(atUs)
+    const start = Math.max(0, Math.min(series.lengthAt(atUs - TICK_US), end - MAX_WAITING))
+    for (let i = end - 1; i >= start; i--) {
+      const each = series.items[i]!
+      const isOwn = each.row === row && !each.isCondition
+      const isThere =
+        each.node === node || (each.isCondition && each.node !== undefined && named.includes(each.node))
+      if (!isOwn && !(isThere && isRelated(each))) continue
+      const action = blame.causeOf(topic, i)
+      const rank = (isOwn ? 0 : 2) + (each.tone === 'harm' ? 0 : 1)
+      if (action !== null && (best === null || rank < best.rank)) best = { action, rank }
+    }
+  }
+  return best?.action ?? null
+}
+
+function blameNotes({ trace }: CausalRun, blame: Blame, row: number): Action | null {
+  const atUs = trace.atUs(row)
+  for (const { code } of trace.notes(row)) {
+    const countSince = (fromUs: number) => {
+      let count = 0
+      for (let i = trace.notesFrom(trace.rowAt(fromUs - 1) + 1); i < trace.notesFrom(row + 1); i++)
+        if (trace.noteCodeAt(i) === code) count++
+      return count
+    }
+    const question = {
+      topic: noteTopic(code),
+      seenUs: atUs,
+      detail: 'notes' as const,
+      countSince,
+    }
+    const action = blame.findCause(question, row)
+    if (action !== null) return action
+  }
+  return null
+}
+
+/** The chain as far as it comes after the action, then the message that the action kept from arriving, then the action. */
+function linkTo(run: CausalRun, chain: readonly number[], action: Action): readonly number[] {
+  const { trace } = run
+  const ids = action.interventions.map(({ id }) => id)
+  const rows = ids.flatMap((id) => run.rowOfIntervention(id) ?? [])
+  const reached = chain.findIndex((row) => rows.includes(row))
+  if (reached >= 0) return chain.slice(0, reached + 1)
+  const isOfOtherFault = (row: number) =>
+    trace.kind(row) === 'lost' ||
+    (trace.kind(row) === 'intervention' && run.commandOf(trace.label(row))?.kind !== 'tell')
+  const end = chain.findIndex((row, i) => i > 0 && (row < rows[0]! || isOfOtherFault(row)))
+  const after = end < 0 ? chain : chain.slice(0, end)
+  const waits = after.filter(
+    (row) => trace.kind(row) === 'timer' && !run.arrivalTimers?.has(trace.label(row)),
+  )
+  for (const wait of waits) {
+    const lost = findMissingMessage(run, wait, ids, rows[0]!)
+    if (lost === null) continue
+    const fault = run.rowOfIntervention(trace.messageAt(trace.message(lost)).fault!)!
+    return [...after.slice(0, after.indexOf(wait) + 1), lost, fault]
+  }
+  return [...after, rows[0]!]
+}
+
+/** The latest message to or from the waiting node that one of these faults destroyed. One to it counts first. */
+function findMissingMessage(
+  { trace }: CausalRun,
+  wait: number,
+  ids: readonly string[],
+  fromRow: number,
+): number | null {
+  const node = trace.node(wait)
+  let sent: number | null = null
+  for (let row = wait - 1; row > Math.max(fromRow, wait - MAX_SCANNED); row--) {
+    if (trace.kind(row) !== 'lost') continue
+    const id = trace.message(row)
+    const isReceiver = trace.receiverOf(id) === node
+    if ((!isReceiver && trace.senderOf(id) !== node) || !ids.includes(trace.messageAt(id).fault ?? ''))
+      continue
+    if (isReceiver) return row
+    sent ??= row
+  }
+  return sent
+}

@@ -1,0 +1,242 @@
+// Keeps the findings of the real run, each with the action that caused it. It goes on where it stopped, and after an edit
+// of the run it forgets only what the edit can change.
+
+import { firstWhere } from '../../../engine/firstWhere.ts'
+import type { World } from '../../../engine/world.ts'
+import { firstChangeUs } from '../../run/timeline/timeline.ts'
+import { type Action, isEndedBy, isRandomFault, isRepair } from './actions.ts'
+import { type Finding, FindingLog, requestHarmOf, Series } from './findings.ts'
+import { Oracle, type Question, TOLERANCE_US } from './oracle.ts'
+import { Replay, SECOND_US, secondBefore, TICK_US } from './replay.ts'
+import type { System } from './requestWatch.ts'
+import type { Subject } from './reruns.ts'
+
+/** Actions of the last one to two such periods are suspects, and older faults that are in force. Each costs a rerun. */
+const MEMORY_US = 10 * SECOND_US
+const MAX_RECENT_SUSPECTS = 12
+const MAX_OLDER_SUSPECTS = 6
+/** What happened this long before an action shows what happens anyway. */
+const BASELINE_US = 30 * SECOND_US
+/** Requests that fail while a cluster starts say nothing about later. Wrong answers do. */
+const STARTUP_US = 1_500_000
+/** A random fault is expected to cause more of what it has caused this often. */
+const MIN_RANDOM_EVENTS = 3
+
+interface Suspects {
+  /** Those from `startUs` on, and those before it. */
+  readonly recent: readonly Action[]
+  readonly older: readonly Action[]
+  readonly startUs: number
+}
+
+export class Blame {
+  readonly log = new FindingLog()
+  readonly oracle: Oracle
+  /** By the id of an action, then by topic. */
+  readonly effects = new Map<string, Map<string, Series>>()
+  private readonly system: System
+  private subject: Subject
+  /** Without the client requests. */
+  private suspects: readonly Action[] = []
+  /** Harms are looked for often around these. They include requests where a lost write is told under its request. */
+  private watched: readonly Action[] = []
+  private replay: Replay | null = null
+  private replayFromUs = 0
+  private judgedUs = -1
+  /** By topic, for each of its findings so far: the id of the action that caused it. */
+  private readonly causes = new Map<string, (string | null)[]>()
+  /** By action and topic. They depend only on what came before the action. */
+  private readonly baseRates = new Map<string, number>()
+
+  constructor(system: System, subject: Subject) {
+    this.system = system
+    this.subject = subject
+    this.oracle = new Oracle(system)
+    this.setSubject(subject)
+  }
+
+  get spec(): Subject['spec'] {
+    return this.subject.spec
+  }
+
+  /** The same start with other interventions. Returns the moment after which verdicts may have changed. */
+  setSubject(subject: Subject): number {
+    const { spec } = this.subject
+    const changeUs =
+      spec === subject.spec ? null : firstChangeUs(spec.interventions, subject.spec.interventions)
+    // Reruns keep the client requests, and look ahead.
+    const staleUs = changeUs === null ? Number.POSITIVE_INFINITY : changeUs - TOLERANCE_US - 1
+    const before = this.watched
+    this.subject = subject
+    this.suspects = subject.actions.filter(({ isRequest }) => !isRequest)
+    this.watched = this.system.words.findHarmed ? subject.actions : this.suspects
+    if (changeUs !== null) this.rewind(before, changeUs, staleUs)
+    this.oracle.setSubject(subject)
+    return staleUs
+  }
+
+  /** Replays until `us`, and on until `aheadUs` as long as that takes fewer than `maxRows` events. Returns how far. */
+  advanceTo(us: number, aheadUs = us, maxRows = 0): number {
+    const { spec, starts } = this.subject
+    const fromUs = this.replayFromUs
+    this.replay ??= new Replay(
+      this.system,
+      { spec, start: starts.find(fromUs), fromUs, isAuditDue: (at) => isAuditDue(this.watched, at) },
+      this.log,
+    )
+    const { replay } = this
+    const keepRecent = (world: World, at: number) => at > us - MEMORY_US && starts.keep(world, at)
+    replay.advanceTo(us, keepRecent)
+    const enoughRows = this.rowAt(us) + maxRows
+    let untilUs = us
+    while (untilUs < aheadUs && this.rowAt(untilUs) < enoughRows) {
+      untilUs = Math.min(aheadUs, untilUs + SECOND_US)
+      replay.advanceTo(untilUs, keepRecent)
+    }
+    // All topics advance together, because they share the reruns.
+    while (this.judgedUs < untilUs) {
+      this.judgedUs = Math.min(untilUs, this.judgedUs + TICK_US)
+      for (const [topic, series] of this.log.topics) this.judge(topic, series, this.judgedUs)
+    }
+    return untilUs
+  }
+
+  /** The cause of the nth finding of a topic; null if it has none or has not been judged. */
+  causeOf(topic: string, index: number): Action | null {
+    const id = this.causes.get(topic)?.[index]
+    return this.suspects.find((action) => action.id === id) ?? null
+  }
+
+  /** The cause of something that is not a finding, such as any note. */
+  findCause(about: Pick<Question, 'topic' | 'seenUs' | 'detail' | 'countSince'>, row: number): Action | null {
+    const { recent, older, startUs } = this.suspectsAt(row, about.seenUs)
+    const question = { ...about, startUs, isStuck: false, baseRate: () => 0, wasHarmful: () => false }
+    return this.oracle.findCause(question, [...older, ...recent])
+  }
+
+  private rowAt(us: number): number {
+    return this.log.tickAt(us)?.row ?? 0
+  }
+
+  private rewind(before: readonly Action[], changeUs: number, staleUs: number): void {
+    // The replay can only resume at an audit that both runs have.
+    let fromUs = Math.min(secondBefore(changeUs), Math.max(0, this.replay?.untilUs ?? this.replayFromUs))
+    while (!isAuditDue(before, fromUs) || !isAuditDue(this.watched, fromUs)) fromUs -= SECOND_US
+    this.replay = null
+    this.replayFromUs = fromUs
+    const keptUs = fromUs === 0 ? -1 : fromUs
+    this.log.dropAfter(keptUs)
+    this.subject.starts.dropAfter(keptUs)
+    this.baseRates.clear()
+    const judgedUs = Math.max(-1, Math.min(keptUs, staleUs, this.judgedUs))
+    this.judgedUs = judgedUs
+    for (const [topic, causes] of this.causes) causes.splice(this.log.topics.get(topic)!.lengthAt(judgedUs))
+    for (const topics of this.effects.values())
+      for (const series of topics.values()) series.dropAfter(judgedUs)
+  }
+
+  private judge(topic: string, series: Series, untilUs: number): void {
+    if (!this.causes.has(topic)) this.causes.set(topic, [])
+    const causes = this.causes.get(topic)!
+    for (const length = series.lengthAt(untilUs); causes.length < length; ) {
+      const finding = series.items[causes.length]!
+      const cause = this.blame(finding, series, causes.length)
+      causes.push(cause?.id ?? null)
+      if (cause !== null) this.effectsOf(cause.id, topic).add(finding)
+    }
+  }
+
+  private blame(finding: Finding, series: Series, index: number): Action | null {
+    const { topic, seenUs, row } = finding
+    const { recent, older, startUs } = this.suspectsAt(row, seenUs)
+    const question: Question = {
+      topic,
+      seenUs,
+      startUs,
+      harmed: [...older, ...recent].some(({ isOnClient }) => isOnClient) ? undefined : finding.harmed,
+      detail: finding.counted !== undefined || topic === 'writeRecovered' ? 'outcome' : 'events',
+      isStuck: requestHarmOf(finding) !== null && Boolean(this.log.tickAt(seenUs)?.stuck.length),
+      countSince: (fromUs) =>
+        series.total(index + 1) - series.total(Math.min(index, series.lengthAt(fromUs - 1))),
+      baseRate: (action) => this.baseRate(finding, series, action),
+      wasHarmful: (action) => this.wasHarmful(action),
+    }
+    const cause =
+      this.oracle.findCause(question, recent) ??
+      (question.harmed ? null : this.continuedCause(question, series, index)) ??
+      this.oracle.findCause(question, older)
+    // A request that a fault held up may fail only when the fault ends.
+    const isHeldUp =
+      cause !== null &&
+      isRepair(cause) &&
+      (finding.wait?.startRow ?? row) < this.log.occurrences.get(cause.id)!.row
+    return (isHeldUp && this.suspects.findLast((each) => isEndedBy(each, cause))) || cause
+  }
+
+  /** What an old action started is still its effect while it goes on. This keeps a long outage cheap. */
+  private continuedCause({ topic, seenUs, startUs }: Question, series: Series, index: number): Action | null {
+    const cause = this.causeOf(topic, index - 1)
+    if (cause === null || cause.atUs >= startUs) return null
+    const gapUs = seenUs - series.items[index - 1]!.seenUs
+    return gapUs <= (cause.untilUs >= seenUs ? MEMORY_US : TOLERANCE_US) ? cause : null
+  }
+
+  private suspectsAt(row: number, us: number): Suspects {
+    const { suspects, log } = this
+    const hasHappened = ({ id }: Action) => (log.occurrences.get(id)?.row ?? row + 1) <= row
+    const end = firstWhere(suspects.length, (i) => !hasHappened(suspects[i]!))
+    const memoryUs = Math.max(0, (Math.floor(us / MEMORY_US) - 1) * MEMORY_US)
+    const startUs = Math.max(
+      memoryUs,
+      end > MAX_RECENT_SUSPECTS ? suspects[end - MAX_RECENT_SUSPECTS]!.atUs : 0,
+    )
+    const start = firstWhere(end, (i) => suspects[i]!.atUs >= startUs)
+    const older = suspects.slice(0, start).filter(({ untilUs }) => untilUs > startUs)
+    return { recent: suspects.slice(start, end), older: older.slice(-MAX_OLDER_SUSPECTS), startUs }
+  }
+
+  private wasHarmful({ atUs }: Action): boolean {
+    const fromUs = Math.max(STARTUP_US, atUs - BASELINE_US)
+    return fromUs < atUs && this.log.countAll(({ tone }) => tone === 'harm', fromUs, atUs - 1) > 0
+  }
+
+  private baseRate(finding: Finding, series: Series, action: Action): number {
+    const key = `${action.id} ${finding.topic}`
+    if (!this.baseRates.has(key)) this.baseRates.set(key, this.measureBaseRate(finding, series, action))
+    return this.baseRates.get(key)!
+  }
+
+  private measureBaseRate({ topic, tone, counted }: Finding, series: Series, { atUs }: Action): number {
+    const isWrongAnswer = counted !== undefined && requestHarmOf({ topic }) === null
+    const fromUs = Math.max(isWrongAnswer ? 0 : STARTUP_US, atUs - BASELINE_US)
+    const causes = this.causes.get(topic)!
+    const countOf = (id: string) =>
+      this.effects
+        .get(id)
+        ?.get(topic)
+        ?.countBetween(fromUs, atUs - 1) ?? 0
+    const isRandom = (action: Action) => action.untilUs > atUs && isRandomFault(action)
+    if (fromUs >= atUs || causes.length === 0) return 0
+    const blamed = sum(this.suspects.map(({ id }) => countOf(id)))
+    const anyway = tone === 'harm' ? series.countBetween(fromUs, atUs - 1) - blamed : 0
+    const random = sum(this.suspects.filter(isRandom).map(({ id }) => countOf(id)))
+    return (anyway + (random >= MIN_RANDOM_EVENTS ? random : 0)) / Math.max(atUs - fromUs, TOLERANCE_US)
+  }
+
+  private effectsOf(id: string, topic: string): Series {
+    if (!this.effects.has(id)) this.effects.set(id, new Map())
+    const topics = this.effects.get(id)!
+    if (!topics.has(topic)) topics.set(topic, new Series())
+    return topics.get(topic)!
+  }
+}
+
+/** Every second around an action or while a fault is in force, otherwise rarely. */
+function isAuditDue(actions: readonly Action[], us: number): boolean {
+  const isNear = ({ atUs, untilUs }: Action) => secondBefore(atUs) <= us && us <= untilUs + 2 * MEMORY_US
+  return us % MEMORY_US === 0 || actions.some(isNear)
+}
+
+function sum(values: readonly number[]): number {
+  return values.reduce((a, b) => a + b, 0)
+}

@@ -1,0 +1,158 @@
+// What a replay finds in a run, before anything is blamed for it.
+
+import { firstWhere } from '../../../engine/firstWhere.ts'
+import type { AccountEvent } from '../../../kit/account/words.ts'
+import type { Operation } from '../../../kit/engineTypes.ts'
+import type { EventRef } from '../../../kit/outcome/findings.ts'
+import type { Consequence } from './picture.ts'
+
+export interface Finding extends EventRef, AccountEvent {
+  readonly topic: string
+  readonly tone: Consequence['tone']
+  /** When it was seen. A condition is seen at a tick, which may be later than the latest event. */
+  readonly seenUs: number
+  readonly count: number
+  /** The client of a request, or where a condition makes requests wait. */
+  readonly node?: string | undefined
+  /** For a request: shared by its findings. `endRow` is set when it ends. */
+  readonly wait?: Wait
+  readonly isCondition?: boolean
+  /** The wording of a harm for any count. `text` is the wording for this finding alone, or empty. */
+  readonly counted?: (count: number) => string
+  readonly explanation?: string | undefined
+  /** The request that a harm is about, if the system can tell. */
+  readonly harmed?: Request | undefined
+}
+
+/** Enough of an operation to recognize it in a rerun, where its id may differ. */
+export type Request = Pick<Operation, 'client' | 'invokedUs'>
+
+export function isSameRequest(a: Request | undefined, b: Request): boolean {
+  return a?.client === b.client && a.invokedUs === b.invokedUs
+}
+
+export interface Wait {
+  readonly startRow: number
+  endRow?: number
+}
+
+export type RequestHarm = 'errors' | 'slow' | 'stalls'
+
+/** Harms to availability, named as in the outcome. Their topics may end in a client: "errors c1". */
+export function requestHarmOf({ topic }: Pick<Finding, 'topic'>): RequestHarm | null {
+  const [kind] = topic.split(' ')
+  return kind === 'errors' || kind === 'slow' || kind === 'stalls' ? kind : null
+}
+
+/** Counts things over time. They are added in time order. */
+export class Series<Item extends { readonly seenUs: number; readonly count: number } = Finding> {
+  readonly items: Item[] = []
+  private readonly totals: number[] = [0]
+
+  add(item: Item): void {
+    this.items.push(item)
+    this.totals.push(this.totals.at(-1)! + item.count)
+  }
+
+  /** The sum of the counts of the first `length` items. */
+  total(length: number): number {
+    return this.totals[length]!
+  }
+
+  /** Both ends are included. */
+  countBetween(fromUs: number, untilUs: number): number {
+    return this.total(this.lengthAt(untilUs)) - this.total(this.lengthAt(fromUs - 1))
+  }
+
+  between(fromUs: number, untilUs: number): readonly Item[] {
+    return this.items.slice(this.lengthAt(fromUs - 1), this.lengthAt(untilUs))
+  }
+
+  lengthAt(us: number): number {
+    return firstWhere(this.items.length, (i) => this.items[i]!.seenUs > us)
+  }
+
+  dropAfter(us: number): void {
+    this.items.length = this.lengthAt(us)
+    this.totals.length = this.items.length + 1
+  }
+}
+
+/** The state of the system at one moment. */
+export interface Tick extends EventRef {
+  readonly seenUs: number
+  readonly count: 1
+  readonly stuck: readonly string[]
+  readonly safe: string | null
+  /** A request has been waiting so long that it may yet fail. */
+  readonly isWaiting: boolean
+}
+
+/** A request that succeeded. */
+export interface Success {
+  readonly seenUs: number
+  readonly count: 1
+  readonly latencyUs: number
+}
+
+/** An intervention, when it took place. */
+export interface Occurrence extends EventRef {
+  /** Just before it, by node. */
+  readonly roles: ReadonlyMap<string, string>
+  /** For an order: why its node did not take it up at once. */
+  readonly obstacle: 'down' | 'paused' | 'unsupported' | 'busy' | null
+}
+
+/** An operation that a client may have started on an order, rather than by its workload. */
+export interface OrderedOperation extends EventRef {
+  readonly operation: Operation
+  /** The row at which the operation that it was queued behind started; null if the client was idle. */
+  readonly previousRow: number | null
+  lines: Consequence[]
+}
+
+/** Everything that was found in one run. */
+export class FindingLog {
+  readonly topics = new Map<string, Series>()
+  readonly ticks = new Series<Tick>()
+  readonly successes = new Series<Success>()
+  /** By the id of the intervention. */
+  readonly occurrences = new Map<string, Occurrence>()
+  /** By the id of the operation. */
+  readonly ordered = new Map<number, OrderedOperation>()
+
+  /** By the id of the operation, for the requests that have a finding. */
+  readonly waits = new Map<number, Wait>()
+
+  add(finding: Finding): void {
+    if (!this.topics.has(finding.topic)) this.topics.set(finding.topic, new Series())
+    this.topics.get(finding.topic)!.add(finding)
+  }
+
+  countBetween(topic: string, fromUs: number, untilUs: number): number {
+    return this.topics.get(topic)?.countBetween(fromUs, untilUs) ?? 0
+  }
+
+  /** Counts the findings of all topics that pass the test. */
+  countAll(isMeant: (first: Finding) => boolean, fromUs: number, untilUs: number): number {
+    let count = 0
+    for (const series of this.topics.values())
+      if (series.items.length > 0 && isMeant(series.items[0]!)) count += series.countBetween(fromUs, untilUs)
+    return count
+  }
+
+  tickAt(us: number): Tick | undefined {
+    return this.ticks.items[this.ticks.lengthAt(us) - 1]
+  }
+
+  dropAfter(us: number): void {
+    for (const series of [...this.topics.values(), this.ticks, this.successes]) series.dropAfter(us)
+    const lastRow = this.ticks.items.at(-1)?.row ?? -1
+    for (const wait of this.waits.values()) if ((wait.endRow ?? -1) > lastRow) delete wait.endRow
+    for (const [id, { atUs }] of this.occurrences) if (atUs > us) this.occurrences.delete(id)
+    for (const [id, operation] of this.ordered) {
+      if (operation.atUs > us) this.ordered.delete(id)
+      else operation.lines = operation.lines.filter(({ atUs }) => atUs <= us)
+    }
+  }
+}

@@ -1,0 +1,128 @@
+// Turns the harms that only a system can count, such as lost writes and stale reads, into dated findings. It compares
+// the system's outcome with that of the previous audit.
+
+import type { World } from '../../../engine/world.ts'
+import type { Operation } from '../../../kit/engineTypes.ts'
+import type { EventRef, Incidents } from '../../../kit/outcome/findings.ts'
+import { counted, grouped } from '../../../kit/system/words.ts'
+import type { Finding, FindingLog } from './findings.ts'
+import type { System } from './requestWatch.ts'
+
+interface Harm extends Incidents {
+  readonly topic: string
+  readonly counted: (count: number) => string
+}
+
+const were = (count: number) => (count === 1 ? 'was' : 'were')
+
+const COMMON_HARMS = {
+  lostWrites: (n: number) => `${counted(n, 'acknowledged write')} ${were(n)} lost`,
+  duplicateWrites: (n: number) => `${counted(n, 'write')} ${were(n)} applied more than once`,
+  staleReads: (n: number) => `${counted(n, 'read')} returned stale data`,
+  conflictingReads: (n: number) => `${counted(n, 'read')} returned conflicting values`,
+} as const
+
+export class HarmAudit {
+  private readonly system: System
+  private readonly world: World
+  private readonly log: FindingLog
+  private counts: ReadonlyMap<string, number>
+  private row: number
+
+  constructor(system: System, world: World, log: FindingLog) {
+    this.system = system
+    this.world = world
+    this.log = log
+    this.counts = countsOf(this.listHarms())
+    this.row = world.row
+  }
+
+  run(nowUs: number): void {
+    const harms = this.listHarms()
+    for (const harm of harms) {
+      const added = harm.count - (this.counts.get(harm.topic) ?? 0)
+      if (added > 0) this.report(harm, added, nowUs)
+    }
+    if (countsOf(harms).get('lostWrites')! < this.counts.get('lostWrites')!) this.reportRecovery(nowUs)
+    this.counts = countsOf(harms)
+    this.row = this.world.row
+  }
+
+  private listHarms(): readonly Harm[] {
+    const { sim, words } = this.system
+    const findings = sim.outcome?.(this.world) ?? {}
+    const common = Object.entries(COMMON_HARMS).flatMap(([topic, counted]) => {
+      const incidents = findings[topic as keyof typeof COMMON_HARMS]
+      return incidents === undefined
+        ? []
+        : [{ ...incidents, topic, counted: words.harms?.[topic] ?? counted }]
+    })
+    const own = (findings.details ?? []).flatMap(({ id, title, harm }) => {
+      if (harm === undefined) return []
+      const { count, text } = harm
+      const fallback = (n: number) =>
+        n === count ? text : n > 1 ? `${grouped(n)} ${title}` : `1 more case of ${title}`
+      return [{ ...harm, topic: id, counted: words.harms?.[id] ?? fallback }]
+    })
+    const slow =
+      findings.traffic === undefined ? [] : [{ ...findings.traffic.slow, topic: 'slow', counted: String }]
+    return [...common, ...own, ...slow]
+  }
+
+  /** Incidents without a known event are dated by the latest known one, or by the audit. */
+  private report(harm: Harm, added: number, nowUs: number): void {
+    const { topic, counted, first, events = [], explanation } = harm
+    const isComplete = events.length === harm.count
+    const candidates: readonly (EventRef & { readonly explanation?: string | null })[] =
+      isComplete || first === null || first.row === events[0]?.row ? events : [first, ...events]
+    const known = candidates.filter(({ row }) => row > this.row).sort((a, b) => a.row - b.row)
+    const dated = known.slice(-added).map(({ row, atUs }) => ({ row, atUs, seenUs: atUs, count: 1 }))
+    const rest = added - dated.length
+    const last = isComplete || events.length === 0 ? undefined : dated.at(-1)
+    if (last !== undefined) last.count += rest
+    else if (rest > 0) dated.push({ ...this.now(nowUs), count: rest })
+    for (const each of dated) {
+      const harmed = this.system.words.findHarmed?.(each.row, this.world)
+      const isNamed = topic === 'lostWrites' && (added === 1 || harmed !== undefined)
+      const text = isNamed ? this.nameLostWrite(harmed ?? this.findOnlyLostWrite()) : ''
+      // Some outcomes explain only the first incident.
+      const own = known.find(({ row }) => row === each.row)?.explanation
+      const explained = own ?? (each.row === first?.row || harm.count === added ? explanation : null)
+      this.log.add({
+        topic,
+        tone: 'harm',
+        text,
+        counted,
+        harmed,
+        explanation: explained ?? undefined,
+        ...each,
+      })
+    }
+  }
+
+  private nameLostWrite(operation: Operation | undefined): string {
+    if (operation?.f !== 'write') return ''
+    return `The acknowledged write ${this.system.sim.operation(operation).label} was lost`
+  }
+
+  private findOnlyLostWrite(): Operation | undefined {
+    const { system, world } = this
+    const lost = Object.entries(system.sim.wrong(world.truth, world.violations))
+      .filter(([, { word }]) => word === 'lost' || word === 'dropped')
+      .map(([id]) => world.history[Number(id)]!)
+    return lost.length === 1 ? lost[0] : undefined
+  }
+
+  private reportRecovery(nowUs: number): void {
+    const text = 'A write that was missing reappeared'
+    this.log.add({ topic: 'writeRecovered', tone: 'event', text, count: 1, ...this.now(nowUs) })
+  }
+
+  private now(seenUs: number): EventRef & Pick<Finding, 'seenUs'> {
+    return { row: this.world.row, atUs: this.world.nowUs, seenUs }
+  }
+}
+
+function countsOf(harms: readonly Harm[]): ReadonlyMap<string, number> {
+  return new Map(harms.map(({ topic, count }) => [topic, count]))
+}

@@ -1,0 +1,193 @@
+// Replays a run from a checkpoint in a world of its own, and logs what is worth telling. The real run and the runs
+// without an action are read by the same code, so that they can be compared.
+
+import type { Snapshot } from '../../../engine/snapshot.ts'
+import { isRunTooLarge } from '../../../engine/stateSize.ts'
+import { ROW_INTERVENTION, Trace, type TraceNote } from '../../../engine/trace.ts'
+import { createWorld, type World, type WorldSpec } from '../../../engine/world.ts'
+import { haltedAs } from '../../../kit/account/reach.ts'
+import { type AccountView, FAILED_REQUEST } from '../../../kit/account/words.ts'
+import type { Intervention, Scalar } from '../../../kit/engineTypes.ts'
+import { nameFields } from '../../../kit/system/notes.ts'
+import { MAX_ROWS } from '../../run/timeline/timeline.ts'
+import type { FindingLog, Occurrence } from './findings.ts'
+import { HarmAudit } from './harmAudit.ts'
+import { RequestWatch, type System } from './requestWatch.ts'
+
+export const SECOND_US = 1_000_000
+/** Conditions are checked this often, and after every intervention. */
+export const TICK_US = 250_000
+/** A request that has waited this long may yet fail, so it is too early to say that nothing was harmed. */
+const LONG_WAIT_US = 500_000
+/** The notes by which clients say that they do not start an order at once. */
+const ORDER_NOTES: Readonly<Record<string, Occurrence['obstacle']>> = {
+  orderUnknown: 'unsupported',
+  queued: 'busy',
+}
+
+export interface ReplayPlan {
+  readonly spec: WorldSpec
+  /** The state to start from, at or before `fromUs`; null for the start of the run. */
+  readonly start: Snapshot | null
+  /** A whole second. Findings start after it, or with the first event if it is 0. */
+  readonly fromUs: number
+  /** At which whole seconds the outcome is audited; null for none, because audits are costly. */
+  readonly isAuditDue: ((us: number) => boolean) | null
+  /** Logs every note under the topic `noteTopic(code)`. */
+  readonly logsEveryNote?: boolean
+}
+
+export function noteTopic(code: string): string {
+  return `note ${code}`
+}
+
+/** The last whole second before a moment. */
+export function secondBefore(us: number): number {
+  return Math.max(0, Math.floor((us - 1) / SECOND_US) * SECOND_US)
+}
+
+/** Keeps only the notes of the current event. */
+class NoteCollector extends Trace {
+  collected: TraceNote[] = []
+  isIntervention = false
+  isWanted: (code: string) => boolean = () => false
+
+  override row(_atUs: number, kind: number): void {
+    this.isIntervention = kind === ROW_INTERVENTION
+    if (this.collected.length > 0) this.collected = []
+  }
+
+  override note(node: number, code: string, a?: Scalar, b?: Scalar, c?: Scalar, d?: Scalar): void {
+    if (!this.isWanted(code)) return
+    const params = [a, b, c, d].filter((param) => param !== undefined)
+    this.collected.push({ node: this.nodeIds[node] ?? '', code, params })
+  }
+
+  override sent(): void {}
+  override delivered(): void {}
+  override lost(): void {}
+  override rescheduled(): void {}
+}
+
+export class Replay {
+  readonly log: FindingLog
+  /** Everything up to here is in the log; -1 before the first event. */
+  untilUs: number
+  private readonly system: System
+  private readonly plan: ReplayPlan
+  private readonly world: World
+  private readonly notes: NoteCollector
+  private readonly requests: RequestWatch
+  private readonly audit: HarmAudit | null
+  private maxRows: number
+
+  constructor(system: System, plan: ReplayPlan, log: FindingLog) {
+    const { spec, start, fromUs } = plan
+    this.system = system
+    this.plan = plan
+    this.log = log
+    this.notes = new NoteCollector(spec.nodes.map(({ id }) => id))
+    this.world = createWorld(spec, { trace: this.notes })
+    if (start !== null) this.world.restore(start)
+    while (fromUs > 0 && this.world.step(fromUs));
+    this.maxRows = this.world.rows + MAX_ROWS
+    this.untilUs = fromUs > 0 ? fromUs : -1
+    const { events = {} } = system.words
+    this.notes.isWanted = (code) => plan.logsEveryNote || code in events || code in ORDER_NOTES
+    this.requests = new RequestWatch(system, this.world, log)
+    this.audit = plan.isAuditDue && new HarmAudit(system, this.world, log)
+  }
+
+  /** Replays whole seconds until `us` is covered. */
+  advanceTo(us: number, afterSecond?: (world: World, us: number) => void): void {
+    try {
+      while (this.untilUs < us && this.world.rows < this.maxRows) {
+        this.replaySecond()
+        afterSecond?.(this.world, this.untilUs)
+      }
+    } catch (error) {
+      // An overload that the user ended in time may outgrow the limits in a rerun. What it showed until then counts.
+      if (!isRunTooLarge(error)) throw error
+      this.maxRows = 0
+    }
+  }
+
+  private replaySecond(): void {
+    for (let tick = 0; tick < SECOND_US / TICK_US; tick++)
+      this.replayUntil(Math.max(this.untilUs, 0) + TICK_US)
+    if (this.plan.isAuditDue?.(this.untilUs)) this.audit?.run(this.untilUs)
+  }
+
+  private replayUntil(us: number): void {
+    const { world } = this
+    for (;;) {
+      while (world.step(Math.min(us, world.interventionUs - 1))) this.read()
+      if (world.interventionUs > us) break
+      this.stepNearIntervention()
+    }
+    this.tick(us)
+    this.untilUs = us
+  }
+
+  /** The next event may be the intervention, which is described by the roles before it. */
+  private stepNearIntervention(): void {
+    const { world } = this
+    const next = world.nextIntervention
+    const roles = this.listRoles()
+    world.step()
+    this.read()
+    if (world.nextIntervention === next) return
+    const intervention = world.interventions[next]!
+    const obstacle = this.findObstacle(intervention)
+    this.log.occurrences.set(intervention.id, { row: world.row, atUs: world.nowUs, roles, obstacle })
+    const following = world.interventions[next + 1]
+    const isLastOfGroup = following?.atUs !== intervention.atUs || following.after !== intervention.after
+    if (isLastOfGroup) this.tick(world.nowUs)
+  }
+
+  private listRoles(): ReadonlyMap<string, string> {
+    const { world, system } = this
+    const roles = new Map<string, string>()
+    if (world.rows < world.nodes.length) return roles
+    for (const { id } of world.nodes) {
+      const role = system.words.role?.(id, world)
+      if (role) roles.set(id, role)
+    }
+    return roles
+  }
+
+  private findObstacle({ do: command }: Intervention): Occurrence['obstacle'] {
+    if (command.kind !== 'tell') return null
+    const note = this.notes.collected.find(({ code }) => code in ORDER_NOTES)
+    return note === undefined ? haltedAs(this.world, command.node) : ORDER_NOTES[note.code]!
+  }
+
+  private read(): void {
+    this.requests.update(this.notes.isIntervention)
+    for (const note of this.notes.collected) this.readNote(note)
+  }
+
+  private readNote({ node, code, params }: TraceNote): void {
+    const { world, system, log } = this
+    const { row, nowUs: atUs } = world
+    const place = { row, atUs, seenUs: atUs, count: 1 }
+    if (this.plan.logsEveryNote) log.add({ topic: noteTopic(code), tone: 'event', text: '', ...place })
+    const fields = nameFields(system.sim.words.fields?.[code], params)
+    const event = system.words.events?.[code]?.(fields, node, world)
+    if (event) log.add({ topic: code, tone: event === FAILED_REQUEST ? 'harm' : 'event', ...event, ...place })
+  }
+
+  private tick(seenUs: number): void {
+    const { world, log } = this
+    const place = { row: world.row, atUs: world.nowUs, seenUs, count: 1 } as const
+    const hasBooted = seenUs > 0
+    // An idle world's clock stands at its latest event.
+    const view: AccountView = Object.create(world, { nowUs: { value: seenUs } })
+    const conditions = (hasBooted && this.system.words.conditions?.(view)) || []
+    for (const condition of conditions)
+      if (condition.tone !== 'safe') log.add({ isCondition: true, ...condition, ...place })
+    const textsOf = (tone: string) => conditions.filter((each) => each.tone === tone).map(({ text }) => text)
+    const isWaiting = this.requests.longestWaitUs() > LONG_WAIT_US
+    log.ticks.add({ stuck: textsOf('stuck'), safe: textsOf('safe')[0] ?? null, isWaiting, ...place })
+  }
+}

@@ -1,0 +1,96 @@
+// Pairs each client request among the actions with the operation that it started, and tells how that ended.
+
+import type { AccountWords } from '../../../kit/account/words.ts'
+import type { Order } from '../../../kit/engineTypes.ts'
+import type { Action } from './actions.ts'
+import type { Blame } from './blame.ts'
+import { type FindingLog, isSameRequest, type OrderedOperation } from './findings.ts'
+import type { Consequence } from './picture.ts'
+
+/** A shorter wait in the client's queue is not news. */
+const QUEUED_US = 300_000
+
+/** By the id of the action. */
+export function listRequestLines(
+  actions: readonly Action[],
+  blame: Blame,
+  { isOperationOf }: AccountWords,
+): ReadonlyMap<string, readonly Consequence[]> {
+  const { log } = blame
+  const lines = new Map<string, readonly Consequence[]>()
+  const unpaired = new Set(log.ordered.values())
+  for (const action of actions) {
+    const command = action.interventions[0]!.do
+    const occurrence = log.occurrences.get(action.id)
+    if (!action.isRequest || action.isSetup || command.kind !== 'tell' || occurrence === undefined) continue
+    const { node: client, order } = command
+    const { row, atUs, obstacle } = occurrence
+    const atOnce = (text: string): Consequence => ({
+      text,
+      tone: 'stuck',
+      topic: 'notSent',
+      isState: true,
+      row,
+      atUs,
+    })
+    if (obstacle === 'down' || obstacle === 'unsupported') {
+      const reason = obstacle === 'down' ? 'was down' : 'does not support this request'
+      lines.set(action.id, [atOnce(`${client} ${reason}, so nothing was sent`)])
+      continue
+    }
+    const crashRow = obstacle === null ? row : findCrashRow(actions, log, client, row)
+    const isIts = (each: OrderedOperation) =>
+      each.operation.client === client &&
+      (each.row === row || (each.row > row && each.row < crashRow && hasKeyOf(order, each)))
+    const operation = isOperationOf
+      ? listBurst(log, client, row, obstacle === 'paused').find(
+          (each) => unpaired.has(each) && isOperationOf(order, each.operation),
+        )
+      : [...unpaired].find(isIts)
+    if (operation !== undefined) unpaired.delete(operation)
+    const reason = obstacle === 'paused' ? 'was paused' : 'was still waiting for an earlier reply'
+    const isHeldUp = obstacle !== null && (operation === undefined || operation.atUs - atUs > QUEUED_US)
+    const queued = isHeldUp ? [atOnce(`${client} ${reason}, so the request was queued`)] : []
+    lines.set(action.id, [
+      ...queued,
+      ...(operation ? [...operation.lines, ...findLoss(blame, operation)] : []),
+    ])
+  }
+  return lines
+}
+
+function hasKeyOf(order: Order, { operation: { key } }: OrderedOperation): boolean {
+  return (order.key ?? key) === key
+}
+
+/** The operations that a client starts from this row on, until it is idle. A paused client starts them later. */
+function listBurst(log: FindingLog, client: string, row: number, isPaused: boolean): OrderedOperation[] {
+  const burst: OrderedOperation[] = []
+  for (const each of log.ordered.values()) {
+    if (each.operation.client !== client || each.row < row) continue
+    const isFirst = each.row === row || (isPaused && burst.length === 0)
+    if (!isFirst && (each.previousRow ?? each.row) > (burst.at(-1)?.row ?? row)) break
+    burst.push(each)
+  }
+  return burst
+}
+
+/** A write that is lost without any fault, such as to a concurrent one, has no other action to stand under. */
+function findLoss(blame: Blame, { operation, lines }: OrderedOperation): readonly Consequence[] {
+  const losses = blame.log.topics.get('lostWrites')?.items ?? []
+  const index = losses.findIndex(({ harmed }) => isSameRequest(harmed, operation))
+  if (index < 0 || blame.causeOf('lostWrites', index) !== null || lines.at(-1)?.tone === 'harm') return []
+  const { topic, tone, row, atUs, explanation } = losses[index]!
+  return [{ text: 'The write was lost', topic, tone, row, atUs, ...(explanation && { explanation }) }]
+}
+
+/** A crash empties the client's queue. */
+function findCrashRow(actions: readonly Action[], log: FindingLog, client: string, afterRow: number): number {
+  for (const { interventions } of actions)
+    for (const { id, do: command } of interventions) {
+      const row =
+        command.kind === 'crash' && command.node === client ? log.occurrences.get(id)?.row : undefined
+      if (row !== undefined && row > afterRow) return row
+    }
+  return Number.POSITIVE_INFINITY
+}

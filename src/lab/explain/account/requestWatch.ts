@@ -1,0 +1,134 @@
+// Follows the operations of a replay: which fail, which are late, and how those that a user ordered end.
+
+import type { World } from '../../../engine/world.ts'
+import type { AccountWords } from '../../../kit/account/words.ts'
+import type { Operation } from '../../../kit/engineTypes.ts'
+import { isDone } from '../../../kit/metrics/responses.ts'
+import { clientTimeoutUs } from '../../../kit/outcome/measure.ts'
+import { STALL_MARGIN_US } from '../../../kit/outcome/stalls.ts'
+import type { Sim } from '../../../kit/system/sim.ts'
+import type { FindingLog, RequestHarm } from './findings.ts'
+import { describeReply } from './replyText.ts'
+
+interface Pending {
+  readonly operation: Operation
+  isLate: boolean
+}
+
+export interface System {
+  readonly sim: Sim
+  readonly words: AccountWords
+  /** Its history holds only some of the requests, so harms are not counted from it. */
+  readonly isSampled: boolean
+}
+
+export class RequestWatch {
+  private readonly system: System
+  private readonly world: World
+  private readonly log: FindingLog
+  private pending: Pending[]
+  private seen: number
+  private answeredUs = 0
+  private isStalled: boolean
+
+  constructor(system: System, world: World, log: FindingLog) {
+    this.system = system
+    this.world = world
+    this.log = log
+    this.seen = world.history.length
+    this.pending = world.history
+      .filter(({ outcome, abandonedUs }) => outcome === 'pending' && abandonedUs === undefined)
+      .map((operation) => ({ operation, isLate: this.isOverdue(operation) }))
+    for (const operation of world.history)
+      if (this.isAnswered(operation)) this.answeredUs = Math.max(this.answeredUs, operation.completedUs!)
+    this.isStalled = this.silenceUs() >= STALL_MARGIN_US
+  }
+
+  /** How long the oldest pending request has waited. */
+  longestWaitUs(): number {
+    return this.world.nowUs - (this.pending[0]?.operation.invokedUs ?? this.world.nowUs)
+  }
+
+  /** Call after every event. */
+  update(isIntervention: boolean): void {
+    const { history } = this.world
+    for (; this.seen < history.length; this.seen++) this.begin(history[this.seen]!, isIntervention)
+    if (this.pending.length === 0) return
+    this.checkStall()
+    let hasEnded = false
+    for (const each of this.pending) hasEnded = this.check(each) || hasEnded
+    if (!hasEnded) return
+    this.pending = this.pending.filter(({ operation }) => !isOver(operation))
+    this.isStalled = this.silenceUs() >= STALL_MARGIN_US
+  }
+
+  private begin(operation: Operation, isIntervention: boolean): void {
+    const { id, client, invokedRow: row, invokedUs: atUs } = operation
+    // A client starts a queued order in the event that ends its previous operation.
+    const previous = this.pending.find((each) => each.operation.client === client && isOver(each.operation))
+    const previousRow = previous?.operation.invokedRow ?? null
+    if (isIntervention || previous) this.log.ordered.set(id, { operation, previousRow, row, atUs, lines: [] })
+    this.pending.push({ operation, isLate: false })
+  }
+
+  /** Returns whether the operation is over. */
+  private check(pending: Pending): boolean {
+    const { operation } = pending
+    const { row, nowUs: atUs } = this.world
+    const lines = this.log.ordered.get(operation.id)?.lines
+    const obstacle =
+      lines?.length === 0 && !isOver(operation) && this.system.words.obstacle?.(operation, this.world)
+    if (obstacle) lines.push({ text: obstacle, tone: 'stuck', topic: 'obstacle', row, atUs })
+    const hasFailed = operation.outcome !== 'pending' && !this.isAnswered(operation)
+    if (hasFailed) this.report('errors', operation)
+    else if (!pending.isLate && this.isOverdue(operation)) {
+      pending.isLate = true
+      this.report('slow', operation)
+      const text = `${operation.client} got no reply within its timeout`
+      if (operation.outcome === 'pending' && lines?.length === 0)
+        lines.push({ text, tone: 'stuck', topic: 'slow', row, atUs })
+    }
+    if (!isOver(operation)) return false
+    const wait = this.log.waits.get(operation.id)
+    if (wait !== undefined) wait.endRow = row
+    if (operation.outcome === 'pending') return true
+    if (!hasFailed) this.answeredUs = atUs
+    if (operation.outcome === 'ok')
+      this.log.successes.add({ seenUs: atUs, count: 1, latencyUs: atUs - operation.invokedUs })
+    lines?.push({ ...describeReply(this.system, operation, this.world), topic: 'reply', row, atUs })
+    return true
+  }
+
+  private checkStall(): void {
+    if (this.isStalled || this.silenceUs() < STALL_MARGIN_US) return
+    this.isStalled = true
+    this.report('stalls', this.pending[0]!.operation)
+  }
+
+  /** For how long a request has been waiting while no client got an answer. */
+  private silenceUs(): number {
+    return Math.min(this.longestWaitUs(), this.world.nowUs - this.answeredUs)
+  }
+
+  private isOverdue({ invokedUs }: Operation): boolean {
+    return this.world.nowUs - invokedUs >= clientTimeoutUs(this.world.settings)
+  }
+
+  private isAnswered(operation: Operation): boolean {
+    return operation.outcome !== 'pending' && (this.system.sim.isAnswer ?? isDone)(operation)
+  }
+
+  private report(kind: RequestHarm, { id, client, invokedRow }: Operation): void {
+    if (this.system.isSampled) return
+    const { row, nowUs: atUs } = this.world
+    if (!this.log.waits.has(id)) this.log.waits.set(id, { startRow: invokedRow })
+    const place = { row, atUs, seenUs: atUs, node: client, wait: this.log.waits.get(id)! }
+    // Two faults may each fail the requests of another client.
+    const topic = kind === 'stalls' ? kind : `${kind} ${client}`
+    this.log.add({ topic, tone: 'harm', text: '', count: 1, ...place })
+  }
+}
+
+function isOver({ outcome, abandonedUs }: Operation): boolean {
+  return outcome !== 'pending' || abandonedUs !== undefined
+}

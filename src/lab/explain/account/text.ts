@@ -1,0 +1,26 @@
+// The account as lines of a terminal, and as the steps of a lesson or story.
+
+import { milliseconds } from '../../../kit/system/words.ts'
+import type { Account, AccountLine, Consequence } from './picture.ts'
+
+export function formatAccount({ actions }: Account): readonly string[] {
+  const column = (text: string) => `${text} ms`.padStart(12)
+  return actions.flatMap(({ text, atUs, consequences }) => [
+    `${column(milliseconds(atUs))}  ${text}`,
+    ...consequences.map((line) => {
+      const end = line.until === undefined ? '' : ` (by +${milliseconds(line.until.atUs - atUs)} ms)`
+      return `${column(`+${milliseconds(line.atUs - atUs)}`)}    ${line.text}${end}`
+    }),
+  ])
+}
+
+/** Fixed captions cannot count along, so a line that sums up several events stands at the last of them. */
+export function listSteps(lines: readonly (AccountLine & Partial<Consequence>)[]): readonly AccountLine[] {
+  const steps = new Map<number, AccountLine>()
+  for (const line of lines) {
+    const { row, atUs } = line.until ?? line
+    const text = [steps.get(row)?.text, `${line.text}.`, line.explanation].filter(Boolean).join(' ')
+    steps.set(row, { row, atUs, text })
+  }
+  return [...steps.values()].sort((a, b) => a.row - b.row)
+}

@@ -1,0 +1,144 @@
+// The closing line of an action that harmed nobody: why the system went on, or that it was stuck already.
+
+import type { WorldSpec } from '../../../engine/world.ts'
+import { percentile } from '../../../kit/metrics/metric.ts'
+import { milliseconds } from '../../../kit/system/words.ts'
+import { type Action, isRepair } from './actions.ts'
+import type { Blame } from './blame.ts'
+import { type Finding, type FindingLog, requestHarmOf, type Tick } from './findings.ts'
+import type { Consequence } from './picture.ts'
+import { SECOND_US } from './replay.ts'
+
+/** An action gets this long to show harm, and longer while a request is waiting. */
+const SETTLE_US = 1_500_000
+const MAX_SETTLE_US = 8 * SECOND_US
+/** Latency is news if it changes by this factor and by this much. */
+const LATENCY_FACTOR = 2
+const MIN_LATENCY_CHANGE_US = 10_000
+
+export interface Verdict {
+  readonly line: Consequence
+  /** The next action came before this one had settled. */
+  readonly isEarly: boolean
+  /** It depends on the run until here. */
+  readonly knownUs: number
+}
+
+/** Null while it is too early to tell. `next` is the following action that is not a request. */
+export function findVerdict(
+  blame: Blame,
+  action: Action,
+  next: Action | undefined,
+  lastUs: number,
+): Verdict | null {
+  const { occurrences, ticks } = blame.log
+  const startRow = occurrences.get(action.interventions.at(-1)!.id)?.row ?? Number.POSITIVE_INFINITY
+  const nextRow = (next && occurrences.get(next.id)?.row) ?? Number.POSITIVE_INFINITY
+  const own = ticks
+    .between(action.atUs, Math.min(lastUs, action.atUs + MAX_SETTLE_US + SECOND_US))
+    .filter(({ row }) => row >= startRow && row < nextRow)
+  const isUnsettled = (tick: Tick) =>
+    tick.stuck.length === 0 && (tick.isWaiting || (isRepair(action) && isFailing(blame.log, tick)))
+  const settled = own.find(
+    (tick) => tick.seenUs - action.atUs >= (isUnsettled(tick) ? MAX_SETTLE_US : SETTLE_US),
+  )
+  const tick = settled ?? (next !== undefined && next.atUs <= lastUs ? own.at(-1) : undefined)
+  if (tick === undefined) return null
+  const isTooSoon = tick.seenUs - action.atUs < SECOND_US
+  const text = () => (isTooSoon ? findReason(blame.log, action, tick) : describeSafety(blame, action, tick))
+  const state = describeTrouble(blame, action, tick) ?? { tone: 'safe' as const, text: text() }
+  if (state.text === null) return null
+  const line = {
+    tone: state.tone,
+    text: state.text,
+    topic: 'verdict',
+    isState: true,
+    row: tick.row,
+    atUs: tick.atUs,
+  }
+  return { line, isEarly: settled === undefined, knownUs: settled?.seenUs ?? next!.atUs }
+}
+
+function isRequestHarm(finding: Finding): boolean {
+  return requestHarmOf(finding) !== null
+}
+
+function isFailing(log: FindingLog, { seenUs }: Tick): boolean {
+  return log.countAll(({ topic }) => requestHarmOf({ topic }) === 'errors', seenUs - SECOND_US, seenUs) > 0
+}
+
+/** Trouble that the action did not cause, and did not end either. */
+function describeTrouble(
+  { log }: Blame,
+  action: Action,
+  tick: Tick,
+): Pick<Consequence, 'text' | 'tone'> | null {
+  if (tick.stuck.length > 0) return { tone: 'stuck', text: tick.stuck[0]! }
+  if (!isRepair(action) || tick.seenUs - action.atUs < MAX_SETTLE_US) return null
+  if (isFailing(log, tick)) return { tone: 'stuck', text: 'Requests were still failing' }
+  return tick.isWaiting ? { tone: 'stuck', text: 'A request was still waiting for a reply' } : null
+}
+
+function describeSafety(blame: Blame, action: Action, tick: Tick): string {
+  const { log } = blame
+  const { atUs } = action
+  const hasTraffic = log.successes.countBetween(atUs, tick.seenUs) > 0
+  if (hasTraffic && hasRestoredService(blame, action, tick)) return 'Requests succeeded again'
+  if (tick.isWaiting) return 'No additional harm to clients'
+  const reason = findReason(log, action, tick)
+  const because = reason === null ? '' : `: ${lowerFirst(reason, blame.spec)}`
+  if (log.countAll(({ tone }) => tone === 'harm', atUs, tick.seenUs) > 0)
+    return `No additional harm to clients${because}`
+  const latency = describeLatency(blame, action, tick)
+  if (latency !== null) return latency
+  return hasTraffic ? `No request failed${because}` : (reason ?? 'No client was affected')
+}
+
+/** A reason that held before the action says nothing about it. */
+function findReason(log: FindingLog, { atUs }: Action, { safe }: Tick): string | null {
+  return safe === log.tickAt(atUs - 1)?.safe ? null : safe
+}
+
+/** Requests succeed now, and would not without the action. */
+function hasRestoredService({ log, oracle }: Blame, action: Action, tick: Tick): boolean {
+  const { seenUs } = tick
+  const isHealthy = (each: FindingLog) => {
+    const { stuck = [], isWaiting = false } = each.tickAt(seenUs) ?? {}
+    return stuck.length === 0 && !isWaiting && each.countAll(isRequestHarm, seenUs - SECOND_US, seenUs) === 0
+  }
+  const before = log.tickAt(action.atUs - 1)
+  const wasHarmed = log.countAll(isRequestHarm, action.atUs - MAX_SETTLE_US, action.atUs) > 0
+  if (before === undefined || (before.stuck.length === 0 && !wasHarmed)) return false
+  return !tick.isWaiting && !isFailing(log, tick) && !isHealthy(oracle.logWithout(action, seenUs))
+}
+
+/** Compares the requests since the action with those of the run without it. */
+function describeLatency({ log, oracle }: Blame, action: Action, { seenUs }: Tick): string | null {
+  const medianUs = ({ successes }: FindingLog) => {
+    const started = successes
+      .between(action.atUs, seenUs)
+      .filter((each) => each.seenUs - each.latencyUs >= action.atUs)
+    return started.length < 2
+      ? null
+      : percentile(
+          started.map(({ latencyUs }) => latencyUs),
+          0.5,
+        )
+  }
+  const actualUs = medianUs(log)
+  const otherUs = actualUs === null ? null : medianUs(oracle.logWithout(action, seenUs))
+  if (actualUs === null || otherUs === null) return null
+  const [lowUs, highUs] = [Math.min(actualUs, otherUs), Math.max(actualUs, otherUs)]
+  if (highUs < LATENCY_FACTOR * lowUs || highUs - lowUs < MIN_LATENCY_CHANGE_US) return null
+  const change = `from ${milliseconds(otherUs)} ms to ${milliseconds(actualUs)} ms`
+  return actualUs > otherUs
+    ? `No request failed, but p50 latency rose ${change}`
+    : `p50 latency fell ${change}`
+}
+
+/** Leaves the names of nodes, and acronyms, as they are. */
+export function lowerFirst(text: string, { nodes }: WorldSpec): string {
+  return text.replace(/^[A-Z][a-z]*\b/, (word) =>
+    nodes.some(({ id }) => id === word) ? word : word.toLowerCase(),
+  )
+}

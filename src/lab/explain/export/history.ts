@@ -1,0 +1,9 @@
+// The client history as JSON Lines: the operations of the EDN file with the same names and values.
+
+import type { Recorded } from '../../run/recording/recorded.ts'
+import { jepsenOps } from './operations.ts'
+
+export function* historyLines(run: Recorded): Generator<string> {
+  for (const { type, f, value, answer, process, time, index, client, initial, judged } of jepsenOps(run))
+    yield JSON.stringify({ type, f, value, answer, process, time, index, client, initial, judged })
+}

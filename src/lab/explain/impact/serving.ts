@@ -1,0 +1,82 @@
+// Which operation of a client a message served. Messages carry no mark of it, so it is read off the run: a message
+// between a client and a server serves what that client has asked for; one between servers serves the operation that
+// it goes back to, while that is open.
+
+import { firstWhere } from '../../../engine/firstWhere.ts'
+import type { Operation } from '../../../engine/observer.ts'
+import type { Trace } from '../../../engine/trace.ts'
+import type { Origins } from '../../run/timeline/origins.ts'
+
+/** A client with more open operations at once than this is taken to have asked for one of the latest. */
+const MAX_LOOKED_BACK = 30
+
+export class Serving {
+  private readonly trace: Trace
+  private readonly history: readonly Operation[]
+  private readonly isServer: readonly boolean[]
+  private readonly origins: Origins
+  private readonly byClient = new Map<string, Operation[]>()
+
+  constructor(trace: Trace, history: readonly Operation[], isServer: readonly boolean[], origins: Origins) {
+    this.trace = trace
+    this.history = history
+    this.isServer = isServer
+    this.origins = origins
+    for (const each of history) {
+      const own = this.byClient.get(each.client)
+      if (own === undefined) this.byClient.set(each.client, [each])
+      else own.push(each)
+    }
+  }
+
+  /** Number of the operation that a message served; null if none. */
+  ofMessage(id: number): number | null {
+    const { trace, isServer } = this
+    const sentRow = trace.sentRow(id)
+    const chained = this.ofEvent(trace.sentBy(id))
+    const client = [trace.senderOf(id), trace.receiverOf(id)].find((node) => isServer[node] === false)
+    if (client === undefined) return chained
+    const name = trace.nodeIds[client]
+    if (chained !== null && this.history[chained]?.client === name) return chained
+    return name === undefined ? null : this.openOf(name, sentRow)
+  }
+
+  /** The latest that the client had asked for and not been told. */
+  private openOf(client: string, row: number): number | null {
+    const own = this.byClient.get(client) ?? []
+    const latest = askedUpTo(own, row)
+    const few = own.slice(Math.max(0, latest - MAX_LOOKED_BACK), latest)
+    return few.findLast((each) => isOpenAt(each, row))?.id ?? null
+  }
+
+  ofEvent(row: number): number | null {
+    const operation = this.origins.of(row)
+    return operation !== null && isOpenAt(this.history[operation]!, row) ? operation : null
+  }
+
+  /** Operations a node was at work on at an event: its own, and those it had got a message for. */
+  atWork(node: number, row: number): readonly number[] {
+    const { trace, history } = this
+    const open = new Set(history.filter((each) => isOpenAt(each, row)).map(({ id }) => id))
+    const own = [...open].filter((id) => history[id]?.client === trace.nodeIds[node])
+    const heard = new Set(own)
+    const first = Math.min(row, ...[...open].map((id) => history[id]!.invokedRow))
+    for (let id = trace.firstSentFrom(first); id < trace.messages && trace.sentRow(id) < row; id++) {
+      const end = trace.endRow(id)
+      const hasCome = trace.receiverOf(id) === node && end >= 0 && end < row && !trace.isLost(id)
+      const operation = hasCome ? this.ofMessage(id) : null
+      if (operation !== null && open.has(operation)) heard.add(operation)
+    }
+    return [...heard].sort((a, b) => a - b)
+  }
+}
+
+/** How many of these were asked up to an event: they stand in the order of asking. */
+function askedUpTo(operations: readonly Operation[], row: number): number {
+  return firstWhere(operations.length, (id) => operations[id]!.invokedRow > row)
+}
+
+/** Asked before this event, and not answered before it. */
+function isOpenAt({ invokedRow, completedRow }: Operation, row: number): boolean {
+  return invokedRow <= row && (completedRow === null || completedRow >= row)
+}

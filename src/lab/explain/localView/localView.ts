@@ -1,0 +1,44 @@
+// Looking at a run as one node sees it: keeps which rows are its own, so that every moment costs little.
+
+import type { Trace } from '../../../engine/trace.ts'
+import type { Sim } from '../../../kit/system/sim.ts'
+import type { Recording } from '../../run/recording/recording.ts'
+import type { Playhead } from '../../run/timeline/seek.ts'
+import { type Interpreter, interpreterOf, knownBy } from './knownBy.ts'
+import { ownPast } from './ownPast.ts'
+import { OwnRows } from './ownRows.ts'
+import type { SeenPicture } from './picture.ts'
+
+export class LocalView {
+  private readonly node: string
+  private readonly interpreter: Interpreter
+  private readonly rows = new WeakMap<Trace, OwnRows>()
+
+  static async of(node: string, sim: Sim): Promise<LocalView> {
+    return new LocalView(node, await interpreterOf(sim))
+  }
+
+  private constructor(node: string, interpreter: Interpreter) {
+    this.node = node
+    this.interpreter = interpreter
+  }
+
+  /** What it knows at this moment. */
+  look(recording: Recording, playhead: Playhead): SeenPicture {
+    const { timeline, chronicle } = recording
+    const down = chronicle.lanes.findLast(
+      ({ node, style, untilRow }) =>
+        node === this.node && style === 'down' && untilRow !== null && untilRow <= playhead.row,
+    )
+    const lookout = { row: playhead.row, startedRow: down?.untilRow ?? 0, startedUs: down?.untilUs ?? 0 }
+    const past = ownPast(recording.world(playhead), timeline.trace, this.ownRows(timeline.trace), lookout)
+    return knownBy(past, this.interpreter)
+  }
+
+  private ownRows(trace: Trace): OwnRows {
+    const own = this.rows.get(trace) ?? new OwnRows(trace, trace.nodeIds.indexOf(this.node))
+    this.rows.set(trace, own)
+    own.catchUp()
+    return own
+  }
+}

@@ -1,0 +1,132 @@
+// Measures two runs side by side: a lesson and its variant, or a sandbox under two settings.
+
+import { produce } from 'immer'
+import { type Metric, metricText } from '../../kit/metrics/metric.ts'
+import { measureOutcome } from '../../kit/outcome/measure.ts'
+import { outcomeMetrics, SUCCEEDED_TITLE } from '../../kit/outcome/text.ts'
+import type { Story } from '../../kit/story/scenario.ts'
+import { storyOf } from '../../kit/story/story.ts'
+import type { Tradeoff, TradeoffRow, TradeoffSide } from '../../kit/story/tradeoff.ts'
+import { putContrast, withoutContrast } from '../run/document/contrast.ts'
+import type { Frame } from '../run/frame.ts'
+import { Recording } from '../run/recording/recording.ts'
+import { isStock } from '../run/timeline/difference.ts'
+
+export interface TradeoffPicture {
+  readonly title: string
+  readonly sides: readonly (TradeoffSide & { readonly frame: Frame })[]
+  readonly rows: readonly { readonly title: string; readonly cells: readonly TradeoffCell[] }[]
+}
+
+export interface TradeoffCell {
+  readonly text: string
+  readonly verdict: 'better' | 'worse' | null
+  /** The amount as a fraction of the larger one; null if it is not a number. */
+  readonly bar: number | null
+}
+
+type Row = TradeoffPicture['rows'][number]
+type Figure = Metric & { readonly better: NonNullable<TradeoffRow<Story>['better']> }
+
+interface Column {
+  readonly frame: Frame
+  readonly figures: readonly Figure[]
+  /** Titles of the guarantees that broke, starting with those that the variant's rule switch is meant to break. */
+  readonly broken: readonly string[]
+}
+
+/** Smaller differences between durations are noise from the seed, and get no verdict. */
+const MIN_RELATIVE_DIFFERENCE = 0.1
+const MAX_DEFAULT_ROWS = 4
+
+/** null if the scenario has no variant. The user's own changes apply to both columns. */
+export function measureTradeoff({ place, document }: Recording): TradeoffPicture | null {
+  const { contrast } = place.scenario
+  if (contrast === undefined) return null
+  const tradeoff = contrast.tradeoff ?? {
+    title: contrast.say,
+    sides: [{ name: 'Original' }, { name: 'Variant' }],
+  }
+  const base = withoutContrast(document, place.scenario)
+  const variant = produce(base, (draft) => putContrast(draft, contrast.change))
+  // The author's conclusion is only known to be true of the unchanged lesson.
+  const title = isStock(place, base)
+    ? tradeoff.title
+    : `${tradeoff.sides[0].name} vs ${tradeoff.sides[1].name}`
+  const runs = [new Recording(place, base), new Recording(place, variant)] as const
+  return compareRuns(runs, { ...tradeoff, title }, place.scenario.durationUs)
+}
+
+/** Measures two runs from their start until `untilUs`. */
+export function compareRuns(
+  [left, right]: readonly [Recording, Recording],
+  tradeoff: Tradeoff<Story>,
+  untilUs: number,
+): TradeoffPicture {
+  const columns = [measureColumn(left, tradeoff, untilUs), measureColumn(right, tradeoff, untilUs)] as const
+  return {
+    title: tradeoff.title,
+    sides: tradeoff.sides.map((side, i) => ({ ...side, frame: columns[i]!.frame })),
+    rows: [...guaranteeRows(columns), ...figureRows(...columns, tradeoff.rows === undefined)],
+  }
+}
+
+function measureColumn(recording: Recording, { rows, pictureAt }: Tradeoff<Story>, untilUs: number): Column {
+  const { sim, scenario } = recording.place
+  recording.extendTo(untilUs)
+  recording.shortenTo(untilUs)
+  const { timeline, telling } = recording
+  const story = storyOf(timeline.end, timeline.trace, timeline.endUs, (row) => timeline.at(row))
+  const measured = measureOutcome(sim, timeline.end)
+  const ranked = { ...measured, details: measured.details.filter(({ isNeutral }) => !isNeutral) }
+  const figures =
+    rows?.map(({ measure, better = 'lower' }) => ({ ...measure(story, measured.outcome), better })) ??
+    outcomeMetrics(ranked).map(
+      (metric): Figure => ({ ...metric, better: metric.title === SUCCEEDED_TITLE ? 'higher' : 'lower' }),
+    )
+  const row = pictureAt?.(story) ?? telling.beats.at(-1)?.row ?? -1
+  const broken = story.violations.flatMap(({ invariant }) =>
+    sim.invariants.filter(({ id }) => id === invariant),
+  )
+  const frame = recording.frame({ row, us: row < 0 ? 0 : timeline.trace.atUs(row) })
+  const switched = sim.rules.filter(({ id }) => scenario.contrast?.change.rules?.includes(id))
+  const expected = broken.filter(({ id }) => switched.some(({ breaks }) => breaks === id))
+  return { frame, figures, broken: [...expected, ...broken].map(({ title }) => title) }
+}
+
+/** Only one violation per run: the others usually have the same cause. */
+function guaranteeRows(columns: readonly Column[]): Row[] {
+  return [...new Set(columns.flatMap(({ broken }) => broken.slice(0, 1)))].map((title) => ({
+    title,
+    cells: columns.map(({ broken }) =>
+      broken.includes(title)
+        ? { text: 'violated', verdict: 'worse', bar: null }
+        : { text: 'not violated', verdict: null, bar: null },
+    ),
+  }))
+}
+
+function figureRows(left: Column, right: Column, onlyDifferences: boolean): Row[] {
+  const rows = left.figures.flatMap((a) => {
+    const b = right.figures.find(({ title }) => title === a.title)
+    return b === undefined ? [] : [{ title: a.title, cells: [compare(a, b), compare(b, a)] }]
+  })
+  return onlyDifferences
+    ? rows.filter(({ cells }) => cells[0]!.verdict !== null).slice(0, MAX_DEFAULT_ROWS)
+    : rows
+}
+
+function compare(own: Figure, other: Figure): TradeoffCell {
+  const [text, a, b] = [metricText(own), valueOfFigure(own), valueOfFigure(other)]
+  if (a === null || b === null) return { text, verdict: null, bar: null }
+  const larger = Math.max(a, b)
+  const noise = own.unit === 'us' ? larger * MIN_RELATIVE_DIFFERENCE : 0
+  const isTie = own.better === 'neither' || Math.abs(a - b) <= noise
+  const verdict = a < b === (own.better === 'lower') ? 'better' : 'worse'
+  return { text, verdict: isTie ? null : verdict, bar: larger > 0 ? Math.max(0, a) / larger : 0 }
+}
+
+/** "3 of 5" is compared as a fraction, because the two runs may have sent different numbers of requests. */
+function valueOfFigure({ amount, of }: Figure): number | null {
+  return amount !== null && of ? amount / of : amount
+}

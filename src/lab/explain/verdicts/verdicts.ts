@@ -1,0 +1,162 @@
+// Verdicts on what the clients saw, each in words, from checkers that know nothing of the system: only its history.
+
+import type { History, HistoryOperation as Judged } from '../../../check/history.ts'
+import { type Consistency, firstProblem, judge } from '../../../check/judge.ts'
+import { MODELS } from '../../../check/models/models.ts'
+import type { Broken, Longest, Reasoned, Verdict } from '../../../check/verdict.ts'
+import { said, sentence } from '../../../check/words.ts'
+import type { Operation } from '../../../kit/engineTypes.ts'
+import { counted } from '../../../kit/system/words.ts'
+import type { Beginning } from './beginning.ts'
+import type { SaidOf, VerdictPicture } from './judgement.ts'
+import type { LedgerLine } from './ledger.ts'
+import { operationEvents } from './operationEvents.ts'
+import { findSiblingReads } from './siblings.ts'
+
+/** Operations that may be tried for one verdict: well under a second. */
+const STEPS = 200_000
+/** Of a long order only its end is told. */
+const LAST_PLACED = 6
+
+/** A read of siblings breaks these by itself. The others are judged without such reads. */
+const SINGLE_COPY: readonly Consistency[] = ['linearizable', 'sequential']
+
+type Told = Pick<VerdictPicture, 'title' | 'plain'>
+
+const ASKED: readonly (readonly [Consistency, Told])[] = [
+  [
+    'linearizable',
+    {
+      title: 'Linearizable',
+      plain: 'as if there were one copy, and each operation took effect at one moment',
+    },
+  ],
+  ['sequential', { title: 'Sequential', plain: 'one order for all, but not necessarily that of the clock' }],
+  ['causal', { title: 'Causal', plain: 'no client sees an effect without its cause' }],
+  ['read-your-writes', { title: 'Read your writes', plain: 'each client finds what it wrote' }],
+  ['monotonic-reads', { title: 'Monotonic reads', plain: 'a later read never returns an older value' }],
+  ['monotonic-writes', { title: 'Monotonic writes', plain: 'writes of one client stay in their order' }],
+  [
+    'writes-follow-reads',
+    { title: 'Writes follow reads', plain: 'an answer is never seen without what it answers' },
+  ],
+  ['lost-writes', { title: 'Nothing lost', plain: 'what was acknowledged is found again, or was replaced' }],
+]
+
+/**
+ * Judges the operations so far; what has no answer yet may still take effect, or never. Where clients ask for more than
+ * reading and writing a value, none of this can be judged.
+ */
+export function verdictsOf(
+  operations: readonly Operation[],
+  ledger: readonly LedgerLine[],
+  { initial, held, unsettled }: Beginning,
+): readonly VerdictPicture[] {
+  const all = [...historyOf(operations), ...earlier(unsettled, ledger.length)]
+  const siblingReads = new Set(findSiblingReads(all, held))
+  const history = all.filter((operation) => !siblingReads.has(operation))
+  const [first] = siblingReads
+  const omitted = first
+    ? `. ${counted(siblingReads.size, 'read')} of conflicting values could not be judged`
+    : ''
+  const initialByKey = new Map(Object.entries(held))
+  if (firstProblem(history, MODELS.kv) !== null) return []
+  const nameOf = (id: number) => `${ledger[id]?.client} ${ledger[id]?.label}`
+  const answerOf = (id: number) => ledger[id]?.answer ?? ''
+  return ASKED.map(([consistency, told]): VerdictPicture => {
+    const common = { id: consistency, evidence: [], longest: null, ...told }
+    if (first !== undefined && SINGLE_COPY.includes(consistency)) {
+      const say = `${nameOf(first.id)} returned ${answerOf(first.id)}, which combines conflicting writes. A single copy holds only one of them`
+      return { ...common, verdict: 'broken', say, evidence: [{ id: first.id, say: '' }] }
+    }
+    const verdict = judge(history, { model: 'kv', consistency, steps: STEPS, initial, initialByKey })
+    const asked = verdict.operations - unsettled.length
+    const picture = pictureOf({ ...verdict, operations: asked }, { nameOf, answerOf })
+    return { ...common, ...picture, say: picture.say + (picture.verdict === 'holds' ? omitted : '') }
+  })
+}
+
+/** What came before the first call. No client of the run did any of it, so none has a line in the ledger. */
+function earlier(unsettled: Beginning['unsettled'], firstId: number): History {
+  return unsettled.map(({ f, key, value }, i) => ({
+    id: firstId + i,
+    process: `before ${i}`,
+    f,
+    key,
+    input: value,
+    output: null,
+    outcome: 'unknown',
+    calledAt: i - unsettled.length,
+    endedAt: null,
+    invokedUs: 0,
+    completedUs: null,
+  }))
+}
+
+/** As checkers read it: a client is a session, and positions stand for the order of events. */
+export function historyOf(operations: readonly Operation[]): History {
+  const calledAt = new Map<number, number>()
+  const endedAt = new Map<number, number>()
+  for (const [position, { operation, isInvoke }] of operationEvents(operations).entries())
+    (isInvoke ? calledAt : endedAt).set(operation.id, position)
+  return operations.map(({ id, client, f, key, value, result, outcome, invokedUs, completedUs }): Judged => {
+    const isKnown = outcome === 'ok' || outcome === 'fail'
+    return {
+      id,
+      process: client,
+      f,
+      key,
+      input: value,
+      output: isKnown ? result : null,
+      outcome: isKnown ? outcome : 'unknown',
+      calledAt: calledAt.get(id)!,
+      endedAt: isKnown ? (endedAt.get(id) ?? null) : null,
+      invokedUs,
+      completedUs,
+    }
+  })
+}
+
+interface Naming {
+  readonly nameOf: (id: number) => string
+  /** What it was told, as the system itself says it. */
+  readonly answerOf: (id: number) => string
+}
+
+function pictureOf(
+  verdict: Verdict,
+  naming: Naming,
+): Pick<VerdictPicture, 'verdict' | 'say'> & Partial<VerdictPicture> {
+  switch (verdict.verdict) {
+    case 'holds':
+      return {
+        verdict: 'holds',
+        say: `No answer of the ${verdict.operations} operations contradicts it`,
+      }
+    case 'undecided':
+      return { verdict: 'unknown', say: sentence(verdict.why, naming.nameOf) }
+    case 'broken':
+      return { verdict: 'broken', ...shown(verdict, naming) }
+  }
+}
+
+function shown({ evidence }: Broken, naming: Naming) {
+  const { claim, operations, longest } = evidence
+  return {
+    say: sentence(claim, naming.nameOf),
+    evidence: told(operations, naming),
+    longest: longest === null ? null : endOf(longest, naming),
+  }
+}
+
+function endOf({ placed, stuck }: Longest, naming: Naming) {
+  const last = placed.slice(-LAST_PLACED).map(({ id, state }) => ({ id, say: `then the value is ${state}` }))
+  return { length: placed.length, last, stuck: told(stuck, naming) }
+}
+
+function told(operations: readonly Reasoned[], { nameOf, answerOf }: Naming): SaidOf[] {
+  return operations.map(({ id, reason }) => {
+    const own = reason.code === 'wasTold' ? said('wasTold', answerOf(id)) : reason
+    return { id, say: sentence(own, nameOf) }
+  })
+}

@@ -1,0 +1,88 @@
+// The `Lab` methods that the client forwards to the session under the same name. Their signatures come from `Lab`: the
+// compiler rejects a name whose session method takes other arguments or returns another value, and a `Lab` method
+// that is neither listed here nor written out in the client.
+
+import type { LabState } from '../session/state.ts'
+import type { Verb, Verbs } from './host.ts'
+import type { Lab } from './lab.ts'
+
+type Shared = keyof Lab & Verb
+type ResultOf<K extends Shared> = Awaited<ReturnType<Lab[K]>>
+/** A method that resolves to the new state needs no result from the session. */
+type Implementation<K extends Shared> = (
+  ...args: Parameters<Lab[K]>
+) => ResultOf<K> extends LabState ? unknown : ResultOf<K> | Promise<ResultOf<K>>
+type Forwardable = { [K in Shared]: Verbs[K] extends Implementation<K> ? K : never }[Shared]
+type Command = { [K in Forwardable]: ResultOf<K> extends LabState ? K : never }[Forwardable]
+type Query = Exclude<Forwardable, Command>
+
+/** Commands that move the playhead or change the run. They cancel a `runUntil` in progress. */
+export const MOVES = [
+  'seek',
+  'inject',
+  'injectAll',
+  'editSandbox',
+  'editInterventions',
+  'setInterventions',
+  'branch',
+  'compare',
+  'removeBranch',
+  'undo',
+  'redo',
+  'setSeed',
+  'setLine',
+  'setAtStart',
+  'contrast',
+  'rehearse',
+  'practise',
+] as const satisfies readonly Command[]
+
+/** Commands that leave the playhead and the run as they are. */
+export const UPDATES = [
+  'renameBranch',
+  'seeAs',
+  'predict',
+  'setStory',
+  'saveAccountAsStory',
+] as const satisfies readonly Command[]
+
+/** Queries resolve to a value. If the worker stops, they wait for its replacement, whereas commands are dropped. */
+export const QUERIES = [
+  'account',
+  'candidateFile',
+  'challenge',
+  'charts',
+  'checkLine',
+  'diagram',
+  'export',
+  'feed',
+  'fingerprint',
+  'judge',
+  'link',
+  'loads',
+  'menu',
+  'moment',
+  'outcome',
+  'placing',
+  'practice',
+  'previewUpgrade',
+  'priceDesign',
+  'probe',
+  'readDesign',
+  'receipt',
+  'request',
+  'sandbox',
+  'script',
+  'tradeoff',
+  'tryLoad',
+  'why',
+  'whyNot',
+] as const satisfies readonly Query[]
+
+export function forward<K extends Forwardable>(
+  names: readonly K[],
+  send: (name: K, ...args: Parameters<Verbs[K]>) => Promise<unknown>,
+): Pick<Lab, K> {
+  const methods = names.map((name) => [name, (...args: Parameters<Verbs[K]>) => send(name, ...args)])
+  return Object.fromEntries(methods)
+}

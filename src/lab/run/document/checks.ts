@@ -1,0 +1,90 @@
+// What a person asks for is judged before it becomes part of the document: a sentence about what is wrong, or null.
+
+import { commandProblem, type Place, type RunDocument } from '../../../document/document.ts'
+import { handId } from '../../../document/links/pack.ts'
+import { complaint, parseIntervention } from '../../../document/schema.ts'
+import type { World } from '../../../engine/world.ts'
+import type { Command, Intervention } from '../../../kit/engineTypes.ts'
+import type { Scenario } from '../../../kit/story/scenario.ts'
+import { crowdProblem } from '../timeline/limits.ts'
+
+export interface StartChange {
+  readonly settings?: Readonly<Record<string, number | boolean | string>>
+  readonly broken?: readonly string[]
+}
+
+/** Commands are hashed and stored as given, so `loseDisk: false` has to become a plain crash first. */
+export function normalizeCommand(command: Command): Command {
+  // Not validated yet: a script may pass anything.
+  if (command?.kind !== 'crash') return command
+  const { loseDisk = false, ...plain } = command
+  return loseDisk === false ? plain : command
+}
+
+function problemWith(place: Place, intervention: Intervention): string | null {
+  const parsed = parseIntervention(intervention)
+  if (!parsed.success) return complaint(parsed.issues, 'the intervention')
+  return commandProblem(place, intervention.do)
+}
+
+/** Of interventions by hand that are to stand beside so many `others`. */
+export function problemWithAll(
+  place: Place,
+  list: readonly Intervention[],
+  others: number = 0,
+): string | null {
+  const wrong = list.map((one) => problemWith(place, one)).find((problem) => problem !== null)
+  return wrong ?? crowdProblem(others + list.length)
+}
+
+export function problemWithStart(
+  place: Place,
+  settings: NonNullable<StartChange['settings']>,
+  broken: readonly string[],
+): string | null {
+  const commands: Command[] = [
+    ...Object.entries(settings).map(([key, value]) => ({ kind: 'set' as const, key, value })),
+    ...broken.map((rule) => ({ kind: 'rule' as const, rule, broken: true })),
+  ]
+  return commands.map((command) => commandProblem(place, command)).find((problem) => problem !== null) ?? null
+}
+
+/** What is done at this moment of a run, as interventions; what is wrong with it where it cannot be done. */
+export function interventionsHere(
+  place: Place,
+  document: RunDocument,
+  world: World,
+  commands: readonly Command[],
+): readonly Intervention[] | string {
+  const interventions: Intervention[] = []
+  const moment = commands.some((command) => stopsBeforeBoot(command, world))
+    ? { atUs: 0, after: world.nodes.length }
+    : placeHere(world)
+  for (const command of commands) {
+    const id = freshId({ ...document, added: [...document.added, ...interventions] }, place.scenario)
+    interventions.push({ id, ...moment, do: normalizeCommand(command) })
+  }
+  return problemWithAll(place, interventions, document.added.length) ?? interventions
+}
+
+/** After all that has happened at this microsecond. */
+export function placeHere(world: World): Pick<Intervention, 'atUs' | 'after'> {
+  const { nowUs, eventsAtNow, interventions, nextIntervention } = world
+  const here = interventions.slice(0, nextIntervention).filter(({ atUs }) => atUs === nowUs)
+  const after = Math.max(eventsAtNow, ...here.map((one) => one.after ?? 0))
+  return { atUs: nowUs, ...(after === 0 ? {} : { after }) }
+}
+
+/** The first events of a run boot its nodes. Before that, a crash or a pause would do nothing. */
+function stopsBeforeBoot(command: Command, { nowUs, eventsAtNow, nodes }: World): boolean {
+  if (nowUs > 0 || (command?.kind !== 'crash' && command?.kind !== 'pause')) return false
+  return nodes.findIndex(({ id }) => id === command.node) >= eventsAtNow
+}
+
+/** An id for the next intervention by hand that nothing in the run has yet. */
+export function freshId({ added }: RunDocument, { interventions }: Scenario): string {
+  const taken = new Set([...added, ...interventions].map(({ id }) => id))
+  let number = added.length + 1
+  while (taken.has(handId(number))) number++
+  return handId(number)
+}

@@ -1,0 +1,171 @@
+// The messages that mattered since the previous step of a story. The stage draws them as labelled arrows.
+
+import type { TraceMessage } from '../../../engine/trace.ts'
+import type { World } from '../../../engine/world.ts'
+import { type ArrowPicture, isReplyMark } from '../../../kit/pictures/picture.ts'
+import type { Sim } from '../../../kit/system/sim.ts'
+import type { RunInfo } from '../frame.ts'
+import type { Narrated } from '../words/narrate.ts'
+import { serversOf } from './clusterOf.ts'
+import type { RecentPast } from './recentPast.ts'
+import { isQuietMessage } from './trails.ts'
+
+export const MAX_ARROWS = 7
+const MAX_SCANNED_MESSAGES = 600
+const MAX_QUEUED_MESSAGES = 40
+/** How long an arrow stays after the story's last step, where no next step clears it. */
+const LINGER_US = 300_000
+const MIN_DATED_US = 100_000
+const SILENCE_US = 80_000
+
+type Source = Pick<Narrated, 'sim' | 'trace'>
+export type Steps = Pick<RunInfo, 'beats' | 'predict'>
+
+/** null for background traffic. A system without captions falls back to its message labels. */
+function captionOf({ sim, trace }: Source, sent: TraceMessage): string | null {
+  const { label, caption = label } = sim.look(sent.message)
+  return caption === null || isQuietMessage(sim, trace, sent) ? null : caption
+}
+
+/** At most one arrow per direction of a link, the most important first. */
+export function arrowsOf(
+  source: Source,
+  world: World,
+  steps: Steps,
+  wrong: ReturnType<Sim['wrong']>,
+): ArrowPicture[] {
+  const { sim, trace } = source
+  const row = world.rows - 1
+  if (row < 0) return []
+  const servers = serversOf(sim, world)
+  const sinceRow = windowStart(source, world, steps)
+  const isAtStep = steps.beats.some((beat) => beat.row === row)
+  const isAfterStory = steps.beats.every((beat) => beat.row < row)
+  const isAtQuestion = row === steps.predict?.row
+  const flaws = new Map(
+    Object.entries(wrong).map(([id, answer]) => [world.history[Number(id)]?.completedRow, answer?.word]),
+  )
+  const end = isAtStep && !isAtQuestion ? endOfQueued(source, world) : world.messages
+  const latest = new Map<string, ArrowPicture>()
+  for (let id = end - 1; id >= Math.max(0, world.messages - MAX_SCANNED_MESSAGES); id--) {
+    const endRow = trace.endRow(id)
+    const hasEnded = endRow >= 0 && endRow <= row
+    if ((hasEnded && endRow <= sinceRow) || trace.sentBy(id) > row) continue
+    const link = `${trace.senderOf(id)} ${trace.receiverOf(id)}`
+    if (latest.has(link) && endRow !== row) continue
+    const sent = trace.messageAt(id)
+    const { from, to } = sent
+    const caption = captionOf(source, sent)
+    // A reply on its way to a client would give away the answer to a prediction.
+    const isHidden = hasEnded ? isAtStep && isOutdated(source, world, sent) : isAtQuestion && !servers.has(to)
+    if (caption === null || from === to || isHidden) continue
+    const { mark, hue } = sim.look(sent.message)
+    const [fate, flaw] = hasEnded ? [sent.fate, flaws.get(endRow) ?? null] : ['flying' as const, null]
+    const ageUs = world.nowUs - trace.atUs(trace.sentBy(id))
+    const isDated = mark === 'refusal' && isAfterStory && ageUs >= MIN_DATED_US
+    latest.set(link, { id, from, to, caption, mark, hue, fate, flaw, ...(isDated && { ageUs }) })
+  }
+  const arrows = [...latest.values()]
+  return selectArrows(
+    isAtStep ? withoutLeftovers(source, arrows, sinceRow, world) : arrows,
+    servers,
+    trace.message(row),
+  )
+}
+
+export function withFullCaptions(
+  arrows: readonly ArrowPicture[],
+  { sim, trace }: Source,
+  recentPast: RecentPast,
+): ArrowPicture[] {
+  const captions = new Map<number, string>()
+  for (const id of arrows.map((arrow) => arrow.id).sort((a, b) => a - b)) {
+    const { fullCaption } = sim.look(trace.messageAt(id).message)
+    const message = fullCaption && recentPast.completeMessage(id)
+    if (!fullCaption || !message) continue
+    const trigger = trace.message(trace.sentBy(id))
+    captions.set(id, fullCaption(message, trigger < 0 ? undefined : trace.messageAt(trigger).message))
+  }
+  return arrows.map((arrow) => ({ ...arrow, caption: captions.get(arrow.id) ?? arrow.caption }))
+}
+
+/**
+ * A step such as "n1 asks for votes" comes before the fsync that releases its messages, so the scan reaches ahead for
+ * them. A step about a reply keeps showing the request instead.
+ */
+function endOfQueued({ sim, trace }: Source, { rows, messages }: World): number {
+  const current = trace.message(rows - 1)
+  const isAboutReply = current >= 0 && isReplyMark(sim.look(trace.messageAt(current).message).mark)
+  return isAboutReply ? messages : Math.min(trace.messages, messages + MAX_QUEUED_MESSAGES)
+}
+
+/** Drops what the previous step already showed unless it led to this one, and replies to superseded requests. */
+function withoutLeftovers(
+  { trace }: Source,
+  arrows: readonly ArrowPicture[],
+  sinceRow: number,
+  { rows, history }: World,
+): ArrowPicture[] {
+  const row = rows - 1
+  const finishedClient = history.findLast(({ completedRow }) => completedRow === row)?.client
+  const causes = new Set<number>()
+  for (let at = row; at > sinceRow && trace.kind(at) !== 'timer'; at = trace.cause(at))
+    causes.add(trace.message(at))
+  const causal = new Set(arrows.filter(({ id }) => causes.has(id)).map(({ caption }) => caption))
+  return arrows.filter(({ id, from, to, caption, mark, fate, flaw }) => {
+    if (fate === 'flying' || flaw !== null || causal.has(caption)) return true
+    // A client gives up on a timer, so the error that it received is not among the causes.
+    if (mark === 'refusal' && to === finishedClient) return true
+    const isSuperseded =
+      isReplyMark(mark) && arrows.some((next) => next.from === to && next.to === from && next.id > id)
+    return !isSuperseded && (trace.sentBy(id) > sinceRow || trace.messageAt(id).reason === 'cut')
+  })
+}
+
+/**
+ * Old traffic would contradict a step about a timeout, unless a partition dropped it. So would an old arrow from a
+ * node that has since crashed.
+ */
+function isOutdated(
+  { trace }: Source,
+  { rows, nodes }: World,
+  { from, endRow, reason }: TraceMessage,
+): boolean {
+  if (trace.atUs(rows - 1) - trace.atUs(endRow) <= SILENCE_US) return false
+  return (
+    (trace.kind(rows - 1) === 'timer' && reason !== 'cut') || nodes.some(({ id, up }) => id === from && !up)
+  )
+}
+
+/** Messages that ended in or before this row are no longer shown, and changes up to it no longer highlighted. */
+export function windowStart({ trace }: Source, { rows, nowUs, history }: World, { beats }: Steps): number {
+  const row = rows - 1
+  const previous = beats.findLast((beat) => beat.row < row)?.row
+  // A story that opens in the middle of a request shows that request, but none of the setup before it.
+  const latest = history.at(-1)
+  const opening = latest?.outcome === 'pending' ? latest.invokedRow - 1 : row
+  if (beats.some((beat) => beat.row >= row)) return previous ?? opening
+  return Math.max(previous ?? -1, trace.rowAt(nowUs - LINGER_US))
+}
+
+/** A broadcast is shown whole or not at all, because half of one would look like message loss. */
+function selectArrows(
+  arrows: readonly ArrowPicture[],
+  servers: ReadonlySet<string>,
+  currentId: number,
+): ArrowPicture[] {
+  const rank = ({ id, from, to, flaw, fate }: ArrowPicture) => {
+    if (id === currentId || flaw !== null) return 0
+    return fate === 'lost' || !servers.has(from) || !servers.has(to) ? 1 : 2
+  }
+  const ranked = [...arrows].sort((a, b) => rank(a) - rank(b))
+  const selected: ArrowPicture[] = []
+  for (const caption of new Set(ranked.map((arrow) => arrow.caption))) {
+    const group = ranked.filter((arrow) => arrow.caption === caption)
+    const isBroadcast =
+      group.every(({ from }) => from === group[0]!.from) || group.every(({ to }) => to === group[0]!.to)
+    if (selected.length === 0) selected.push(...(isBroadcast ? group : group.slice(0, MAX_ARROWS)))
+    else if (selected.length + group.length <= MAX_ARROWS) selected.push(...group)
+  }
+  return selected
+}

@@ -1,0 +1,20 @@
+// The outcome during playback. Measuring it reads the whole history, so it is refreshed less often as the run grows,
+// which keeps the cost per frame constant.
+
+import type { World } from '../../../engine/world.ts'
+import { type MeasuredOutcome, measureOutcome } from '../../../kit/outcome/measure.ts'
+import type { Sim } from '../../../kit/system/sim.ts'
+
+/** As a fraction of the run so far: 5 ms at 10 s, and 300 ms at the limit of 10 minutes. */
+const MAX_AGE = 1 / 2000
+
+const latest = new WeakMap<World, { readonly atUs: number; readonly outcome: MeasuredOutcome }>()
+
+export function measureRecentOutcome(sim: Sim, world: World): MeasuredOutcome {
+  const { nowUs } = world
+  const known = latest.get(world)
+  if (known !== undefined && known.atUs <= nowUs && nowUs - known.atUs < nowUs * MAX_AGE) return known.outcome
+  const outcome = measureOutcome(sim, world)
+  latest.set(world, { atUs: nowUs, outcome })
+  return outcome
+}

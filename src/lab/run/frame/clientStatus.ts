@@ -1,0 +1,87 @@
+// How each client is being served at this moment. Totals such as availability cannot say that: a blocked client sends
+// few requests, so a long outage barely moves them.
+
+import type { World } from '../../../engine/world.ts'
+import type { Operation } from '../../../kit/engineTypes.ts'
+import { isDone } from '../../../kit/metrics/responses.ts'
+import type { NodePicture } from '../../../kit/pictures/picture.ts'
+import type { Sim } from '../../../kit/system/sim.ts'
+
+import { type ClientStatus, SLOT_STATES, type SlotState } from '../frame.ts'
+
+export const SLOTS = 24
+export const SLOT_US = 500_000
+/** A request that has waited this long is worth mentioning. */
+export const LATE_US = 750_000
+/** A client that has not asked again for this long is no longer in an outage. */
+export const GAVE_UP_US = 3_000_000
+/** Keeps the cost of a frame constant if a client has been idle for most of a long run. */
+const MAX_SCANNED_OPERATIONS = 4_000
+
+type Wrong = ReturnType<Sim['wrong']>
+
+export function clientStatusOf(
+  { isAnswer = isDone }: Pick<Sim, 'isAnswer'>,
+  { history, nowUs }: Pick<World, 'history' | 'nowUs'>,
+  nodes: readonly NodePicture[],
+  wrong: Wrong,
+): ClientStatus[] {
+  const recent = history.slice(-MAX_SCANNED_OPERATIONS)
+  const isAnswered = (operation: Operation) => operation.outcome !== 'pending' && isAnswer(operation)
+  return nodes
+    .filter(({ glyph }) => glyph === 'client')
+    .map(({ id, label = id }) => {
+      const own = recent.filter(({ client, abandonedUs }) => client === id && abandonedUs === undefined)
+      const answered = own.findLastIndex(isAnswered)
+      const unanswered = own.slice(answered + 1)
+      const last = own[answered]
+      const outage = findOutage(unanswered, nowUs)
+      const slots = fillSlots(own, nowUs, (each) =>
+        wrong[each.id] ? 'wrong' : isAnswered(each) ? 'ok' : 'failed',
+      )
+      const isInOutage = (slot: number) => (SLOTS - slot) * SLOT_US <= (outage?.durationUs ?? 0)
+      const isFresh = last !== undefined && nowUs - last.completedUs! < GAVE_UP_US
+      return {
+        name: label,
+        slots: slots.map((state, slot) => (state === 'idle' && isInOutage(slot) ? 'waiting' : state)),
+        outage,
+        wrongAnswer: (isFresh && wrong[last.id]?.word) || null,
+        failure: unanswered.some(({ outcome }) => outcome !== 'pending') ? 'the last request failed' : null,
+      }
+    })
+}
+
+function findOutage(unanswered: readonly Operation[], nowUs: number): ClientStatus['outage'] {
+  // A pause in which it asked for nothing does not count toward the outage.
+  const pause = unanswered.findLastIndex(
+    ({ completedUs }, i) =>
+      completedUs !== null && (unanswered[i + 1]?.invokedUs ?? nowUs) - completedUs > GAVE_UP_US,
+  )
+  const streak = unanswered.slice(pause + 1)
+  const durationUs = nowUs - (streak[0]?.invokedUs ?? nowUs)
+  return durationUs < LATE_US
+    ? null
+    : { durationUs, hasErrors: streak.some(({ outcome }) => outcome === 'fail') }
+}
+
+function fillSlots(
+  operations: readonly Operation[],
+  nowUs: number,
+  resultOf: (operation: Operation) => SlotState,
+): SlotState[] {
+  const slots = Array<SlotState>(SLOTS).fill('idle')
+  const slotAt = (us: number) => SLOTS - 1 - (Math.floor(nowUs / SLOT_US) - Math.floor(us / SLOT_US))
+  const mark = (slot: number, state: SlotState) => {
+    if (slot >= 0 && SLOT_STATES.indexOf(state) > SLOT_STATES.indexOf(slots[slot]!)) slots[slot] = state
+  }
+  for (const operation of operations) {
+    const { invokedUs, completedUs } = operation
+    const last = slotAt(completedUs ?? nowUs)
+    if (last < 0) continue
+    if (completedUs !== null) mark(last, resultOf(operation))
+    if ((completedUs ?? nowUs) - invokedUs < LATE_US) continue
+    const waitedUntil = completedUs === null ? last : last - 1
+    for (let slot = Math.max(0, slotAt(invokedUs)); slot <= waitedUntil; slot++) mark(slot, 'waiting')
+  }
+  return slots
+}

@@ -1,0 +1,20 @@
+// The logical clocks of a stretch of a run, read from the notes that its system keeps.
+
+import type { ClockPicture } from '../../../kit/pictures/clockPicture.ts'
+import type { KeptNote, Sim } from '../../../kit/system/sim.ts'
+import { firstWhere } from '../../../kit/util/firstWhere.ts'
+
+/** `toRow` is excluded. */
+export function clocksBetween(
+  { clockLabel }: Pick<Sim, 'clockLabel'>,
+  notes: readonly KeptNote[],
+  fromRow: number,
+  toRow: number,
+): ClockPicture[] {
+  if (clockLabel === undefined) return []
+  const indexOf = (row: number) => firstWhere(notes.length, (i) => notes[i]!.row >= row)
+  return notes.slice(indexOf(fromRow), indexOf(toRow)).flatMap(({ row, atUs, node, code, params }) => {
+    const label = clockLabel(code, params)
+    return label === null ? [] : [{ row, atUs, node, ...label }]
+  })
+}

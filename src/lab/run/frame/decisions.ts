@@ -1,0 +1,84 @@
+// What each node recently decided, and why. The sentences are the protocol's own notes from the trace, so the stage
+// cannot give a reason that the node did not have.
+
+import type { World } from '../../../engine/world.ts'
+import type { Decision, NodePicture } from '../../../kit/pictures/picture.ts'
+import { type Narrated, sentence } from '../words/narrate.ts'
+
+const DECISION_US = 2_500_000
+const MAX_PER_NODE = 2
+/** Keeps the cost of a frame constant in a busy run. */
+const MAX_SCANNED_ROWS = 3_000
+const MAX_SCANNED_OPERATIONS = 50
+
+/** Each node gets its most important decisions after `sinceRow`, the oldest first. */
+export function withDecisions(
+  nodes: readonly NodePicture[],
+  narrated: Narrated,
+  world: Pick<World, 'rows' | 'nowUs' | 'history'>,
+  sinceRow: number,
+): NodePicture[] {
+  const { sim, trace } = narrated
+  const found = sim.decisions.length === 0 ? [] : findLatest(narrated, world, sinceRow)
+  const recent = world.history.slice(-MAX_SCANNED_OPERATIONS)
+  return nodes.map((node, i) => {
+    // A client's failures and retries would seem to describe a later request that succeeded.
+    const recoveredUs =
+      recent.findLast(({ client, outcome }) => client === node.id && outcome === 'ok')?.invokedUs ?? -1
+    const own = found.filter((each) => each.node === i && each.atUs > recoveredUs)
+    const kept = own.sort((a, b) => a.rank - b.rank).slice(0, MAX_PER_NODE - (node.reason ? 1 : 0))
+    const decisions = kept
+      .sort((a, b) => a.note - b.note)
+      .map(({ note, rank, atUs }) => ({
+        text: withNames(sentence(sim, trace.noteAtIndex(note)), nodes),
+        rank,
+        atUs,
+      }))
+    return decisions.length === 0 ? node : { ...node, decisions }
+  })
+}
+
+/** Nodes and notes are indices into the trace. */
+interface Found extends Omit<Decision, 'text'> {
+  readonly node: number
+  readonly note: number
+}
+
+/** The latest decision of each kind on each node, unless the node has crashed since. */
+function findLatest(
+  { sim, trace, interventionOf }: Narrated,
+  { rows, nowUs }: Pick<World, 'rows' | 'nowUs'>,
+  sinceRow: number,
+): Found[] {
+  const found: Found[] = []
+  const crashed = new Set<number>()
+  // Time 0 is left out: a node's first start has the same note as a recovery, but is routine.
+  const fromUs = Math.max(0, nowUs - DECISION_US)
+  const lastRow = Math.max(sinceRow, trace.rowAt(fromUs), rows - MAX_SCANNED_ROWS)
+  for (let row = rows - 1; row > lastRow; row--) {
+    const done = trace.kind(row) === 'intervention' ? interventionOf(trace.label(row)) : null
+    if (done?.intervention.do.kind === 'crash') crashed.add(trace.node(row))
+    for (let note = trace.notesFrom(row + 1) - 1; note >= trace.notesFrom(row); note--) {
+      const [rank, node] = [rankOf({ sim, trace }, note), trace.noteNodeAt(note)]
+      if (rank < 0 || crashed.has(node) || found.some((each) => each.node === node && each.rank === rank))
+        continue
+      found.push({ node, note, rank, atUs: trace.atUs(row) })
+    }
+  }
+  return found
+}
+
+/** -1 for a note that is not a decision. */
+function rankOf({ sim, trace }: Pick<Narrated, 'sim' | 'trace'>, note: number): number {
+  const code = trace.noteCodeAt(note)
+  return sim.decisions.findIndex(
+    (kind) =>
+      kind.startsWith(code) &&
+      (kind === code || trace.noteAtIndex(note).params.some((param) => kind === `${code}:${param}`)),
+  )
+}
+
+/** An id that is part of a longer name, such as the transaction c1.2, stays. */
+function withNames(text: string, nodes: readonly NodePicture[]): string {
+  return text.replace(/\w+(?:[.-]\w+)*/g, (word) => nodes.find(({ id }) => id === word)?.label ?? word)
+}

@@ -1,0 +1,277 @@
+// One moment of a run, made into a frame. Everything in it is computed from the world at that moment and from what
+// the trace says up to it; nothing depends on having played up to it.
+
+import type { World } from '../../../engine/world.ts'
+import type { NodeView } from '../../../kit/engineTypes.ts'
+import { type MeasuredOutcome, measureOutcome } from '../../../kit/outcome/measure.ts'
+import type {
+  ClusterPicture,
+  LanePicture,
+  NodePicture,
+  OperationPicture,
+  PromisePicture,
+} from '../../../kit/pictures/picture.ts'
+import type { Scenario } from '../../../kit/story/scenario.ts'
+import type { PictureView, Sim } from '../../../kit/system/sim.ts'
+import { fill } from '../../../kit/system/words.ts'
+import type { FaultChip, FieldChange, Frame } from '../frame.ts'
+import type { Chronicle } from '../timeline/chronicle.ts'
+import type { Origins } from '../timeline/origins.ts'
+import type { Reign } from '../timeline/reigns.ts'
+import type { Timeline } from '../timeline/timeline.ts'
+import { type Narrated, narrate } from '../words/narrate.ts'
+import { effectText, faultTitle } from '../words/titles.ts'
+import { arrowsOf, type Steps, windowStart, withFullCaptions } from './arrows.ts'
+import { clientStatusOf } from './clientStatus.ts'
+import { clocksBetween } from './clocks.ts'
+import { clusterOf, pictureView, type SimPicture, serversOf } from './clusterOf.ts'
+import { withDecisions } from './decisions.ts'
+import { groupStatusesOf } from './groupStatus.ts'
+import { inspectNodes } from './inspect.ts'
+import { layoutHintsOf, sandboxHintsOf } from './layoutHints.ts'
+import { mapOf, withDistance } from './map.ts'
+import { generalMetrics, metricsOf, serviceMetrics } from './metrics.ts'
+import { markChanges } from './partChanges.ts'
+import type { RecentPast } from './recentPast.ts'
+import { trailsOf } from './trails.ts'
+
+/** Of long runs a frame shows the latest of these. */
+const MAX_OPERATIONS = 300
+const MAX_TRUTHS = 200
+const MAX_LANES = 600
+const MAX_CLOCK_ROWS = 500
+const WIPE_SHOWN_US = 15_000_000
+
+export interface FrameSource {
+  readonly sim: Sim
+  readonly scenario: Scenario
+  readonly timeline: Timeline
+  readonly endUs: number
+  readonly chronicle: Chronicle
+  readonly origins: Origins
+  /** null where nobody ever leads. */
+  readonly reigns: readonly Reign[] | null
+  readonly narrated: Narrated
+  readonly steps: Steps
+  readonly recentPast: RecentPast
+  readonly isSandbox: boolean
+  /** Set for a brief frame, which has this outcome and none of the parts that only Inspect shows. */
+  readonly brief: MeasuredOutcome | null
+  readonly row: number
+  /** The world at the playhead. */
+  readonly world: World
+  readonly changes: readonly FieldChange[]
+  /** The node the event in `row` happened on, as it was before. */
+  readonly before: NodeView | null
+}
+
+export function frameOf(source: FrameSource): Frame {
+  const { sim, timeline, narrated, row, world, changes, before } = source
+  const { trace } = timeline
+  const view = pictureView(world, before, timeline.samples)
+  const picture = sim.picture(source.brief === null ? view : { ...view, isBrief: true })
+  const wrong = sim.wrong(world.truth, world.violations)
+  const bare = withLabels(clusterOf(narrated, world, view, picture), source.scenario)
+  const cluster = {
+    ...bare,
+    ...(picture.flow ? { nodes: withReasons(bare.nodes, source) } : stageOf(source, bare, wrong)),
+  }
+  const map = mapOf(source.scenario, cluster.nodes)
+  return {
+    row,
+    rows: timeline.rows,
+    atUs: world.nowUs,
+    rowAtUs: row < 0 ? 0 : trace.atUs(row),
+    nextUs: row + 1 < timeline.rows ? trace.atUs(row + 1) : null,
+    endUs: source.endUs,
+    fingerprint: world.fingerprint(),
+    cluster: map === null ? cluster : { ...cluster, map },
+    ring: picture.ring ?? null,
+    ...(picture.database && { database: picture.database }),
+    flow: picture.flow ? withDistance(picture.flow, source.scenario) : null,
+    ...(source.brief === null ? detailsOf(source, view, picture, wrong) : NO_DETAILS),
+    now: row < 0 ? null : narrate(narrated, row),
+    changes,
+    faults: chipsOf(world, timeline.end, narrated),
+    clients: source.brief ?? measureOutcome(sim, world),
+    clientStatus:
+      groupStatusesOf(sim, world, timeline.samples) ?? clientStatusOf(sim, world, cluster.nodes, wrong),
+    hasTransactions: picture.transactions !== undefined,
+    promises: promisesOf(sim, world),
+    settings: world.settings,
+    brokenRules: Object.keys(world.broken).filter((rule) => world.broken[rule]),
+    ties: tiesAt(timeline, row),
+  }
+}
+
+/** What the card stage draws besides the present state. A system under load has a figure of its own. */
+function stageOf(
+  source: FrameSource,
+  { nodes }: ClusterPicture,
+  wrong: ReturnType<Sim['wrong']>,
+): Pick<ClusterPicture, 'nodes' | 'arrows' | 'hints'> {
+  const { narrated, world, steps, recentPast } = source
+  const earlierRow = windowStart(narrated, world, steps)
+  // Before the first event no node has started, so everything would count as changed.
+  const earlier = earlierRow < 0 ? [] : recentPast.cardsAt(earlierRow)
+  const marked = nodes.map((node, i) => markChanges(node, earlier[i]))
+  return {
+    nodes: withReasons(marked, source),
+    arrows: withFullCaptions(arrowsOf(narrated, world, steps, wrong), narrated, recentPast),
+    hints: source.isSandbox ? sandboxHintsOf(source) : layoutHintsOf(source),
+  }
+}
+
+function withReasons(bare: readonly NodePicture[], source: FrameSource): NodePicture[] {
+  const { narrated, world, steps } = source
+  const nodes = bare.map((node) => withWipe(node, source))
+  // A story's captions give its reasons, and one on the stage could give away the answer to its question.
+  // A sandbox's only step follows its first successful write, which a fault can put off for the whole run.
+  const isUntold = source.isSandbox && steps.beats.length <= 1
+  const stepRows = isUntold ? [] : steps.beats.map((beat) => beat.row)
+  const lastStepRow = Math.max(-1, ...stepRows, steps.predict?.row ?? -1)
+  return source.row > lastStepRow
+    ? withDecisions(nodes, narrated, world, lastStepRow)
+    : nodes.map(({ reason: _, ...node }) => node)
+}
+
+/** Restarting ends the fault, but the empty disk explains what happens next. */
+function withWipe(node: NodePicture, { chronicle, narrated, row, world }: FrameSource): NodePicture {
+  const sinceRow = narrated.trace.rowAt(world.nowUs - WIPE_SHOWN_US)
+  const isWiped = [...chronicle.interventionRows].some(([id, at]) => {
+    const command = at > sinceRow && at <= row ? narrated.interventionOf(id)?.intervention.do : undefined
+    return command?.kind === 'crash' && command.node === node.id && command.loseDisk === true
+  })
+  return isWiped ? { ...node, badges: [...node.badges, 'disk was wiped'] } : node
+}
+
+const NO_DETAILS = {
+  table: null,
+  charts: [],
+  transactions: null,
+  holds: [],
+  keys: [],
+  operations: [],
+  truth: [],
+  lanes: [],
+  trails: [],
+  nodes: [],
+  metrics: [],
+} as const
+
+/** The parts of a frame that only Inspect shows. Most of them read the whole history. */
+function detailsOf(
+  source: FrameSource,
+  view: PictureView,
+  picture: SimPicture,
+  wrong: ReturnType<Sim['wrong']>,
+): Pick<Frame, keyof typeof NO_DETAILS | 'clocks'> {
+  const { sim, chronicle, narrated, row, world } = source
+  const servers = serversOf(sim, world)
+  const truths = chronicle.truths.filter((truth) => truth.row <= row)
+  return {
+    table: picture.table,
+    charts: picture.charts,
+    transactions: picture.transactions ?? null,
+    holds: picture.holds ?? [],
+    ...(sim.clockLabel && { clocks: clocksBetween(sim, chronicle.notes, row - MAX_CLOCK_ROWS, row + 1) }),
+    keys: picture.keys ?? [],
+    operations: operationsOf(sim, world, wrong),
+    truth: latest(truths, MAX_TRUTHS).map(({ key, text, fromUs }) => ({ key, text, fromUs })),
+    lanes: lanesAt(chronicle, row, servers),
+    trails: trailsOf(narrated, world, row, servers),
+    nodes: inspectNodes(world),
+    metrics: metricsAt(source, view, wrong),
+  }
+}
+
+function withLabels(cluster: ClusterPicture, { topology }: Scenario): ClusterPicture {
+  const nodes = cluster.nodes.map((node, i) => {
+    const label = node.label ?? topology[i]?.label
+    return label === undefined ? node : { ...node, label }
+  })
+  return { ...cluster, nodes }
+}
+
+function metricsAt(
+  { sim, world, reigns, origins, row, chronicle }: FrameSource,
+  view: PictureView,
+  wrong: ReturnType<Sim['wrong']>,
+): Frame['metrics'] {
+  const { history, nowUs } = world
+  const notes = chronicle.notes.filter((note) => note.row <= row)
+  const outcome = { history, wrong, reigns, caused: origins.causedBy(row), nowUs }
+  const own = sim.metrics?.(view, notes) ?? []
+  return [...metricsOf(generalMetrics(sim, outcome), own), ...serviceMetrics(sim, outcome, own)]
+}
+
+function operationsOf(sim: Sim, world: World, wrong: ReturnType<Sim['wrong']>): OperationPicture[] {
+  return latest(world.history, MAX_OPERATIONS).map((operation) => {
+    const { id, client, invokedUs, completedUs, outcome } = operation
+    return {
+      id,
+      client,
+      invokedUs,
+      completedUs,
+      outcome,
+      ...sim.operation(operation),
+      broken: wrong[id] ?? null,
+    }
+  })
+}
+
+function lanesAt(chronicle: Chronicle, row: number, isServer: ReadonlySet<string>): LanePicture[] {
+  const past = chronicle.lanes.filter((lane) => lane.fromRow <= row && isServer.has(lane.node))
+  return latest(past, MAX_LANES).map(({ node, fromUs, untilUs, untilRow, style, hue }) => ({
+    node,
+    fromUs,
+    untilUs: untilRow === null || untilRow > row ? null : untilUs,
+    style,
+    hue,
+  }))
+}
+
+function chipsOf(world: World, end: World, { interventionOf }: Narrated): FaultChip[] {
+  return world.faults.map(({ id, sinceUs, command }) => {
+    const receipt = { ...(world.faultImpacts[id] ?? { messages: 0, timers: 0, writes: 0 }) }
+    const now = effectText(command, receipt)
+    // A fault that touches something later must not be called harmless now.
+    const later = effectText(command, end.faultImpacts[id] ?? receipt)
+    const effect = now === NO_EFFECT && later !== NO_EFFECT ? 'no effect yet' : now
+    const isPlanned = (interventionOf(id)?.doer ?? 'you') !== 'you'
+    return { id, title: faultTitle(command), sinceUs, isPlanned, receipt, effect }
+  })
+}
+
+const NO_EFFECT = 'no effect on this run'
+
+function promisesOf(sim: Sim, world: World): PromisePicture[] {
+  return sim.invariants.map(({ id, title, formal, paper, broken, unless }) => {
+    const violation = world.violations.find(({ invariant }) => invariant === id)
+    const notMade = unless?.(world.settings) ?? null
+    if (violation === undefined) return { id, title, formal, paper, notMade, broken: null }
+    const { row, atUs, params } = violation
+    return {
+      id,
+      title,
+      formal,
+      paper,
+      notMade,
+      broken: { row, atUs, detail: fill(broken, params, '', sim.words.reasons) },
+    }
+  })
+}
+
+/** How many events share the row's microsecond. */
+function tiesAt({ trace, rows }: Timeline, row: number): number {
+  if (row < 0) return 0
+  const atUs = trace.atUs(row)
+  let [first, last] = [row, row]
+  while (first > 0 && trace.atUs(first - 1) === atUs) first--
+  while (last + 1 < rows && trace.atUs(last + 1) === atUs) last++
+  return last - first + 1
+}
+
+function latest<T>(items: readonly T[], most: number): readonly T[] {
+  return items.length <= most ? items : items.slice(-most)
+}

@@ -1,0 +1,74 @@
+// Who talks to whom in a story, and where its partitions fall. Both come from the unchanged story and its variant, so
+// nodes keep their positions across steps, variants and edits.
+
+import { produce } from 'immer'
+import { type Place, type RunDocument, specOfRun, stockDocument } from '../../../document/document.ts'
+import type { LayoutHints, WallPicture } from '../../../kit/pictures/picture.ts'
+import type { Scenario } from '../../../kit/story/scenario.ts'
+import { putContrast } from '../document/contrast.ts'
+import { Timeline } from '../timeline/timeline.ts'
+import { wallOf } from './walls.ts'
+
+const MAX_ROWS = 2_000
+const cache = new WeakMap<Scenario, LayoutHints>()
+
+export function layoutHintsOf(place: Place): LayoutHints {
+  const hints = cache.get(place.scenario) ?? { pairs: talkingPairs(place), partitions: partitionsOf(place) }
+  cache.set(place.scenario, hints)
+  return hints
+}
+
+/** Any server may take any role in a sandbox, so servers of two kinds are all linked if any two of them ever talk. */
+export function sandboxHintsOf(place: Place): LayoutHints {
+  const { pairs, partitions } = layoutHintsOf(place)
+  const { sim, scenario } = place
+  if (scenario.isOwn !== true) return { pairs, partitions }
+  const processOf = new Map(scenario.topology.map(({ id, process }) => [id, process]))
+  const kindOf = (pair: readonly string[]) => String(pair.map((id) => processOf.get(id)).sort())
+  const kinds = new Set(pairs.map(kindOf))
+  const servers = scenario.topology.filter(({ process }) => sim.servers.includes(process)).map(({ id }) => id)
+  const clients = scenario.topology.map(({ id }) => id).filter((id) => !servers.includes(id))
+  const hasMinority = servers.length > 4 && new Set(servers.map((id) => processOf.get(id))).size === 1
+  const serverPairs = servers.flatMap((a, i) => servers.slice(i + 1).map((b) => [a, b] as const))
+  return {
+    pairs: [
+      ...serverPairs.filter((pair) => kinds.has(kindOf(pair))),
+      ...pairs.filter((pair) => pair.some((id) => !servers.includes(id))),
+    ],
+    partitions: hasMinority ? [...partitions, usualPartition(servers, clients)] : partitions,
+  }
+}
+
+/** The first server usually leads. The classic experiment cuts it off with one follower and one client. */
+function usualPartition(servers: readonly string[], clients: readonly string[]): WallPicture['sides'] {
+  return [
+    [...servers.slice(0, 2), ...clients.slice(0, 1)],
+    [...servers.slice(2), ...clients.slice(1)],
+  ]
+}
+
+function talkingPairs(place: Place): LayoutHints['pairs'] {
+  const { contrast } = place.scenario
+  const original = stockDocument(place)
+  const variant = contrast ? [produce(original, (draft) => putContrast(draft, contrast.change))] : []
+  const pairs = [original, ...variant].flatMap((document) => pairsIn(place, document))
+  return [...new Map(pairs.map((pair) => [pair.join(' '), pair])).values()]
+}
+
+function pairsIn(place: Place, document: RunDocument): LayoutHints['pairs'] {
+  const { sim, scenario } = place
+  const timeline = new Timeline(specOfRun(place, document), sim.gauges)
+  timeline.extendTo(scenario.durationUs, MAX_ROWS)
+  const { trace } = timeline
+  return Array.from({ length: trace.messages }, (_, id) => trace.messageAt(id))
+    .filter(({ from, to }) => from !== to)
+    .map(({ from, to }) => (from < to ? [from, to] : [to, from]))
+}
+
+function partitionsOf({ sim, scenario }: Place): LayoutHints['partitions'] {
+  const isClient = (id: string) =>
+    scenario.topology.some((node) => node.id === id && !sim.servers.includes(node.process))
+  return [...scenario.interventions, ...(scenario.contrast?.change.add ?? [])].flatMap(({ do: command }) =>
+    command.kind === 'cut' ? [wallOf('', command, isClient).sides] : [],
+  )
+}

@@ -1,0 +1,42 @@
+// What the stage needs from just before the playhead: the earlier cards, and the complete contents of messages. Each is
+// replayed in a world of its own, so that playback moves every world forward only.
+
+import type { Message } from '../../../kit/engineTypes.ts'
+import type { DrawnNode } from '../../../kit/pictures/picture.ts'
+import type { Sim } from '../../../kit/system/sim.ts'
+import type { Timeline } from '../timeline/timeline.ts'
+import { pictureView } from './clusterOf.ts'
+
+const MAX_CACHED_MESSAGES = 500
+
+export class RecentPast {
+  private readonly sim: Sim
+  private readonly timeline: Timeline
+  private cards: { readonly row: number; readonly nodes: readonly DrawnNode[] } | null = null
+  private readonly messages = new Map<number, Message | undefined>()
+
+  constructor(sim: Sim, timeline: Timeline) {
+    this.sim = sim
+    this.timeline = timeline
+  }
+
+  cardsAt(row: number): readonly DrawnNode[] {
+    if (this.cards?.row !== row) {
+      const view = pictureView(this.timeline.at(row, undefined, 'cards'), null)
+      this.cards = { row, nodes: this.sim.picture({ ...view, isBrief: true }).nodes }
+    }
+    return this.cards.nodes
+  }
+
+  /** The trace keeps only the lengths of a message's lists. Ask in ascending order, to replay the least. */
+  completeMessage(id: number): Message | undefined {
+    const { messages, timeline } = this
+    if (!messages.has(id)) {
+      if (messages.size > MAX_CACHED_MESSAGES) messages.clear()
+      const world = timeline.at(timeline.trace.messageAt(id).sentRow, undefined, 'messages')
+      for (const flight of world.inFlight()) messages.set(flight.id, flight.message)
+      if (!messages.has(id)) messages.set(id, undefined)
+    }
+    return messages.get(id)
+  }
+}

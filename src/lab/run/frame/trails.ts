@@ -1,0 +1,58 @@
+// Messages of the past, for the lanes: what was sent between servers and has ended, the latest first to be kept.
+// Heartbeats and the answers to them are quiet: they look alike, and give way when there are too many.
+
+import type { Trace, TraceMessage } from '../../../engine/trace.ts'
+import type { World } from '../../../engine/world.ts'
+import type { TrailPicture } from '../../../kit/pictures/picture.ts'
+import type { Sim } from '../../../kit/system/sim.ts'
+import { type Narrated, reasonLost } from '../words/narrate.ts'
+
+const MAX_LOUD = 90
+const MAX_QUIET = 90
+/** Of long runs this many messages are looked back for. */
+const MAX_LOOKED_BACK = 500
+
+export function trailsOf(
+  narrated: Narrated,
+  world: World,
+  row: number,
+  isServer: ReadonlySet<string>,
+): readonly TrailPicture[] {
+  const { trace } = narrated
+  const serves = trace.nodeIds.map((id) => isServer.has(id))
+  const loud: TrailPicture[] = []
+  const quiet: TrailPicture[] = []
+  const last = Math.max(0, world.messages - MAX_LOOKED_BACK)
+  for (let id = world.messages - 1; id >= last && loud.length < MAX_LOUD; id--) {
+    const endRow = trace.endRow(id)
+    if (endRow < 0 || endRow > row || !serves[trace.senderOf(id)] || !serves[trace.receiverOf(id)]) continue
+    const trail = trailOf(narrated, id, trace.messageAt(id))
+    if (trail.mark !== 'heartbeat') loud.push(trail)
+    else if (quiet.length < MAX_QUIET) quiet.push(trail)
+  }
+  return [...loud, ...quiet]
+}
+
+function trailOf(narrated: Narrated, id: number, message: TraceMessage): TrailPicture {
+  const { sim, trace } = narrated
+  const { from, to, sentUs, arrivesUs, endRow, fate } = message
+  const look = sim.look(message.message)
+  const mark = isQuietMessage(sim, trace, message) ? 'heartbeat' : look.mark
+  const trail = { id, from, to, sentUs, endUs: trace.atUs(endRow), mark, hue: look.hue, lost: null }
+  if (fate !== 'lost') return trail
+  const share = arrivesUs > sentUs ? Math.min(1, (trail.endUs - sentUs) / (arrivesUs - sentUs)) : 1
+  return { ...trail, lost: { share, reason: reasonLost(narrated, message) } }
+}
+
+/** A heartbeat, or what answers one at once. */
+export function isQuietMessage(
+  sim: Sim,
+  trace: Trace,
+  { message, sentRow }: Pick<TraceMessage, 'message' | 'sentRow'>,
+): boolean {
+  const { mark } = sim.look(message)
+  if (mark === 'heartbeat') return true
+  if (mark !== 'reply') return false
+  const asked = trace.message(sentRow)
+  return asked >= 0 && sim.look(trace.messageAt(asked).message).mark === 'heartbeat'
+}

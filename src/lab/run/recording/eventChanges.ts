@@ -1,0 +1,51 @@
+// What the event at the playhead changed. It is the same for every moment until the next event, so the last one is
+// remembered.
+
+import type { NodeView } from '../../../kit/engineTypes.ts'
+import type { Sim } from '../../../kit/system/sim.ts'
+import { examineStep } from '../frame/microscope.ts'
+import type { FieldChange } from '../frame.ts'
+import type { Timeline } from '../timeline/timeline.ts'
+
+interface Changed {
+  readonly changes: readonly FieldChange[]
+  /** The node it happened on, as it was before. */
+  readonly before: NodeView | null
+}
+
+export const NO_CHANGES: Changed = { changes: [], before: null }
+
+export class EventChanges {
+  private readonly housekeeping: readonly string[]
+  private readonly timeline: Timeline
+  private last: { readonly row: number; readonly changed: Changed } | null = null
+
+  constructor({ housekeeping = [] }: Sim, timeline: Timeline) {
+    this.housekeeping = housekeeping
+    this.timeline = timeline
+  }
+
+  at(row: number): Changed {
+    if (row < 0) return NO_CHANGES
+    if (this.last?.row !== row) this.last = { row, changed: this.lookAt(row) }
+    return this.last.changed
+  }
+
+  /** The run is recorded anew. */
+  forget(): void {
+    this.last = null
+  }
+
+  private lookAt(row: number): Changed {
+    const { trace } = this.timeline
+    const world = this.timeline.at(row - 1, Math.max(0, trace.atUs(row) - 1))
+    const node = world.nodes[trace.node(row)]!
+    const nodes = trace.kind(row) === 'intervention' ? world.nodes : [node]
+    const examined = examineStep(world, nodes)
+    const changes = examined.changes.filter(({ path }) => {
+      const [part, field = ''] = path.split(/[.[]/)
+      return part !== 'memory' || !this.housekeeping.includes(field)
+    })
+    return { changes, before: examined.before[nodes.indexOf(node)]! }
+  }
+}

@@ -1,0 +1,383 @@
+// A run of a document: recorded, chronicled, and ready to be shown at any moment. It holds no playhead and no undo.
+// The run of another document that begins alike is forked from it and shares what lies before the change.
+
+import { interventionsOf, type Place, type RunDocument, specOfRun } from '../../../document/document.ts'
+import { markedAt, markOf } from '../../../document/links/marks.ts'
+import { LONGEST_US } from '../../../document/schema.ts'
+import type { Trace } from '../../../engine/trace.ts'
+import type { Intervention } from '../../../kit/engineTypes.ts'
+import type { PictureView } from '../../../kit/system/sim.ts'
+import { Editions } from '../diagram/editions.ts'
+import type { Horizon, KnownRun } from '../diagram/known.ts'
+import { type Experiment, withBeats } from '../document/experiment.ts'
+import { listOf } from '../document/listed.ts'
+import { isSandbox, leavesScript } from '../document/sandboxMarker.ts'
+import { measureRecentOutcome } from '../frame/briefOutcome.ts'
+import { pictureView } from '../frame/clusterOf.ts'
+import { frameOf } from '../frame/frameOf.ts'
+import { RecentPast } from '../frame/recentPast.ts'
+import type { FeedLine, Frame, Landmark, RunInfo } from '../frame.ts'
+import { type CausalRun, chainOf } from '../timeline/causes.ts'
+import { Chronicle } from '../timeline/chronicle.ts'
+import { endedFaults } from '../timeline/faultSpans.ts'
+import { Origins } from '../timeline/origins.ts'
+import { type Reign, reignsIn } from '../timeline/reigns.ts'
+import { runInfoOf, type Telling } from '../timeline/runInfo.ts'
+import type { Target } from '../timeline/seek.ts'
+import { type Playhead, seekPlace } from '../timeline/seek.ts'
+import { firstChangeUs, Timeline } from '../timeline/timeline.ts'
+import { doersOf, type Narrated, narrate } from '../words/narrate.ts'
+import { EventChanges, NO_CHANGES } from './eventChanges.ts'
+import type { Recorded } from './recorded.ts'
+import { tellStory } from './tellStory.ts'
+
+/** Going past the end records at least this much more at once, so that playing does not stutter. */
+const MIN_EXTENSION_US = 1_000_000
+/** What is recorded at once of a run that is to reach farther: so many rows take some hundredths of a second. */
+const ROWS_AT_ONCE = 10_000
+/** A step at the end looks this many extensions ahead for something to stand on. */
+const MAX_TRIES = 10
+
+export class Recording {
+  readonly place: Place
+  readonly timeline: Timeline
+  /** The scenario's story over this run. */
+  readonly stockTelling: Telling
+  chronicle: Chronicle
+  readonly document: RunDocument
+  private origins: Origins
+  private readonly editions: Editions
+  private readonly interventions: readonly Intervention[]
+  private readonly events: EventChanges
+  private recentPast: RecentPast | null = null
+  private ownTelling: Telling | null = null
+  /** What was done by hand, but not by whoever watches. */
+  private given: readonly Intervention[] = []
+  private reachUs = 0
+  /** Events until here can be sought by their row, though the run does not reach that far yet. */
+  private seekableUs = 0
+  private experiment: Experiment | null = null
+  private runInfo: RunInfo | null = null
+  /** undefined until somebody asks. */
+  private knownReigns: readonly Reign[] | null | undefined
+  private narration: Narrated | null = null
+
+  /**
+   * The run of a document. One that begins like another, `from`, shares what is the same and is recorded no further
+   * than it must be, but is to reach as far.
+   */
+  constructor(place: Place, document: RunDocument, from: Recording | null = null) {
+    this.place = place
+    this.document = document
+    this.interventions = interventionsOf(document, place.scenario)
+    const spec = specOfRun(place, document, this.interventions)
+    if (from === null) {
+      this.timeline = new Timeline(spec, place.sim.gauges)
+      this.chronicle = new Chronicle(place.sim, this.timeline.trace, this.interventions)
+      const isServer = spec.nodes.map(({ process }) => place.sim.servers.includes(process.name))
+      this.origins = new Origins(place.sim, isServer, this.timeline.trace)
+      this.editions = new Editions()
+      this.events = new EventChanges(place.sim, this.timeline)
+      this.stockTelling = this.tell()
+      return
+    }
+    const changeUs = firstChangeUs(from.interventions, this.interventions)
+    this.reachUs = from.endUs
+    this.timeline = from.timeline.fork(spec)
+    const { trace, rows } = this.timeline
+    this.events = new EventChanges(place.sim, this.timeline)
+    this.chronicle = from.chronicle.fork(trace, this.interventions, rows)
+    this.origins = from.origins.fork(trace, rows)
+    this.editions = from.editions.fork(rowsBefore(from.timeline.trace, changeUs))
+    // A change after the scenario's end leaves its story as it was.
+    const isToldAgain =
+      (changeUs !== null && changeUs <= place.scenario.durationUs) ||
+      leavesScript(document) !== leavesScript(from.document)
+    this.record(place.scenario.durationUs)
+    this.stockTelling = isToldAgain ? this.tell() : from.stockTelling
+  }
+
+  get telling(): Telling {
+    return this.ownTelling ?? this.stockTelling
+  }
+
+  /** Another story over the same run; null for the scenario's. */
+  retell(telling: Telling | null, given: readonly Intervention[]): void {
+    if (telling === this.ownTelling && given.length === 0) return
+    this.ownTelling = telling
+    this.given = given
+    this.experiment = null
+    this.runInfo = null
+    this.narration = null
+  }
+
+  /**
+   * The run reaches until here; what of it is not recorded yet is when it is asked for, or bit by bit. One that is full
+   * ends where it is full, however far it was to reach.
+   */
+  get endUs(): number {
+    const { timeline, reachUs } = this
+    return timeline.isFull ? timeline.endUs : Math.max(timeline.endUs, reachUs)
+  }
+
+  /** It is to reach at least until here. */
+  reachFor(us: number): void {
+    if (us <= this.endUs) return
+    this.reachUs = us
+    this.runInfo = null
+  }
+
+  allowSeeksUntil(us: number): void {
+    this.seekableUs = Math.max(this.seekableUs, Math.min(us, LONGEST_US))
+  }
+
+  get hasExperiment(): boolean {
+    return this.experiment !== null
+  }
+
+  /** The steps that the lesson view adds to the story for the user's own actions. */
+  setExperiment(experiment: Experiment): void {
+    this.experiment = experiment
+    this.runInfo = null
+  }
+
+  /** Ids of the interventions that are not the user's. */
+  plannedIds(): ReadonlySet<string> {
+    return new Set([...this.place.scenario.interventions, ...this.given].map(({ id }) => id))
+  }
+
+  /** Records some more of what it is to reach for. */
+  recordOn(): void {
+    if (this.timeline.endUs < this.endUs) this.record(this.endUs, ROWS_AT_ONCE)
+  }
+
+  /** Why nothing that is done here can happen any more; null while it can. */
+  fullAt({ row }: Playhead): string | null {
+    const { timeline } = this
+    return timeline.isFull && row + 1 >= timeline.rows ? this.info().limit : null
+  }
+
+  /** Bytes that it holds, roughly; what is in `seen`, because others share it, only once. */
+  bytes(seen: Set<object>): number {
+    return this.timeline.bytes(seen) + this.origins.bytes(seen)
+  }
+
+  /** Makes sure that the run is recorded up to here. */
+  extendTo(us: number): void {
+    const { timeline } = this
+    if (us <= timeline.endUs || timeline.isFull) return
+    this.record(Math.max(us, timeline.endUs + MIN_EXTENSION_US))
+  }
+
+  /** Forgets what was recorded after that time. */
+  shortenTo(us: number): void {
+    if (us >= this.timeline.endUs) return
+    const { timeline, interventions } = this
+    timeline.shortenTo(us)
+    this.editions.edited(timeline.rows)
+    this.chronicle = this.chronicle.fork(timeline.trace, interventions, timeline.rows)
+    this.origins = this.origins.fork(timeline.trace, timeline.rows)
+    this.catchUp()
+    this.narration = null
+    this.events.forget()
+    this.recentPast = null
+  }
+
+  seek(target: Target, from: Playhead): Playhead {
+    if ('us' in target) this.extendTo(target.us)
+    if ('to' in target && target.to === 'end') this.extendTo(this.endUs)
+    if ('row' in target) this.extendToRow(target.row)
+    if ('by' in target && target.step === 1) this.extendForStep(target.by, from)
+    const { timeline, telling } = this
+    return seekPlace(target, from, {
+      trace: timeline.trace,
+      endUs: this.endUs,
+      openingRow: telling.openingRow,
+      landmarks: this.info().landmarks,
+      beats: this.info().stops,
+    })
+  }
+
+  /** The same moment, in a run that may have become another: that row if it still is at that time. */
+  stay({ row, us: wantedUs }: Playhead): Playhead {
+    const { trace } = this.timeline
+    const us = Math.min(wantedUs, this.endUs)
+    const latest = trace.rowAt(us)
+    const hasCome = row <= latest && (row < 0 || trace.atUs(row) <= us)
+    const ownUs = row < 0 ? 0 : trace.atUs(row)
+    const isLast = row + 1 >= trace.rows || trace.atUs(row + 1) > us || ownUs === us
+    return hasCome && isLast ? { row, us } : { row: latest, us }
+  }
+
+  /** Lent until the next call. */
+  world({ row, us }: Playhead) {
+    return this.timeline.at(row, us)
+  }
+
+  frame(playhead: Playhead, isBrief = false): Frame {
+    const { timeline, chronicle, origins, place } = this
+    const { row } = playhead
+    const narrated = this.narrated()
+    const changed = isBrief ? NO_CHANGES : this.events.at(row)
+    const world = this.world(playhead)
+    this.recentPast ??= new RecentPast(place.sim, timeline)
+    return frameOf({
+      recentPast: this.recentPast,
+      scenario: place.scenario,
+      sim: place.sim,
+      timeline,
+      endUs: this.endUs,
+      chronicle,
+      origins,
+      reigns: this.reigns(),
+      narrated,
+      steps: this.telling,
+      isSandbox: isSandbox(this.document, place.scenario),
+      row,
+      ...changed,
+      world,
+      brief: isBrief ? measureRecentOutcome(place.sim, world) : null,
+    })
+  }
+
+  feed(from: number, to: number): FeedLine[] {
+    const narrated = this.narrated()
+    const lines: FeedLine[] = []
+    for (let row = Math.max(0, from); row < Math.min(to, this.timeline.rows); row++)
+      lines.push(narrate(narrated, row))
+    return lines
+  }
+
+  /** The whole run, for files. */
+  recorded(document: RunDocument): Recorded {
+    this.extendTo(this.endUs)
+    const { interventions, timeline } = this
+    const { end, endUs } = timeline
+    return { document, narrated: this.narrated(), history: end.history, interventions, endUs }
+  }
+
+  /** The run as far as it may be shown, for the space-time diagram. */
+  known(horizon: Horizon): KnownRun {
+    const { chronicle, origins, editions, interventions, timeline } = this
+    const faults = endedFaults(interventions)
+    return { ...horizon, narrated: this.narrated(), chronicle, origins, faults, end: timeline.end, editions }
+  }
+
+  /** Marks of the fingerprint along the first `events` events, of which there must be so many. */
+  marks(events: number): readonly string[] {
+    return this.timeline.prints.filter((_, n) => markedAt(n) <= events).map(markOf)
+  }
+
+  /** The intervention that an event goes back to; null for none. */
+  rootOf(row: number): string | null {
+    const { trace } = this.timeline
+    if (row >= trace.rows) return null
+    const root = chainOf(this.causal(), row).at(-1) ?? row
+    return trace.kind(root) === 'intervention' ? trace.label(root) : null
+  }
+
+  /** The moment as the system's own code sees it. */
+  view(playhead: Playhead): PictureView {
+    // First, as the world is lent only until the next call.
+    const { before } = this.events.at(playhead.row)
+    return pictureView(this.world(playhead), before, this.timeline.samples)
+  }
+
+  info(): RunInfo {
+    const { place, document, timeline, chronicle, telling, experiment } = this
+    if (this.runInfo !== null) return this.runInfo
+    const info = runInfoOf(timeline, chronicle, telling, listOf(place, document), this.endUs)
+    this.runInfo = experiment === null ? info : { ...info, experiment: withBeats(experiment, info.beats) }
+    return this.runInfo
+  }
+
+  /** Who led when; null where nobody ever leads. */
+  private reigns(): readonly Reign[] | null {
+    const { place, chronicle, interventions, timeline } = this
+    if (this.knownReigns === undefined)
+      this.knownReigns = reignsIn(place.sim, chronicle, interventions, timeline.end.nodes)
+    return this.knownReigns
+  }
+
+  causal(): CausalRun {
+    const { place, timeline, chronicle } = this
+    const { interventionOf } = this.narrated()
+    return {
+      trace: timeline.trace,
+      waits: new Set(place.sim.waits),
+      basisOf: place.sim.basisOf,
+      rowOfIntervention: (id) => chronicle.interventionRows.get(id) ?? null,
+      commandOf: (id) => interventionOf(id)?.intervention.do ?? null,
+    }
+  }
+
+  narrated(): Narrated {
+    this.narration ??= this.beginNarration()
+    return this.narration
+  }
+
+  private beginNarration(): Narrated {
+    const { sim, scenario } = this.place
+    const marks = landmarkByRow(this.info().landmarks)
+    return {
+      sim,
+      trace: this.timeline.trace,
+      landmarkOf: (row) => marks.get(row) ?? null,
+      interventionOf: doersOf(this.interventions, [...scenario.interventions, ...this.given]),
+    }
+  }
+
+  private record(us: number, mostRows?: number): void {
+    const before = this.timeline.rows
+    this.timeline.extendTo(Math.min(us, LONGEST_US), mostRows)
+    this.catchUp()
+    if (this.timeline.rows > before) this.narration = null
+  }
+
+  /** Reads what was recorded since the last time. */
+  private catchUp(): void {
+    const { end, rows } = this.timeline
+    this.chronicle.catchUp()
+    this.origins.read(end.history, rows)
+    this.knownReigns = undefined
+    this.runInfo = null
+  }
+
+  /** An event that is not recorded yet, but within reach. */
+  private extendToRow(row: number): void {
+    while (row >= this.timeline.rows && this.timeline.endUs < this.endUs && !this.timeline.isFull)
+      this.recordOn()
+    while (row >= this.timeline.rows && this.timeline.endUs < this.seekableUs && !this.timeline.isFull)
+      this.extendTo(this.timeline.endUs + 1)
+  }
+
+  /** A step at the very end asks for more of the run. */
+  private extendForStep(by: 'event' | 'landmark' | 'beat', { row }: Playhead): void {
+    if (by === 'beat') return
+    const hasNext = () =>
+      by === 'landmark' ? this.info().landmarks.some((mark) => mark.row > row) : row + 1 < this.timeline.rows
+    for (let tries = 0; tries < MAX_TRIES && !hasNext(); tries++) {
+      const next = this.timeline.nextUnrecordedUs()
+      if (next === null || this.timeline.isFull) return
+      this.extendTo(Math.max(next, this.timeline.endUs + 1))
+    }
+  }
+
+  private tell(): Telling {
+    this.timeline.extendTo(this.place.scenario.durationUs)
+    this.catchUp()
+    return tellStory(this.place, this.document, this.timeline)
+  }
+}
+
+/** What a row is known for: what happened in it, before that it is told. */
+function landmarkByRow(landmarks: RunInfo['landmarks']): Map<number, Landmark['kind']> {
+  const marks = new Map<number, Landmark['kind']>()
+  for (const { row, kind } of landmarks) if (kind !== 'beat' || !marks.has(row)) marks.set(row, kind)
+  return marks
+}
+
+/** How many rows come before a change; all of them without one. */
+function rowsBefore(trace: Trace, changeUs: number | null): number {
+  return changeUs === null ? trace.rows : trace.rowAt(changeUs - 1) + 1
+}

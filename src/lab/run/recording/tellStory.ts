@@ -1,0 +1,52 @@
+// The scenario's story, told over a recorded run of it.
+
+import { type Place, type RunDocument, specOfRun } from '../../../document/document.ts'
+import { momentOf } from '../../../kit/story/narration.ts'
+import { storyOf } from '../../../kit/story/story.ts'
+import { hasContrast, partingRow, tellContrast, withoutContrast } from '../document/contrast.ts'
+import { leavesScript } from '../document/sandboxMarker.ts'
+import { type Telling, tell } from '../timeline/runInfo.ts'
+import type { Timeline } from '../timeline/timeline.ts'
+
+/** The run must be recorded as far as the story goes. */
+export function tellStory(place: Place, document: RunDocument, timeline: Timeline): Telling {
+  const { scenario } = place
+  const story = storyOf(timeline.end, timeline.trace, timeline.endUs, (row) => timeline.at(row))
+  const telling = tell(place, document, story, timeline)
+  if (leavesScript(document)) return { ...telling, beats: [], predict: null, isPressTrue: false }
+  const upTo = (row: number) => {
+    const world = timeline.at(row)
+    return storyOf(world, timeline.trace, world.nowUs, (earlier) => timeline.at(earlier), row + 1)
+  }
+  if (!hasContrast(document, scenario)) {
+    const marked =
+      momentOf(scenario.beats.find(({ showsAnswer }) => showsAnswer)?.at(story) ?? null)?.row ?? -1
+    let answerRow = marked > (telling.predict?.row ?? -1) ? marked : undefined
+    const answerAt = (row: number) => scenario.predict?.answer(upTo(row))
+    return { ...telling, findAnswerRow: () => (answerRow ??= findDecidingRow(telling, answerAt)) }
+  }
+  const parts = partsAt(place, document, timeline)
+  return tellContrast(telling, scenario, { whole: story, upTo, run: timeline.trace, partsAt: parts })
+}
+
+/** The step from which the answer no longer changes. If it was true all along ("nothing is lost"), only the last step shows it. */
+function findDecidingRow({ beats, predict, answer }: Telling, answerAt: (row: number) => unknown): number {
+  const askedRow = predict?.row ?? -1
+  const rows = [askedRow, ...beats.map(({ row }) => row).filter((row) => row > askedRow)]
+  const lastOpen = rows.findLastIndex((row) => {
+    try {
+      return answerAt(row) !== answer
+    } catch {
+      // Answers are written for the whole run, and may read an event that has not happened yet.
+      return true
+    }
+  })
+  return (lastOpen < 0 ? undefined : rows[lastOpen + 1]) ?? rows.at(-1)!
+}
+
+/** Where a run with the scenario's contrast leaves the run without it. */
+function partsAt(place: Place, document: RunDocument, timeline: Timeline): number | null {
+  const { scenario } = place
+  const stock = specOfRun(place, withoutContrast(document, scenario))
+  return partingRow(stock, scenario.durationUs, timeline.trace, scenario.contrast?.change.add ?? [])
+}

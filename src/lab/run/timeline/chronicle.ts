@@ -1,0 +1,200 @@
+// What a run's trace says over time, read once and not again at every frame: who led when, when nodes were down,
+// what became true, and the moments worth stopping at. Rows are read as they are recorded. A run that begins like
+// another goes on from what was read of that one.
+
+import { faultsAfter, isOn } from '../../../engine/faultsInForce.ts'
+import { PERSISTENT } from '../../../engine/intervention.ts'
+import type { Trace } from '../../../engine/trace.ts'
+import type { ActiveFault, Intervention, Violation } from '../../../kit/engineTypes.ts'
+import type { Hue, LanePicture, TruthPicture } from '../../../kit/pictures/picture.ts'
+import type { KeptNote, Sim } from '../../../kit/system/sim.ts'
+import type { Landmark } from '../frame.ts'
+
+/** A stretch of a lane; `untilUs` is null while it lasts. */
+interface Stretch {
+  readonly node: string
+  readonly fromUs: number
+  readonly fromRow: number
+  untilUs: number | null
+  untilRow: number | null
+  style: LanePicture['style']
+  hue: Hue
+}
+
+interface NodeNow {
+  style: 'leads' | 'follows' | 'stands'
+  hue: Hue
+  isDown: boolean
+  isPaused: boolean
+  open: Stretch | null
+}
+
+/** How far everything was when so many rows had been read. */
+interface Mark {
+  readonly rows: number
+  readonly lanes: number
+  readonly truths: number
+  readonly marks: number
+  readonly notes: number
+  readonly interventionCount: number
+  readonly faults: readonly ActiveFault[]
+  /** Each with the place of its open stretch among the lanes, -1 without one. */
+  readonly nodes: readonly (Omit<NodeNow, 'open'> & { readonly id: string; readonly openAt: number })[]
+}
+
+/** Rows between marks: a fork reads at most so many again. */
+const MARK_EVERY = 2_000
+
+export class Chronicle {
+  readonly lanes: Stretch[] = []
+  readonly truths: (TruthPicture & { readonly row: number })[] = []
+  readonly marks: Landmark[] = []
+  readonly notes: KeptNote[] = []
+  /** Row of each intervention. */
+  readonly interventionRows = new Map<string, number>()
+  private rows = 0
+  private readonly nodes = new Map<string, NodeNow>()
+  private readonly saved: Mark[] = []
+  private readonly sim: Sim
+  private readonly trace: Trace
+  private readonly interventions: ReadonlyMap<string, Intervention>
+  private faults: readonly ActiveFault[] = []
+
+  constructor(sim: Sim, trace: Trace, interventions: readonly Intervention[]) {
+    this.sim = sim
+    this.trace = trace
+    this.interventions = new Map(interventions.map((intervention) => [intervention.id, intervention]))
+  }
+
+  /** That of another run, whose trace has the first `rows` rows in common with this one's. */
+  fork(trace: Trace, interventions: readonly Intervention[], rows: number): Chronicle {
+    const fork = new Chronicle(this.sim, trace, interventions)
+    const mark = this.saved.findLast((each) => each.rows <= rows)
+    if (mark !== undefined) fork.continueFrom(this, mark)
+    return fork
+  }
+
+  /** Reads what was recorded since the last time. */
+  catchUp(): void {
+    for (; this.rows < this.trace.rows; this.rows++) {
+      if (this.rows % MARK_EVERY === 0 && this.rows > 0) this.save()
+      this.readRow(this.rows)
+    }
+  }
+
+  private save(): void {
+    const { rows, lanes, truths, marks, interventionRows, faults } = this
+    const nodes = [...this.nodes].map(([id, { open, ...now }]) => {
+      return { id, ...now, openAt: open === null ? -1 : lanes.lastIndexOf(open) }
+    })
+    this.saved.push({
+      rows,
+      lanes: lanes.length,
+      truths: truths.length,
+      marks: marks.length,
+      notes: this.notes.length,
+      interventionCount: interventionRows.size,
+      faults,
+      nodes,
+    })
+  }
+
+  /** Stretches that were open at the mark may have ended since: those are this one's own. */
+  private continueFrom(other: Chronicle, mark: Mark): void {
+    this.rows = mark.rows
+    this.faults = mark.faults
+    this.saved.push(...other.saved.slice(0, other.saved.indexOf(mark) + 1))
+    for (const lane of other.lanes.slice(0, mark.lanes)) this.lanes.push(lane)
+    for (const truth of other.truths.slice(0, mark.truths)) this.truths.push(truth)
+    for (const each of other.marks.slice(0, mark.marks)) this.marks.push(each)
+    for (const note of other.notes.slice(0, mark.notes)) this.notes.push(note)
+    for (const [id, row] of [...other.interventionRows].slice(0, mark.interventionCount))
+      this.interventionRows.set(id, row)
+    for (const { id, openAt, ...now } of mark.nodes) {
+      const lane = this.lanes[openAt]
+      const open = lane === undefined ? null : { ...lane, untilUs: null, untilRow: null }
+      if (open !== null) this.lanes[openAt] = open
+      this.nodes.set(id, { ...now, open })
+    }
+  }
+
+  private readRow(row: number): void {
+    const { trace } = this
+    const kind = trace.kind(row)
+    if (kind === 'boot')
+      this.changeLane(trace.nodeIds[trace.node(row)]!, row, (now) => Object.assign(now, { style: 'follows' }))
+    if (kind === 'intervention') this.readIntervention(trace.label(row), row)
+    for (const note of trace.notes(row)) {
+      const { code, params } = note
+      const lane = note.node === '' ? null : this.sim.lane(code, params)
+      if (lane !== null) this.changeLane(note.node, row, (now) => Object.assign(now, lane))
+      const truth = this.sim.truth(code, params)
+      if (truth !== null) this.truths.push({ ...truth, fromUs: trace.atUs(row), row })
+      if (this.sim.keptNotes?.includes(code))
+        this.notes.push({ row, atUs: trace.atUs(row), node: note.node, code, params })
+      const mark = this.sim.landmarks[code]
+      if (mark !== undefined) this.mark(row, mark, lane?.hue ?? this.nodes.get(note.node)?.hue ?? null)
+    }
+  }
+
+  private readIntervention(id: string, row: number): void {
+    if (this.interventionRows.has(id)) return
+    this.interventionRows.set(id, row)
+    const intervention = this.interventions.get(id)
+    if (intervention === undefined) return
+    const { kind } = intervention.do
+    if (PERSISTENT.has(kind) || kind === 'message') this.mark(row, 'fault', null)
+    if (kind === 'heal' || kind === 'restart' || kind === 'resume') this.mark(row, 'heal', null)
+    this.faults = faultsAfter(this.faults, intervention)
+    for (const node of this.nodes.keys()) this.changeLane(node, row, (now) => this.followFaults(node, now))
+  }
+
+  private followFaults(node: string, now: NodeNow): void {
+    const isDown = this.faults.some(isOn('crash', node))
+    // A restarted node knows its term from disk but leads nothing.
+    if (now.isDown && !isDown) now.style = 'follows'
+    now.isDown = isDown
+    now.isPaused = this.faults.some(isOn('pause', node))
+  }
+
+  private changeLane(node: string, row: number, change: (now: NodeNow) => void): void {
+    const now = this.nodes.get(node) ?? {
+      style: 'follows',
+      hue: null,
+      isDown: false,
+      isPaused: false,
+      open: null,
+    }
+    this.nodes.set(node, now)
+    change(now)
+    const style = now.isDown ? 'down' : now.isPaused ? 'paused' : now.style
+    const hue = now.isDown ? null : now.hue
+    if (now.open !== null && now.open.style === style && now.open.hue === hue) return
+    // One event may say several things; what it came to is what is drawn.
+    if (now.open?.fromRow === row) {
+      Object.assign(now.open, { style, hue })
+      return
+    }
+    const atUs = this.trace.atUs(row)
+    if (now.open !== null) Object.assign(now.open, { untilUs: atUs, untilRow: row })
+    now.open = { node, fromUs: atUs, fromRow: row, untilUs: null, untilRow: null, style, hue }
+    this.lanes.push(now.open)
+  }
+
+  private mark(row: number, kind: Landmark['kind'], hue: Hue): void {
+    const last = this.marks.at(-1)
+    if (last?.row === row && last.kind === kind) return
+    this.marks.push({ row, atUs: this.trace.atUs(row), kind, hue })
+  }
+}
+
+/** Marks of the trace, violations and beats, in order. */
+export function allLandmarks(
+  chronicle: Chronicle,
+  violations: readonly Violation[],
+  beats: readonly { readonly row: number; readonly atUs: number }[],
+): Landmark[] {
+  const broken = violations.map(({ row, atUs }): Landmark => ({ row, atUs, kind: 'violation', hue: null }))
+  const told = beats.map(({ row, atUs }): Landmark => ({ row, atUs, kind: 'beat', hue: null }))
+  return [...chronicle.marks, ...broken, ...told].sort((a, b) => a.row - b.row)
+}

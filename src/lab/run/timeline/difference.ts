@@ -1,0 +1,38 @@
+// What two runs of one scenario differ in, read off their documents: the moment from which they may not be the same.
+
+import { interventionsOf, type Place, type RunDocument, stockDocument } from '../../../document/document.ts'
+import type { Scenario } from '../../../kit/story/scenario.ts'
+import { firstChangeUs } from './timeline.ts'
+
+const known = new WeakMap<RunDocument, WeakMap<RunDocument, number | null>>()
+
+/** µs at which the first thing differs, 0 for runs that begin differently; null for documents of one run. */
+export function firstDifferenceUs(a: RunDocument, b: RunDocument, scenario: Scenario): number | null {
+  if (a === b) return null
+  const others = known.get(a) ?? new WeakMap<RunDocument, number | null>()
+  known.set(a, others)
+  const before = others.get(b)
+  if (before !== undefined) return before
+  const found = isSameStart(a, b)
+    ? firstChangeUs(interventionsOf(a, scenario), interventionsOf(b, scenario))
+    : 0
+  others.set(b, found)
+  return found
+}
+
+/** As far as its story goes, the run is as the scenario has it. */
+export function isStock(place: Place, document: RunDocument): boolean {
+  const { scenario } = place
+  const changedUs = firstDifferenceUs(document, stockDocument(place, document.dice), scenario)
+  return changedUs === null || changedUs > scenario.durationUs
+}
+
+function isSameStart(a: RunDocument, b: RunDocument): boolean {
+  const startOf = ({ line = '', grammar, seed, dice, settings, broken }: RunDocument) =>
+    JSON.stringify([line, grammar, seed, dice, Object.entries(settings).sort(byKey), [...broken].sort()])
+  return startOf(a) === startOf(b)
+}
+
+function byKey([a]: readonly [string, unknown], [b]: readonly [string, unknown]): number {
+  return a < b ? -1 : a > b ? 1 : 0
+}

@@ -1,0 +1,39 @@
+// From each fault that came into force to what ended it: its heal, a heal of everything, the command that undoes it, or
+// another fault in its place.
+
+import { faultsAfter } from '../../../engine/faultsInForce.ts'
+import { inOrder } from '../../../engine/intervention.ts'
+import type { ActiveFault, Intervention } from '../../../kit/engineTypes.ts'
+import type { RunInfo } from '../frame.ts'
+import { faultTitle } from '../words/titles.ts'
+
+export interface EndedFault {
+  readonly fault: Intervention
+  /** null while nothing in the list ends it. */
+  readonly end: Intervention | null
+}
+
+/** The faults that come into force, in order, with what ends each. */
+export function endedFaults(interventions: readonly Intervention[]): readonly EndedFault[] {
+  const spans: { fault: Intervention; end: Intervention | null }[] = []
+  let faults: readonly ActiveFault[] = []
+  for (const each of inOrder(interventions)) {
+    const before = faults
+    faults = faultsAfter(before, each)
+    const over = new Set(before.filter((fault) => !faults.includes(fault)).map(({ id }) => id))
+    for (const span of spans) if (span.end === null && over.has(span.fault.id)) span.end = each
+    if (faults.at(-1)?.id === each.id) spans.push({ fault: each, end: null })
+  }
+  return spans
+}
+
+export function faultSpans(interventions: readonly Intervention[], endUs: number): RunInfo['faultSpans'] {
+  return endedFaults(interventions)
+    .filter(({ fault }) => fault.atUs <= endUs)
+    .map(({ fault, end }) => ({
+      fromUs: fault.atUs,
+      untilUs: end === null || end.atUs > endUs ? null : end.atUs,
+      title: faultTitle(fault.do),
+      node: fault.do.kind === 'crash' || fault.do.kind === 'pause' ? fault.do.node : null,
+    }))
+}

@@ -1,0 +1,26 @@
+// Where a run can go no further, said in a sentence with what can still be done: for whoever wants to go on.
+
+import { LONGEST_US, MAX_INTERVENTIONS } from '../../../document/schema.ts'
+import { REDUCE_STATE_ADVICE } from '../../../engine/stateSize.ts'
+import { grouped } from '../../../kit/util/result.ts'
+import { MAX_ROWS, type Timeline } from './timeline.ts'
+
+/** Why no more of the run can be recorded; null while it can. */
+export function limitOf(timeline: Timeline): string | null {
+  if (timeline.isStateTooLarge)
+    return `The run ends here: its state exceeds the limit of ${Math.floor(timeline.maxStateBytes / 1_000_000)} MB. ${REDUCE_STATE_ADVICE}`
+  if (timeline.isFull)
+    return `The run ends here: it holds at most ${grouped(MAX_ROWS)} events. Rewind to inspect it or to make a change.`
+  if (timeline.endUs >= LONGEST_US)
+    return `The run ends here: it lasts at most ${LONGEST_US / 60_000_000} minutes. Rewind to inspect it or to make a change.`
+  if (timeline.nextUnrecordedUs() === null)
+    return 'No more events are scheduled. Send a request, heal a fault, or rewind.'
+  return null
+}
+
+/** Why a run cannot have so many manual interventions; null when it can. */
+export function crowdProblem(count: number): string | null {
+  return count <= MAX_INTERVENTIONS
+    ? null
+    : `a run has at most ${grouped(MAX_INTERVENTIONS)} manual interventions`
+}

@@ -1,0 +1,93 @@
+// Which client's operation each event goes back to, and how many messages operations have caused up to it. An event has
+// the operation of its cause. What servers do when a timer of their own runs out, heartbeats and elections, goes back to
+// nobody, unless they set that timer to go on with what a client asked for. Messages to and from clients are always theirs.
+
+import type { Operation } from '../../../engine/observer.ts'
+import { Numbers } from '../../../engine/pages.ts'
+import type { Trace } from '../../../engine/trace.ts'
+import type { Sim } from '../../../kit/system/sim.ts'
+
+const NOBODY = -1
+/** A server that is started again goes on for clients whose names it read off its disk. */
+const SOMEBODY = -2
+
+export class Origins {
+  private readonly onBehalf: ReadonlySet<string>
+  private readonly isServer: readonly boolean[]
+  private readonly trace: Trace
+  private operations = new Numbers()
+  /** Messages up to each event that operations caused. */
+  private caused = new Numbers()
+  private messages = 0
+  private asked = 0
+
+  constructor(sim: Pick<Sim, 'onBehalf'>, isServer: readonly boolean[], trace: Trace) {
+    this.onBehalf = new Set(sim.onBehalf)
+    this.isServer = isServer
+    this.trace = trace
+  }
+
+  /** Of a run that has the first `rows` events in common with this one. */
+  fork(trace: Trace, rows: number): Origins {
+    const fork = new Origins({ onBehalf: [...this.onBehalf] }, this.isServer, trace)
+    fork.operations = this.operations.fork()
+    fork.caused = this.caused.fork()
+    fork.operations.truncate(rows)
+    fork.caused.truncate(rows)
+    fork.messages = trace.firstSentFrom(fork.operations.length)
+    return fork
+  }
+
+  /** Reads the events up to `rows`; the history is of the same run, and may be longer. */
+  read(history: readonly Operation[], rows: number): void {
+    const { trace, operations, caused } = this
+    while (operations.length < rows) {
+      const row = operations.length
+      operations.push(this.askedIn(history, row) ?? this.inherited(row))
+      let count = row === 0 ? 0 : caused.get(row - 1)
+      for (; this.messages < trace.messages && trace.sentRow(this.messages) === row; this.messages++)
+        if (this.isCaused(this.messages)) count++
+      caused.push(count)
+    }
+  }
+
+  /** Id of the operation that the event goes back to; null for none that is known. */
+  of(row: number): number | null {
+    const operation = row < 0 ? NOBODY : this.operations.get(row)
+    return operation < 0 ? null : operation
+  }
+
+  /** How many messages operations have caused by the end of this event. */
+  causedBy(row: number): number {
+    return row < 0 ? 0 : this.caused.get(row)
+  }
+
+  /** Bytes that it holds; of what is in `seen`, because others share it, only once. */
+  bytes(seen: Set<object>): number {
+    return this.operations.bytes(seen) + this.caused.bytes(seen)
+  }
+
+  private isCaused(message: number): boolean {
+    const { trace, isServer } = this
+    const isClients = !(isServer[trace.senderOf(message)]! && isServer[trace.receiverOf(message)]!)
+    return isClients || this.operations.get(trace.sentBy(message)) !== NOBODY
+  }
+
+  /** The latest that a client asked for in this event. */
+  private askedIn(history: readonly Operation[], row: number): number | null {
+    let found: number | null = null
+    while (this.asked < history.length && history[this.asked]!.invokedRow <= row) {
+      if (history[this.asked]!.invokedRow === row) found = this.asked
+      this.asked++
+    }
+    return found
+  }
+
+  private inherited(row: number): number {
+    const { trace, isServer } = this
+    const cause = trace.cause(row)
+    if (cause < 0) return trace.kind(row) !== 'boot' && this.onBehalf.has('restart') ? SOMEBODY : NOBODY
+    const isOwn = trace.kind(row) === 'timer' && isServer[trace.node(row)] === true
+    return isOwn && !this.onBehalf.has(trace.label(row)) ? NOBODY : this.operations.get(cause)
+  }
+}

@@ -1,0 +1,353 @@
+// What was done, in words: the undo title ("Crash n1"), the chip of a fault in force ("n1 crashed"), the sentence
+// in the feed ("You crash n1"), and what a fault touched ("12 messages lost").
+
+import { typicalMaxUs } from '../../../engine/distribution.ts'
+import type {
+  Command,
+  Distribution,
+  FaultImpact,
+  Links,
+  MessageAct,
+  Order,
+} from '../../../kit/engineTypes.ts'
+import { milliseconds } from '../../../kit/system/words.ts'
+import type { Doer } from './doer.ts'
+
+/** What ids stand for in a run. */
+export interface Names {
+  /** "“PreVote” to on" */
+  readonly setting: (key: string, value: number | boolean | string) => string
+  readonly rule: (id: string) => string
+  /** The fault of that intervention; null if there is none. */
+  readonly fault: (id: string) => Command | null
+  /** The system's own phrase for an order: "run COMMIT". */
+  readonly order: (order: Order) => string | null
+}
+
+const IDS_ALONE: Names = {
+  setting: (key, value) => `${key} to ${value}`,
+  rule: (id) => id,
+  fault: () => null,
+  order: () => null,
+}
+
+/** Imperative, for buttons, undo and menus: "Crash n1". */
+export function actionTitle(command: Command, order = IDS_ALONE.order): string {
+  const text = phrase(command, { ...IDS_ALONE, order })
+  return text.charAt(0).toUpperCase() + text.slice(1)
+}
+
+/** "You crash n1" for the user's own action; "n1 crashes" for any other. */
+export function interventionSentence(command: Command, doer: Doer, names: Names = IDS_ALONE): string {
+  if (doer === 'you') return `You ${phrase(command, names)}`
+  return eventSentence(resolveHeal(command, names), doer, names)
+}
+
+function eventSentence(command: Command, doer: Doer, names: Names): string {
+  switch (command.kind) {
+    case 'crash':
+      return `${command.node} crashes${command.loseDisk === true ? ' and loses its disk' : ''}`
+    case 'restart':
+    case 'pause':
+    case 'resume':
+      return `${command.node} ${command.kind}s`
+    case 'cut':
+      return `The network is partitioned: ${cutTitle(command.name)}`
+    case 'tell':
+      return `${command.node} ${orderPredicate(command.order, names)}`
+    case 'message':
+      return `A message from ${command.message.from} to ${command.message.to} is ${ACT_FATES[command.act]}`
+    case 'heal':
+      return command.fault === undefined
+        ? 'All faults end'
+        : `The fault ${faultName(command.fault, names)} ends`
+    case 'degrade':
+      return `${command.node} is now ${command.name}`
+    default:
+      // Every phrase starts with a regular verb.
+      return `The ${doer} ${phrase(command, names).replace(' ', 's ')}`
+  }
+}
+
+/** An imperative verb phrase in lower case. */
+function phrase(given: Command, names: Names): string {
+  const command = resolveHeal(given, names)
+  switch (command.kind) {
+    case 'crash':
+      return `crash ${command.node}${command.loseDisk === true ? ' and lose its disk' : ''}`
+    case 'restart':
+    case 'pause':
+    case 'resume':
+      return `${command.kind} ${command.node}`
+    case 'slow':
+      return `slow ${command.node} down to ${milliseconds(command.serviceUs)} ms per event`
+    case 'slowDisk':
+      return `slow ${command.node}’s disk to ${milliseconds(command.syncUs)} ms per fsync`
+    case 'lyingDisk':
+      return `make ${command.node}’s disk ignore fsync`
+    case 'clock':
+      return `skew ${command.node}’s clock: ${clockWords(command)}`
+    case 'cut':
+      return `cut the network: ${cutTitle(command.name)}`
+    case 'latency':
+      return `set the latency ${onLinks(command.links)} to ${latencyWords(command.latency)}`
+    case 'loss':
+      return `drop ${percent(command.probability)} of messages ${onLinks(command.links)}`
+    case 'duplicate':
+    case 'reorder':
+      return `${command.kind} ${percent(command.probability)} of messages ${onLinks(command.links)}`
+    case 'hold':
+      return `hold messages ${onLinks(command.links)}`
+    case 'message':
+      return messagePhrase(command)
+    case 'tell': {
+      const own = names.order(command.order)
+      return `tell ${command.node}${own === null ? `: ${orderWords(command.order)}` : ` to ${own}`}`
+    }
+    case 'align':
+      return `align the ${command.timer} timers of ${command.nodes.join(', ')}`
+    case 'set':
+      return `set ${names.setting(command.key, command.value)}`
+    case 'plan':
+      return `set ${command.name}`
+    case 'degrade':
+      return `make ${command.node} ${command.name}`
+    case 'dice':
+      return 'change the random seed'
+    case 'rule':
+      return `${command.broken ? 'leave out' : 'restore'} a rule: ${names.rule(command.rule)}`
+    case 'heal':
+      return `heal ${command.fault === undefined ? 'everything' : faultName(command.fault, names)}`
+  }
+}
+
+/** Healing a crash is a restart, and healing a pause is a resume. */
+export function resolveHeal(command: Command, names: Names): Command {
+  const fault = command.kind === 'heal' && command.fault !== undefined ? names.fault(command.fault) : null
+  if (fault?.kind === 'crash') return { kind: 'restart', node: fault.node }
+  return fault?.kind === 'pause' ? { kind: 'resume', node: fault.node } : command
+}
+
+function faultName(id: string, names: Names): string {
+  const fault = names.fault(id)
+  return fault === null ? id : `“${faultTitle(fault)}”`
+}
+
+function messagePhrase({ act, message }: Extract<Command, { kind: 'message' }>): string {
+  const text = `${act} a message from ${message.from} to ${message.to}`
+  return act === 'deliver' ? `${text} immediately` : text
+}
+
+/** A fault in force, for its chip: "n1 crashed". */
+export function faultTitle(command: Command): string {
+  switch (command.kind) {
+    case 'crash':
+      return command.loseDisk === true ? `${command.node} crashed, disk lost` : `${command.node} crashed`
+    case 'pause':
+      return `${command.node} paused`
+    case 'slow':
+      return `${command.node} slow: ${milliseconds(command.serviceUs)} ms per event`
+    case 'slowDisk':
+      return `${command.node} slow disk: ${milliseconds(command.syncUs)} ms`
+    case 'lyingDisk':
+      return `${command.node} ignores fsync`
+    case 'clock':
+      return `${command.node} clock ${clockWords(command)}`
+    case 'degrade':
+      return `${command.node} ${command.name}`
+    case 'cut':
+      return cutTitle(command.name)
+    case 'latency':
+      return `latency ${latencyWords(command.latency)} ${onLinks(command.links)}`
+    case 'loss':
+      return `loss ${percent(command.probability)} ${onLinks(command.links)}`
+    case 'duplicate':
+      return `duplicates ${percent(command.probability)} ${onLinks(command.links)}`
+    case 'reorder':
+      return `reorder ${percent(command.probability)} ${onLinks(command.links)}`
+    case 'hold':
+      return `messages held ${onLinks(command.links)}`
+    default:
+      return actionTitle(command)
+  }
+}
+
+const CUT_TITLES: readonly (readonly [RegExp, string])[] = [
+  [/^(\S+) alone(?: with the clients)?$/, '$1 cut off from the other servers'],
+  [/^(\S+) hears nobody$/, '$1 cannot receive from the other servers'],
+  [/^nobody hears (\S+)$/, '$1 cannot send to the other servers'],
+  [/^(\S+) is the only bridge$/, 'two sides connected only through $1'],
+  [/^every node sees another majority$/, 'each node reaches a different majority'],
+  [/^(.+) against (.+)$/, '$1 cut off from $2'],
+  [/^(\S+) to (\S+) cut$/, '$1 cannot send to $2'],
+]
+
+/** The name of a cut is part of a run's fingerprint, so generated names are reworded only for display. */
+export function cutTitle(name: string): string {
+  const rule = CUT_TITLES.find(([pattern]) => pattern.test(name))
+  return rule === undefined ? name : name.replace(...rule)
+}
+
+/** What a fault does to a link, beside the spring that shows it; null if nothing. */
+export function disturbance(command: Command): string | null {
+  switch (command.kind) {
+    case 'latency':
+      return `latency ${latencyWords(command.latency)}`
+    case 'loss':
+      return `loss ${percent(command.probability)}`
+    case 'duplicate':
+      return `duplicates ${percent(command.probability)}`
+    case 'reorder':
+      return `reorder ${percent(command.probability)}`
+    case 'hold':
+      return 'held'
+    default:
+      return null
+  }
+}
+
+/** Short word for what is wrong with a node besides its status; null if nothing. */
+export function badge(command: Command): string | null {
+  switch (command.kind) {
+    case 'slow':
+      return 'slow'
+    case 'slowDisk':
+      return 'slow disk'
+    case 'lyingDisk':
+      return 'ignores fsync'
+    case 'clock':
+      return `clock ${clockWords(command)}`
+    case 'degrade':
+      return command.name
+    default:
+      return null
+  }
+}
+
+/** "12 messages lost, 3 writes lost"; says so when nothing was touched. */
+export function effectText(command: Command, impact: FaultImpact): string {
+  // What it changes is inside the node, and nothing of it can be counted.
+  if (command.kind === 'degrade') return 'active'
+  const { readings = 0 } = impact
+  const parts = (['messages', 'timers', 'writes'] as const)
+    .filter((what) => impact[what] > 0)
+    .map((what) => touchedTitle(command, what, impact[what]))
+  if (readings > 0) parts.push(`read the wrong time ${readings === 1 ? 'once' : `${readings} times`}`)
+  return parts.length === 0 ? 'no effect on this run' : parts.join(', ')
+}
+
+/** "12 messages lost" */
+export function touchedTitle(
+  command: Command,
+  what: Exclude<keyof FaultImpact, 'readings'>,
+  count: number,
+): string {
+  const fate = { messages: messageFate, timers: timerFate, writes: writeFate }[what](command)
+  const noun = count === 1 ? what.slice(0, -1) : what
+  return `${count} ${noun} ${fate}`
+}
+
+function messageFate(command: Command): string {
+  switch (command.kind) {
+    // It may be shorter than usual, too.
+    case 'latency':
+      return 'at this latency'
+    case 'slow':
+    case 'slowDisk':
+    case 'reorder':
+    case 'pause':
+      return 'delayed'
+    case 'duplicate':
+      return 'duplicated'
+    case 'hold':
+      return 'held'
+    case 'message':
+      return ACT_FATES[command.act]
+    default:
+      return 'lost'
+  }
+}
+
+const ACT_FATES: Readonly<Record<MessageAct, string>> = {
+  drop: 'lost',
+  hold: 'held',
+  deliver: 'delivered immediately',
+  duplicate: 'duplicated',
+}
+
+function timerFate({ kind }: Command): string {
+  if (kind === 'crash') return 'cancelled'
+  return kind === 'align' ? 'aligned' : 'delayed'
+}
+
+function writeFate({ kind }: Command): string {
+  if (kind === 'slowDisk') return 'delayed'
+  return kind === 'lyingDisk' ? 'not persisted by fsync' : 'lost'
+}
+
+/** "writes x=7", "runs COMMIT" */
+function orderPredicate(order: Order, names: Names): string {
+  const own = names.order(order) ?? (['read', 'write'].includes(order.name) ? orderWords(order) : null)
+  return own?.replace(/^\w+/, '$&s') ?? `receives the command “${orderWords(order)}”`
+}
+
+/** "write x=7", "read x at n1", "timeout". */
+function orderWords({ name, key, value, to, by, voters, ...rest }: Order): string {
+  const about = key === undefined ? value : value === undefined ? key : `${key}=${value}`
+  const others = Object.values(rest).filter((part) => typeof part !== 'object')
+  const where = to === undefined ? undefined : `at ${to}`
+  return [
+    name,
+    about,
+    ...others,
+    by && `by ${by}`,
+    voters && `the voters to ${[voters].flat().join(', ')}`,
+    where,
+  ]
+    .filter((part) => part !== undefined)
+    .join(' ')
+}
+
+function clockWords({
+  offsetUs,
+  driftPpm,
+}: {
+  readonly offsetUs: number
+  readonly driftPpm: number
+}): string {
+  const offset = offsetUs === 0 ? null : `${offsetUs > 0 ? '+' : ''}${milliseconds(offsetUs)} ms`
+  const drift = driftPpm === 0 ? null : `${Math.abs(driftPpm) / 10_000}% ${driftPpm > 0 ? 'fast' : 'slow'}`
+  return [offset, drift].filter((part) => part !== null).join(', ') || 'in sync'
+}
+
+function latencyWords(latency: Distribution): string {
+  switch (latency.kind) {
+    case 'constant':
+      return `${milliseconds(latency.us)} ms`
+    case 'uniform':
+      return `${milliseconds(latency.minUs)}–${milliseconds(latency.maxUs)} ms`
+    case 'exponential':
+      return `${milliseconds(latency.meanUs)} ms on average`
+    case 'lognormal':
+      return `about ${milliseconds(latency.medianUs)} ms`
+    case 'bimodal':
+      return `${milliseconds(latency.fastUs)} ms, ${percent(latency.slowShare)} up to ${milliseconds(typicalMaxUs(latency))} ms`
+    case 'pareto':
+      return `at least ${milliseconds((latency.plusUs ?? 0) + latency.minUs)} ms`
+    case 'mixture':
+      return `${percent(latency.share)} ${latencyWords(latency.first)}, otherwise ${latencyWords(latency.second)}`
+  }
+}
+
+function onLinks(links: Links): string {
+  if (links === 'all') return 'everywhere'
+  const nodes = [...new Set(links.flat())]
+  if (links.length === 1) return `${links[0]![0]}→${links[0]![1]}`
+  if (nodes.length === 2) return `between ${nodes[0]} and ${nodes[1]}`
+  const hub = nodes.find((node) => links.every((link) => link.includes(node)))
+  return hub === undefined ? `on ${links.length} links` : `on ${hub}’s links`
+}
+
+function percent(share: number): string {
+  return `${Math.round(share * 1000) / 10}%`
+}

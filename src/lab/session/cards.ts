@@ -1,0 +1,79 @@
+// Scenarios and sims as the gallery and the bar show them: data only, fit to be sent to the page.
+
+import type { Place } from '../../document/document.ts'
+import type { ClusterKit } from '../../kit/cluster/cluster.ts'
+import { clusterOfNodes, writeCluster } from '../../kit/cluster/text.ts'
+import type { Scenario } from '../../kit/story/scenario.ts'
+import type { Sim } from '../../kit/system/sim.ts'
+import type { Against } from './comparison.ts'
+import type { ScenarioCard, SimCard } from './state.ts'
+import { marksOf } from './until/marks.ts'
+
+export function scenarioCard(scenario: Scenario): ScenarioCard {
+  const { id, sim, title, blurb, question, minutes, showsRule } = scenario
+  return {
+    id,
+    sim,
+    title,
+    blurb,
+    question,
+    minutes,
+    after: scenario.after ?? null,
+    contrast: scenario.contrast?.say ?? null,
+    ...(scenario.contrast?.tradeoff && { sides: scenario.contrast.tradeoff.sides.map(({ name }) => name) }),
+    switches: switchesOf(scenario),
+    ...(showsRule !== undefined && { showsRule }),
+    design: scenario.design ?? null,
+    beside: besideOf(scenario),
+    line: null,
+  }
+}
+
+/** A contrast that changes more than rules does not show what a switch alone does. */
+export function switchesOf({ rules, contrast }: Scenario): readonly string[] {
+  const { rules: contrasted = [], ...more } = contrast?.change ?? {}
+  return Object.keys(more).length === 0 && contrast?.isRuleExample !== false
+    ? [...rules, ...contrasted]
+    : rules
+}
+
+/** What the scenario contrasts itself with, where that differs from the start and in nothing that is done later. */
+function besideOf({ contrast, rules }: Scenario): Against | null {
+  if (contrast === undefined) return null
+  const { settings = {}, rules: others = [], without, add } = contrast.change
+  if (without !== undefined || add !== undefined) return null
+  const broken = [...new Set([...rules, ...others])]
+  return {
+    name: contrast.tradeoff?.sides[1].name ?? 'the variant',
+    settings,
+    ...(others.length === 0 ? {} : { broken }),
+  }
+}
+
+export function simCard(sim: Sim): SimCard {
+  const { id, title, blurb, sheet, settings, rules, alignable, legend = null } = sim
+  return {
+    id,
+    title,
+    blurb,
+    sheet,
+    settings,
+    rules,
+    legend,
+    kit: sim.kit ?? null,
+    marks: marksOf(sim),
+    futureUs: sim.ending?.afterUs ?? null,
+    alignable: alignable === null ? null : { timer: alignable.timer, title: alignable.title },
+  }
+}
+
+export function cardsOf({ sim, scenario }: Place): {
+  readonly scenario: ScenarioCard
+  readonly sim: SimCard
+} {
+  return { scenario: { ...scenarioCard(scenario), line: lineOf(scenario, sim.kit) }, sim: simCard(sim) }
+}
+
+function lineOf({ topology }: Scenario, kit: ClusterKit | undefined): string | null {
+  return kit === undefined ? null : writeCluster(clusterOfNodes(topology, kit), kit)
+}

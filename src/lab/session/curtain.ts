@@ -1,0 +1,55 @@
+// What a candidate's or an audience's page is told while the question is open. The future is taken out here, in one place,
+// so that no view can show it by mistake.
+
+import type { Chain } from '../explain/why/why.ts'
+import type { RunInfo } from '../run/frame.ts'
+import type { Recording } from '../run/recording/recording.ts'
+import { faultSpans } from '../run/timeline/faultSpans.ts'
+import type { LabState } from './state.ts'
+
+type Curtain = NonNullable<RunInfo['predict']>
+
+/** The page compares runs by identity. */
+const known = new WeakMap<RunInfo, RunInfo>()
+
+export function beforeCurtain(state: LabState, curtain: Curtain, recording: Recording): LabState {
+  const { frame } = state
+  const run = known.get(state.run) ?? runBefore(curtain, recording)
+  known.set(state.run, run)
+  const faults = frame.faults.map((fault) => ({
+    ...fault,
+    effect: fault.effect.replace('on this run', 'yet'),
+  }))
+  const { hints } = frame.cluster
+  // A sandbox's hints do not depend on its run.
+  const cluster =
+    hints && !state.isSandbox ? { ...frame.cluster, hints: { ...hints, isHidden: true } } : frame.cluster
+  return { ...state, run, frame: { ...frame, rows: run.rows, faults, cluster }, compare: null }
+}
+
+export function chainBefore(curtain: Curtain, { lines, effect }: Chain): Chain {
+  if (lines.some(({ row }) => row > curtain.row)) return { lines: [], effect: null }
+  return { lines, effect: effect !== null && effect <= curtain.row ? effect : null }
+}
+
+function runBefore({ row, atUs }: Curtain, recording: Recording): RunInfo {
+  const { experiment: _future, ...run } = recording.info()
+  const isPast = (one: { readonly row: number }) => one.row <= row
+  const interventions = run.interventions.filter(
+    ({ id }) => (recording.chronicle.interventionRows.get(id) ?? row + 1) <= row,
+  )
+  return {
+    ...run,
+    landmarks: run.landmarks.filter(isPast),
+    bands: run.bands
+      .filter(({ fromUs }) => fromUs <= atUs)
+      .map((band) => ({ ...band, untilUs: Math.min(band.untilUs, atUs) })),
+    faultSpans: faultSpans(interventions, run.endUs),
+    interventions,
+    beats: run.beats.filter(isPast),
+    stops: [...run.stops.filter((stop) => stop.row < row), { row, atUs }],
+    learnt: null,
+    rows: row + 1,
+    limit: null,
+  }
+}

@@ -1,0 +1,111 @@
+// What a session asks about causes: the account, "Why?", and the account as the steps of a lesson or a story. It is
+// loaded on first use, and keeps one builder for all the runs of the session that start alike.
+
+import type { OwnStory } from '../../document/ownStory.ts'
+import { STORY_LIMITS } from '../../document/storyLimits.ts'
+import { PERSISTENT } from '../../engine/intervention.ts'
+import { AccountBuilder, loadSystem, lookAheadOf } from '../explain/account/account.ts'
+import { explainEvent } from '../explain/account/attribute.ts'
+import type { Account, AccountLine } from '../explain/account/picture.ts'
+import type { System } from '../explain/account/requestWatch.ts'
+import { listSteps } from '../explain/account/text.ts'
+import { type Asked, type Chain, whyOf } from '../explain/why/why.ts'
+import type { Experiment, OwnActions } from '../run/document/experiment.ts'
+import type { Recording } from '../run/recording/recording.ts'
+import { type CausalRun, chainOf } from '../run/timeline/causes.ts'
+import { firstDifferenceUs } from '../run/timeline/difference.ts'
+import type { Playhead } from '../run/timeline/seek.ts'
+import { momentAt } from './story/ownTelling.ts'
+
+export class Explainer {
+  private readonly system: System
+  private last: { readonly recording: Recording; readonly builder: AccountBuilder } | null = null
+
+  private constructor(system: System) {
+    this.system = system
+  }
+
+  static async load({ place, timeline }: Recording): Promise<Explainer> {
+    return new Explainer(await loadSystem(place.sim, timeline.spec))
+  }
+
+  account(recording: Recording, playhead: Playhead): Account {
+    // Every line must be a place to seek to, even past the end of the run so far.
+    recording.allowSeeksUntil(lookAheadOf(playhead).us)
+    return this.builderFor(recording).build(playhead, lookAheadOf(playhead))
+  }
+
+  /** Tells nothing of what comes after `limit`. */
+  accountUntil(recording: Recording, playhead: Playhead, limit = playhead): Account {
+    return this.builderFor(recording).build(playhead, limit)
+  }
+
+  why(recording: Recording, asked: Asked, playhead: Playhead): Chain {
+    const { timeline } = recording
+    const run = { ...recording.causal(), ...causalWords(this.system) }
+    const explain = (row: number) => {
+      const atUs = timeline.trace.atUs(row)
+      if (timeline.spec.interventions.every((each) => each.atUs > atUs)) return chainOf(run, row)
+      const { blame } = this.builderFor(recording)
+      blame.advanceTo(atUs)
+      return explainEvent(run, blame, row)
+    }
+    return whyOf(recording.narrated(), run, timeline, asked, playhead.row, explain)
+  }
+
+  /** The user's actions with their consequences, and those of the scenario's later actions that the story no longer tells. */
+  experiment(recording: Recording, { ids, untilUs }: OwnActions): Experiment {
+    const { actions } = this.accountUntil(recording, { row: Number.POSITIVE_INFINITY, us: untilUs })
+    const isTold = (row: number) => recording.telling.beats.some((beat) => beat.row === row)
+    const first = Math.max(
+      0,
+      actions.findIndex(({ id }) => ids.includes(id)),
+    )
+    const lines = actions.slice(first).flatMap((action): readonly AccountLine[] => {
+      if (ids.includes(action.id)) return [action, ...action.consequences]
+      const news = action.consequences.filter(({ topic }) => topic !== 'verdict')
+      if (action.kind === 'tell' || news.length === 0 || isTold(action.row)) return []
+      // A script also pins timers and the like, which is not worth a step.
+      return PERSISTENT.has(action.kind) ? [action, ...news] : news
+    })
+    return { steps: listSteps(lines).map(({ text, ...place }) => ({ ...place, say: text })), untilUs }
+  }
+
+  /** Null if nothing was done before the playhead. A story has room for only so many steps; the notes hold the rest. */
+  story(recording: Recording, playhead: Playhead): OwnStory | null {
+    const { actions } = this.accountUntil(recording, playhead)
+    const lines = listSteps(actions.flatMap((action) => [action, ...action.consequences]))
+    if (lines.length === 0) return null
+    const steps = lines.slice(0, STORY_LIMITS.steps).map(({ row, atUs, text }) => ({
+      at: momentAt(recording.timeline.trace, { row, us: atUs }),
+      say: text.slice(0, STORY_LIMITS.sentence),
+      notes: '',
+    }))
+    const rest = lines.slice(STORY_LIMITS.steps).map(({ text }) => text)
+    const notes =
+      rest.length === 0 ? '' : ['After the last step:', ...rest].join('\n').slice(0, STORY_LIMITS.notes)
+    return { title: 'What happened', steps, question: null, learnt: '', notes }
+  }
+
+  private builderFor(recording: Recording): AccountBuilder {
+    const { last } = this
+    const { timeline, place, document } = recording
+    const run = { timeline, plannedIds: recording.plannedIds() }
+    const isSameStart =
+      last !== null && firstDifferenceUs(last.recording.document, document, place.scenario) !== 0
+    const builder = isSameStart ? last.builder : new AccountBuilder(this.system, run)
+    builder.follow(run)
+    this.last = { recording, builder }
+    return builder
+  }
+}
+
+function causalWords({ sim, words }: System): Pick<CausalRun, 'arrivalTimers' | 'requestFields'> {
+  const arrivalTimers = new Set(words.arrivalTimers ?? ['workload'])
+  if (words.requestFields === undefined) return { arrivalTimers }
+  const { note, message } = words.requestFields
+  const places = Object.entries(sim.words.fields ?? {}).flatMap(([code, names]) =>
+    names.includes(note) ? [[code, names.indexOf(note)] as const] : [],
+  )
+  return { arrivalTimers, requestFields: { places: new Map(places), message } }
+}

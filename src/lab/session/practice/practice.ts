@@ -1,0 +1,73 @@
+// Practising on a story's run: which tasks there are, how one begins, and what the run on show makes of it. Loaded when
+// somebody first practises. It is read off a run once, not at each moment: a step costs nothing more.
+
+import { type Place, type RunDocument, stockDocument, withoutPlayhead } from '../../../document/document.ts'
+import type { LinkReading } from '../../../document/links/link.ts'
+import { filled, momentOf } from '../../../kit/story/narration.ts'
+import type { GoalPart, Practice } from '../../../kit/story/practice.ts'
+import type { Story } from '../../../kit/story/scenario.ts'
+import { storyOf } from '../../../kit/story/story.ts'
+import { isSameJson } from '../../../kit/util/sameJson.ts'
+import { putContrast } from '../../run/document/contrast.ts'
+import type { Timeline } from '../../run/timeline/timeline.ts'
+import { allowanceInWords, excessOf } from './allowance.ts'
+import { listTaskControls } from './controls.ts'
+import type { PartPicture, PracticePicture } from './picture.ts'
+
+export async function tasksOf({ sim, scenario }: Place): Promise<readonly Practice[]> {
+  const all = (await sim.practice?.()) ?? []
+  return all.filter((one) => one.scenario === scenario.id)
+}
+
+/** The run that a task begins with. */
+export function startOf(place: Place, { start = {}, fromMs }: Practice): RunDocument {
+  const draft = structuredClone(stockDocument(place)) as Parameters<typeof putContrast>[0]
+  putContrast(draft, start)
+  return { ...(draft as RunDocument), at: { us: fromMs * 1000, row: null } }
+}
+
+/** A task is opened like a link to its run. */
+export async function readingOf(place: Place, task: string): Promise<LinkReading> {
+  const practice = (await tasksOf(place)).find(({ id }) => id === task)
+  if (practice === undefined) throw new Error(`${place.scenario.id} has no task ${task}`)
+  return { document: startOf(place, practice), problem: null, task }
+}
+
+interface Run {
+  readonly place: Place
+  readonly document: RunDocument
+  readonly timeline: Timeline
+}
+
+export async function practiceOf(run: Run, task: string | null): Promise<PracticePicture> {
+  const tasks = await tasksOf(run.place)
+  const current = tasks.find(({ id }) => id === task)
+  return {
+    tasks: tasks.map(({ id, task }) => ({ id, task })),
+    current: current === undefined ? null : pictureOf(run, current),
+  }
+}
+
+function pictureOf({ place, document, timeline }: Run, practice: Practice): PracticePicture['current'] {
+  const { id, task, allowed, goal, hints } = practice
+  const { end, endUs, trace } = timeline
+  const story = storyOf(end, trace, endUs, (row) => timeline.at(row))
+  const start = startOf(place, practice)
+  return {
+    id,
+    task,
+    hints,
+    allowed: allowanceInWords(allowed),
+    isTuned: (allowed.settings ?? 0) + (allowed.rules ?? 0) > 0,
+    controls: listTaskControls(place, practice),
+    isUntouched: isSameJson(withoutPlayhead(start), withoutPlayhead(document)),
+    excess: excessOf(allowed, start, document, place.scenario),
+    parts: goal.map((part) => partOf(part, story, (row) => (row < 0 ? 0 : trace.atUs(row)))),
+  }
+}
+
+function partOf({ missing, at, say }: GoalPart, story: Story, timeOf: (row: number) => number): PartPicture {
+  const moment = momentOf(at(story))
+  if (moment === null) return { missing, met: null }
+  return { missing, met: { row: moment.row, atUs: timeOf(moment.row), says: filled(say, moment) } }
+}

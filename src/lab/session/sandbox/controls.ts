@@ -1,0 +1,128 @@
+// The visible settings of a sandbox: which option is chosen, and which one to compare it with.
+
+import type { Place } from '../../../document/document.ts'
+import type { Settings } from '../../../kit/engineTypes.ts'
+import type {
+  RequestTool,
+  Sandbox,
+  SettingControl,
+  SettingOption,
+  Trigger,
+} from '../../../kit/sandbox/sandbox.ts'
+import type { Sim } from '../../../kit/system/sim.ts'
+import { startSettings } from '../../../kit/system/worldSpec.ts'
+import type { SandboxPicture } from './picture.ts'
+
+const DEFAULT_FIGURES = [
+  { id: 'lostWrites', title: 'Lost writes' },
+  { id: 'staleReads', title: 'Stale reads' },
+]
+
+export async function loadSandbox({ sandbox }: Sim): Promise<Sandbox> {
+  return (await sandbox?.()) ?? {}
+}
+
+export function describeSandbox(
+  sandbox: Sandbox,
+  place: Place,
+  values: Settings,
+  stockLine: string,
+): SandboxPicture {
+  const settings = withLine(values, place)
+  const controls = sandbox.controls?.(settings, place.scenario.topology) ?? []
+  const { requests = defaultRequests(place.sim), figures = DEFAULT_FIGURES, guarantee = null } = sandbox
+  const line = String(settings.line)
+  const normalize = (text: string) => normalizeLine(sandbox, place, settings, text)
+  const hasClients = place.scenario.topology.some(({ process }) => !place.sim.servers.includes(process))
+  return {
+    guarantee: typeof guarantee === 'function' ? guarantee(settings, place.scenario.topology) : guarantee,
+    controls: controls.map(({ title, options }) => ({
+      title,
+      options: options.map((option) => ({ ...option, isChosen: isChosen(option, settings) })),
+    })),
+    alternatives: listComparisons(sandbox, place, values).map(([, other]) => other.name),
+    isLineEdited: line !== stockLine && normalize(line) !== normalize(stockLine),
+    triggers: listTriggers(sandbox, place).map(({ id, title }) => ({ id, title: title(settings) })),
+    requests: !hasClients ? [] : typeof requests === 'function' ? requests(settings) : requests,
+    figures: typeof figures === 'function' ? figures(settings) : figures,
+    latencyUs: meanLatencyUs(settings),
+  }
+}
+
+/** Chooses every option in turn, so that lines which differ only by the controls end up equal. */
+function normalizeLine(sandbox: Sandbox, { scenario }: Place, settings: Settings, line: string): string {
+  const controlsAt = (text: string) =>
+    sandbox.controls?.({ ...settings, line: text }, scenario.topology) ?? []
+  let text = line
+  for (const [i, { options }] of controlsAt(line).entries())
+    for (const [j, option] of options.entries())
+      if (option.settings.line !== undefined)
+        text = String(controlsAt(text)[i]?.options[j]?.settings.line ?? text)
+  return text
+}
+
+export function listTriggers({ triggers = [] }: Sandbox, { scenario }: Place): readonly Trigger[] {
+  return triggers.filter((trigger) => trigger.appliesTo?.(scenario.topology) !== false)
+}
+
+function withLine(settings: Settings, { scenario }: Place): Settings {
+  return { ...settings, line: scenario.line ?? '' }
+}
+
+export function meanLatencyUs({ latencyMinUs = 0, latencyMaxUs = 0 }: Settings): number {
+  return Math.max(1, Math.round((Number(latencyMinUs) + Number(latencyMaxUs)) / 2))
+}
+
+function defaultRequests({ actions }: Sim): RequestTool[] {
+  const tool = (key: string, title: string, icon: RequestTool['icon']) =>
+    actions.filter((action) => action.key === key).map(({ id }) => ({ action: id, title, icon }))
+  return [...tool('W', 'Write', 'write'), ...tool('Q', 'Read', 'read')]
+}
+
+function isChosen(option: SettingOption, settings: Settings): boolean {
+  return Object.entries(option.settings)
+    .slice(0, 1)
+    .every(([key, value]) => settings[key] === value)
+}
+
+type Sides = readonly [current: SettingOption, other: SettingOption]
+
+/** First a chosen option against its fix, then the user's changes against the defaults, then each control against its far end. */
+export function listComparisons(sandbox: Sandbox, place: Place, current: Settings): Sides[] {
+  const { sim, scenario } = place
+  const settings = withLine(current, place)
+  const defaults = withLine(startSettings(sim, scenario, {}), place)
+  const controlsAt = (values: Settings) =>
+    (sandbox.controls?.(values, scenario.topology) ?? []).filter(({ isWorkload }) => !isWorkload)
+  const controls = controlsAt(settings)
+  const changed = controls.flatMap((control): Sides[] => {
+    const atDefaults = controlsAt(defaults).find(({ title }) => title === control.title) ?? control
+    const [current, original] = [chosenIn(control, settings), chosenIn(atDefaults, defaults)]
+    return current && original && current.name !== original.name ? [[current, original]] : []
+  })
+  const flipped = controls.flatMap((control): Sides[] => {
+    const { options } = control
+    const current = chosenIn(control, settings) ?? { name: 'Current settings', settings: {} }
+    return options.length < 2 ? [] : [[current, options.at(current === options[0] ? -1 : 0)!]]
+  })
+  const fixes = controls.flatMap((control): Sides[] => {
+    const current = chosenIn(control, settings)
+    const fix = control.options.find(({ name }) => name === current?.fixedBy)
+    return current && fix ? [[current, fix]] : []
+  })
+  if (changed.length === 0) return [...fixes, ...flipped]
+  const restored: Sides = [merge(changed.map(([one]) => one)), merge(changed.map(([, one]) => one))]
+  return [...fixes, restored, ...flipped.filter(([, other]) => other.name !== restored[1].name)]
+}
+
+function chosenIn({ options }: SettingControl, settings: Settings): SettingOption | undefined {
+  return options.find((option) => isChosen(option, settings))
+}
+
+function merge(options: readonly SettingOption[]): SettingOption {
+  if (options.length === 1) return options[0]!
+  return {
+    name: options.map(({ name }) => name).join(', '),
+    settings: Object.assign({}, ...options.map(({ settings }) => settings)),
+  }
+}

@@ -1,0 +1,169 @@
+// The edits that only a sandbox offers, each as a new document.
+
+import { produce } from 'immer'
+import {
+  interventionsOf,
+  type Place,
+  placeOf,
+  type RunDocument,
+  stockPlaceOf,
+} from '../../../document/document.ts'
+import { lineProblem } from '../../../document/line.ts'
+import { START_WORKLOAD } from '../../../kit/client/workload.ts'
+import type { Command, Intervention, Settings } from '../../../kit/engineTypes.ts'
+import type { Sandbox } from '../../../kit/sandbox/sandbox.ts'
+import { freshId, placeHere, problemWithAll, problemWithStart } from '../../run/document/checks.ts'
+import { lineRecipe, startRecipe } from '../../run/document/recipes.ts'
+import { isSandbox, SANDBOX_ID } from '../../run/document/sandboxMarker.ts'
+import type { Recording } from '../../run/recording/recording.ts'
+import type { Playhead } from '../../run/timeline/seek.ts'
+import { listTriggers, loadSandbox, meanLatencyUs } from './controls.ts'
+import type { SandboxEdit } from './picture.ts'
+import { aimTrigger, MAX_WAIT_US, retimeTriggers } from './triggers.ts'
+
+/** A client that starts in a sandbox pauses for this many message latencies between requests. */
+const THINK_LATENCIES = 25
+const MIN_THINK_US = 100_000
+
+export interface PlannedEdit {
+  readonly title: string
+  readonly document: RunDocument
+  /** The id of the intervention that the playhead moves to. */
+  readonly focus?: string
+}
+
+/** A string says why the edit is not possible. */
+export async function planEdit(
+  edit: SandboxEdit,
+  recording: Recording,
+  playhead: Playhead,
+): Promise<PlannedEdit | string> {
+  const sandbox = await loadSandbox(recording.place.sim)
+  switch (edit.kind) {
+    case 'open':
+      return leaveScript(recording, playhead)
+    case 'trigger':
+      return armTrigger(sandbox, recording, playhead, edit.id)
+    case 'message':
+      return catchMessage(recording, playhead, edit)
+    case 'settings':
+      return changeSettings(sandbox, recording, edit.title, edit.settings)
+  }
+}
+
+function changeSettings(
+  sandbox: Sandbox,
+  recording: Recording,
+  title: string,
+  settings: Settings,
+): PlannedEdit | string {
+  const { place } = recording
+  const { line, ...others } = settings
+  const problem =
+    problemWithStart(place, others, []) ??
+    (line === undefined ? null : lineProblem(place, String(line), place.scenario.grammar ?? 1))
+  return problem ?? { title, document: withSettings(sandbox, recording, settings).document }
+}
+
+/** The same actions under other settings. Changes of those settings during the run would override them, so they go. */
+export function withSettings(
+  sandbox: Sandbox,
+  { place: before, document }: Recording,
+  { line, ...settings }: Settings,
+): { readonly place: Place; readonly document: RunDocument } {
+  const overrides = interventionsOf(document, before.scenario).filter(
+    ({ do: command }) => command.kind === 'set' && Object.hasOwn(settings, command.key),
+  )
+  const stock = stockPlaceOf([before.sim], document)
+  let changed = produce(without(document, overrides), startRecipe(before, { settings }))
+  if (line !== undefined)
+    changed = produce(changed, lineRecipe(stock, String(line), before.scenario.grammar ?? 1, {}))
+  const place = line === undefined ? before : placeOf(stock, changed)
+  return { place, document: retimeTriggers(sandbox, place, changed) }
+}
+
+function without(document: RunDocument, removed: readonly Intervention[]): RunDocument {
+  const ids = removed.map(({ id }) => id)
+  const planned = ids.filter((id) => document.added.every((own) => own.id !== id))
+  return {
+    ...document,
+    planned: { ...document.planned, ...Object.fromEntries(planned.map((id) => [id, null])) },
+    added: document.added.filter(({ id }) => !ids.includes(id)),
+  }
+}
+
+function add(recording: Recording, title: string, added: readonly Intervention[], base = recording.document) {
+  const problem = problemWithAll(recording.place, added, base.added.length)
+  return problem ?? { title, document: { ...base, added: [...base.added, ...added] }, focus: added[0]!.id }
+}
+
+function leaveScript(recording: Recording, playhead: Playhead): PlannedEdit | string {
+  const { place, document } = recording
+  if (isSandbox(document, place.scenario)) return 'this run is already a sandbox'
+  const world = recording.world(playhead)
+  const here = placeHere(world)
+  const thinkUs = Math.max(MIN_THINK_US, THINK_LATENCIES * meanLatencyUs(world.settings))
+  const isIdle = world.settings.workloadEveryUs === 0
+  // The marker needs a command. Where traffic already flows, it sets a setting to its current value.
+  const { key } = place.sim.settings[0]!
+  const marker: Command = isIdle
+    ? { kind: 'set', key: 'workloadEveryUs', value: thinkUs }
+    : { kind: 'set', key, value: world.settings[key]! }
+  const starts = (isIdle ? world.group('client') : []).map(
+    (node, i): Intervention => ({
+      id: `${SANDBOX_ID}-${i + 1}`,
+      ...here,
+      do: { kind: 'tell', node, order: START_WORKLOAD },
+    }),
+  )
+  const base = without(document, world.interventions.slice(world.nextIntervention))
+  return add(recording, 'Open in sandbox', [{ id: SANDBOX_ID, ...here, do: marker }, ...starts], base)
+}
+
+function armTrigger(
+  sandbox: Sandbox,
+  recording: Recording,
+  playhead: Playhead,
+  id: string,
+): PlannedEdit | string {
+  const triggers = listTriggers(sandbox, recording.place)
+  const trigger = triggers.find((each) => each.id === id)
+  if (trigger === undefined)
+    return `unknown trigger: "${id}"; try ${triggers.map((each) => each.id).join(', ') || 'another system'}`
+  const title = trigger.title(recording.world(playhead).settings)
+  // A fork, because the search may record further than the run on show has to reach.
+  const timeline = recording.timeline.fork(recording.timeline.spec)
+  const aimed = aimTrigger(trigger, recording.place, timeline, playhead.us)
+  if (aimed === null)
+    return `“${title}” did not fire: that event does not happen in the next ${MAX_WAIT_US / 1e6} s. Heal the faults first`
+  const base = without(
+    recording.document,
+    recording.document.added.filter((own) => own.id === aimed.id),
+  )
+  return add(recording, title, [aimed], base)
+}
+
+function catchMessage(
+  recording: Recording,
+  playhead: Playhead,
+  { id, delayUs }: Extract<SandboxEdit, { kind: 'message' }>,
+): PlannedEdit | string {
+  const { document, place, timeline } = recording
+  const { trace } = timeline
+  if (!(id >= 0 && id < trace.messages)) return `there is no message ${id}`
+  const { ref: message, endRow, arrivesUs } = trace.messageAt(id)
+  const hasEnded = endRow >= 0 && endRow <= playhead.row
+  const here = placeHere(hasEnded ? timeline.at(trace.sentRow(id)) : recording.world(playhead))
+  const first: Intervention = {
+    id: freshId(document, place.scenario),
+    ...here,
+    do: { kind: 'message', act: delayUs === 'drop' ? 'drop' : 'hold', message },
+  }
+  if (delayUs === 'drop') return add(recording, 'Drop a message', [first])
+  const release: Intervention = {
+    id: freshId({ ...document, added: [...document.added, first] }, place.scenario),
+    atUs: Math.max(arrivesUs, here.atUs) + delayUs,
+    do: { kind: 'message', act: 'deliver', message },
+  }
+  return add(recording, 'Delay a message', [first, release])
+}

@@ -1,0 +1,58 @@
+// Faults that wait for an event. A trigger becomes an ordinary intervention whose id records the trigger and when it was
+// armed, so that a replay with other settings can aim it at the same event again.
+
+import { interventionsOf, type Place, type RunDocument, specOfRun } from '../../../document/document.ts'
+import type { Intervention } from '../../../kit/engineTypes.ts'
+import type { Sandbox, Trigger } from '../../../kit/sandbox/sandbox.ts'
+import { nameFields } from '../../../kit/system/notes.ts'
+import { placeHere } from '../../run/document/checks.ts'
+import { Timeline } from '../../run/timeline/timeline.ts'
+
+export const MAX_WAIT_US = 20_000_000
+const SCAN_STEP_US = 500_000
+
+/** Records as much of the timeline as it takes; null if the event does not come by `untilUs`. */
+export function aimTrigger(
+  trigger: Trigger,
+  { sim, scenario }: Place,
+  timeline: Timeline,
+  armedUs: number,
+  untilUs = armedUs + MAX_WAIT_US,
+): Intervention | null {
+  const { trace } = timeline
+  timeline.extendTo(armedUs)
+  for (let row = trace.rowAt(armedUs) + 1; ; row++) {
+    while (row >= timeline.rows && timeline.endUs < untilUs && !timeline.isFull)
+      timeline.extendTo(timeline.endUs + SCAN_STEP_US)
+    if (row >= timeline.rows || trace.atUs(row) > untilUs) return null
+    for (const { code, params, node } of trace.notes(row)) {
+      const fields = nameFields(sim.words.fields?.[code], params)
+      const command = trigger.fire(
+        { row, atUs: trace.atUs(row), node, code, params, fields },
+        scenario.topology,
+      )
+      if (command !== null)
+        return { id: `${trigger.id}@${armedUs}`, ...placeHere(timeline.at(row)), do: command }
+    }
+  }
+}
+
+/** Aims every trigger of the run again. One whose event does not come before the next action keeps its time. */
+export function retimeTriggers(sandbox: Sandbox, place: Place, document: RunDocument): RunDocument {
+  return document.added.reduce((run, { id }) => retime(sandbox, place, run, id), document)
+}
+
+function retime({ triggers }: Sandbox, place: Place, document: RunDocument, id: string): RunDocument {
+  const [, name, armed] = /^(\w+)@(\d+)$/.exec(id) ?? []
+  const trigger = triggers?.find((each) => each.id === name)
+  const all = interventionsOf(document, place.scenario)
+  const index = all.findIndex((each) => each.id === id)
+  if (trigger === undefined || index < 0) return document
+  const timeline = new Timeline(specOfRun(place, document, all.slice(0, index)))
+  const untilUs = Math.min(
+    Number(armed) + MAX_WAIT_US,
+    (all[index + 1]?.atUs ?? Number.POSITIVE_INFINITY) - 1,
+  )
+  const aimed = aimTrigger(trigger, place, timeline, Number(armed), untilUs)
+  return { ...document, added: document.added.map((each) => (each.id === id ? (aimed ?? each) : each)) }
+}

@@ -1,0 +1,22 @@
+// Why a move did not lead where it was to. Every key, button and call that moves nothing says so.
+
+import type { Target } from '../run/timeline/seek.ts'
+import type { LabState } from './state.ts'
+
+const START = 'This is the start of the run.'
+const STORY_END = 'The story ends here. Press → to step through further events.'
+const OPENING = 'This is where the story opens.'
+
+/** Null when it led there. `before` is the state in which it was asked. */
+export function standstill(target: Target, before: LabState, after: LabState): string | null {
+  const { frame, run } = after
+  const isAtLast = frame.nextUs === null
+  const end = run.limit ?? `The run has ${frame.rows} events so far. Press → to continue.`
+  if ('us' in target) return isAtLast && Math.floor(target.us) > frame.atUs ? end : null
+  if ('row' in target) return isAtLast && target.row > frame.row ? end : null
+  const hasMoved = before.frame.row !== frame.row || before.frame.atUs !== frame.atUs
+  if (hasMoved || before.scenario !== after.scenario) return null
+  if ('to' in target) return { start: START, end, opening: OPENING }[target.to]
+  if (target.step === -1) return START
+  return isAtLast ? (run.limit ?? STORY_END) : null
+}

@@ -1,0 +1,79 @@
+// A story of one's own, told over a recorded run in the form that the stories of the gallery have. Its texts are no
+// templates: they are shown as they were typed.
+
+import type { OwnQuestion, OwnStory, StoryMoment } from '../../../document/ownStory.ts'
+import type { Trace } from '../../../engine/trace.ts'
+import type { Sentence } from '../../../kit/story/narration.ts'
+import type { Recording } from '../../run/recording/recording.ts'
+import { firstDifferenceUs } from '../../run/timeline/difference.ts'
+import { joined, type Telling } from '../../run/timeline/runInfo.ts'
+import type { Playhead } from '../../run/timeline/seek.ts'
+import { type Finding, findingOf } from './findings.ts'
+import { rightOption } from './options.ts'
+
+export function momentAt(trace: Trace, { row, us }: Playhead): StoryMoment {
+  return { us, after: Math.max(0, row - trace.rowAt(us - 1)) }
+}
+
+export function rowAt(recording: Recording, { us, after }: StoryMoment): number {
+  recording.extendTo(us)
+  const { trace } = recording.timeline
+  return Math.min(trace.rowAt(us - 1) + after, trace.rowAt(us))
+}
+
+/** Null for a question without a probe. */
+export function lookUp(recording: Recording, question: OwnQuestion): Finding | null {
+  if (question.probe === null) return null
+  const at = probedAt(question)
+  const world = recording.timeline.at(rowAt(recording, at))
+  return findingOf(question.probe, recording.place, world, question.at.us)
+}
+
+function probedAt({ at, probeAfterUs }: OwnQuestion): StoryMoment {
+  return { us: at.us + probeAfterUs, after: Number.POSITIVE_INFINITY }
+}
+
+/** `original` is the run that the story was written for: it has the answer, and sentences end where `recording` leaves it. */
+export function tellOwn(story: OwnStory, recording: Recording, original: Recording): Telling {
+  const question = askable(story.question)
+  const finding = question === null ? null : lookUp(original, question)
+  const partsUs = firstDifferenceUs(original.document, recording.document, recording.place.scenario)
+  const result =
+    question === null || finding === null || finding.kind === 'unknown'
+      ? []
+      : [{ at: probedAt(question), say: finding.says }]
+  const askedRow = question === null ? null : rowAt(recording, question.at)
+  const rowOf = (at: StoryMoment) => {
+    const row = rowAt(recording, at)
+    // Where nothing happens in between, a later sentence would be told with the question.
+    return row === askedRow && at.us > question!.at.us ? row + 1 : row
+  }
+  const told = (steps: typeof result): Sentence[] =>
+    steps
+      .filter(({ at, say }) => say.trim() !== '' && (partsUs === null || at.us <= partsUs))
+      .map(({ at, say }) => ({ row: rowOf(at), text: say }))
+  const sentences = [...told([...story.steps]), ...told(result).filter(({ row }) => row !== askedRow)]
+    .filter(({ row }) => row < recording.timeline.rows)
+    .sort((a, b) => a.row - b.row)
+  const placed = (row: number) => ({ row, atUs: row < 0 ? 0 : recording.timeline.trace.atUs(row) })
+  const rows = [...sentences.map(({ row }) => row), ...(askedRow === null ? [] : [askedRow])]
+  const options = question?.options ?? []
+  return {
+    beats: joined(sentences).map(({ row, text }) => ({ ...placed(row), say: text })),
+    predict: question === null ? null : { ...placed(askedRow!), question: question.text, options },
+    feedback: options.map(() => (story.learnt.trim() === '' ? '' : (result[0]?.say ?? ''))),
+    answer: (finding === null ? null : rightOption(options, finding)) ?? question?.answer ?? -1,
+    learnt: partsUs === null && story.learnt.trim() !== '' ? story.learnt : null,
+    openingRow: rows.length === 0 ? recording.stockTelling.openingRow : Math.min(...rows),
+    isPressTrue: false,
+    isOwn: true,
+  }
+}
+
+/** Without its empty options; null while it has no text. With no options at all it is answered aloud. */
+function askable(question: OwnQuestion | null): OwnQuestion | null {
+  if (question === null || question.text.trim() === '') return null
+  const kept = question.options.flatMap((option, i) => (option.trim() === '' ? [] : [i]))
+  const answer = kept.indexOf(question.answer ?? -1)
+  return { ...question, options: kept.map((i) => question.options[i]!), answer: answer < 0 ? null : answer }
+}

@@ -1,0 +1,17 @@
+// A story follows a node or a region that gets another name: its answers are matched with the run by these names.
+
+import type { OwnStory } from '../../../document/ownStory.ts'
+import { STORY_LIMITS } from '../../../document/storyLimits.ts'
+
+export function withNames(story: OwnStory, renamed: Readonly<Record<string, string>>): OwnStory {
+  const { question } = story
+  if (question === null) return story
+  const name = (old: string) => (Object.hasOwn(renamed, old) ? renamed[old]! : old)
+  const options = question.options.map((text) => {
+    const changed = text.replace(/[\p{L}\p{N}_-]+/gu, name)
+    return changed.length > STORY_LIMITS.option ? text : changed
+  })
+  const { probe } = question
+  const followed = probe?.kind === 'field' ? { ...probe, node: name(probe.node) } : probe
+  return { ...story, question: { ...question, options, probe: followed } }
+}

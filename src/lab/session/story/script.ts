@@ -1,0 +1,60 @@
+// What the author and the speaker are told of a story, and the audience is not: all its steps, the notes, the right answer.
+
+import type { OwnQuestion, OwnStory } from '../../../document/ownStory.ts'
+import type { Recording } from '../../run/recording/recording.ts'
+import { rightOption, suggestedOptions } from './options.ts'
+import { lookUp, rowAt } from './ownTelling.ts'
+
+interface Cue {
+  readonly row: number
+  readonly atUs: number
+  readonly notes: string
+}
+
+export interface Script {
+  readonly notes: string
+  readonly steps: readonly (Cue & { readonly say: string })[]
+  readonly question:
+    | (Cue & { readonly text: string; readonly options: readonly string[]; readonly answer: number | null })
+    | null
+}
+
+/** What the run says to a question that is being written. */
+export interface ProbeResult {
+  readonly says: string
+  /** The option that says the same; null where none does, or several. */
+  readonly answer: number | null
+  readonly suggested: readonly string[]
+}
+
+/** Of a story of the gallery, the notes are what it teaches and why its answer is right. */
+export function scriptOf(recording: Recording, story: OwnStory | null): Script {
+  const { beats, predict, answer, feedback, learnt } = recording.telling
+  const notesAt = (row: number) =>
+    (story?.steps ?? [])
+      .filter(({ at, notes }) => notes !== '' && rowAt(recording, at) === row)
+      .map(({ notes }) => notes)
+      .join('\n')
+  return {
+    notes: story?.notes ?? learnt ?? '',
+    steps: beats.map((beat) => ({ ...beat, notes: notesAt(beat.row) })),
+    question: predict && {
+      row: predict.row,
+      atUs: predict.atUs,
+      text: predict.question,
+      options: predict.options,
+      answer: answer < 0 ? null : answer,
+      notes: feedback[answer] ?? '',
+    },
+  }
+}
+
+export function probeResultOf(recording: Recording, question: OwnQuestion): ProbeResult | null {
+  const finding = lookUp(recording, question)
+  if (finding === null) return null
+  return {
+    says: finding.says,
+    answer: rightOption(question.options, finding),
+    suggested: suggestedOptions(finding),
+  }
+}

@@ -1,0 +1,39 @@
+// The cluster that `sweep --any-cluster` draws for a seed.
+
+import { diceFrom } from '../../../kit/chaos/random.ts'
+import type { Cluster, ClusterKit, ClusterNode, NodeKind } from '../../../kit/cluster/cluster.ts'
+import { ofKind } from '../../../kit/cluster/nodes.ts'
+import { REGION_SETS } from '../../../kit/cluster/regionSets.ts'
+import { spreadOver } from '../../../kit/cluster/regions.ts'
+import { readCluster, writeCluster } from '../../../kit/cluster/text.ts'
+import type { Sim } from '../../../kit/system/sim.ts'
+
+export function canDrawCluster({ kit, randomDesigns }: Sim): boolean {
+  return kit !== undefined || randomDesigns !== undefined
+}
+
+export function drawCluster({ kit, randomDesigns }: Sim, seed: string): string {
+  return randomDesigns?.draw(seed) ?? drawLine(kit!, seed)
+}
+
+/** One of the kit's presets with 1 to 9 nodes of its main kind, in one of the stock sets of regions. */
+export function drawLine(kit: ClusterKit, seed: string): string {
+  const dice = diceFrom(seed, 'any cluster')
+  const preset = readCluster(dice.pick(kit.presets).line, kit)
+  if (!preset.ok) throw new Error(`assertion failed: ${preset.error}`)
+  const used = kit.kinds.filter(({ name }) => ofKind(preset.value.nodes, name).length > 0)
+  let cluster = resized(preset.value, used[0]!, dice.integer(1, 9))
+  for (const kind of used) if (kind.isClient) cluster = resized(cluster, kind, dice.integer(1, 3))
+  return writeCluster(spreadOver(cluster, dice.pick(REGION_SETS)), kit)
+}
+
+/** Nodes with options, such as the replicas of shards, belong together as they are. */
+export function resized(cluster: Cluster, { name, prefix, least, most }: NodeKind, count: number): Cluster {
+  if (ofKind(cluster.nodes, name).some(({ options }) => options.length > 0)) return cluster
+  const length = Math.min(most, Math.max(least, count))
+  const fresh = Array.from(
+    { length },
+    (_, i): ClusterNode => ({ id: prefix + (i + 1), kind: name, region: null, place: null, options: [] }),
+  )
+  return { ...cluster, nodes: [...fresh, ...cluster.nodes.filter(({ kind }) => kind !== name)] }
+}

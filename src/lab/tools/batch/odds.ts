@@ -1,0 +1,106 @@
+// Was it luck? From one moment, many futures: the same run up to here, the same interventions after it, other dice.
+// Each future is an ordinary run with one intervention more, so any of them can be opened and looked at.
+
+import { type RunDocument, scenarioOf, specOfRun } from '../../../document/document.ts'
+import { Trace } from '../../../engine/trace.ts'
+import { createWorld, type World, type WorldSpec } from '../../../engine/world.ts'
+import type { Intervention } from '../../../kit/engineTypes.ts'
+import { measureOutcome } from '../../../kit/outcome/measure.ts'
+import type { Harm } from '../../../kit/outcome/outcome.ts'
+import { harmTitle } from '../../../kit/outcome/text.ts'
+import type { Sim } from '../../../kit/system/sim.ts'
+import { placeHere } from '../../run/document/checks.ts'
+import { Chronicle } from '../../run/timeline/chronicle.ts'
+import { leaderAt, leaderlessUs, reignsIn } from '../../run/timeline/reigns.ts'
+import { type Future, otherDice } from './futures.ts'
+
+export interface OddsJob {
+  /** With its playhead: the moment from which the dice are others. */
+  readonly document: RunDocument
+  readonly horizonUs: number
+}
+
+const NEVER_LED = { leader: null, leaderlessUs: null }
+
+/** Runs any future of a moment. The moment itself is computed once. */
+export class Odds {
+  private readonly sim: Sim
+  private readonly spec: WorldSpec
+  private readonly trace: Trace
+  private readonly chronicle: Chronicle
+  private readonly moment: ReturnType<World['snapshot']>
+  private readonly fromUs: number
+  private readonly untilUs: number
+  private readonly place: ReturnType<typeof placeHere>
+  private readonly harms: readonly Harm[]
+
+  constructor(sims: readonly Sim[], { document, horizonUs }: OddsJob) {
+    const { sim, scenario } = scenarioOf(sims, document)
+    this.sim = sim
+    this.spec = specOfRun({ sim, scenario }, document)
+    this.trace = new Trace(this.spec.nodes.map(({ id }) => id))
+    const world = createWorld(this.spec, { trace: this.trace })
+    const { row, us } = document.at ?? { row: null, us: 0 }
+    while (row !== null && world.row < row && world.step());
+    if (row === null) world.advanceTo(us)
+    this.chronicle = new Chronicle(sim, this.trace, this.spec.interventions)
+    this.chronicle.catchUp()
+    this.moment = world.snapshot()
+    this.place = placeHere(world)
+    this.fromUs = world.nowUs
+    this.untilUs = world.nowUs + (sim.ending?.afterUs ?? horizonUs)
+    this.harms = measureOutcome(sim, world).outcome.harms
+  }
+
+  future(number: number): Future {
+    const roll = { id: 'dice', ...this.place, do: otherDice(number) }
+    const interventions = [...this.spec.interventions, roll]
+    // Only who led is read off a trace, and recording takes time.
+    const trace = this.sim.leadership === undefined ? null : this.trace.fork(this.trace.rows)
+    const world = createWorld({ ...this.spec, interventions }, { trace })
+    world.restore(this.moment)
+    const ending = this.endingOf(world)
+    while (world.step(this.untilUs));
+    return {
+      number,
+      ending: ending(),
+      ...(trace === null ? NEVER_LED : this.led(world, trace, interventions)),
+      harms: this.newHarms(world),
+      broken: world.violations.slice(this.moment.violations.length).map(({ invariant }) => invariant),
+    }
+  }
+
+  /** Looks at the world near its end; what is given back looks at it there. */
+  private endingOf(world: World): () => string | null {
+    const { ending, gauges } = this.sim
+    if (ending === undefined || gauges === undefined) return () => null
+    const fromUs = this.untilUs - ending.overUs
+    while (world.step(fromUs));
+    const before = gauges(world.nodes, fromUs)
+    return () => ending.titleOf(before, gauges(world.nodes, this.untilUs), world.nodes)
+  }
+
+  /** Who leads in the end, and for how long nobody did. */
+  private led(
+    world: World,
+    trace: Trace,
+    interventions: readonly Intervention[],
+  ): Pick<Future, 'leader' | 'leaderlessUs'> {
+    const chronicle = this.chronicle.fork(trace, interventions, this.trace.rows)
+    chronicle.catchUp()
+    const reigns = reignsIn(this.sim, chronicle, interventions, world.nodes)
+    if (reigns === null) return NEVER_LED
+    return {
+      leader: leaderAt(reigns, this.untilUs),
+      leaderlessUs: leaderlessUs(reigns, this.fromUs, this.untilUs),
+    }
+  }
+
+  /** Harm that has grown since the moment. A request that still waits is harmed in this future too. */
+  private newHarms(world: World): string[] {
+    const measured = measureOutcome(this.sim, world)
+    const isNew = ({ kind, count }: Harm) =>
+      kind === 'overdue' || count > (this.harms.find((old) => old.kind === kind)?.count ?? 0)
+    return measured.outcome.harms.filter(isNew).map(({ kind }) => harmTitle(measured, kind))
+  }
+}

@@ -1,0 +1,25 @@
+// One core's share of the futures, in small portions, so that progress is seen and stopping is felt at once.
+
+import type { Registry } from '../../../document/registry.ts'
+import type { Wire } from '../wire.ts'
+import type { OddsShare } from './askOdds.ts'
+import type { Future } from './futures.ts'
+
+const PORTION = 5
+
+export function serveOdds(registry: Registry, wire: Wire): void {
+  wire.addEventListener('message', async ({ data }) => {
+    const share = data as OddsShare
+    const [{ Odds }, sims] = await Promise.all([import('./odds.ts'), registry.of(share.document.scenario)])
+    const odds = new Odds(sims, share)
+    let futures: Future[] = []
+    for (let number = share.first; number < share.count; number += share.stride) {
+      futures.push(odds.future(number))
+      if (futures.length < PORTION) continue
+      wire.postMessage(futures)
+      futures = []
+    }
+    wire.postMessage(futures)
+    wire.postMessage(null)
+  })
+}

@@ -1,0 +1,87 @@
+// One seed of a sweep, as a trial and as a document that opens the same run.
+
+import {
+  interventionsOf,
+  type Place,
+  type RunDocument,
+  scenarioOf,
+  stockDocument,
+  stockPlaceOf,
+  withoutPlayhead,
+  withStory,
+} from '../../../document/document.ts'
+import { linePart } from '../../../document/line.ts'
+import { writeLink } from '../../../document/links/link.ts'
+import { LONGEST_US, MAX_INTERVENTIONS } from '../../../document/schema.ts'
+import { LATEST_DICE } from '../../../engine/dice.ts'
+import type { Settings } from '../../../engine/process.ts'
+import type { Scenario } from '../../../kit/story/scenario.ts'
+import type { Sim } from '../../../kit/system/sim.ts'
+import { startSettings } from '../../../kit/system/worldSpec.ts'
+import { withPlayheadAt } from './playhead.ts'
+import { drawTrial, type Trial, type TrialOptions, trial } from './trial.ts'
+
+export interface SweepJob extends TrialOptions {
+  readonly document: RunDocument
+  /** False when a whole system is swept. */
+  readonly isScenario: boolean
+}
+
+export function runSeed(sims: readonly Sim[], job: SweepJob, seed: string): Trial {
+  const { sim, scenario } = editedPlace(sims, job.document)
+  return trial(sim, scenario, seed, job.isScenario, job)
+}
+
+/** Faults that do not fit into a link are left out, the latest first. */
+export function seedDocument(sims: readonly Sim[], job: SweepJob, seed: string): RunDocument {
+  const { sim, scenario: given } = editedPlace(sims, job.document)
+  const { scenario, settings, rules, faults } = drawTrial(sim, given, seed, job.isScenario, job)
+  const base = scenario.id === given.id ? withoutPlayhead(job.document) : stockDocument({ sim, scenario })
+  const cluster = job.isAnyCluster ? withLineOf(stockPlaceOf(sims, base), base, scenario) : base
+  const document = {
+    ...cluster,
+    seed,
+    dice: LATEST_DICE,
+    settings: changedSettings(scenarioOf(sims, cluster), settings),
+    broken: rules,
+    added: [...base.added, ...faults.filter(({ atUs }) => atUs <= LONGEST_US)].slice(0, MAX_INTERVENTIONS),
+  }
+  return withStory(document, null, null)
+}
+
+/** Opens the run of a seed at an event, or at its start for -1. Null if a link cannot hold the run that far. */
+export async function seedLink(
+  sims: readonly Sim[],
+  job: SweepJob,
+  seed: string,
+  row: number,
+): Promise<string | null> {
+  const run = seedDocument(sims, job, seed)
+  const document = row < 0 ? run : withPlayheadAt(scenarioOf(sims, run), run, row)
+  const limitUs = run.added.length < MAX_INTERVENTIONS ? LONGEST_US : run.added.at(-1)!.atUs - 1
+  return (document.at?.us ?? 0) > limitUs ? null : writeLink(document, sims)
+}
+
+/** The document with the line and grammar of `scenario`, which is a variant of the stock one. */
+export function withLineOf(stock: Place, document: RunDocument, scenario: Scenario): RunDocument {
+  const { line: _line, grammar: _grammar, ...rest } = document
+  return withStory({ ...rest, ...linePart(stock, scenario.line, scenario.grammar ?? 1) }, null, null)
+}
+
+/** What a document has to store so that its run starts with these settings. */
+export function changedSettings({ sim, scenario }: Place, settings: Settings): Settings {
+  const stock = startSettings(sim, scenario, {})
+  return Object.fromEntries(Object.entries(settings).filter(([key, value]) => stock[key] !== value))
+}
+
+/** The scenario with the document's settings, rules and interventions in place of its own. */
+function editedPlace(sims: readonly Sim[], document: RunDocument): Place {
+  const { sim, scenario: stock } = scenarioOf(sims, document)
+  const scenario: Scenario = {
+    ...stock,
+    settings: { ...stock.settings, ...document.settings },
+    rules: document.broken,
+    interventions: interventionsOf(document, stock),
+  }
+  return { sim, scenario }
+}

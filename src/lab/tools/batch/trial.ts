@@ -1,0 +1,196 @@
+// One seed of a sweep: a run with every invariant on, with or without chaos, and what came of it. With chaos it is
+// judged in two phases: what happens before the heal must be safe, and after it the system must answer again.
+
+import { nodesOf, placeOf } from '../../../document/document.ts'
+import type { Intervention } from '../../../engine/intervention.ts'
+import type { Violation } from '../../../engine/observer.ts'
+import type { Settings } from '../../../engine/process.ts'
+import { createWorld, type WorldSpec } from '../../../engine/world.ts'
+import { chaos, drawPlan, drawSettings } from '../../../kit/chaos/chaos.ts'
+import type { FaultPlan } from '../../../kit/chaos/faultPlan.ts'
+import { drawOne } from '../../../kit/chaos/random.ts'
+import { chaosScenario } from '../../../kit/chaos/scenarios.ts'
+import { measureOutcome } from '../../../kit/outcome/measure.ts'
+import { harmTitle } from '../../../kit/outcome/text.ts'
+import type { Scenario } from '../../../kit/story/scenario.ts'
+import type { Sim } from '../../../kit/system/sim.ts'
+import { startSettings, worldSpec } from '../../../kit/system/worldSpec.ts'
+import { drawCluster } from './anyCluster.ts'
+
+export interface TrialOptions {
+  readonly settings: Settings
+  readonly broken: readonly string[]
+  readonly isChaotic: boolean
+  readonly endUs: number
+  /** Each seed draws a cluster of another size and in other regions. The scenario is then the system's `own`. */
+  readonly isAnyCluster?: boolean
+}
+
+export interface Trial {
+  readonly seed: string
+  readonly events: number
+  readonly fingerprint: string
+  readonly violations: readonly Violation[]
+  readonly answered: number
+  readonly harms: readonly { readonly kind: string; readonly title: string }[]
+  /** After the heal nobody was answered, or it drowned in messages. Only judged with chaos. */
+  readonly isStuck: boolean
+}
+
+/** Chaos begins when a system has had time to start, and leaves a third of the run to recover. */
+const CHAOS_FROM_US = 300_000
+const CHAOS_SHARE = 2 / 3
+/** Some fifty times what a healthy run of a sweep needs: a run that gets here is in a storm. */
+export const MAX_EVENTS = 1_000_000
+
+/** Runs one seed. A sweep of a system uses its first scenario's topology, without what that scenario plans. */
+export function trial(
+  sim: Sim,
+  scenario: Scenario,
+  seed: string,
+  isScenario: boolean,
+  options: TrialOptions,
+): Trial {
+  const { isChaotic, endUs } = options
+  const healUs = healUsOf(endUs)
+  const world = createWorld(trialSpec(sim, scenario, seed, isScenario, options))
+  while (world.rows < MAX_EVENTS && world.step(endUs));
+  const answeredAfterHeal = world.history.some(
+    ({ outcome, invokedUs }) => outcome === 'ok' && invokedUs > healUs,
+  )
+  const hasClients = world.nodes.some(({ process }) => !sim.servers.includes(process))
+  const measured = measureOutcome(sim, world)
+  return {
+    seed,
+    events: world.rows,
+    fingerprint: world.fingerprint(),
+    violations: world.violations,
+    answered: measured.outcome.succeeded,
+    harms: measured.outcome.harms.map(({ kind }) => ({ kind, title: harmTitle(measured, kind) })),
+    isStuck: isChaotic && ((hasClients && !answeredAfterHeal) || world.rows >= MAX_EVENTS),
+  }
+}
+
+/** The world of one seed, with whatever chaos it draws. */
+export function trialSpec(
+  sim: Sim,
+  given: Scenario,
+  seed: string,
+  isScenario: boolean,
+  options: TrialOptions,
+): WorldSpec {
+  const { scenario, settings, rules, faults } = drawTrial(sim, given, seed, isScenario, options)
+  return worldSpec(sim, scenario, seed, settings, rules, [...scenario.interventions, ...faults])
+}
+
+export interface TrialSetup {
+  /** The given scenario, with the drawn line if there is one, or a chaos scenario when a whole system is swept. */
+  readonly scenario: Scenario
+  /** Complete, including the defaults. */
+  readonly settings: Settings
+  readonly rules: readonly string[]
+  readonly faults: readonly Intervention[]
+}
+
+export function drawTrial(
+  sim: Sim,
+  given: Scenario,
+  seed: string,
+  isGivenScenario: boolean,
+  options: TrialOptions,
+): TrialSetup {
+  const { settings: chosen, broken, isChaotic, endUs, isAnyCluster = false } = options
+  const scenario = isAnyCluster ? drawScenario(sim, given, seed) : given
+  const isScenario = isGivenScenario || isAnyCluster
+  const isBuilt = scenario.isOwn === true && sim.kit !== undefined
+  // A cluster of one's own has traffic already, with timeouts that fit its distances.
+  const traffic = (isChaotic && !isBuilt) || !isScenario ? sim.traffic : {}
+  const isDrawn = isChaotic && !isScenario
+  const isRandomDesign = isAnyCluster && sim.randomDesigns !== undefined
+  const plan = isDrawn || isRandomDesign ? drawPlan(seed, sim.faultPlans ?? []) : null
+  const drawn = isDrawn ? drawChaosSettings(sim, plan, seed) : {}
+  // A system is swept as it is, not as its first story needs it.
+  const own = isScenario ? scenario : { ...scenario, settings: {} }
+  const settings = startSettings(sim, own, { ...traffic, ...drawn, ...chosen })
+  const ground = isDrawn ? drawTopology(sim, scenario, plan, seed) : scenario.topology
+  const used = isScenario ? scenario : chaosScenario(sim, ground, settings)
+  const faults = isChaotic ? chaosFor(sim, used.topology, settings, plan, seed, healUsOf(endUs)) : []
+  const rules = [...new Set([...used.rules, ...broken])]
+  return { scenario: used, settings, rules, faults: withUnusedIds(faults, used.interventions) }
+}
+
+/** The link of a chaos run can itself be swept with chaos, and then has faults with the same ids. */
+function withUnusedIds(
+  faults: readonly Intervention[],
+  taken: readonly Intervention[],
+): readonly Intervention[] {
+  const ids = new Set(taken.map(({ id }) => id))
+  if (!faults.some(({ id }) => ids.has(id))) return faults
+  const renamed = faults.map(({ id, do: command, ...time }) => ({
+    ...time,
+    id: `${id}+`,
+    do: command.kind === 'heal' && command.fault ? { ...command, fault: `${command.fault}+` } : command,
+  }))
+  return withUnusedIds(renamed, taken)
+}
+
+/** Settings are drawn too, except those by which the scenario allows for distances. */
+function drawScenario(sim: Sim, own: Scenario, seed: string): Scenario {
+  const { scenario } = placeOf({ sim, scenario: own }, { line: drawCluster(sim, seed) })
+  return {
+    ...scenario,
+    settings: { ...drawSettings(seed, sim.swarm), ...sim.randomDesigns?.settings, ...own.settings },
+  }
+}
+
+export function drawChaosSettings(
+  { swarm, corners = [] }: Sim,
+  plan: FaultPlan | null,
+  seed: string,
+): Settings {
+  return { ...drawSettings(seed, swarm), ...drawOne(seed, 'swarm corner', plan?.settings ?? corners) }
+}
+
+/** Chaos draws who takes part as well, where a system offers more than those of its first scenario. */
+export function drawTopology(
+  { chaosTopologies = [] }: Sim,
+  { topology }: Scenario,
+  plan: FaultPlan | null,
+  seed: string,
+): Scenario['topology'] {
+  const suits = (one: Scenario['topology'] | null) => plan?.suits?.(one ?? topology) ?? true
+  const drawn = drawOne(seed, 'swarm ground', chaosTopologies) ?? topology
+  return suits(drawn) ? drawn : (drawOne(seed, 'planned ground', chaosTopologies.filter(suits)) ?? topology)
+}
+
+function healUsOf(endUs: number): number {
+  return Math.floor(endUs * CHAOS_SHARE)
+}
+
+export function chaosFor(
+  sim: Sim,
+  topology: Scenario['topology'],
+  settings: Settings,
+  plan: FaultPlan | null,
+  seed: string,
+  untilUs: number,
+): readonly Intervention[] {
+  const servers = topology.filter(({ process }) => sim.servers.includes(process)).map(({ id }) => id)
+  const everyone = topology.map(({ id }) => id)
+  const faults = chaos({
+    seed,
+    servers,
+    everyone,
+    located: topology,
+    fromUs: CHAOS_FROM_US,
+    untilUs,
+    timer: sim.alignable?.timer ?? null,
+    chaosOrders: sim.chaosOrders,
+    chaosCommands: sim.chaosCommands ?? [],
+    plan,
+    operations: sim.chaosOperations ?? null,
+    settings,
+  })
+  // The commands of a system name the nodes of its stories.
+  return faults.filter((fault) => nodesOf(fault.do).every((id) => everyone.includes(id)))
+}

@@ -1,0 +1,9 @@
+// A violation that a sweep or a search found, in words.
+
+import type { Violation } from '../../../engine/observer.ts'
+import type { Sim } from '../../../kit/system/sim.ts'
+import { fill } from '../../../kit/system/words.ts'
+
+export function describeViolation({ invariants, words }: Sim, { invariant, params }: Violation): string {
+  return fill(invariants.find(({ id }) => id === invariant)?.broken ?? invariant, params, '', words.reasons)
+}

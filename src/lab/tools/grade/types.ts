@@ -1,0 +1,50 @@
+// What the page and the command line ask of the grader, and what they get back. All of it is plain data.
+
+import type { RunDocument } from '../../../document/document.ts'
+import type { Cost, RequirementScore } from '../../../kit/challenge/score.ts'
+
+export interface GradeRequest {
+  /** The id of its scenario: "load/url-shortener". */
+  readonly challenge: string
+  /** The text of the design, in the latest grammar. */
+  readonly line: string
+}
+
+export interface GradeProgress {
+  /** From 0 to 1. */
+  readonly share: number
+  /** "Primary crash: run 7 of 15" */
+  readonly text: string
+}
+
+export interface GradeControl {
+  /** Stops after the runs in progress. */
+  readonly signal?: AbortSignal | undefined
+  readonly onProgress?: ((progress: GradeProgress) => void) | undefined
+}
+
+export interface Scorecard {
+  readonly challenge: string
+  readonly passed: boolean
+  /** "5 of 6 requirements met" */
+  readonly summary: string
+  readonly requirements: readonly GradedRequirement[]
+  /** What the challenge replaced in the design, one sentence each. Always show these. */
+  readonly overrides: readonly string[]
+  readonly cost: Cost
+  /** The design that ran, with the challenge's traffic and capacities. */
+  readonly line: string
+  readonly runs: number
+}
+
+export interface GradedRequirement extends RequirementScore {
+  /** The worst run, for "Watch it". Null where nothing ran, as for the budget. */
+  readonly watch: Watch | null
+}
+
+/** A run with its playhead at the failing moment or, if the requirement is met, at the fault. */
+export interface Watch {
+  readonly atMs: number
+  readonly link: string
+  readonly document: RunDocument
+}

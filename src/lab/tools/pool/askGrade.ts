@@ -1,0 +1,41 @@
+// The caller's end of grading. It uses the workers of a search: see `connectRunner` and `createLocalRunner`.
+
+import type { ChallengeBrief } from '../../../kit/challenge/brief.ts'
+import type { TrialResult } from '../../../kit/challenge/grader.ts'
+import type { GradeControl, GradeRequest, Scorecard } from '../grade/types.ts'
+import { ask } from './askSearch.ts'
+import type { Runner } from './tasks.ts'
+
+/** Null for a scenario without a challenge. */
+export function askChallenge(runner: Runner, challenge: string): Promise<ChallengeBrief | null> {
+  return ask(runner, 'challenge', { challenge })
+}
+
+/**
+ * Null if it was cancelled. Throws `BadSearchRequest` for a design that cannot be graded. The result does not depend on
+ * the number of runners.
+ */
+export async function askGrade(
+  runners: readonly Runner[],
+  design: GradeRequest,
+  { signal, onProgress }: GradeControl = {},
+): Promise<Scorecard | null> {
+  const titles = await ask(runners[0]!, 'trials', { design })
+  const results: TrialResult[] = []
+  let claimed = 0
+  let finished = 0
+  const work = async (runner: Runner) => {
+    while (claimed < titles.length && !signal?.aborted) {
+      const index = claimed++
+      const text = `${titles[index]}: run ${index + 1} of ${titles.length}`
+      onProgress?.({ share: finished / titles.length, text })
+      results[index] = await ask(runner, 'trial', { design, index })
+      finished++
+    }
+  }
+  await Promise.all(runners.map(work)).catch((error) => {
+    claimed = titles.length
+    throw error
+  })
+  return signal?.aborted ? null : ask(runners[0]!, 'scorecard', { design, results })
+}

@@ -1,0 +1,151 @@
+// The caller's end of a search: hands numbered attempts to the workers and reads their results in order. The first
+// success in that order wins, so the result does not depend on the number of workers or on their speed.
+
+import { counted } from '../../../kit/system/words.ts'
+import type { Incident } from '../diagnose/incident.ts'
+import type { Budget } from '../search/space.ts'
+import type {
+  SearchOptions,
+  SearchProgress,
+  SearchRequest,
+  SearchResult,
+  SearchSubject,
+} from '../search/types.ts'
+import type { Wire } from '../wire.ts'
+import type { AttemptResult, Runner, Task, TaskReply, Tasks } from './tasks.ts'
+
+export interface SearchControl {
+  /** Ends the search after the current slice. A failure that was found is reported as far as it was shrunk. */
+  readonly signal?: AbortSignal | undefined
+  readonly onProgress?: ((progress: SearchProgress) => void) | undefined
+}
+
+/** The request names something that does not exist or does not apply. The message says what to use instead. */
+export class BadSearchRequest extends Error {}
+
+const ATTEMPTS_PER_SLICE = 16
+
+/** Connects to a worker that runs `serveSearch`. It can be reused; the caller ends it. */
+export function connectRunner(worker: Wire): Runner {
+  const waiting: ((reply: TaskReply) => void)[] = []
+  let ended: TaskReply | null = null
+  let previous: Promise<unknown> = Promise.resolve()
+  worker.addEventListener('message', ({ data }) => waiting.shift()?.(data as TaskReply))
+  worker.onEnd?.((error) => {
+    ended = { error, isBadRequest: false }
+    waiting.shift()?.(ended)
+  })
+  worker.start?.()
+  const send = (task: Task) =>
+    new Promise<TaskReply>((resolve) => {
+      if (ended !== null) return resolve(ended)
+      waiting.push(resolve)
+      worker.postMessage(task)
+    })
+  return (task) => {
+    const reply = previous.then(() => send(task))
+    previous = reply
+    return reply
+  }
+}
+
+export function askSearchOptions(runner: Runner, subject: SearchSubject): Promise<SearchOptions> {
+  return ask(runner, 'options', { subject })
+}
+
+export function askIncident(runner: Runner, system: string, seed: string): Promise<Incident> {
+  return ask(runner, 'incident', { system, seed })
+}
+
+export async function askSearch(
+  runners: readonly Runner[],
+  request: SearchRequest,
+  { signal, onProgress }: SearchControl = {},
+): Promise<SearchResult> {
+  const runner = runners[0]!
+  const log = new AttemptLog(await ask(runner, 'budget', { request }))
+  let hasFailed = false
+  const work = async (each: Runner) => {
+    while (!log.isOver && !signal?.aborted && !hasFailed) {
+      const { first, count } = log.claim()
+      log.record(first, count, await ask(each, 'attempts', { request, first, count }))
+      onProgress?.(log.progress())
+    }
+  }
+  await Promise.all(runners.map(work)).catch((error) => {
+    hasFailed = true
+    throw error
+  })
+  const attempt = log.success ?? log.fallback
+  while (attempt !== null && !signal?.aborted) {
+    const progress = await ask(runner, 'shrink', { request, attempt, tried: log.tried })
+    if (progress === null) break
+    onProgress?.(progress)
+  }
+  return ask(runner, 'result', { request, attempt, tried: log.tried, isCancelled: !log.isOver })
+}
+
+export async function ask<Name extends keyof Tasks>(
+  runner: Runner,
+  name: Name,
+  args: Tasks[Name]['args'],
+): Promise<Tasks[Name]['reply']> {
+  const reply = await runner({ name, ...args } as Task)
+  if ('value' in reply) return reply.value as Tasks[Name]['reply']
+  throw reply.isBadRequest ? new BadSearchRequest(reply.error) : new Error(reply.error)
+}
+
+/** Results count only once all earlier attempts have reported. */
+class AttemptLog {
+  readonly tried = { runs: 0, events: 0 }
+  success: number | null = null
+  fallback: number | null = null
+  private readonly budget: Budget
+  private readonly early = new Map<number, AttemptResult>()
+  /** Attempts that were claimed but did not fit into their slice, lowest first. */
+  private readonly returned: { readonly first: number; readonly count: number }[] = []
+  private claimed = 0
+  private counted = 0
+
+  constructor(budget: Budget) {
+    this.budget = budget
+  }
+
+  get isOver(): boolean {
+    return this.success !== null || this.share() >= 1
+  }
+
+  claim(): { readonly first: number; readonly count: number } {
+    if (this.returned.length > 0) return this.returned.shift()!
+    this.claimed += ATTEMPTS_PER_SLICE
+    return { first: this.claimed - ATTEMPTS_PER_SLICE, count: ATTEMPTS_PER_SLICE }
+  }
+
+  record(first: number, count: number, results: readonly AttemptResult[]): void {
+    for (const [i, result] of results.entries()) this.early.set(first + i, result)
+    if (results.length < count) {
+      this.returned.push({ first: first + results.length, count: count - results.length })
+      this.returned.sort((a, b) => a.first - b.first)
+    }
+    for (; !this.isOver && this.early.has(this.counted); this.counted++) {
+      const { runs, events, reached } = this.early.get(this.counted)!
+      this.early.delete(this.counted)
+      this.tried.runs += runs
+      this.tried.events += events
+      if (reached === 'goal') this.success = this.counted
+      if (reached === 'fallback') this.fallback ??= this.counted
+    }
+  }
+
+  progress(): SearchProgress {
+    return {
+      phase: 'searching',
+      share: Math.min(1, this.share()),
+      text: `${counted(this.tried.runs, 'run')} tried`,
+    }
+  }
+
+  private share(): number {
+    return Math.min(this.tried.events / this.budget.events, this.counted / this.budget.attempts)
+  }
+}

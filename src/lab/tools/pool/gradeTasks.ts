@@ -1,0 +1,89 @@
+// The worker's end of grading: runs one trial per task, and turns the results into a scorecard with links.
+
+import {
+  findPlace,
+  type Place,
+  placeOf,
+  type RunDocument,
+  specOfRun,
+  stockDocument,
+  versionOf,
+} from '../../../document/document.ts'
+import { linePart } from '../../../document/line.ts'
+import { writeLink } from '../../../document/links/link.ts'
+import { isRunTooLarge } from '../../../engine/stateSize.ts'
+import { createWorld } from '../../../engine/world.ts'
+import type { Submission, Trial, TrialResult } from '../../../kit/challenge/grader.ts'
+import type { Sim } from '../../../kit/system/sim.ts'
+import { LATEST_GRAMMAR } from '../../../kit/topology/grammar.ts'
+import { quoted, type Result } from '../../../kit/util/result.ts'
+import type { GradedRequirement, Scorecard } from '../grade/types.ts'
+import type { Task } from './tasks.ts'
+
+export type GradeTask = Extract<Task, { name: 'challenge' | 'trials' | 'trial' | 'scorecard' }>
+
+export async function runGradeTask(sims: readonly Sim[], task: GradeTask): Promise<Result<unknown>> {
+  const id = task.name === 'challenge' ? task.challenge : task.design.challenge
+  const place = findPlace(sims, id)
+  const grader = await place?.sim.challenges?.[place.scenario.id]?.()
+  if (task.name === 'challenge') return { ok: true, value: grader?.brief ?? null }
+  if (place === null || grader === undefined) {
+    const known = sims.flatMap(({ challenges = {} }) => Object.keys(challenges))
+    return {
+      ok: false,
+      error: `${quoted(id)} has no challenge; try ${known.join(', ') || 'load/url-shortener'}`,
+    }
+  }
+  const prepared = grader.prepare(task.design.line)
+  if (!prepared.ok) return prepared
+  const submission = prepared.value
+  if (task.name === 'trials') return { ok: true, value: submission.trials.map(({ title }) => title) }
+  if (task.name === 'trial') return runTrial(place, submission.line, submission.trials[task.index]!)
+  return { ok: true, value: await writeScorecard(place, submission, task.results) }
+}
+
+function createDocument(place: Place, line: string, seed: string): RunDocument {
+  const document = { ...stockDocument(place), ...linePart(place, line, LATEST_GRAMMAR), seed }
+  return { ...document, v: versionOf(document) }
+}
+
+function runTrial(place: Place, line: string, trial: Trial): Result<TrialResult> {
+  const document = createDocument(place, line, trial.seed)
+  try {
+    return trial.run(createWorld(specOfRun(placeOf(place, document), document)))
+  } catch (error) {
+    if (isRunTooLarge(error)) return { ok: false, error: error.message }
+    throw error
+  }
+}
+
+async function writeScorecard(
+  place: Place,
+  submission: Submission,
+  results: readonly TrialResult[],
+): Promise<Scorecard> {
+  const { line, overrides, cost, trials } = submission
+  const requirements = await Promise.all(
+    submission.score(results).map(async ({ worst, ...score }): Promise<GradedRequirement> => {
+      if (worst === null) return { ...score, watch: null }
+      const document: RunDocument = {
+        ...createDocument(place, line, trials[worst.trial]!.seed),
+        added: results[worst.trial]!.interventions,
+        at: { us: worst.atUs, row: null },
+      }
+      const link = await writeLink(document, [place.sim])
+      return { ...score, watch: { atMs: worst.atUs / 1000, link, document } }
+    }),
+  )
+  const met = requirements.filter(({ status }) => status === 'passed').length
+  return {
+    challenge: place.scenario.id,
+    passed: met === requirements.length,
+    summary: `${met} of ${requirements.length} requirements met`,
+    requirements,
+    overrides,
+    cost,
+    line,
+    runs: trials.length,
+  }
+}

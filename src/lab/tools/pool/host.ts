@@ -1,0 +1,142 @@
+// Carries out the tasks of a search. A worker has one host; so does a search that runs in its caller's thread.
+
+import { writeLink } from '../../../document/links/link.ts'
+import type { Registry } from '../../../document/registry.ts'
+import type { Sim } from '../../../kit/system/sim.ts'
+import { counted } from '../../../kit/system/words.ts'
+import type { Result } from '../../../kit/util/result.ts'
+import { isSameJson } from '../../../kit/util/sameJson.ts'
+import { generateIncident } from '../diagnose/generate.ts'
+import { runAttempt } from '../search/attempt.ts'
+import { type Meter, RunCrashed } from '../search/replay.ts'
+import { reportFailure, reportNothing } from '../search/result.ts'
+import { findSafer, type SaferCandidate } from '../search/safer.ts'
+import { listDesignChanges } from '../search/saferDesigns.ts'
+import { Shrinker } from '../search/shrink.ts'
+import { createSpace, listOptions, type SearchSpace } from '../search/space.ts'
+import { hasRequests } from '../search/traffic.ts'
+import type { SearchProgress, SearchRequest, SearchSubject } from '../search/types.ts'
+import { runGradeTask } from './gradeTasks.ts'
+import type { AttemptResult, Task, TaskReply } from './tasks.ts'
+
+/** About a tenth of a second. The size of a slice does not affect the result. */
+const SLICE_EVENTS = 25_000
+const SLICE_TRIES = 150
+const NO_REQUESTS =
+  'Nothing failed, but no client generates traffic, so the search is inconclusive. Add a client, or raise its request rate.'
+
+interface Shrinking {
+  readonly attempt: number
+  readonly shrinker: Shrinker
+  readonly steps: Generator<void>
+  isShrunk: boolean
+  safer: SaferCandidate | null
+}
+
+export class SearchHost {
+  private readonly registry: Registry
+  private current: { readonly request: SearchRequest; readonly space: Result<SearchSpace> } | null = null
+  private shrinking: Shrinking | null = null
+
+  constructor(registry: Registry) {
+    this.registry = registry
+  }
+
+  async run(task: Task): Promise<TaskReply> {
+    let sims: readonly Sim[] = []
+    try {
+      sims = await this.registry.of(nameIn(task))
+      const result = await this.dispatch(sims, task)
+      return result.ok ? { value: result.value } : { error: result.error, isBadRequest: true }
+    } catch (error) {
+      const link = error instanceof RunCrashed ? `\n${await writeLink(error.document, sims)}` : ''
+      return { error: `${error instanceof Error ? error.message : error}${link}`, isBadRequest: false }
+    }
+  }
+
+  private async dispatch(sims: readonly Sim[], task: Task): Promise<Result<unknown>> {
+    if (task.name === 'options') return listOptions(sims, task.subject)
+    if (task.name === 'incident') return generateIncident(sims, task.system, task.seed)
+    if (!('request' in task)) return runGradeTask(sims, task)
+    const space = this.spaceOf(sims, task.request)
+    if (!space.ok) return space
+    const isNothingFound = task.name === 'result' && task.attempt === null && !task.isCancelled
+    if (isNothingFound && !hasRequests(space.value)) return { ok: false, error: NO_REQUESTS }
+    return { ok: true, value: await this.work(space.value, task) }
+  }
+
+  private async work(space: SearchSpace, task: Extract<Task, { request: SearchRequest }>): Promise<unknown> {
+    switch (task.name) {
+      case 'budget':
+        return space.budget
+      case 'attempts':
+        return runAttempts(space, task.first, task.count)
+      case 'shrink':
+        return shrinkSlice(await this.shrinkingOf(space, task.attempt, task.tried))
+      case 'result': {
+        if (task.attempt === null) return reportNothing(space, task.tried, task.isCancelled)
+        const { shrinker, safer } = await this.shrinkingOf(space, task.attempt, task.tried)
+        this.shrinking = null
+        return reportFailure(space, shrinker.finish(), safer, task.tried)
+      }
+    }
+  }
+
+  private spaceOf(sims: readonly Sim[], request: SearchRequest): Result<SearchSpace> {
+    if (this.current === null || !isSameJson(this.current.request, request)) {
+      this.current = { request, space: createSpace(sims, request) }
+      this.shrinking = null
+    }
+    return this.current.space
+  }
+
+  /** The attempt may have run in another worker, so it is simply run again. */
+  private async shrinkingOf(space: SearchSpace, attempt: number, tried: Meter): Promise<Shrinking> {
+    if (this.shrinking?.attempt === attempt) return this.shrinking
+    const shrinker = new Shrinker(space, runAttempt(space, attempt, { runs: 0, events: 0 })!)
+    const designs = await listDesignChanges(space.fixed)
+    function* steps(): Generator<void> {
+      yield* shrinker.steps()
+      shrinking.isShrunk = true
+      shrinking.safer = yield* findSafer(space, shrinker.finish(), designs, tried.events)
+    }
+    const shrinking: Shrinking = { attempt, shrinker, steps: steps(), isShrunk: false, safer: null }
+    this.shrinking = shrinking
+    return shrinking
+  }
+}
+
+function nameIn(task: Task): string {
+  const nameOf = (subject: SearchSubject) =>
+    'document' in subject ? subject.document.scenario : subject.system
+  if (task.name === 'incident') return task.system
+  if (task.name === 'challenge') return task.challenge
+  if ('design' in task) return task.design.challenge
+  return nameOf(task.name === 'options' ? task.subject : task.request.subject)
+}
+
+function runAttempts(space: SearchSpace, first: number, count: number): AttemptResult[] {
+  const results: AttemptResult[] = []
+  for (
+    let events = 0;
+    results.length < count && events < SLICE_EVENTS && results.at(-1)?.reached !== 'goal';
+  ) {
+    const meter = { runs: 0, events: 0 }
+    const run = runAttempt(space, first + results.length, meter)
+    const isGoal = run !== null && (space.goal.ids?.includes(run.failure.id) ?? true)
+    results.push({ ...meter, reached: run === null ? null : isGoal ? 'goal' : 'fallback' })
+    events += meter.events
+  }
+  return results
+}
+
+function shrinkSlice(shrinking: Shrinking): SearchProgress | null {
+  const { shrinker, steps } = shrinking
+  const tries = Math.max(1, Math.min(SLICE_TRIES, SLICE_EVENTS / shrinker.best.events))
+  for (let i = 0; i < tries; i++) if (steps.next().done) return null
+  if (shrinking.isShrunk)
+    return { phase: 'shrinking', share: 1, text: 'Found a failure. Looking for a safer setting' }
+  const { moves, events } = shrinker.best
+  const text = `Found a failure. Shrinking it: ${counted(moves.length, 'intervention')}, ${counted(events, 'event')}`
+  return { phase: 'shrinking', share: shrinker.spentShare, text }
+}

@@ -1,0 +1,10 @@
+// Runs the tasks of a search in this thread: for tests, scripts, and pages that cannot have a worker.
+
+import type { Registry } from '../../../document/registry.ts'
+import { SearchHost } from './host.ts'
+import type { Runner } from './tasks.ts'
+
+export function createLocalRunner(registry: Registry): Runner {
+  const host = new SearchHost(registry)
+  return (task) => host.run(task)
+}

@@ -1,0 +1,69 @@
+// The messages between a search or a grading and its workers. Each task is a short slice of work and gets exactly one reply.
+
+import type { ChallengeBrief } from '../../../kit/challenge/brief.ts'
+import type { TrialResult } from '../../../kit/challenge/grader.ts'
+import type { Incident } from '../diagnose/incident.ts'
+import type { GradeRequest, Scorecard } from '../grade/types.ts'
+import type { Meter } from '../search/replay.ts'
+import type { Budget } from '../search/space.ts'
+import type {
+  SearchOptions,
+  SearchProgress,
+  SearchRequest,
+  SearchResult,
+  SearchSubject,
+} from '../search/types.ts'
+
+export interface AttemptResult extends Meter {
+  readonly reached: 'goal' | 'fallback' | null
+}
+
+/** For each task: its arguments, and its reply. */
+export interface Tasks {
+  readonly options: { readonly args: { readonly subject: SearchSubject }; readonly reply: SearchOptions }
+  readonly budget: { readonly args: { readonly request: SearchRequest }; readonly reply: Budget }
+  /** Runs the attempts from `first` on. It may stop before `count`, once the slice is full or the goal is reached. */
+  readonly attempts: {
+    readonly args: { readonly request: SearchRequest; readonly first: number; readonly count: number }
+    readonly reply: readonly AttemptResult[]
+  }
+  /** Shrinks the failure of an attempt a little further. Replies null when there is nothing left to do. */
+  readonly shrink: {
+    readonly args: { readonly request: SearchRequest; readonly attempt: number; readonly tried: Meter }
+    readonly reply: SearchProgress | null
+  }
+  /** Reports the failure of an attempt as far as it has been shrunk, or that there was none. */
+  readonly result: {
+    readonly args: {
+      readonly request: SearchRequest
+      readonly attempt: number | null
+      readonly tried: Meter
+      readonly isCancelled: boolean
+    }
+    readonly reply: SearchResult
+  }
+  readonly incident: {
+    readonly args: { readonly system: string; readonly seed: string }
+    readonly reply: Incident
+  }
+  readonly challenge: { readonly args: { readonly challenge: string }; readonly reply: ChallengeBrief | null }
+  /** The title of each run that grading this design takes. */
+  readonly trials: { readonly args: { readonly design: GradeRequest }; readonly reply: readonly string[] }
+  readonly trial: {
+    readonly args: { readonly design: GradeRequest; readonly index: number }
+    readonly reply: TrialResult
+  }
+  readonly scorecard: {
+    readonly args: { readonly design: GradeRequest; readonly results: readonly TrialResult[] }
+    readonly reply: Scorecard
+  }
+}
+
+export type Task = { [Name in keyof Tasks]: { readonly name: Name } & Tasks[Name]['args'] }[keyof Tasks]
+
+export type TaskReply =
+  | { readonly value: unknown }
+  | { readonly error: string; readonly isBadRequest: boolean }
+
+/** Runs one task at a time, in a worker or in this thread. */
+export type Runner = (task: Task) => Promise<TaskReply>

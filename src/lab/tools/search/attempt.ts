@@ -1,0 +1,162 @@
+// One numbered attempt to reach the goal. It depends only on the request and its number, so attempts can run anywhere
+// and in any order.
+
+import { nodesOf } from '../../../document/document.ts'
+import type { Intervention } from '../../../engine/intervention.ts'
+import type { World } from '../../../engine/world.ts'
+import { type Dice, diceFrom } from '../../../kit/chaos/random.ts'
+import { chaosFor } from '../batch/trial.ts'
+import { AimedRun } from './aimedRun.ts'
+import { classifyCommand } from './moves.ts'
+import { findNearMissUs } from './nearMiss.ts'
+import {
+  type FailingRun,
+  goalOf,
+  MAX_RUN_EVENTS,
+  type Meter,
+  runToHorizon,
+  runUntilFailure,
+  wholeRun,
+} from './replay.ts'
+import {
+  type Candidate,
+  hasDuration,
+  losesDisk,
+  type Move,
+  NEVER,
+  trimMoves,
+  withRulesRestored,
+} from './schedule.ts'
+import { drawSetup, settingsOf } from './setups.ts'
+import type { SearchSpace } from './space.ts'
+import { drawContinuation, drawTactic, type Pace } from './tactic.ts'
+import { detectFailure, type Goal, minWaitUs } from './targets.ts'
+import { spaceOfAttempt } from './traffic.ts'
+
+/** A long run of plain chaos finds what needs much history. It costs as much as many aimed runs, so it is rare at first. */
+const CHAOS_EVERY = { early: 24, late: 10 }
+const CHAOS_EVENTS = 50_000
+/** A fallback is easy to reach again and again, and confirming it each time would use up the budget. */
+const FALLBACK_ATTEMPTS = 40
+/** From here on, attempts use the methods that cost more: near misses and more chaos. */
+const FIRST_LATE_ATTEMPT = 250
+const CONTINUATIONS = 10
+/** The rest of the cluster often repairs a near miss, unless the node behind it has been cut off. */
+const PARTITIONS = ['alone', 'deaf', 'mute', 'splitPair']
+/** How long a run with the rules restored has to outlast the failure. */
+const RESTORED_MARGIN_US = 500_000
+
+interface Played {
+  readonly candidate: Candidate
+  readonly world: World
+}
+
+export function runAttempt(whole: SearchSpace, attempt: number, meter: Meter): FailingRun | null {
+  const space = spaceOfAttempt(whole, attempt)
+  const dice = diceFrom(space.seed, `attempt ${attempt}`)
+  const goals = [space.goal, ...(attempt < FALLBACK_ATTEMPTS && space.fallback ? [space.fallback] : [])]
+  const chaosEvery = CHAOS_EVERY[attempt < FIRST_LATE_ATTEMPT ? 'early' : 'late']
+  const isChaos = space.fixed === null && (attempt + 1) % chaosEvery === 0
+  for (const played of isChaos ? [playChaos(space, dice, meter)] : playAimed(space, dice, attempt, meter))
+    for (const goal of goals) {
+      const run = locateFailure(played, goal, meter)
+      const confirmed = run && confirmFailure(space, run, meter)
+      if (confirmed) return confirmed
+    }
+  return null
+}
+
+/** Finds the moment at which a finished run first showed its failure, if it has one. */
+export function locateFailure({ candidate, world }: Played, goal: Goal, meter: Meter): FailingRun | null {
+  if (detectFailure(goal, candidate, world) === null) return null
+  return runUntilFailure(candidate, goal, { untilUs: world.nowUs, maxEvents: world.rows + 1 }, meter)
+}
+
+/** One run, and then its continuations if it was a near miss. */
+function* playAimed(space: SearchSpace, dice: Dice, attempt: number, meter: Meter): Generator<Played> {
+  const run = new AimedRun(drawSetup(space, dice), space.limits, dice)
+  const pace = measurePace(space.goal, run)
+  const tactic = drawTactic(space, dice, pace, attempt)
+  run.play(tactic, space.goal, MAX_RUN_EVENTS, meter)
+  yield run
+  if (space.rules.length === 0 || attempt < FIRST_LATE_ATTEMPT) return
+  const fromUs = findNearMissUs(run.candidate, run.world, meter)
+  if (fromUs === null) return
+  const prefix = trimMoves(run.candidate.moves, fromUs)
+  for (let i = 0; i < CONTINUATIONS; i++) {
+    const earlier =
+      i % 2 === 0 && space.faults.includes('partition') ? run.drawEarlierFault(fromUs, PARTITIONS) : []
+    const moves = [...prefix, ...earlier].sort((a, b) => a.atUs - b.atUs)
+    const next = new AimedRun(run.candidate, space.limits, dice, moves)
+    next.play(drawContinuation(space, dice, pace, tactic, fromUs), space.goal, MAX_RUN_EVENTS, meter)
+    yield next
+  }
+}
+
+export function measurePace({ targets }: Goal, { world, hopUs, candidate }: AimedRun): Pace {
+  const comeback = candidate.place.sim.comeback?.(world.settings)
+  return {
+    hopUs,
+    waitUs: targets.includes('outage') || targets.includes('blocked') ? minWaitUs(world) : 0,
+    isQuiet: world.settings.workloadEveryUs === 0,
+    recoveryUs: comeback?.withinUs ?? null,
+  }
+}
+
+function playChaos(space: SearchSpace, dice: Dice, meter: Meter): Played {
+  const { sim } = space
+  const plan = (dice.unit() < 1 / 3 && dice.pick(sim.faultPlans ?? [])) || null
+  const setup = drawSetup(space, dice, { plan })
+  const { place, document } = setup
+  const healUs = dice.pick([4, 13, 13]) * 1_000_000
+  const settings = settingsOf(place, document.settings)
+  const moves = toMoves(chaosFor(sim, place.scenario.topology, settings, plan, document.seed, healUs)).filter(
+    ({ command }) => [...space.faults, 'operator'].includes(classifyCommand(command)),
+  )
+  const candidate: Candidate = { ...setup, moves }
+  const horizon = { untilUs: healUs + 7_000_000, maxEvents: CHAOS_EVENTS }
+  return { candidate, world: runToHorizon(candidate, horizon, meter) }
+}
+
+function toMoves(interventions: readonly Intervention[]): Move[] {
+  const ends = new Map<string | undefined, number>()
+  for (const { atUs, do: command } of interventions)
+    if (command.kind === 'heal') ends.set(command.fault, atUs)
+  return interventions
+    .filter(({ do: command }) => command.kind !== 'heal')
+    .map(({ id, atUs, do: command }) => {
+      const untilUs = hasDuration(command) ? Math.max(atUs + 1, ends.get(id) ?? ends.get(undefined)!) : NEVER
+      return { atUs, command, untilUs, victims: hasDuration(command) ? nodesOf(command).slice(0, 1) : [] }
+    })
+}
+
+/**
+ * Drops the moves after the failure, and checks that it is a real answer. A harm must still show at the end of the run,
+ * since a write can look lost and then turn up. A failure that is blamed on a rule must go away with that rule restored.
+ */
+export function confirmFailure(space: SearchSpace, found: FailingRun, meter: Meter): FailingRun | null {
+  const run = { ...found, moves: trimMoves(found.moves, found.endUs) }
+  const goal = goalOf(run.failure)
+  if (
+    run.failure.target !== 'guarantee' &&
+    !detectFailure(goal, run, runToHorizon(run, wholeRun(run), meter))
+  )
+    return null
+  if (space.rules.length === 0) return run
+  const restored = withRulesRestored(run)
+  const horizon = { untilUs: run.endUs + RESTORED_MARGIN_US, maxEvents: 2 * run.events + 200 }
+  const world = runToHorizon(restored, horizon, meter)
+  if (world.violations.length > 0 || detectFailure(goal, restored, world)) return null
+  return run.moves.some(losesDisk) && mattersWithDisks(run, meter) ? null : run
+}
+
+/** A lost disk alone breaks most protocols, so it counts only for rules that make no difference without one. */
+function mattersWithDisks(run: FailingRun, meter: Meter): boolean {
+  const moves = run.moves.map((move) =>
+    losesDisk(move) ? { ...move, command: { kind: 'crash', node: move.victims[0]! } as const } : move,
+  )
+  const [broken, restored] = [run, withRulesRestored(run)].map((each) =>
+    runToHorizon({ ...each, moves }, { untilUs: run.endUs, maxEvents: run.events }, meter).fingerprint(),
+  )
+  return broken !== restored
+}

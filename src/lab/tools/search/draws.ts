@@ -1,0 +1,28 @@
+// Random draws of the search. They use exact arithmetic only, so every browser makes the same ones.
+
+import type { Dice } from '../../../kit/chaos/random.ts'
+
+/** Each doubling between the bounds is equally likely. */
+export function drawLogUniform(dice: Dice, min: number, max: number): number {
+  const lows = [Math.max(1, Math.floor(min))]
+  while (2 * lows.at(-1)! < max) lows.push(2 * lows.at(-1)!)
+  const low = dice.pick(lows)
+  return dice.integer(low, Math.max(low, Math.min(2 * low, Math.floor(max))))
+}
+
+/** Two significant digits, for durations that people read. */
+export function drawRoundUs(dice: Dice, minUs: number, maxUs: number): number {
+  return Number(drawLogUniform(dice, minUs, maxUs).toPrecision(2))
+}
+
+export function drawSome<T>(dice: Dice, items: readonly T[], count: number): T[] {
+  const left = [...items]
+  return Array.from(
+    { length: Math.min(count, left.length) },
+    () => left.splice(dice.integer(0, left.length - 1), 1)[0]!,
+  )
+}
+
+export function drawRunSeed(dice: Dice): string {
+  return String(dice.integer(1, 99_999))
+}

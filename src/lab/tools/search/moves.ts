@@ -1,0 +1,281 @@
+// The shapes of move that the search can make. They come from the engine's faults and from the actions that a system
+// offers in its menus, so a new system needs no code here.
+
+import type { Command, MessageAct, MessageRef } from '../../../engine/intervention.ts'
+import type { Node } from '../../../engine/node.ts'
+import type { NodeId } from '../../../engine/process.ts'
+import type { World } from '../../../engine/world.ts'
+import {
+  alone,
+  between,
+  deaf,
+  isolate,
+  mute,
+  oneWay,
+  type Shape,
+  split,
+} from '../../../kit/chaos/partitions.ts'
+import type { Dice } from '../../../kit/chaos/random.ts'
+import type { ActionSpec, NodeAction, Sim } from '../../../kit/system/sim.ts'
+import type { Roster } from './cluster.ts'
+import { drawRoundUs, drawSome } from './draws.ts'
+import type { FaultKind } from './types.ts'
+
+export interface MoveContext extends Roster {
+  readonly sim: Sim
+  readonly world: World
+  readonly dice: Dice
+  readonly hopUs: number
+  /** The server to strike, and a node that it talks to. */
+  readonly node: NodeId
+  readonly peer: NodeId
+  /** One that has just been sent. */
+  readonly message: MessageRef | null
+  /** Each run uses only some of the actions in the menus. */
+  readonly usesAction: (id: string) => boolean
+}
+
+export interface DrawnMove {
+  readonly command: Command
+  readonly victims: readonly NodeId[]
+}
+
+/** `request`: a plain read or write. `operator`: anything else in a menu. `clientCrash` is never a user's choice. */
+export type MoveKind = FaultKind | 'request' | 'operator' | 'clientCrash'
+
+interface MoveShape {
+  readonly kind: MoveKind
+  /** Null if there is nothing to apply it to. */
+  readonly draw: (context: MoveContext) => DrawnMove | null
+}
+
+/** The range that `sweep --chaos` uses, which is within what the lease protocols assume. */
+const MAX_OFFSET_MS = 500
+const MAX_DRIFT_PERCENT = 5
+const MAX_DELAY_US = 1_000_000
+
+export const MOVES: Readonly<Record<string, MoveShape>> = {
+  crash: fault('crash', ({ node }) => ({ kind: 'crash', node })),
+  wipe: fault('diskLoss', ({ node }) => ({ kind: 'crash', node, loseDisk: true })),
+  pause: fault('pause', ({ node }) => ({ kind: 'pause', node })),
+  isolate: partition(({ node, everyone }) => isolate(node, everyone)),
+  alone: partition(({ node, servers }) => alone(node, servers)),
+  deaf: partition(({ node, servers }) => deaf(node, servers)),
+  mute: partition(({ node, servers }) => mute(node, servers)),
+  cutLink: partition(({ node, peer }) => ({
+    name: `${node} cannot reach ${peer}`,
+    links: between([node], [peer]),
+  })),
+  cutOneWay: partition((context) => {
+    const link = drawDirection(context)
+    return { name: `${link[0]} to ${link[1]} cut`, links: [link] }
+  }),
+  splitPair: splitOff(({ node, peer }) => [node, peer]),
+  splitGroup: splitOff(({ dice, node, servers }) => {
+    const others = servers.filter((id) => id !== node)
+    return [node, ...drawSome(dice, others, dice.integer(1, Math.max(1, Math.floor(servers.length / 2) - 1)))]
+  }),
+  slowLink: fault('delay', (context) => ({
+    kind: 'latency',
+    links: [drawDirection(context)],
+    latency: drawDelay(context),
+  })),
+  slowLinks: fault('delay', (context) => {
+    const { dice, node, everyone } = context
+    const links = dice.pick([oneWay([node], everyone), oneWay(everyone, [node])])
+    return { kind: 'latency', links, latency: drawDelay(context) }
+  }),
+  holdLink: fault('delay', (context) => ({ kind: 'hold', links: [drawDirection(context)] })),
+  holdMessage: onMessage('delay', 'hold'),
+  reorderAll: everywhere('delay', ({ dice, hopUs }) => ({
+    kind: 'reorder',
+    links: 'all',
+    probability: dice.pick([0.2, 0.5]),
+    extraUs: drawRoundUs(dice, 2 * hopUs, 40 * hopUs),
+  })),
+  loseAll: everywhere('loss', ({ dice }) => ({
+    kind: 'loss',
+    links: 'all',
+    probability: dice.pick([0.15, 0.3]),
+  })),
+  dropMessage: onMessage('loss', 'drop'),
+  lossyLinks: fault('loss', ({ dice, node, everyone }) => ({
+    kind: 'loss',
+    links: between([node], everyone),
+    probability: dice.pick([0.2, 0.5]),
+  })),
+  duplicateMessage: onMessage('duplicate', 'duplicate'),
+  slowNode: fault('slowNode', ({ dice, node }) => ({
+    kind: 'slow',
+    node,
+    serviceUs: drawRoundUs(dice, 1_000, 20_000),
+  })),
+  slowDisk: fault('slowDisk', ({ dice, node, hopUs }) => ({
+    kind: 'slowDisk',
+    node,
+    syncUs: drawRoundUs(dice, 2 * hopUs, 500_000),
+  })),
+  clock: fault('clock', ({ dice, node }) => ({
+    kind: 'clock',
+    node,
+    offsetUs: 1000 * dice.pick([-MAX_OFFSET_MS, -100, 0, 100, MAX_OFFSET_MS]),
+    driftPpm: 10_000 * dice.pick([-MAX_DRIFT_PERCENT, MAX_DRIFT_PERCENT]),
+  })),
+  degrade: { kind: 'degrade', draw: drawDegradation },
+  clientCrash: {
+    kind: 'clientCrash',
+    draw({ dice, clients }) {
+      const node = dice.pick(clients)
+      return clients.length === 0 ? null : { command: { kind: 'crash', node }, victims: [node] }
+    },
+  },
+  request: { kind: 'request', draw: drawRequest },
+  operator: { kind: 'operator', draw: drawOperation },
+}
+
+function fault(kind: FaultKind, draw: (context: MoveContext) => Command | null): MoveShape {
+  return {
+    kind,
+    draw(context) {
+      const command = draw(context)
+      return command && { command, victims: [context.node] }
+    },
+  }
+}
+
+function partition(drawShape: (context: MoveContext) => Shape): MoveShape {
+  return fault('partition', (context) => {
+    const shape = drawShape(context)
+    return shape.links.length === 0 ? null : { kind: 'cut', ...shape }
+  })
+}
+
+/** Clients still reach both sides. */
+function splitOff(drawSide: (context: MoveContext) => readonly NodeId[]): MoveShape {
+  return {
+    kind: 'partition',
+    draw(context) {
+      const { servers } = context
+      const side = drawSide(context)
+      if (servers.length < 4 || !side.every((id) => servers.includes(id))) return null
+      return { command: { kind: 'cut', ...split(side, servers) }, victims: side }
+    },
+  }
+}
+
+/** Every node counts as faulty, so the fault limits of a fixed configuration rule these out. */
+function everywhere(kind: FaultKind, draw: (context: MoveContext) => Command): MoveShape {
+  return { kind, draw: (context) => ({ command: draw(context), victims: context.everyone }) }
+}
+
+function onMessage(kind: FaultKind, act: MessageAct): MoveShape {
+  return {
+    kind,
+    draw: ({ message }) => message && { command: { kind: 'message', act, message }, victims: [] },
+  }
+}
+
+function drawDirection({ dice, node, peer }: MoveContext): readonly [NodeId, NodeId] {
+  return dice.unit() < 2 / 3 ? [node, peer] : [peer, node]
+}
+
+function drawDelay({ dice, hopUs }: MoveContext) {
+  return { kind: 'constant', us: drawRoundUs(dice, 2 * hopUs, MAX_DELAY_US) } as const
+}
+
+export function listDegradations(sim: Sim, world: World, node: Node): Command[] {
+  return (sim.nodeActions?.(node, world) ?? [])
+    .map(({ command }) => command)
+    .filter(({ kind }) => kind === 'degrade')
+}
+
+/** Clients can be degraded too: in a design, that is a traffic spike. */
+function drawDegradation({ sim, world, dice, node, everyone }: MoveContext): DrawnMove | null {
+  const victim = dice.pick([node, dice.pick(everyone)])
+  const command = dice.pick(listDegradations(sim, world, world.nodes[world.indexOf[victim]!]!))
+  return command === undefined ? null : { command, victims: [victim] }
+}
+
+/**
+ * The actions with a keyboard shortcut are a system's plain write and read. The others may ask for a weaker consistency
+ * level than the settings give, which would say nothing about those settings.
+ */
+function drawRequest({ sim, world, dice, clients, servers }: MoveContext): DrawnMove | null {
+  const client = world.nodes[world.indexOf[dice.pick(clients)]!]
+  if (client === undefined || !isIdle(world, client)) return null
+  const offered = sim.actions.filter((action) => action.appliesTo(client))
+  const plain = offered.filter(({ key }) => key !== undefined)
+  const command = tell(world, client, dice.pick(plain.length > 0 ? plain : offered))
+  return (
+    command && { command: dice.unit() < 0.3 ? sendTo(command, dice.pick(servers)) : command, victims: [] }
+  )
+}
+
+/** By convention `to` names the server that gets a read or a write. The shrinker removes it where it has no effect. */
+function sendTo(command: Command, to: NodeId): Command {
+  return isReadOrWrite(command) ? { ...command, order: { ...command.order, to } } : command
+}
+
+export function isReadOrWrite(command: Command): command is Extract<Command, { kind: 'tell' }> {
+  return command.kind === 'tell' && (command.order.name === 'read' || command.order.name === 'write')
+}
+
+/** A queued write is not in the history yet, so the next one would get the same value. */
+function isIdle({ history }: World, client: Node): boolean {
+  const last = history.findLast((operation) => operation.client === client.id)
+  return !client.paused && (last?.outcome !== 'pending' || last.abandonedUs !== undefined)
+}
+
+function drawOperation(context: MoveContext): DrawnMove | null {
+  const { sim, world, dice, everyone } = context
+  const node = world.nodes[world.indexOf[dice.pick([context.node, context.peer, dice.pick(everyone)])]!]!
+  const isClient = context.clients.includes(node.id)
+  const actions =
+    isClient && !isIdle(world, node) ? [] : sim.actions.filter((action) => action.appliesTo(node))
+  const nodeActions = (sim.nodeActions?.(node, world) ?? []).filter(({ command }) => command.kind === 'tell')
+  const { chaosOrders, chaosCommands = [] } = sim
+  const sources: (readonly [id: string, draw: () => Command | null])[] = [
+    ...actions.map((action) => [action.id, () => tell(world, node, action)] as const),
+    ...nodeActions.map((action) => [action.id, () => fillIn(context, action)] as const),
+    ...(isClient ? [] : chaosOrders).map(
+      (order) => [order.name, (): Command => ({ kind: 'tell', node: node.id, order })] as const,
+    ),
+    ...(chaosCommands.length === 0 ? [] : [['chaosCommands', () => dice.pick(chaosCommands)] as const]),
+  ]
+  const command = dice.pick(sources.filter(([id]) => context.usesAction(id)))?.[1]() ?? null
+  return command && { command, victims: [] }
+}
+
+function tell(world: World, node: Node, action: ActionSpec | undefined): Command | null {
+  const receiver = action?.to === undefined ? node : world.nodes.find(({ process }) => process === action.to)
+  if (action === undefined || receiver === undefined) return null
+  return { kind: 'tell', node: receiver.id, order: action.order(node, world.history) }
+}
+
+/** A menu always goes through the first client, but two operators can race. */
+function fillIn({ dice, clients }: MoveContext, { command, choice }: NodeAction): Command {
+  if (command.kind !== 'tell') return command
+  const node = clients.includes(command.node) ? dice.pick(clients) : command.node
+  const chosen = choice && { [choice.field]: choice.among.filter(() => dice.unit() < 0.6) }
+  return { ...command, node, order: { ...command.order, ...chosen } }
+}
+
+/** For commands that the search did not draw itself. */
+export function classifyCommand(command: Command): MoveKind {
+  return KINDS_OF_COMMANDS[command.kind] ?? 'operator'
+}
+
+const KINDS_OF_COMMANDS: Partial<Record<Command['kind'], FaultKind>> = {
+  crash: 'crash',
+  pause: 'pause',
+  cut: 'partition',
+  latency: 'delay',
+  reorder: 'delay',
+  hold: 'delay',
+  loss: 'loss',
+  duplicate: 'duplicate',
+  slow: 'slowNode',
+  slowDisk: 'slowDisk',
+  clock: 'clock',
+  degrade: 'degrade',
+}

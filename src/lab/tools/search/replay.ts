@@ -1,0 +1,105 @@
+// Runs a candidate again to see whether, and how soon, it fails. Every event is charged to a budget.
+
+import { isRunTooLarge } from '../../../engine/stateSize.ts'
+import { createWorld, type World } from '../../../engine/world.ts'
+import { type Candidate, toDocument, toSpec } from './schedule.ts'
+import { detectFailure, type Goal, needsOutcome } from './targets.ts'
+import type { Failure } from './types.ts'
+
+/** A candidate and the moment at which its failure shows. */
+export interface FailingRun extends Candidate {
+  readonly failure: Failure
+  readonly events: number
+  readonly endUs: number
+}
+
+export interface Meter {
+  runs: number
+  events: number
+}
+
+export interface Horizon {
+  readonly untilUs: number
+  readonly maxEvents: number
+}
+
+/** No single run gets more, which also bounds the time that a worker is busy with one. */
+export const MAX_RUN_EVENTS = 400_000
+
+export function goalOf({ target, id }: Failure): Goal {
+  return { targets: [target], ids: [id] }
+}
+
+/** As far as the page and `netsplit run` simulate the run. */
+export function wholeRun({ place, endUs }: Pick<FailingRun, 'place' | 'endUs'>): Horizon {
+  return { untilUs: Math.max(place.scenario.durationUs, endUs), maxEvents: MAX_RUN_EVENTS }
+}
+
+/**
+ * Stops at the first failure. Measuring the outcome costs as much as many events, so it is measured at growing intervals,
+ * and after every event only from `exactFrom` on.
+ */
+export function runUntilFailure(
+  candidate: Candidate,
+  goal: Goal,
+  { untilUs, maxEvents }: Horizon,
+  meter: Meter,
+  exactFrom = Number.POSITIVE_INFINITY,
+): FailingRun | null {
+  const world = createWorld(toSpec(candidate))
+  let failure: Failure | null = null
+  let nextCheck = needsOutcome(goal) ? 0 : Number.POSITIVE_INFINITY
+  let violations = 0
+  metered(
+    world,
+    meter,
+    () => candidate,
+    () => {
+      while (failure === null && world.rows < maxEvents && world.step(untilUs)) {
+        if (world.rows < nextCheck && world.violations.length === violations) continue
+        violations = world.violations.length
+        if (needsOutcome(goal)) nextCheck = Math.min(exactFrom, world.rows + 4 + (world.rows >> 3))
+        failure = detectFailure(goal, candidate, world)
+      }
+      if (failure === null && world.rows < maxEvents) world.advanceTo(untilUs)
+      failure ??= detectFailure(goal, candidate, world)
+    },
+  )
+  return failure && { ...candidate, failure, events: world.rows, endUs: world.nowUs }
+}
+
+export function runToHorizon(candidate: Candidate, { untilUs, maxEvents }: Horizon, meter: Meter): World {
+  const world = createWorld(toSpec(candidate))
+  metered(
+    world,
+    meter,
+    () => candidate,
+    () => {
+      while (world.rows < maxEvents && world.step(untilUs));
+      if (world.rows < maxEvents) world.advanceTo(untilUs)
+    },
+  )
+  return world
+}
+
+/** The simulation itself threw, which is a bug in Netsplit. The document reproduces it. */
+export class RunCrashed extends Error {
+  readonly document: ReturnType<typeof toDocument>
+
+  constructor(candidate: Candidate, cause: unknown) {
+    super(`A generated run threw: ${cause instanceof Error ? cause.stack : String(cause)}`, { cause })
+    this.document = toDocument(candidate)
+  }
+}
+
+/** Charges the world's events to the meter. A run that outgrows the memory limit simply ends there. */
+export function metered(world: World, meter: Meter, candidate: () => Candidate, run: () => void): void {
+  try {
+    run()
+  } catch (error) {
+    if (!isRunTooLarge(error)) throw new RunCrashed(candidate(), error)
+  } finally {
+    meter.runs++
+    meter.events += world.rows
+  }
+}

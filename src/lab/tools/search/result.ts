@@ -1,0 +1,156 @@
+// Turns the end of a search into its result: documents, links and sentences.
+
+import type { RunDocument } from '../../../document/document.ts'
+import { writeLink } from '../../../document/links/link.ts'
+import type { Settings } from '../../../engine/process.ts'
+import { createWorld } from '../../../engine/world.ts'
+import { settingText } from '../../../kit/system/settingText.ts'
+import type { Sim } from '../../../kit/system/sim.ts'
+import { counted } from '../../../kit/system/words.ts'
+import { AccountBuilder, loadSystem, lookAheadOf } from '../../explain/account/account.ts'
+import { type Account, withoutFuture } from '../../explain/account/picture.ts'
+import type { Playhead } from '../../run/timeline/seek.ts'
+import { Timeline } from '../../run/timeline/timeline.ts'
+import { listLeadUp } from './leadUp.ts'
+import type { FailingRun, Meter } from './replay.ts'
+import { SAFER_TIME_FACTOR, type SaferCandidate } from './safer.ts'
+import { type Candidate, toDocument, toSpec } from './schedule.ts'
+import { scriptFailure, scriptSafer } from './scripts.ts'
+import { settingsOf } from './setups.ts'
+import type { SearchSpace } from './space.ts'
+import {
+  FAULT_TITLES,
+  type FailureFound,
+  type NothingFound,
+  type SaferRun,
+  type SearchEffort,
+  type SettingChange,
+  TARGET_TITLES,
+} from './types.ts'
+import { writeWalkthrough } from './walkthrough.ts'
+
+export async function reportFailure(
+  space: SearchSpace,
+  run: FailingRun,
+  safer: SaferCandidate | null,
+  tried: Meter,
+): Promise<FailureFound> {
+  const document = withPlayhead(run, run.endUs, run.events)
+  const { account, log } = await explainRun(run, { us: run.endUs, row: run.events - 1 })
+  const leadUp = listLeadUp(run.failure, account, log)
+  return {
+    found: true,
+    link: await writeLink(document, [space.sim]),
+    walkthrough: await writeWalkthrough(run, document, account, scriptFailure(run), leadUp),
+    interventions: run.moves.length,
+    events: run.events,
+    failure: run.failure,
+    settings: space.fixed === null ? describeSettings(space.sim, document.settings) : [],
+    note: hasAddedWorkload(space, run) ? 'The workload was off, so the search turned it on.' : null,
+    account,
+    leadUp,
+    safer: safer && (await reportSafer(safer, run)),
+    tried: describeEffort(space, tried),
+    document,
+  }
+}
+
+function hasAddedWorkload({ trafficEveryUs }: SearchSpace, { place, document }: Candidate): boolean {
+  return trafficEveryUs !== null && settingsOf(place, document.settings).workloadEveryUs !== 0
+}
+
+export function reportNothing(space: SearchSpace, meter: Meter, isCancelled: boolean): NothingFound {
+  const { text, ...counts } = describeEffort(space, meter)
+  const traffic =
+    space.trafficEveryUs === null || isCancelled
+      ? ''
+      : ' The workload was off, so the search sent requests itself and also ran with the workload on.'
+  const tried = {
+    ...counts,
+    text: `${text}${traffic} This is not a proof: other faults or timings may still cause a failure.`,
+  }
+  return { found: false, link: null, interventions: 0, events: 0, tried, isCancelled }
+}
+
+/** Stops at `untilUs` or after `maxEvents` events, whichever is first. */
+export function withPlayhead(
+  candidate: Candidate,
+  untilUs: number,
+  maxEvents = Number.POSITIVE_INFINITY,
+): RunDocument {
+  const world = createWorld(toSpec(candidate))
+  while (world.rows < maxEvents && world.step(untilUs));
+  return { ...toDocument(candidate), at: { us: untilUs, row: world.row }, fingerprint: world.fingerprint() }
+}
+
+/** The account as the page gives it with its playhead at this moment. */
+export async function narrateRun(candidate: Candidate, playhead: Playhead): Promise<Account> {
+  return (await explainRun(candidate, playhead)).account
+}
+
+async function explainRun(candidate: Candidate, playhead: Playhead) {
+  const spec = toSpec(candidate)
+  const timeline = new Timeline(spec)
+  timeline.extendTo(playhead.us)
+  const builder = new AccountBuilder(await loadSystem(candidate.place.sim, spec), {
+    timeline,
+    plannedIds: new Set(),
+  })
+  const account = withoutFuture(builder.build(playhead, lookAheadOf(playhead)), playhead.row)
+  return { account, log: builder.blame.log }
+}
+
+async function reportSafer(safer: SaferCandidate, run: FailingRun): Promise<SaferRun> {
+  const { endUs } = run
+  const { place, restoredRules, outcome } = safer
+  const { sim } = place
+  const settings = safer.designChange ? [safer.designChange] : describeSettings(sim, safer.changes)
+  const document = withPlayhead(safer, endUs)
+  const rules = restoredRules.length === 1 ? 'the rule restored' : 'the rules restored'
+  const title = `With ${settings.length === 0 ? rules : settings.map(({ text }) => text).join(' and ')}`
+  const givesUp = sim.invariants.filter(({ id }) => safer.givesUp.includes(id)).map(({ title }) => title)
+  // A safer system often answers later, so its story goes on a little longer.
+  const told = withPlayhead(safer, Math.floor(SAFER_TIME_FACTOR * endUs))
+  const account = await narrateRun(safer, { us: told.at!.us, row: told.at!.row! })
+  return {
+    title,
+    settings,
+    restoredRules,
+    givesUp,
+    link: await writeLink(document, [sim]),
+    walkthrough: await writeWalkthrough(safer, told, account, scriptSafer(run, title, givesUp)),
+    outcome,
+    document,
+  }
+}
+
+function describeSettings(sim: Sim, settings: Settings): SettingChange[] {
+  return sim.settings
+    .filter(({ key }) => key in settings)
+    .map((spec) => {
+      const { key, title } = spec
+      const value = settings[key]!
+      const shown = spec.type === 'choice' ? `“${settingText(spec, value)}”` : settingText(spec, value)
+      return { key, title, value, text: `“${title}” set to ${shown}` }
+    })
+}
+
+function describeEffort({ goal, faults, limits, sim }: SearchSpace, { runs, events }: Meter): SearchEffort {
+  const list = (titles: readonly string[]) => titles.join(', ').toLowerCase()
+  const named = sim.invariants.filter(({ id }) => goal.ids?.includes(id)).map(({ title }) => `“${title}”`)
+  const targets =
+    named.length > 0
+      ? `a violation of ${named.join(' or ')}`
+      : list(goal.targets.map((id) => TARGET_TITLES[id]))
+  const sentences = [
+    `Tried ${counted(runs, 'run')} (${counted(events, 'event')}) ${limits ? 'of this configuration' : 'with various clusters and settings'}.`,
+    `Looked for: ${targets}.`,
+    `Faults: ${list(faults.map((kind) => FAULT_TITLES[kind])) || 'none'}.`,
+    ...(limits === null || faults.length === 0
+      ? []
+      : [
+          `Limits: ${counted(limits.maxFaults, 'fault')} per run, ${counted(limits.maxFaultyNodes, 'faulty node')} at a time.`,
+        ]),
+  ]
+  return { runs, events, text: sentences.join(' ') }
+}

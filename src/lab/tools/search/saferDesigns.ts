@@ -1,0 +1,92 @@
+// The trade-offs of a design are options in its text, not settings. These are the changes that may make one safer.
+
+import type { Component, Options } from '../../../design/design.ts'
+import { type Place, placeOf } from '../../../document/document.ts'
+import { lineProblem } from '../../../document/line.ts'
+import { isSameJson } from '../../../kit/util/sameJson.ts'
+import type { Setup } from './schedule.ts'
+import type { SettingChange } from './types.ts'
+
+export interface DesignChange {
+  readonly place: Place
+  readonly change: SettingChange
+}
+
+interface Remedy {
+  readonly key: string
+  readonly value: Options[string]
+  readonly title: string
+  readonly appliesTo: (component: Component) => boolean
+}
+
+const hasOption =
+  (key: string, ...values: readonly Options[string][]) =>
+  ({ options }: Component) =>
+    values.includes(options[key]!)
+
+/** The cheapest first. */
+const REMEDIES: readonly Remedy[] = [
+  {
+    key: 'idempotencyKeys',
+    value: true,
+    title: 'idempotency keys',
+    appliesTo: ({ kind, options }) => kind === 'store' && options.idempotencyKeys !== true,
+  },
+  {
+    key: 'readFrom',
+    value: 'primary',
+    title: 'reads from the primary',
+    appliesTo: hasOption('readFrom', 'replicas'),
+  },
+  {
+    key: 'replication',
+    value: 'semi-sync',
+    title: 'semi-sync replication',
+    appliesTo: hasOption('replication', 'async'),
+  },
+  {
+    key: 'replication',
+    value: 'sync',
+    title: 'sync replication',
+    appliesTo: hasOption('replication', 'async', 'semi-sync'),
+  },
+  {
+    key: 'failover',
+    value: 'automatic',
+    title: 'automatic failover',
+    appliesTo: hasOption('failover', 'manual'),
+  },
+  {
+    key: 'writePolicy',
+    value: 'through',
+    title: 'write-through',
+    appliesTo: hasOption('writePolicy', 'back'),
+  },
+]
+
+/** Only changes that keep every node, so that the same faults apply. Empty for anything but an editable design. */
+export async function listDesignChanges(setup: Setup | null): Promise<DesignChange[]> {
+  if (setup === null) return []
+  const { place } = setup
+  const { line, isOwn, topology } = place.scenario
+  if (place.sim.kit !== undefined || isOwn !== true || line === undefined) return []
+  // Only systems under load need the design grammar.
+  const { parseDesign, serializeDesign, setOption } = await import('../../../design/index.ts')
+  const parsed = parseDesign(line)
+  // An older grammar reads the same text differently.
+  if (!parsed.ok || (place.scenario.grammar ?? 1) !== 2) return []
+  const { design } = parsed.value
+  const idsOf = (nodes: typeof topology) => nodes.map(({ id }) => id)
+  return REMEDIES.flatMap(({ key, value, title, appliesTo }) =>
+    design.components.filter(appliesTo).flatMap(({ name }) => {
+      const edited = setOption(design, name, key, value)
+      const text = edited.ok ? serializeDesign(edited.value) : null
+      if (text === null || lineProblem(place, text, 2) !== null) return []
+      const changed = placeOf(place, { line: text, grammar: 2 })
+      if (!isSameJson(idsOf(changed.scenario.topology), idsOf(topology))) return []
+      return [
+        { place: changed, change: { key: `${name}.${key}`, title, value, text: `${title} on ${name}` } },
+      ]
+    }),
+  )
+}

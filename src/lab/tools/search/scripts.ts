@@ -1,0 +1,43 @@
+// The opening and closing words of the two runs that a search plays back.
+
+import { listed } from '../../../kit/explain/obstacles.ts'
+import { counted } from '../../../kit/system/words.ts'
+import type { FailingRun } from './replay.ts'
+import { countFaults } from './schedule.ts'
+import { TARGET_TITLES } from './types.ts'
+import type { Script } from './walkthrough.ts'
+
+const MAX_NAMED_GUARANTEES = 2
+
+export function scriptFailure({ failure, moves, document, place, endUs }: FailingRun): Script {
+  const faults = countFaults(moves)
+  const rules = place.sim.rules
+    .filter(({ id }) => document.broken.includes(id))
+    .map(({ title }) => `“${title}”`)
+  const unsafe = rules.length === 0 ? '' : ` The protocol is broken on purpose: ${rules.join(', ')}.`
+  return {
+    title: failure.target === 'anomaly' ? 'Anomaly' : TARGET_TITLES[failure.target],
+    opening: `This run fails ${faults === 0 ? 'without any fault' : `after ${counted(faults, 'fault')}`}.${unsafe}`,
+    closing: failure.explanation,
+    verdict: failure.text,
+    focusUs: endUs,
+  }
+}
+
+/** `title` starts a sentence: "With the rule restored". */
+export function scriptSafer(
+  { failure: { target }, endUs }: FailingRun,
+  title: string,
+  givesUp: readonly string[],
+): Script {
+  const named = givesUp.slice(0, MAX_NAMED_GUARANTEES).map((each) => `“${each}”`)
+  const more = givesUp.length > named.length ? [counted(givesUp.length - named.length, 'more guarantee')] : []
+  const cost = givesUp.length === 0 ? '' : ` In exchange, it gives up ${listed([...named, ...more])}.`
+  return {
+    title: 'Safer setting',
+    opening: `${title}, the same run starts again.`,
+    closing: `This time the failure does not happen.${cost}`,
+    verdict: target === 'anomaly' ? 'The anomaly is gone' : `No ${TARGET_TITLES[target].toLowerCase()}`,
+    focusUs: endUs,
+  }
+}

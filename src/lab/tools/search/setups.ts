@@ -1,0 +1,126 @@
+// The clusters and settings that a search of a whole system draws from: those of `sweep --chaos`, and the presets of the
+// sandbox. Stories are never read.
+
+import { type Place, placeOf, stockDocument } from '../../../document/document.ts'
+import { lineProblem } from '../../../document/line.ts'
+import type { Settings } from '../../../engine/process.ts'
+import { drawSettings } from '../../../kit/chaos/chaos.ts'
+import type { FaultPlan } from '../../../kit/chaos/faultPlan.ts'
+import type { Dice } from '../../../kit/chaos/random.ts'
+import { chaosScenario } from '../../../kit/chaos/scenarios.ts'
+import type { Cluster, ClusterNode, NodeKind } from '../../../kit/cluster/cluster.ts'
+import { ofKind } from '../../../kit/cluster/nodes.ts'
+import { clusterOfNodes, writeCluster } from '../../../kit/cluster/text.ts'
+import type { Scenario } from '../../../kit/story/scenario.ts'
+import type { Sim } from '../../../kit/system/sim.ts'
+import { defaultSettings, startSettings } from '../../../kit/system/worldSpec.ts'
+import { resized } from '../batch/anyCluster.ts'
+import { changedSettings, withLineOf } from '../batch/sweepJob.ts'
+import { drawChaosSettings, drawTopology } from '../batch/trial.ts'
+import { drawRunSeed } from './draws.ts'
+import type { Setup } from './schedule.ts'
+import { defaultPlaceOf, type SearchSpace } from './space.ts'
+
+const MAX_REDRAWS = 12
+
+/** A run of `chaos` takes the settings and topologies of `sweep --chaos` as they come, and those that its plan needs. */
+export function drawSetup(
+  space: SearchSpace,
+  dice: Dice,
+  chaos?: { readonly plan: FaultPlan | null },
+): Setup {
+  const { sim, fixed, pinned } = space
+  const seed = drawRunSeed(dice)
+  if (fixed !== null) return withSeed(fixed, seed)
+  const own = defaultPlaceOf(sim)
+  const plan = chaos?.plan ?? null
+  if (chaos === undefined && sim.randomDesigns !== undefined && dice.unit() < 0.25) {
+    const settings = { ...settingsOf(own), ...sim.randomDesigns.settings, ...pinned }
+    return createSetup(placeOf(own, { line: sim.randomDesigns.draw(seed) }), settings, space.rules, seed)
+  }
+  const isOwnTiming = chaos === undefined && sim.kit !== undefined && dice.unit() < 0.25
+  const settings = drawUnwaived(space, dice, (each) => ({
+    ...defaultSettings(sim),
+    ...(isOwnTiming
+      ? { ...drawSettings(each, sim.swarm), ...own.scenario.settings }
+      : { ...sim.traffic, ...drawChaosSettings(sim, plan, each) }),
+    ...pinned,
+  }))
+  const place = drawPlace(sim, settings, plan, chaos === undefined && dice.unit() < 0.8, dice)
+  return createSetup(place, settings, space.rules, seed)
+}
+
+/** Picks one of the guarantees in question, and prefers settings under which it applies. Others could not break it. */
+function drawUnwaived({ sim, goal }: SearchSpace, dice: Dice, draw: (seed: string) => Settings): Settings {
+  const unless = dice.pick(sim.invariants.filter(({ id }) => goal.ids?.includes(id) ?? true))?.unless
+  let settings = draw(drawRunSeed(dice))
+  for (let i = 0; i < MAX_REDRAWS && unless?.(settings); i++) settings = draw(drawRunSeed(dice))
+  return settings
+}
+
+/** Small clusters are preferred, because a failure among few nodes is both more likely and easier to follow. */
+function drawPlace(
+  sim: Sim,
+  settings: Settings,
+  plan: FaultPlan | null,
+  prefersSmall: boolean,
+  dice: Dice,
+): Place {
+  const drawOne = () => drawTopology(sim, sim.scenarios[0]!, plan, drawRunSeed(dice))
+  const smallest = defaultPlaceOf(sim).scenario.topology
+  const [first, second] = [drawOne(), drawOne()].sort((a, b) => a.length - b.length)
+  const isSmall = sim.kit !== undefined && prefersSmall
+  const drawn = isSmall ? (first!.length < smallest.length ? second! : first!) : drawOne()
+  const topology = isSmall && dice.unit() < 0.4 ? smallest : drawn
+  const scenario = chaosScenario(sim, topology, settings)
+  const cluster = sim.kit && toCluster(sim, scenario)
+  const place =
+    cluster && placeOfCluster(sim, topology === smallest ? varySmallest(sim, cluster, dice) : cluster)
+  return place ?? { sim, scenario: topology === smallest ? chaosScenario(sim, drawn, settings) : scenario }
+}
+
+/** Stale reads and lost updates usually take two clients, and quorum errors often take four or five servers. */
+function varySmallest({ kit }: Sim, cluster: Cluster, dice: Dice): Cluster {
+  const countOf = ({ name }: NodeKind) => ofKind(cluster.nodes, name).length
+  const [main, client] = [kit!.kinds[0]!, kit!.kinds.find(({ isClient }) => isClient)]
+  // Nodes with names of their own, such as the databases of a shop, are not interchangeable.
+  const isNumbered = ofKind(cluster.nodes, main.name).every(({ id }, i) => id === main.prefix + (i + 1))
+  const larger =
+    isNumbered && dice.unit() < 0.4 ? resized(cluster, main, countOf(main) + dice.integer(1, 2)) : cluster
+  const { nodes } = client && countOf(client) === 1 ? resized(larger, client, 2) : larger
+  const rankOf = ({ kind }: ClusterNode) => cluster.nodes.findIndex((node) => node.kind === kind)
+  return { ...cluster, nodes: [...nodes].sort((a, b) => rankOf(a) - rankOf(b)) }
+}
+
+export function toCluster({ kit }: Sim, { topology }: Scenario): Cluster {
+  return clusterOfNodes(topology, kit!)
+}
+
+const places = new WeakMap<Sim, Map<string, Place | null>>()
+
+/** The sandbox with this cluster, whose nodes the user can then edit. Null if the system cannot run on it. */
+export function placeOfCluster(sim: Sim, cluster: Cluster): Place | null {
+  const line = writeCluster(cluster, sim.kit!)
+  const known = places.get(sim) ?? new Map<string, Place | null>()
+  if (!known.has(line)) {
+    const own = defaultPlaceOf(sim)
+    places.set(sim, known.set(line, lineProblem(own, line, 1) === null ? placeOf(own, { line }) : null))
+  }
+  return known.get(line)!
+}
+
+/** `settings` are complete. */
+export function createSetup(place: Place, settings: Settings, rules: readonly string[], seed: string): Setup {
+  const own = defaultPlaceOf(place.sim)
+  const stock = stockDocument(place.scenario.id === own.scenario.id ? own : place)
+  const cluster = place.scenario.line === undefined ? stock : withLineOf(own, stock, place.scenario)
+  return { place, document: { ...cluster, seed, settings: changedSettings(place, settings), broken: rules } }
+}
+
+export function withSeed<T extends Setup>(setup: T, seed: string): T {
+  return { ...setup, document: { ...setup.document, seed } }
+}
+
+export function settingsOf({ sim, scenario }: Place, difference: Settings = {}): Settings {
+  return startSettings(sim, scenario, difference)
+}

@@ -1,0 +1,202 @@
+// Makes a failing run short enough to follow. Delta debugging (Zeller and Hildebrandt 2002) removes interventions but
+// leaves the run long, so the shrinker also aims the surviving moves at shorter runs, and varies times and seeds.
+
+import { type Dice, diceFrom } from '../../../kit/chaos/random.ts'
+import { AimedRun } from './aimedRun.ts'
+import { confirmFailure, locateFailure, measurePace } from './attempt.ts'
+import { drawRunSeed } from './draws.ts'
+import { type FailingRun, goalOf, type Horizon, type Meter, runUntilFailure, wholeRun } from './replay.ts'
+import { type Candidate, isWithinLimits, type Move, trimMoves } from './schedule.ts'
+import { withSeed } from './setups.ts'
+import type { SearchSpace } from './space.ts'
+import { drawFocusedTactic } from './tactic.ts'
+import { type Goal, needsOutcome } from './targets.ts'
+import { drawEnding, drawVariation, listSimplerSetups, listTidierMoves, withMoves } from './variations.ts'
+
+/** The cost of a run is its number of events plus these. */
+const MOVE_COST = 25
+const NODE_COST = 10
+const SETTING_COST = 3
+
+/** Starting a run takes about as long as this many events. */
+const START_EVENTS = 40
+const MIN_BUDGET = 250_000
+const MAX_BUDGET = 3_000_000
+const BUDGET_PER_EVENT = 200
+/** Rounds in a row without a gain, after which it stops. */
+const PATIENCE = 4
+/** A run with more moves or events than this is hard to follow, so it gets more budget and patience. */
+const LONG_RUN = { moves: 4, events: 300, budget: 1_500_000, patience: 12 }
+const TRIES_PER_ROUND = 60
+
+export class Shrinker {
+  best: FailingRun
+  private readonly space: SearchSpace
+  private readonly goal: Goal
+  private readonly dice: Dice
+  private readonly baseBudget: number
+  private readonly meter: Meter = { runs: 0, events: 0 }
+
+  constructor(space: SearchSpace, found: FailingRun) {
+    this.space = space
+    this.best = found
+    this.goal = goalOf(found.failure)
+    this.dice = diceFrom(space.seed, 'shrink')
+    this.baseBudget = Math.min(MAX_BUDGET, MIN_BUDGET + BUDGET_PER_EVENT * found.events)
+  }
+
+  private get isLong(): boolean {
+    return this.best.moves.length > LONG_RUN.moves || this.best.events > LONG_RUN.events
+  }
+
+  private get budget(): number {
+    return Math.max(this.baseBudget, this.isLong ? LONG_RUN.budget : 0)
+  }
+
+  get spentEvents(): number {
+    return this.meter.events + START_EVENTS * this.meter.runs
+  }
+
+  get spentShare(): number {
+    return Math.min(1, this.spentEvents / this.budget)
+  }
+
+  /** Yields after each try, so that the caller can report progress or stop. `best` is always a failing run. */
+  *steps(): Generator<void> {
+    if (this.best.events > 1000) yield* this.repeat(() => this.tryCheaper(drawEnding(this.best, this.dice)))
+    for (let idle = 0; idle < (this.isLong ? LONG_RUN.patience : PATIENCE) && this.spentShare < 1; ) {
+      const before = costOf(this.best)
+      yield* this.removeMoves()
+      yield* this.repeat(() => this.aimAgain())
+      yield* this.simplifySetup()
+      yield* this.repeat(() => this.tryCheaper(drawVariation(this.space, this.best, this.dice)))
+      yield* this.repeat(() => this.tryCheaper(drawVariation(this.space, this.best, this.dice)))
+      idle = costOf(this.best) < before ? 0 : idle + 1
+    }
+    yield* this.removeUnneeded()
+    yield* this.tidy()
+    yield* this.removeUnneeded()
+  }
+
+  /** The best run, ending at the very event that reveals its failure. */
+  finish(): FailingRun {
+    const { best, goal, meter } = this
+    if (!needsOutcome(goal)) return best
+    const exactFrom = best.events - Math.min(200, 4 + (best.events >> 3))
+    return (
+      runUntilFailure(best, goal, { untilUs: best.endUs, maxEvents: best.events + 1 }, meter, exactFrom) ??
+      best
+    )
+  }
+
+  private *repeat(attempt: () => unknown): Generator<void> {
+    for (let i = 0; i < TRIES_PER_ROUND && this.spentShare < 1; i++) yield void attempt()
+  }
+
+  private *removeMoves(): Generator<void> {
+    for (let size = this.best.moves.length; size >= 1; size = size === 1 ? 0 : Math.ceil(size / 2))
+      for (let first = 0; first < this.best.moves.length && this.spentShare < 1; yield) {
+        if (!this.tryCheaper(this.without(first, size))) first += size
+      }
+  }
+
+  private *simplifySetup(): Generator<void> {
+    for (let i = 0; this.spentShare < 1; yield) {
+      const simpler = listSimplerSetups(this.space, this.best)[i]
+      if (simpler === undefined) return
+      if (!this.tryCheaper(simpler)) i++
+    }
+  }
+
+  /** Whatever it costs in events, a move goes if the run still fails without it. */
+  private *removeUnneeded(): Generator<void> {
+    for (let i = 0; i < this.best.moves.length && this.spentEvents < 2 * MAX_BUDGET; yield) {
+      if (!this.tryWithin(this.without(i, 1), wholeRun(this.best))) i++
+      else {
+        i = 0
+        for (let tries = 0; tries < TRIES_PER_ROUND; tries++)
+          yield void this.tryCheaper(drawVariation(this.space, this.best, this.dice))
+      }
+    }
+  }
+
+  private *tidy(): Generator<void> {
+    for (let i = 0; i < this.best.moves.length && this.spentEvents < 2 * MAX_BUDGET; i++)
+      for (let n = 0; i < this.best.moves.length; n++, yield) {
+        const { moves, events } = this.best
+        const move = listTidierMoves(moves[i]!)[n]
+        if (move === undefined) break
+        if (isSameMove(move, moves[i]!) || move.untilUs <= move.atUs) continue
+        const tidier = moves.map((each, j) => (j === i ? move : each)).sort((a, b) => a.atUs - b.atUs)
+        this.tryWithin(withMoves(this.best, tidier), { untilUs: this.horizonUs(), maxEvents: events + 1 })
+      }
+  }
+
+  private without(first: number, count: number): Candidate {
+    return withMoves(
+      this.best,
+      this.best.moves.filter((_, i) => i < first || i >= first + count),
+    )
+  }
+
+  /** Generates a new run with the same kinds of move after the same triggers, sometimes in a simpler setup. */
+  private aimAgain(): void {
+    const { space, best, dice, meter } = this
+    const simpler = dice.unit() < 0.5 ? dice.pick(listSimplerSetups(space, best)) : undefined
+    // A long run needed luck at each step, so it is more promising to keep its beginning.
+    const keptUs = this.isLong && dice.unit() < 0.4 ? dice.pick(best.moves)?.atUs : undefined
+    const run =
+      keptUs === undefined
+        ? new AimedRun(withSeed(simpler ?? best, drawRunSeed(dice)), space.limits, dice)
+        : new AimedRun(best, space.limits, dice, trimMoves(best.moves, keptUs))
+    const focused = drawFocusedTactic(space, dice, measurePace(this.goal, run), best)
+    const tactic = keptUs === undefined ? focused : { ...focused, startUs: keptUs }
+    run.play(tactic, this.goal, costOf(best) - overheadOf(run.candidate), meter)
+    let found = locateFailure(run, this.goal, meter)
+    // It may have more moves than it needs, which hides that it is shorter.
+    const horizon = { untilUs: run.world.nowUs, maxEvents: run.world.rows + 1 }
+    for (let i = (found?.moves.length ?? 0) - 1; found !== null && i >= 0; i--) {
+      const fewer = withMoves(
+        found,
+        found.moves.filter((_, j) => j !== i),
+      )
+      found = runUntilFailure(fewer, this.goal, horizon, meter) ?? found
+    }
+    if (found !== null && costOf(found) < costOf(best)) this.accept(found)
+  }
+
+  private tryCheaper(candidate: Candidate): boolean {
+    const maxEvents = costOf(this.best) - overheadOf(candidate) - 1
+    return this.tryWithin(candidate, { untilUs: this.horizonUs(), maxEvents })
+  }
+
+  private tryWithin(candidate: Candidate, horizon: Horizon): boolean {
+    const found = runUntilFailure(candidate, this.goal, horizon, this.meter)
+    return found !== null && this.accept(found)
+  }
+
+  private accept(found: FailingRun): boolean {
+    const { limits } = this.space
+    if (limits !== null && !isWithinLimits(found.moves, limits)) return false
+    const confirmed = confirmFailure(this.space, found, this.meter)
+    this.best = confirmed ?? this.best
+    return confirmed !== null
+  }
+
+  private horizonUs(): number {
+    return Math.max(wholeRun(this.best).untilUs, this.best.endUs + 1_000_000)
+  }
+}
+
+function costOf(run: FailingRun): number {
+  return run.events + overheadOf(run)
+}
+
+function overheadOf({ place, document, moves }: Candidate): number {
+  const settings = Object.keys(document.settings).length
+  return MOVE_COST * moves.length + NODE_COST * place.scenario.topology.length + SETTING_COST * settings
+}
+
+function isSameMove(a: Move, b: Move): boolean {
+  return a.atUs === b.atUs && a.untilUs === b.untilUs && a.command === b.command
+}

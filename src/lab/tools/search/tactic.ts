@@ -1,0 +1,241 @@
+// The parameters of one generated run. Each run uses only a few kinds of move, so that they meet each other often
+// (Groce et al., "Swarm Testing", ISSTA 2012).
+
+import type { Dice } from '../../../kit/chaos/random.ts'
+import { drawLogUniform, drawSome } from './draws.ts'
+import { classifyCommand, MOVES, type MoveKind } from './moves.ts'
+import type { FailingRun } from './replay.ts'
+import { type MoveOrigin, NEVER } from './schedule.ts'
+import type { SearchSpace } from './space.ts'
+
+export interface Tactic {
+  /** Keys of `MOVES`. A repeated key is more likely. */
+  readonly shapes: readonly string[]
+  /** The chance that a landmark, or any other kind of event, is a trigger in this run. */
+  readonly landmarkShare: number
+  readonly eventShare: number
+  /** The chance that a trigger is followed by a move. It is lower if the trigger recurs within `rareEvents` events. */
+  readonly strikeChance: number
+  readonly rareEvents: number
+  /** The chance that a move hits the same node as the one before, and that it hits several servers at once. */
+  readonly sameNodeChance: number
+  readonly burstChance: number
+  /** Triggers that are always chosen, each with the move that follows it. */
+  readonly focus: readonly MoveOrigin[] | null
+  /** The mean time between moves at random times, and between added requests. Null: there are none. */
+  readonly moveGapUs: number | null
+  readonly requestGapUs: number | null
+  readonly maxActive: number
+  readonly maxMoves: number
+  /** After this many faults, only requests and operator commands follow. They then all meet the same faults. */
+  readonly maxFaults: number
+  /** Faults last for a time in this range. Null: until a later fault needs their place. */
+  readonly durationUs: readonly [min: number, max: number] | null
+  /** Moves are made from this time on, and for this many events. */
+  readonly startUs: number
+  readonly activeEvents: number
+  readonly strikesAtStart: boolean
+  /** Afterwards the run goes on for this long, with all faults ended or with the last ones in force. */
+  readonly tailUs: number
+  readonly tailEvents: number
+  readonly healsAtEnd: boolean
+}
+
+const MS = 1000
+const S = 1_000_000
+/** Long enough for the liveness guarantees of the protocols. */
+const CALM_US = 22 * S
+const CALM_EVENTS = 4000
+const MAX_EVENTS = 200_000
+const MAX_FOCUSED_MOVES = 12
+/** A lost disk breaks many guarantees whatever the rules, so it is tried only after gentler faults have failed. */
+const FIRST_DISK_LOSS_ATTEMPT = 800
+
+export interface Pace {
+  readonly hopUs: number
+  /** How long a failure of the goal takes to show after its cause. */
+  readonly waitUs: number
+  /** Clients send nothing unless they are told to. */
+  readonly isQuiet: boolean
+  /** How long the system may take to recover after the last fault, if it says so. */
+  readonly recoveryUs: number | null
+}
+
+export function drawTactic(space: SearchSpace, dice: Dice, pace: Pace, attempt: number): Tactic {
+  const { hopUs, waitUs, isQuiet, recoveryUs } = pace
+  const isTimed = dice.unit() < 0.1
+  const shapes = drawShapes(space, dice, attempt)
+  const racing: Tactic = {
+    shapes,
+    maxFaults: shapes.includes('operator') ? dice.pick([1, 2, 4, NEVER, NEVER]) : NEVER,
+    landmarkShare: isTimed ? 0 : dice.pick([0.3, 0.6]),
+    eventShare: isTimed ? 0 : dice.pick([0.05, 0.2, 0.2, 0.5]),
+    strikeChance: dice.pick([0.4, 0.8, 1]),
+    rareEvents: dice.pick([10, 40, 160]),
+    sameNodeChance: dice.pick([0, 0, 0, 0.7]),
+    burstChance: dice.pick([0, 0, 0, 0.3]),
+    focus: null,
+    moveGapUs: isTimed || dice.unit() < 0.3 ? drawLogUniform(dice, 5 * hopUs, S) : null,
+    requestGapUs: isQuiet ? drawLogUniform(dice, 2 * hopUs, 500 * MS) : null,
+    maxActive: dice.pick([1, 2, 2, 3]),
+    maxMoves: dice.pick(space.limits === null ? [6, 24, 64, 128] : [1, 2, 4, 16]),
+    durationUs: dice.pick<Tactic['durationUs']>([
+      null,
+      null,
+      [hopUs / 4, 8 * hopUs],
+      [hopUs, 2 * S],
+      [200 * MS, 3 * S],
+    ]),
+    startUs: dice.pick([0, 0, 0, drawLogUniform(dice, hopUs, S)]),
+    activeEvents: dice.pick([500, 1000, 1500]),
+    strikesAtStart: false,
+    tailUs: 5 * S,
+    tailEvents: dice.pick([150, 150, 400, 1000]),
+    healsAtEnd: dice.unit() < 0.75,
+  }
+  if (space.fixed === null && dice.unit() < 0.08) return withBadNetwork(racing, space)
+  if (dice.unit() < 0.1) return withLastingFault(racing, dice)
+  if (recoveryUs !== null && dice.unit() < 0.15) return withLongFaults(racing, dice, recoveryUs)
+  if (waitUs > 0 && dice.unit() < (space.target === 'any' ? 0.25 : 1))
+    return { ...racing, tailUs: 2 * waitUs, tailEvents: MAX_EVENTS, healsAtEnd: dice.unit() < 0.2 }
+  return dice.unit() < 0.05 ? { ...racing, tailUs: CALM_US, tailEvents: CALM_EVENTS } : racing
+}
+
+/** Goes on from a near miss: briefly, often with the same kinds of move, and sometimes with a long calm instead. */
+export function drawContinuation(
+  space: SearchSpace,
+  dice: Dice,
+  pace: Pace,
+  before: Tactic,
+  startUs: number,
+): Tactic {
+  const fresh = drawTactic(space, dice, pace, 0)
+  const tactic = {
+    ...(dice.unit() < 0.3 ? before : fresh),
+    shapes: dice.pick([before.shapes, fresh.shapes, [...before.shapes, ...fresh.shapes]]),
+    startUs,
+    strikesAtStart: dice.unit() < 0.6,
+    maxMoves: dice.pick([1, 2, 4, 8, 16]),
+    activeEvents: dice.pick([100, 300, 600]),
+  }
+  return dice.unit() < 0.2
+    ? { ...tactic, maxMoves: dice.pick([0, 1, 2]), tailUs: CALM_US, tailEvents: CALM_EVENTS }
+    : tactic
+}
+
+/** Repeats the kinds of move of a failing run, after the same triggers and for similar times. */
+export function drawFocusedTactic(space: SearchSpace, dice: Dice, pace: Pace, run: FailingRun): Tactic {
+  const tactic = drawTactic(space, dice, pace, 0)
+  const { moves, endUs } = run
+  const origins = moves.flatMap(({ origin }) => origin ?? [])
+  const kinds = moves
+    .filter(({ origin }) => origin === undefined)
+    .map(({ command }) => classifyCommand(command))
+  const shapes = [
+    ...origins.map(({ shape }) => shape),
+    ...kinds.flatMap((kind) => drawShape(dice, kind, () => true)),
+  ]
+  // Another kind of fault may cause the same failure more directly.
+  const isFresh = shapes.length === 0 || dice.unit() < 0.3
+  const focus = isFresh ? [] : origins.filter(({ trigger }) => trigger !== null)
+  const isLoose = isFresh || dice.unit() < (focus.length < moves.length ? 0.6 : 0.2)
+  const count = Math.min(moves.length, MAX_FOCUSED_MOVES)
+  const lengthsUs = moves
+    .filter(({ untilUs }) => untilUs !== NEVER)
+    .map(({ atUs, untilUs }) => untilUs - atUs)
+  const similar = [Math.min(...lengthsUs) / 4, Math.max(...lengthsUs) * 1.5] as const
+  return {
+    ...tactic,
+    maxFaults: NEVER,
+    shapes: isFresh ? tactic.shapes : shapes,
+    focus,
+    landmarkShare: isLoose ? 0.5 : 0,
+    eventShare: isLoose ? 0.15 : 0,
+    rareEvents: dice.pick([1, 10, 40]),
+    moveGapUs: isLoose || focus.length === 0 ? drawLogUniform(dice, pace.hopUs, endUs / 2) : null,
+    maxMoves: Math.max(1, dice.pick([count + dice.integer(-1, 2), dice.integer(1, count)])),
+    durationUs: lengthsUs.length > 0 && dice.unit() < 0.6 ? similar : dice.pick([null, tactic.durationUs]),
+    startUs: dice.pick([0, 0, dice.integer(0, moves[0]?.atUs ?? 0)]),
+    activeEvents: MAX_EVENTS,
+    tailUs: endUs + S,
+    tailEvents: MAX_EVENTS,
+    healsAtEnd: lengthsUs.length > 0 && dice.unit() < 0.5,
+  }
+}
+
+/** Messages are lost and reordered everywhere for the whole run, which no single aimed fault imitates. */
+function withBadNetwork(tactic: Tactic, { faults }: SearchSpace): Tactic {
+  const shapes = ['reorderAll', 'loseAll'].filter((name) => faults.some((kind) => kind === MOVES[name]!.kind))
+  return {
+    ...tactic,
+    shapes,
+    maxMoves: 4,
+    maxFaults: NEVER,
+    maxActive: 4,
+    durationUs: null,
+    healsAtEnd: false,
+    tailEvents: 1500,
+  }
+}
+
+/** One or two faults that stay long enough for a failover, and for requests on both sides of it. */
+function withLastingFault(tactic: Tactic, dice: Dice): Tactic {
+  const startUs = drawLogUniform(dice, 100 * MS, S)
+  return {
+    ...tactic,
+    startUs,
+    maxMoves: dice.pick([1, 1, 2]),
+    durationUs: null,
+    healsAtEnd: false,
+    tailEvents: 1000,
+  }
+}
+
+/** Overload builds up over seconds, and recovery is measured against a healthy start. */
+function withLongFaults(tactic: Tactic, dice: Dice, recoveryUs: number): Tactic {
+  return {
+    ...tactic,
+    landmarkShare: 0,
+    eventShare: 0,
+    startUs: 3 * S,
+    moveGapUs: dice.pick([100 * MS, S]),
+    maxMoves: dice.pick([1, 2, 3]),
+    durationUs: dice.pick([
+      [S, 10 * S],
+      [50 * MS, 6 * S],
+    ]),
+    activeEvents: MAX_EVENTS,
+    tailUs: recoveryUs + 5 * S,
+    tailEvents: MAX_EVENTS,
+  }
+}
+
+function drawShapes({ fixed, faults, target }: SearchSpace, dice: Dice, attempt: number): string[] {
+  const isGentle = fixed === null && attempt < FIRST_DISK_LOSS_ATTEMPT && faults.length > 1
+  const allowed = faults.filter((kind) => kind !== 'diskLoss' || !isGentle)
+  // Crashes and partitions cause most failures, so they get extra tickets.
+  const tickets = [
+    ...allowed,
+    ...allowed
+      .filter((kind) => kind === 'crash' || kind === 'partition')
+      .flatMap((kind) => [kind, kind, kind]),
+    ...allowed.filter((kind) => kind === 'delay'),
+  ]
+  const kinds: MoveKind[] = drawSome(dice, tickets, dice.integer(1, 5))
+  if (dice.unit() < (fixed === null ? 0.3 : 0.5)) kinds.push('request')
+  if (fixed === null && dice.unit() < 0.5) kinds.push(...Array(dice.integer(1, 3)).fill('operator'))
+  if (fixed === null && faults.includes('crash') && dice.unit() < 0.05) kinds.push('clientCrash')
+  // Losing or holding each retry of a client would be an outage under any design.
+  const isWait = target === 'outage' || target === 'blocked'
+  const isAllowed = (name: string) =>
+    !(isWait && name.endsWith('Message')) && !(fixed && name.endsWith('All'))
+  return kinds.flatMap((kind) => drawShape(dice, kind, isAllowed))
+}
+
+function drawShape(dice: Dice, kind: MoveKind, isAllowed: (name: string) => boolean): string[] {
+  return drawSome(
+    dice,
+    Object.keys(MOVES).filter((name) => MOVES[name]!.kind === kind && isAllowed(name)),
+    1,
+  )
+}

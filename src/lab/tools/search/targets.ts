@@ -1,0 +1,156 @@
+// What counts as a failure. Harms come from the outcome of a run, so a system that measures one can be searched for it.
+
+import type { Place } from '../../../document/document.ts'
+import type { World } from '../../../engine/world.ts'
+import { measureOutcome } from '../../../kit/outcome/measure.ts'
+import type { Harm, RunOutcome } from '../../../kit/outcome/outcome.ts'
+import type { Sim } from '../../../kit/system/sim.ts'
+import { describeViolation } from '../batch/violations.ts'
+import { isSoleInstance } from './cluster.ts'
+import type { Candidate } from './schedule.ts'
+import type { Failure, TargetId } from './types.ts'
+
+export interface Goal {
+  readonly targets: readonly Failure['target'][]
+  /** Only these guarantees or harms count. Null: all do. */
+  readonly ids: readonly string[] | null
+}
+
+const HARM_FIELDS = {
+  lostWrite: 'lostWrites',
+  duplicate: 'duplicateWrites',
+  staleRead: 'staleReads',
+} as const
+
+/** An outage of this id lasts only as long as the fault of a component that has no replica. */
+export const SINGLE_POINT = 'singlePointOfFailure'
+
+/** Longer than a failover, including the client's retries. */
+const MIN_WAIT_US = 3_000_000
+const MIN_WAIT_TIMEOUTS = 3
+
+/** How long an outage or a blocked transaction has to last. */
+export function minWaitUs({ settings }: Pick<World, 'settings'>): number {
+  return Math.max(MIN_WAIT_US, MIN_WAIT_TIMEOUTS * Number(settings.clientTimeoutUs ?? 0))
+}
+
+/** `world` is a run of the subject, from which the outcome tells what it measures. */
+export function listTargets(sim: Sim, world: World): TargetId[] {
+  const { outcome, details } = measureOutcome(sim, world)
+  const applies: Record<TargetId, boolean> = {
+    any: true,
+    guarantee: sim.invariants.length > 0,
+    lostWrite: outcome.lostWrites !== null,
+    duplicate: outcome.duplicateWrites !== null,
+    staleRead: outcome.staleReads !== null,
+    anomaly: details.some(({ harm, value }) => harm !== undefined && value !== null),
+    blocked: sim.blocked !== undefined,
+    outage: world.nodes.some(({ process }) => !sim.servers.includes(process)),
+  }
+  return (Object.keys(applies) as TargetId[]).filter((id) => applies[id])
+}
+
+/** Violations are known after every event. Everything else takes a measurement of the outcome. */
+export function needsOutcome({ targets }: Goal): boolean {
+  return targets.some((target) => target !== 'guarantee')
+}
+
+/** The first of the goal's targets that the run has reached by now. */
+export function detectFailure(goal: Goal, candidate: Candidate, world: World): Failure | null {
+  const { sim } = candidate.place
+  let measured: RunOutcome | undefined
+  const outcome = () => (measured ??= measureOutcome(sim, world).outcome)
+  for (const target of goal.targets) {
+    const failure = listFailures(target, candidate, world, outcome).find(
+      ({ id }) => goal.ids?.includes(id) ?? true,
+    )
+    if (failure !== undefined) return { target, ...failure }
+  }
+  return null
+}
+
+type Finding = Omit<Failure, 'target'>
+
+function listFailures(
+  target: Failure['target'],
+  candidate: Candidate,
+  world: World,
+  outcome: () => RunOutcome,
+): Finding[] {
+  switch (target) {
+    case 'guarantee':
+      return listViolations(candidate.place, world)
+    case 'blocked':
+      return listBlocked(candidate, world)
+    case 'outage':
+      return listOutages(candidate, world, outcome())
+    case 'anomaly':
+      // A backlog behind a crashed worker is expected, so these count only once every fault has ended.
+      if (world.faults.length > 0) return []
+      return outcome()
+        .harms.filter(({ kind }) => kind in outcome().details)
+        .map(fromHarm)
+    default:
+      return outcome()
+        .harms.filter(({ kind }) => kind === HARM_FIELDS[target])
+        .map(fromHarm)
+  }
+}
+
+function fromHarm({ kind, text, explanation, event, atMs }: Harm): Finding {
+  return { id: kind, text, explanation, event, atMs }
+}
+
+function listViolations({ sim }: Place, world: World): Finding[] {
+  return world.violations.map((violation) => ({
+    id: violation.invariant,
+    text: describeViolation(sim, violation),
+    explanation: `This breaks the guarantee “${sim.invariants.find(({ id }) => id === violation.invariant)?.title}”.`,
+    event: violation.row + 1,
+    atMs: violation.atUs / 1000,
+  }))
+}
+
+/** A node that was itself crashed or cut off is blocked under any protocol, so it does not count. */
+function listBlocked({ place, moves }: Candidate, world: World): Finding[] {
+  const waitUs = minWaitUs(world)
+  const isHealthy = (node: string) => moves.every(({ victims }) => !victims.includes(node))
+  return (place.sim.blocked?.(world.truth) ?? [])
+    .filter(({ node, sinceUs }) => world.nowUs - sinceUs >= waitUs && isHealthy(node))
+    .map(({ node }) => ({
+      id: 'blocked',
+      text: `${node} is healthy, but has been blocked with its locks held for ${seconds(waitUs)}`,
+      explanation: 'It voted to commit, so it can neither commit nor abort until it learns the decision.',
+      ...now(world),
+    }))
+}
+
+function listOutages({ place, moves }: Candidate, world: World, outcome: RunOutcome): Finding[] {
+  const [outageUs, waitUs] = [(outcome.longestOutageMs ?? 0) * 1000, minWaitUs(world)]
+  if (outageUs < waitUs) return []
+  const text = `No request succeeded for ${seconds(waitUs)}`
+  const onSoleInstances = moves.filter(
+    ({ atUs, victims }) => atUs <= world.nowUs && victims.some((node) => isSoleInstance(place, node)),
+  )
+  const excusedUs = onSoleInstances.reduce(
+    (sum, move) => sum + Math.min(move.untilUs, world.nowUs) - move.atUs,
+    0,
+  )
+  if (outageUs - excusedUs >= waitUs) {
+    const explanation =
+      world.faults.length === 0 && moves.length > 0 ? 'The outage outlasted the fault.' : null
+    return [{ id: 'outage', text, explanation, ...now(world) }]
+  }
+  const [node] = onSoleInstances[0]!.victims
+  const isServer = place.sim.servers.includes(world.nodes[world.indexOf[node!]!]!.process)
+  if (!isServer) return []
+  return [{ id: SINGLE_POINT, text, explanation: `${node} is a single point of failure.`, ...now(world) }]
+}
+
+function now({ row, nowUs }: World): Pick<Failure, 'event' | 'atMs'> {
+  return { event: row + 1, atMs: nowUs / 1000 }
+}
+
+export function seconds(us: number): string {
+  return `${Math.round(us / 100_000) / 10} s`
+}

@@ -1,0 +1,40 @@
+// Runs without requests prove nothing. When the workload is off, the search adds single requests, but those cannot form
+// a transaction or fill a cart. So it also turns the workload on.
+
+import { measureOutcome } from '../../../kit/outcome/measure.ts'
+import { startSettings } from '../../../kit/system/worldSpec.ts'
+import { changedSettings } from '../batch/sweepJob.ts'
+import { runToHorizon } from './replay.ts'
+import type { Setup } from './schedule.ts'
+import type { SearchSpace } from './space.ts'
+
+/** Single requests give shorter failures, so they are tried first. From here on, every other attempt has the workload. */
+const FIRST_TRAFFIC_ATTEMPT = 64
+/** Even the smallest budget includes some attempts with the workload. */
+export const MIN_TRAFFIC_ATTEMPTS = FIRST_TRAFFIC_ATTEMPT + 32
+const PROBE = { untilUs: 30_000_000, maxEvents: 20_000 }
+
+export function spaceOfAttempt(space: SearchSpace, attempt: number): SearchSpace {
+  return attempt >= FIRST_TRAFFIC_ATTEMPT && attempt % 2 === 0 ? withTraffic(space) : space
+}
+
+function withTraffic(space: SearchSpace): SearchSpace {
+  const { fixed, pinned, trafficEveryUs: workloadEveryUs } = space
+  if (workloadEveryUs === null) return space
+  if (fixed === null) return { ...space, pinned: { ...pinned, workloadEveryUs } }
+  return { ...space, fixed: withThinkTime(fixed, workloadEveryUs) }
+}
+
+function withThinkTime({ place, document }: Setup, workloadEveryUs: number): Setup {
+  const settings = { ...startSettings(place.sim, place.scenario, document.settings), workloadEveryUs }
+  return { place, document: { ...document, settings: changedSettings(place, settings) } }
+}
+
+/** False for a cluster without clients, or a design whose rates are all zero. */
+export function hasRequests(space: SearchSpace): boolean {
+  const { fixed } = withTraffic(space)
+  if (fixed === null) return true
+  const world = runToHorizon({ ...fixed, moves: [] }, PROBE, { runs: 0, events: 0 })
+  const { succeeded, failed, pending } = measureOutcome(space.sim, world).outcome
+  return succeeded + failed + pending > 0
+}

@@ -1,0 +1,162 @@
+// What the page, the command line and programs ask of a search, and what they get back. All of it is plain data.
+
+import type { RunDocument } from '../../../document/document.ts'
+import type { Settings } from '../../../engine/process.ts'
+import type { RunOutcome } from '../../../kit/outcome/outcome.ts'
+import type { Account, AccountLine } from '../../explain/account/picture.ts'
+
+export const TARGET_TITLES = {
+  any: 'Any failure except an outage',
+  guarantee: 'Broken guarantee',
+  lostWrite: 'Lost write',
+  duplicate: 'Duplicate effect',
+  staleRead: 'Stale read',
+  anomaly: 'Other anomaly',
+  blocked: 'Blocked transaction',
+  outage: 'Outage',
+} as const
+
+export type TargetId = keyof typeof TARGET_TITLES
+
+export const FAULT_TITLES = {
+  crash: 'Crashes',
+  pause: 'Pauses',
+  partition: 'Partitions',
+  delay: 'Message delays',
+  loss: 'Message loss',
+  duplicate: 'Duplicated messages',
+  slowNode: 'Slow nodes',
+  slowDisk: 'Slow disks',
+  clock: 'Clock skew',
+  degrade: 'Degraded components',
+  diskLoss: 'Disk loss',
+} as const
+
+export type FaultKind = keyof typeof FAULT_TITLES
+
+/** A user's run. Its cluster, settings and rule switches stay fixed; faults, client requests and the seed vary. */
+export interface RunSubject {
+  readonly document: RunDocument
+}
+
+/** A protocol, usually with a rule switched off. Everything varies except the given settings. */
+export interface SystemSubject {
+  readonly system: string
+  readonly rules?: readonly string[]
+  readonly settings?: Settings
+}
+
+export type SearchSubject = RunSubject | SystemSubject
+
+export interface FaultLimits {
+  /** Nodes that may be faulty at the same time. A network fault counts against the node whose links it affects. */
+  readonly maxFaultyNodes: number
+  /** Faults in one run. */
+  readonly maxFaults: number
+}
+
+export interface SearchRequest {
+  readonly subject: SearchSubject
+  /** Default: `any` for a run. For a system: the guarantees that its disabled rules name, or else all of them. */
+  readonly target?: TargetId | undefined
+  readonly faults?: readonly FaultKind[] | undefined
+  /** They apply to a run only. */
+  readonly limits?: { readonly [Name in keyof FaultLimits]?: number | undefined }
+  /** The same request and seed give the same result. Default: "1". */
+  readonly seed?: string | undefined
+  /** Events to spend on finding a failure. Shrinking it is extra. */
+  readonly budget?: number | undefined
+}
+
+/** What can be asked about a subject, and the defaults. */
+export interface SearchOptions {
+  readonly targets: readonly { readonly id: TargetId; readonly title: string }[]
+  readonly faults: readonly { readonly id: FaultKind; readonly title: string; readonly isDefault: boolean }[]
+  /** Null for a system. */
+  readonly limits: FaultLimits | null
+}
+
+export interface SearchProgress {
+  readonly phase: 'searching' | 'shrinking'
+  /** From 0 to 1 within the phase. Either phase can end early. */
+  readonly share: number
+  /** "120 runs tried", or "Shrinking: 3 interventions, 210 events". */
+  readonly text: string
+}
+
+export interface Failure {
+  readonly target: Exclude<TargetId, 'any'>
+  /** The id of the guarantee, or the kind of harm. */
+  readonly id: string
+  /** "1 acknowledged write lost" */
+  readonly text: string
+  /** "Async replication does not protect against this." */
+  readonly explanation: string | null
+  /** Counted from 1. */
+  readonly event: number
+  readonly atMs: number
+}
+
+export interface SettingChange {
+  readonly key: string
+  readonly title: string
+  readonly value: Settings[string]
+  /** "“W: write quorum” set to 2" */
+  readonly text: string
+}
+
+/** The same seed, faults and requests in a configuration that was run and does not fail. */
+export interface SaferRun {
+  /** "With the rule restored" */
+  readonly title: string
+  readonly settings: readonly SettingChange[]
+  readonly restoredRules: readonly string[]
+  /** The titles of the guarantees that these settings give up in exchange. */
+  readonly givesUp: readonly string[]
+  readonly document: RunDocument
+  readonly link: string
+  readonly walkthrough: string
+  readonly outcome: RunOutcome
+}
+
+export interface SearchEffort {
+  readonly runs: number
+  readonly events: number
+  /** What was tried, in a few sentences. */
+  readonly text: string
+}
+
+export interface FailureFound {
+  readonly found: true
+  readonly failure: Failure
+  /** Its playhead is at the event that reveals the failure. */
+  readonly document: RunDocument
+  readonly link: string
+  /** The same link with a story that leads from the start to the failure. */
+  readonly walkthrough: string
+  /** A fault and its end count as one. Client requests that the search added count too. */
+  readonly interventions: number
+  /** Up to the playhead. */
+  readonly events: number
+  /** What the search chose for a system. Empty for a run, whose settings stay fixed. */
+  readonly settings: readonly SettingChange[]
+  /** Says so if the search had to turn the workload on. */
+  readonly note: string | null
+  readonly account: Account
+  /** The last events before the failure that the account leaves out. */
+  readonly leadUp: readonly AccountLine[]
+  readonly safer: SaferRun | null
+  readonly tried: SearchEffort
+}
+
+export interface NothingFound {
+  readonly found: false
+  readonly link: null
+  readonly interventions: 0
+  readonly events: 0
+  readonly tried: SearchEffort
+  /** It was cancelled before its budget ran out. */
+  readonly isCancelled: boolean
+}
+
+export type SearchResult = FailureFound | NothingFound

@@ -1,0 +1,109 @@
+// A generated run as a story that the page steps through: the lines of its account, and the replies that clients got.
+
+import { type RunDocument, withStory } from '../../../document/document.ts'
+import { writeLink } from '../../../document/links/link.ts'
+import { STORY_LIMITS } from '../../../document/storyLimits.ts'
+import type { Account, AccountLine } from '../../explain/account/picture.ts'
+import { listSteps } from '../../explain/account/text.ts'
+import { SANDBOX_ID } from '../../run/document/sandboxMarker.ts'
+import { Timeline } from '../../run/timeline/timeline.ts'
+import { doersOf, narrate } from '../../run/words/narrate.ts'
+import { momentAt } from '../../session/story/ownTelling.ts'
+import { type Candidate, toSpec } from './schedule.ts'
+
+export interface Script {
+  readonly title: string
+  /** The caption of the first step. */
+  readonly opening: string
+  /** Null if the last event needs no further comment. */
+  readonly closing: string | null
+  /** Shown with the last step: "1 acknowledged write lost". */
+  readonly verdict: string
+  /** When the failure happens, or would have. The events just before it get the most steps. */
+  readonly focusUs: number
+  /** The caption of an action, in place of the account's. */
+  readonly reword?: (action: Account['actions'][number]) => string
+}
+
+const MAX_REPLIES = 6
+/** With more requests than this, the last few say nothing about the failure. */
+const MAX_REQUESTS = 20
+const MAX_NOTED_EVENTS = 10
+
+/** The link to `document` with the story, which ends at its playhead. */
+export async function writeWalkthrough(
+  candidate: Candidate,
+  document: RunDocument,
+  account: Account,
+  { title, opening, closing, verdict, focusUs, reword }: Script,
+  leadUp: readonly AccountLine[] = [],
+): Promise<string> {
+  const timeline = new Timeline(toSpec(candidate))
+  const end = { row: document.at!.row!, atUs: document.at!.us }
+  timeline.extendTo(end.atUs)
+  const { trace } = timeline
+  const lines = account.actions.flatMap((action) => [
+    ...(isConfiguration(action.id) ? [] : [{ ...action, text: reword?.(action) ?? action.text }]),
+    ...action.consequences,
+  ])
+  const told = listSteps(lines).map((step) => (step.row > end.row ? { ...step, ...end } : step))
+  const context = listContext(candidate, timeline, end.row, focusUs, told)
+  const ending = listSteps(leadUp).filter((step) => context.every(({ row }) => row !== step.row))
+  const middle = [...told, ...context, ...ending].sort((a, b) => a.row - b.row).slice(2 - STORY_LIMITS.steps)
+  const firstRow = Math.min(trace.rowAt(0), (middle[0] ?? end).row - 1)
+  const isClosed = middle.some(({ row, text }) => row === end.row && text.includes(closing ?? ''))
+  const steps = [
+    { row: firstRow, atUs: 0, text: opening },
+    ...middle,
+    ...(isClosed ? [] : [{ ...end, text: closing ?? `${verdict}.` }]),
+  ].map(({ row, atUs, text }) => ({
+    at: momentAt(trace, { row, us: atUs }),
+    say: shorten(text, STORY_LIMITS.sentence),
+    notes: '',
+  }))
+  const learnt = shorten(verdict, STORY_LIMITS.sentence)
+  const story = { title: shorten(title, STORY_LIMITS.title), steps, question: null, learnt, notes: '' }
+  return writeLink(withStory(document, story, null), [candidate.place.sim])
+}
+
+/** These interventions only carry the user's configuration over. */
+function isConfiguration(id: string): boolean {
+  return id === SANDBOX_ID || id.startsWith('option-')
+}
+
+/**
+ * An account leaves out what went well, such as the acknowledgement of the write that is lost later. It is empty for a
+ * failure that takes no fault, so the protocol's own notes tell that one.
+ */
+function listContext(
+  { place: { sim } }: Candidate,
+  timeline: Timeline,
+  endRow: number,
+  focusUs: number,
+  told: readonly AccountLine[],
+): AccountLine[] {
+  const { trace, spec, end } = timeline
+  const narrated = { sim, trace, landmarkOf: () => null, interventionOf: doersOf(spec.interventions, []) }
+  const replies = end.history.flatMap(({ outcome, completedRow: row }) =>
+    outcome === 'ok' && row !== null && row <= endRow ? [row] : [],
+  )
+  const isNoted = (row: number) =>
+    trace.kind(row) !== 'boot' && trace.notesFrom(row + 1) > trace.notesFrom(row)
+  const noted =
+    told.length > 0
+      ? []
+      : Array.from({ length: Math.min(endRow, trace.rowAt(focusUs)) + 1 }, (_, row) => row).filter(isNoted)
+  const rows = [
+    ...(sim.underLoad !== undefined || replies.length > MAX_REQUESTS
+      ? []
+      : replies.sort((a, b) => a - b).slice(-MAX_REPLIES)),
+    ...noted.slice(-MAX_NOTED_EVENTS),
+  ]
+  return [...new Set(rows)]
+    .filter((row) => told.every((line) => line.row !== row))
+    .map((row) => ({ row, atUs: trace.atUs(row), text: `${narrate(narrated, row).text}.` }))
+}
+
+function shorten(text: string, maxLength: number): string {
+  return text.length <= maxLength ? text : `${text.slice(0, maxLength - 1)}…`
+}

@@ -1,0 +1,91 @@
+// Plays a sandbox session from a short script, as a user would: seek, then inject.
+
+import { SIMS } from '../../../../src/app/registry.ts'
+import type { Command } from '../../../../src/engine/intervention.ts'
+import { between } from '../../../../src/kit/chaos/partitions.ts'
+import type { Sim } from '../../../../src/kit/system/sim.ts'
+import { withoutFuture } from '../../../../src/lab/explain/account/picture.ts'
+import type { Session } from '../../../../src/lab/session/session.ts'
+import { sessionWith } from '../../../../src/lab/session/sessionWith.ts'
+
+export interface Setup {
+  readonly line?: string
+  readonly seed?: string
+  readonly settings?: Readonly<Record<string, number | boolean | string>>
+  readonly sims?: readonly Sim[]
+}
+
+/** A system's own cluster, or a scenario by its id. */
+export function open(name: string, { line, seed, settings, sims = SIMS }: Setup = {}): Session {
+  const sim = sims.find(({ id }) => id === name.split('/')[0])!
+  const scenario = sim.scenarios.find(({ id }) => id === name || id === `${name}/own`)!
+  const session = sessionWith(sims, { sim, scenario })
+  if (line !== undefined) session.setLine(line)
+  if (seed !== undefined) session.setSeed(seed)
+  if (settings !== undefined) session.setAtStart({ settings })
+  return checked(session)
+}
+
+function checked(session: Session): Session {
+  if (session.state.trouble !== null) throw new Error(session.state.trouble.sentence)
+  return session
+}
+
+/** Steps such as "2000 crash n1", "2500 cut n1,c1", "3000 c1 write key=x value=7", with times in ms. */
+export function play(session: Session, script: string): Session {
+  for (const step of script.split(';')) {
+    const [ms, ...words] = step.trim().split(' ')
+    session.seek({ us: Math.round(Number(ms) * 1000) })
+    if (words.length > 0) session.injectAll(null, parseCommands(session, words))
+    checked(session)
+  }
+  return session
+}
+
+function parseCommands(session: Session, [verb = '', ...args]: readonly string[]): readonly Command[] {
+  const ids = session.state.frame.nodes.map(({ id }) => id)
+  const nodes = args[0]?.split(',') ?? []
+  const node = nodes[0]!
+  const fields = Object.fromEntries(args.slice(1).map((pair) => pair.split('=').map(parseValue)))
+  const us = Number(args[1]) * 1000
+  const others = ids.filter((id) => !nodes.includes(id))
+  switch (verb) {
+    case 'crash':
+    case 'restart':
+    case 'pause':
+    case 'resume':
+      return nodes.map((each) => ({ kind: verb, node: each }))
+    case 'wipe':
+      return [{ kind: 'crash', node, loseDisk: true }]
+    case 'cut':
+      return [{ kind: 'cut', name: `${nodes.join(', ')} cut off`, links: between(nodes, others) }]
+    case 'sever':
+      return [{ kind: 'cut', name: 'link', links: between([node], nodes.slice(1)) }]
+    case 'slow':
+      return [{ kind: 'slow', node, serviceUs: us }]
+    case 'skew':
+      return [{ kind: 'clock', node, offsetUs: us, driftPpm: 0 }]
+    case 'lag':
+      return [{ kind: 'latency', links: between(nodes, others), latency: { kind: 'constant', us } }]
+    case 'loss':
+      return [{ kind: 'loss', links: 'all', probability: Number(node) }]
+    case 'degrade':
+      return [{ kind: 'degrade', node, name: 'degraded', plan: fields }]
+    case 'set':
+      return [{ kind: 'set', key: node, value: parseValue(args[1]!) }]
+    case 'heal':
+      return [{ kind: 'heal', ...(node && { fault: node }) }]
+    default:
+      return [{ kind: 'tell', node: verb, order: { name: node, ...fields } }]
+  }
+}
+
+function parseValue(text: string): string | number | boolean {
+  return /^(-?[\d.]+|true|false)$/.test(text) ? JSON.parse(text) : text
+}
+
+/** Each action up to the playhead as "action → line → line". */
+export async function told(session: Session): Promise<readonly string[]> {
+  const { actions } = withoutFuture(await session.account(), session.state.frame.row)
+  return actions.map(({ text, consequences }) => [text, ...consequences.map((line) => line.text)].join(' → '))
+}

@@ -1,0 +1,91 @@
+// "What clients see" for the users of a design.
+
+import { expect, test } from 'vitest'
+import { groupStatusOf } from '../../../../src/lab/run/frame/groupStatus.ts'
+import { describeClients } from '../../../../src/ui/features/sandbox/describeClients.ts'
+import { openDesign } from '../../../ui/flow/systems.ts'
+
+const GAUGES = { node: 'users', sent: 0, succeeded: 1, failed: 2 }
+const EVERY_US = 100_000
+
+/** Each phase gives the requests that are sent, succeed and fail per sample. */
+function record(
+  ...phases: (readonly [seconds: number, sent: number, succeeded: number, failed: number] | 'restart')[]
+): number[][] {
+  const rows = [[0, 0, 0]]
+  for (const phase of phases) {
+    if (phase === 'restart') rows.push([0, 0, 0])
+    else
+      for (let i = 0; i < phase[0] * 10; i++) rows.push(rows.at(-1)!.map((total, k) => total + phase[k + 1]!))
+  }
+  return rows
+}
+
+const statusOf = (rows: number[][], index = rows.length - 1) =>
+  groupStatusOf(GAUGES, { rows, everyUs: EVERY_US }, rows[index]!, index * EVERY_US)
+const headlineOf = (rows: number[][]) => describeClients({ clientStatus: [statusOf(rows)], flow: null }).text
+
+test.each([
+  ['Requests are succeeding', record([5, 20, 20, 0])],
+  ['users: 35% of requests are failing', record([5, 20, 20, 0], [2, 20, 13, 7])],
+  ['users: under 1% of requests are failing', record([2, 1000, 999, 1])],
+  ['Requests are succeeding', record([5, 20, 0, 20], [0.6, 20, 20, 0])],
+  ['users have had no reply for 29.9 s', record([5, 20, 20, 0], [30, 20, 0, 0])],
+  ['users have had no successful reply for 29.9 s', record([5, 20, 20, 0], [30, 20, 0, 20])],
+  ['users have had no reply for 1.9 s', record([5, 20, 20, 0], [20, 0, 0, 0], [2, 20, 0, 0])],
+  ['users have had no reply for 1.9 s', record([5, 20, 20, 0], 'restart', [2, 20, 0, 0])],
+  ['No recent requests', record([5, 20, 0, 20], [4, 0, 0, 0])],
+])('case %#: %s', (headline, rows) => {
+  expect(headlineOf(rows)).toBe(headline)
+})
+
+test('slots show successes, failures and silence, and nothing after the playhead', () => {
+  const rows = record([1, 20, 20, 0], [0.5, 20, 19, 1], [1.7, 20, 0, 0], [5, 20, 20, 0])
+  expect(statusOf(rows, 32).slots.slice(-8)).toEqual([
+    'idle',
+    'ok',
+    'ok',
+    'failed',
+    'idle',
+    'waiting',
+    'waiting',
+    'waiting',
+  ])
+})
+
+test('a frame reads about as many samples after an hour of outage as after a minute', () => {
+  const countReads = (seconds: number) => {
+    let reads = 0
+    const get = (rows: number[][], key: string) => {
+      reads++
+      return Reflect.get(rows, key)
+    }
+    statusOf(new Proxy(record([5, 20, 20, 0], [seconds, 20, 0, 20]), { get }))
+    return reads
+  }
+  expect(countReads(3_600)).toBeLessThan(1.5 * countReads(60))
+})
+
+test('the headline follows a real run through an outage and its recovery', async () => {
+  const lab = await openDesign('users (200/s) -> api')
+  const headlineAt = async (us: number) => {
+    await lab.seek({ us })
+    return describeClients(lab.getState().frame).text
+  }
+  expect(await headlineAt(1_000_000)).toBe('Requests are succeeding')
+  await lab.inject({ kind: 'crash', node: 'api' })
+  expect(await headlineAt(6_000_000)).toMatch(/^users have had no successful reply for (4\.9|5(\.0)?) s$/)
+  await lab.inject({ kind: 'restart', node: 'api' })
+  expect(await headlineAt(10_000_000)).toBe('Requests are succeeding')
+})
+
+test('the headline mentions stale reads only while they happen', async () => {
+  const lab = await openDesign(
+    'users (200/s, 3 keys, 30% writes) -> db (primary + 2 replicas, async, read from replicas)',
+  )
+  await lab.seek({ us: 2_000_000 })
+  expect(describeClients(lab.getState().frame).text).toBe('Requests succeed, but some reads are stale')
+  await lab.inject({ kind: 'crash', node: 'users' })
+  await lab.seek({ us: 3_500_000 })
+  expect(lab.getState().frame.flow!.hasStaleReads).toBeUndefined()
+})

@@ -1,0 +1,96 @@
+// What the page plays back: the story of a found run, and the safer version of a design.
+
+import { expect, test } from 'vitest'
+import { SIMS } from '../../../../src/app/registry.ts'
+import { createLocalLab } from '../../../../src/lab/remote/local.ts'
+import { doersOf } from '../../../../src/lab/run/words/narrate.ts'
+import { drawTrial } from '../../../../src/lab/tools/batch/trial.ts'
+import type { FailureFound, SearchRequest } from '../../../../src/lab/tools/search/types.ts'
+import { IS_LONG } from '../../../effort.ts'
+import { documentOf, search, showsFailure } from '../../../search/measure.ts'
+
+async function find(request: SearchRequest): Promise<FailureFound> {
+  const result = await search(request)
+  if (!result.found) throw new Error(result.tried.text)
+  return result
+}
+
+/** With what clients had seen by the first and by the last step. */
+async function play(link: string) {
+  const lab = createLocalLab(SIMS)
+  const { trouble, run } = await lab.open(link)
+  expect(trouble).toBeNull()
+  await lab.seek({ row: run.beats[0]!.row })
+  const first = await lab.outcome()
+  await lab.seek({ row: run.beats.at(-1)!.row })
+  return { captions: run.beats.map(({ say }) => say), verdict: run.learnt, first, last: await lab.outcome() }
+}
+
+function onDesign(database: string): SearchRequest {
+  const line = `${IS_LONG ? 'users' : 'users (40 req/s)'} -> api x2 -> db(${database})`
+  const document = { ...documentOf('load/own', {}, line), v: 5, grammar: 2 } as const
+  return { subject: { document }, target: 'lostWrite', faults: IS_LONG ? undefined : ['crash'] }
+}
+
+let lostWrite: Promise<FailureFound> | undefined
+const findLostWrite = () => (lostWrite ??= find(onDesign('primary + 2 replicas, async')))
+
+test('an async database in a design loses a write, and semi-sync keeps it', async () => {
+  const { walkthrough, safer, failure, document } = await findLostWrite()
+  const failing = await play(walkthrough)
+  expect([failing.first.requests, failing.last.lostWrites]).toEqual([0, 1])
+  expect(failing.captions).toContain('The search crashed the database primary, db-1.')
+  expect(failing.verdict).toBe('1 acknowledged write lost')
+  expect(safer!.title).toBe('With semi-sync replication on db')
+  expect(safer!.document.added).toEqual(document.added)
+  expect(showsFailure(safer!.document, failure)).toBe(false)
+  expect(await play(safer!.walkthrough)).toMatchObject({ verdict: 'No lost write', last: { lostWrites: 0 } })
+})
+
+test('a Raft database in a design loses none', async () => {
+  const result = await search({ ...onDesign('raft, 3 nodes'), budget: IS_LONG ? undefined : 100_000 })
+  expect(result.found).toBe(false)
+})
+
+test('a failure that takes no fault still has steps that lead to it', async () => {
+  const { walkthrough, account } = await find({ subject: { document: documentOf('multileader/sandbox') } })
+  const { captions, last } = await play(walkthrough)
+  expect(account.actions).toEqual([])
+  expect(captions[0]).toBe('This run fails without any fault.')
+  expect(captions.filter((caption) => / accepts /.test(caption))).toHaveLength(2)
+  expect(last.lostWrites).toBe(1)
+})
+
+test.runIf(IS_LONG)('a failure long after its fault ends the steps, with its cause', async () => {
+  const line = 'users (2 req/s, 100% writes) -> api -> queue -> worker -> db'
+  const document = { ...documentOf('load/own', {}, line), v: 5, grammar: 2 } as const
+  const found = await find({ subject: { document }, target: 'duplicate', faults: ['partition'] })
+  const cause = 'queue requeued jobs after their visibility timeout'
+  expect((await play(found.walkthrough)).captions.at(-2)).toBe(`${cause}.`)
+  expect(found.leadUp.at(-1)!.text).toBe(cause)
+})
+
+test('a found run names the user only for a fault that the user adds', async () => {
+  const { walkthrough } = await findLostWrite()
+  const lab = createLocalLab(SIMS)
+  const { row } = (await lab.open(walkthrough)).run.beats.at(-1)!
+  await lab.seek({ row })
+  expect((await lab.why({ row })).lines.at(-1)).toMatchObject({
+    kind: 'intervention',
+    text: expect.not.stringMatching(/you/i),
+  })
+  expect(lab.getState().frame.faults.map(({ isPlanned }) => isPlanned)).not.toContain(false)
+  await lab.setStory(null)
+  await lab.inject({ kind: 'pause', node: 'users' })
+  const texts = (await lab.account()).actions.map(({ text }) => text)
+  expect(texts.filter((text) => !text.startsWith('The search '))).toEqual(['You paused users'])
+})
+
+test.each(SIMS)('$id: no fault of a chaos sweep is the user’s', (sim) => {
+  const options = { settings: {}, broken: [], isChaotic: true, endUs: 10_000_000 }
+  const faults = ['1', '2', '3', '4', '5', '6'].flatMap(
+    (seed) => drawTrial(sim, sim.scenarios[0]!, seed, false, options).faults,
+  )
+  const find = doersOf(faults, [])
+  expect(new Set(faults.map(({ id }) => find(id)!.doer))).toEqual(new Set(['sweep']))
+})
