@@ -157,7 +157,8 @@ export const sim = defineSim<RaftSystem>({
     legend: {
       committed: 'committed',
       pending: 'not committed',
-      lost: 'acked, then lost',
+      lost: 'lost after OK',
+      retry: 'retry',
       volatile: 'not on disk yet',
       hue: 'term',
     },

@@ -129,12 +129,15 @@ export type {
   WirePicture,
 } from './pictures/flowPicture.ts'
 export type { Heard, Knowing, KnownNode, OwnPast, SenderClaim } from './pictures/localView.ts'
+export { assignHues, type CrashRecord, describeUnsynced, findFirstConflict } from './pictures/logMarks.ts'
 export {
   counterPart,
+  LOG_WINDOW,
   logPart,
   type NodePart,
   type PartValue,
   queuePart,
+  RETRY_MARK,
   type RowPicture,
   tablePart,
   timerPart,

@@ -24,7 +24,12 @@ export type Expected =
   | null
   | { readonly dueUs: number | null }
   /** The whole log from index `first`, the whole table, or all items in any order. */
-  | { readonly first: number; readonly log: readonly Value[] }
+  | {
+      readonly first: number
+      readonly log: readonly Value[]
+      /** An index that must be drawn if the log has it. Only that entry may be followed by a gap. */
+      readonly pinned?: number | null
+    }
   | { readonly rows: Readonly<Record<string, Value>> }
   | { readonly items: readonly Value[] }
 
@@ -69,11 +74,17 @@ function checkPart(part: NodePart, expected: Expected, name: string): void {
   else if ('dueUs' in expected)
     check(part.kind === 'timer' && (part.span?.untilUs ?? null) === expected.dueUs)
   else if ('log' in expected) {
-    const { first, log } = expected
+    const { first, log, pinned = null } = expected
     const last = log.length === 0 ? undefined : first + log.length - 1
     check(
       part.kind === 'log' &&
         part.entries.at(-1)?.index === last &&
+        (pinned === null ||
+          log[pinned - first] === undefined ||
+          part.entries.some(({ index }) => index === pinned)) &&
+        part.entries
+          .slice(0, -1)
+          .every(({ index }, i) => index === pinned || part.entries[i + 1]!.index === index + 1) &&
         part.entries.every((entry) => matches(entry, log[entry.index - first] ?? '?')),
     )
   } else if ('rows' in expected) {

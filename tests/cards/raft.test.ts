@@ -17,7 +17,32 @@ function isLost({ acked, wrong }: Truth, entry: Entry): boolean {
   return wrong.some(({ operation, word }) => word === 'lost' && operation === write?.operation)
 }
 
-const oracle: Oracle = (node, { truth }) => {
+const PINNED_US = 10_000_000
+
+/** The sandbox never compacts its logs, so an entry's index is its position plus one. */
+function pinnedIndex({ nodes, nowUs, ...view }: Parameters<Oracle>[1]): number | null {
+  const truth: Truth = view.truth
+  const leader: Disk | undefined = nodes.find(({ id }) => id === truth.leaders[`t${truth.ledTerm}`])?.disk
+  if (leader === undefined) return null
+  const logs = nodes.flatMap(({ process, disk }): Disk['log'][] => (process === 'server' ? [disk.log] : []))
+  const lost = truth.wrong.filter(
+    ({ word, incident }) => word === 'lost' && nowUs - incident.atUs <= PINNED_US,
+  )
+  const candidates = [
+    truth.acked
+      .filter((write) => lost.some(({ operation }) => operation === write.operation))
+      .map(({ index }) => index),
+    leader.log.length - truth.committed.length > 4 ? [truth.committed.length + 1] : [],
+    leader.log.flatMap(({ term }, i) => (logs.some((log) => log[i] && log[i].term !== term) ? [i + 1] : [])),
+    truth.servers.flatMap((memo) =>
+      memo?.replaced && nowUs - memo.replaced.atUs <= PINNED_US ? [memo.replaced.firstIndex] : [],
+    ),
+  ].find((indexes) => indexes.length > 0)
+  return candidates ? Math.min(...candidates) : null
+}
+
+const oracle: Oracle = (node, view) => {
+  const { truth } = view
   if (node.process !== 'server') return {}
   const disk: Disk = node.disk
   const memory: Memory | null = node.memory
@@ -31,13 +56,11 @@ const oracle: Oracle = (node, { truth }) => {
     term: disk.currentTerm,
     log: {
       first,
+      pinned: pinnedIndex(view),
       log: disk.log.map((entry, i) => ({
         text: textOf(entry),
-        tag: isRetry(entry, i)
-          ? Math.max(first + i, entry.term) < 10
-            ? `t${entry.term} retry`
-            : 'retry'
-          : `t${entry.term}`,
+        tag: `t${entry.term}`,
+        note: isRetry(entry, i) ? '↻' : undefined,
         state: isLost(truth, entry) ? 'lost' : stateAt(i),
         isVolatile: i >= (node.syncedLengths.log ?? 0),
       })),

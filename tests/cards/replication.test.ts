@@ -35,7 +35,20 @@ function appliedValues(disk: Disk, { machine }: Memory, truth: Truth): Value[] {
   })
 }
 
-const replica: Oracle = (node, { truth, settings }) => {
+/** A current divergence is found in the logs themselves. Only the past is taken from the observer. */
+function pinnedIndex({ nodes, nowUs, ...view }: Parameters<Oracle>[1]): number | null {
+  const { chief, committed, loss, divergence }: Truth = view.truth
+  const primary: Disk['log'] = nodes.find(({ id }) => id === chief)?.disk.log ?? []
+  if (primary.length - committed.length > 4) return committed.length + 1
+  const ifRecent = ({ index, atUs }: Truth['loss']) =>
+    index > 0 && nowUs - atUs <= 10_000_000 ? index : null
+  const logs = nodes.flatMap(({ process, disk }): Disk['log'][] => (process === 'replica' ? [disk.log] : []))
+  const differs = primary.findIndex(({ epoch }, i) => logs.some((log) => log[i] && log[i].epoch !== epoch))
+  return ifRecent(loss) ?? (differs >= 0 ? differs + 1 : ifRecent(divergence))
+}
+
+const replica: Oracle = (node, view) => {
+  const { truth, settings } = view
   const disk: Disk = node.disk
   const memory: Memory | null = node.memory
   const stateAt = (i: number) => (memory ? (i < memory.machine.applied ? 'committed' : 'pending') : undefined)
@@ -44,6 +57,7 @@ const replica: Oracle = (node, { truth, settings }) => {
     epoch: disk.epoch,
     log: {
       first: 1,
+      pinned: pinnedIndex(view),
       log: disk.log.map((entry, i) => ({
         text: textOf(entry),
         tag: `e${entry.epoch}`,
@@ -105,7 +119,7 @@ test.each([
   ['sync-vs-async', 'n2', 'took over without acked x=2'],
   ['slow-replica', 'n1', 'x=5 waits for an ack from n3'],
   ['old-primary', 'n1', 'no lease, so it refuses requests'],
-  ['semi-sync', 'm', 'fence acked by 1 of 3, needs 2'],
+  ['semi-sync', 'm', 'fence: 1 of 3 replied, needs 2'],
   ['semi-sync', 'm', 'waits for a manual promotion'],
   ['chain', 'n1', 'x=7 waits for the tail, n3'],
   ['conflict', 'n1', 'split brain: accepted +milk locally'],

@@ -23,7 +23,7 @@ test.each(['', '&set=acks:one', '&set=acks:all', '&set=whenCutOff:answer'])(
 
 test.each<[string, string, Step[], number]>([
   [
-    'Acked x=1 is lost: async replication acks before copying, and n2 took over without it. Only writes accepted after a lease expired are merged',
+    'Acked x=1 is lost: async replication replies OK before copying, and n2 took over without it. Only writes accepted after a lease expired are merged',
     '&set=whenCutOff:answer',
     SPLIT,
     7_600,
@@ -36,7 +36,7 @@ test.each<[string, string, Step[], number]>([
   ],
   ['n1’s lease has expired, so it cannot act as the primary when it resumes', '', PAUSE, 5_400],
   [
-    'n1 rejects Alice’s request: without a lease, it must not serve writes or consistent reads',
+    'n1 has no lease, so it rejects a write or consistent read from Alice',
     '',
     [...PAUSE, [5_400, { kind: 'resume', node: 'n1' }]],
     5_700,
@@ -66,7 +66,7 @@ test('a fence lists the members that it counts, although a smaller group was ann
     [deafReplica, [atMs, { kind: 'heal' }], [atMs, crash('n1')], [atMs, crash('n2')]],
     10_000,
   )
-  expect(manager.detail).toBe('fence acked by 1 of 3, needs 2')
+  expect(manager.detail).toBe('fence: 1 of 3 replied, needs 2')
   expect(manager.parts).toContainEqual(expect.objectContaining({ title: 'members', total: 3 }))
   expect(manager.reason).toBe(
     'm cannot promote n3 yet: an acked write may be on only 2 of 3 members, so it takes 2 answers to be sure of finding it',

@@ -80,6 +80,7 @@ function watchServer(
   const changedFrom = isAnew ? compactedIndex(disk) + 1 : firstChange(state, memo, disk)
   if (leads && memo.up) checkLeaderAppendOnly(memo, view, report)
   checkLogMatching(state, view, changedFrom, report)
+  trackCrash(memo, view, lastApplied)
   if (!view.up) memo.replaced = null
   else if (!isAnew && changedFrom <= memo.length) recordReplaced(state, memo, changedFrom, world.nowUs)
   const isElected = leads && !(memo.leads && memo.term === disk.currentTerm)
@@ -135,6 +136,15 @@ function recordReplaced(state: Truth, memo: ServerMemo, firstIndex: number, atUs
     entries.push(seen.entry)
   }
   memo.replaced = Object.freeze({ firstIndex, entries: Object.freeze(entries), atUs })
+}
+
+function trackCrash(memo: ServerMemo, { up, disk }: ServerView, lastApplied: number): void {
+  const { crash } = memo
+  // A wiped disk has no term. It lost everything, synced or not.
+  if (!up && disk.currentTerm === 0) memo.crash = null
+  else if (!up && memo.up)
+    memo.crash = Object.freeze({ applied: memo.lastApplied, lastIndex: memo.length, lastEntry: memo.last })
+  else if (up && crash !== null && lastApplied > 0 && lastApplied >= crash.applied) memo.crash = null
 }
 
 function remember(

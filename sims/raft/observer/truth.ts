@@ -1,7 +1,7 @@
 // What the observer knows: who led each term, every entry ever seen, what was ever committed, and for each node what
 // it looked like after the last event. History variables in the sense of the proofs; no server can see them.
 
-import type { EventRef, Json, NodeId, WrongOperation } from '../../../src/kit/index.ts'
+import type { CrashRecord, EventRef, Json, NodeId, WrongOperation } from '../../../src/kit/index.ts'
 import { compactedIndex, entryAt, type Log, lastLogIndex } from '../log.ts'
 import { isSame } from '../machine.ts'
 import type { Configuration, Entry } from '../state.ts'
@@ -52,6 +52,8 @@ export interface ServerMemo {
   /** Terms of its entries after lastApplied; those before are the committed ones. */
   tail: number[]
   replaced: Replaced | null
+  /** Null again once it has reapplied what it had applied before the crash. */
+  crash: CrashRecord<Entry> | null
   /** How far it was, the farthest that its leader had gone back, and how much of a snapshot it had, when it was last seen to get on. */
   progress: {
     readonly lastApplied: number
@@ -150,6 +152,7 @@ export function freshServerMemo(configuration: Configuration): ServerMemo {
     last: null,
     tail: [],
     replaced: null,
+    crash: null,
     progress: { lastApplied: 0, nextIndex: 0, received: 0, sinceUs: 0 },
     quorum: { term: 0, round: 0, sinceUs: 0 },
     keepsTime: true,

@@ -1,13 +1,13 @@
-// Where a server's log conflicts with the leader's, and what the repair replaced. A card shows only the last entries.
+// Where a server's log conflicts with the leader's, and what the repair replaced.
 
-import { listNodes } from '../../../src/kit/index.ts'
+import { findFirstConflict, listNodes } from '../../../src/kit/index.ts'
 import { compactedIndex, entryAt, type Log, lastLogIndex, termAt } from '../log.ts'
 import { isSameEntry, type Replaced } from '../observer/truth.ts'
 import type { PictureView, ServerView } from '../system.ts'
 import { entryText } from './entryText.ts'
 import { serversIn } from './members.ts'
 
-const REPLACED_SHOWN_US = 10_000_000
+export const REPLACED_SHOWN_US = 10_000_000
 
 /** Only the first server that diverges at an index says so. */
 export function explainDivergence(node: ServerView, view: PictureView): string | null {
@@ -20,17 +20,12 @@ export function explainDivergence(node: ServerView, view: PictureView): string |
   return `The logs diverge at #${index}: ${node.id} has ${entryText(own!)} from term ${own!.term}, ${leader.id} has ${entryText(theirs!)} from term ${theirs!.term}`
 }
 
-/** Logs that agree on an entry agree on all earlier ones (Log Matching), so a binary search finds the first conflict. */
-function findDivergence(a: Log, b: Log): number | null {
-  let low = Math.max(compactedIndex(a), compactedIndex(b)) + 1
-  let high = Math.min(lastLogIndex(a), lastLogIndex(b))
-  if (low > high || termAt(a, high) === termAt(b, high)) return null
-  while (low < high) {
-    const middle = (low + high) >> 1
-    if (termAt(a, middle) === termAt(b, middle)) low = middle + 1
-    else high = middle
-  }
-  return low
+export function findDivergence(a: Log, b: Log): number | null {
+  return findFirstConflict(
+    Math.max(compactedIndex(a), compactedIndex(b)) + 1,
+    Math.min(lastLogIndex(a), lastLogIndex(b)),
+    (index) => termAt(a, index) === termAt(b, index),
+  )
 }
 
 /** Only the first server that replaced entries from an index says so. */

@@ -15,10 +15,10 @@ import {
 } from '../../../src/kit/index.ts'
 import { scalar } from '../apply.ts'
 import { compactedIndex, entriesFrom, entryAt, lastLogIndex, termAt } from '../log.ts'
-import type { AckedWrite } from '../observer/truth.ts'
 import type { Entry, Members } from '../state.ts'
 import type { NodeView, PictureView } from '../system.ts'
 import { entryText, label } from './entryText.ts'
+import { markLogs } from './logMarks.ts'
 import { latestConfiguration, membersChange, membersText, serversIn } from './members.ts'
 import { explainClient, explainServer } from './reasons.ts'
 import { chartOf } from './roleChart.ts'
@@ -29,10 +29,11 @@ const MAX_COLUMNS = 40
 
 export function picture(view: PictureView) {
   const servers = serversIn(view.nodes)
-  const lost = lostWrites(view)
+  const marks = markLogs(view)
+  const { lost } = marks
   return {
     nodes: view.nodes.map((node) => {
-      const card = node.process === 'server' ? server(node, view, lost) : client(node, view)
+      const card = node.process === 'server' ? server(node, view, marks) : client(node, view)
       const reason = node.process === 'server' ? explainServer(node, view) : explainClient(node, view)
       const isShowingLoss = lost.length > 0 && card.glyph === 'leader' && card.detail === null
       return {
@@ -49,11 +50,6 @@ export function picture(view: PictureView) {
     },
     charts: [chartOf(servers, view.before, view.settings)],
   }
-}
-
-function lostWrites({ truth }: PictureView): AckedWrite[] {
-  const lost = new Set(truth.wrong.filter(({ word }) => word === 'lost').map(({ operation }) => operation))
-  return lost.size === 0 ? [] : truth.acked.filter(({ operation }) => lost.has(operation))
 }
 
 // Clients.

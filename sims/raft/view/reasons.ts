@@ -18,7 +18,7 @@ import { explainDivergence, explainReplaced } from './logReasons.ts'
 import { isDiskFull, serversIn } from './members.ts'
 import { isResponding } from './status.ts'
 
-const LOSS_SHOWN_US = 10_000_000
+export const LOSS_SHOWN_US = 10_000_000
 /** A new leader's callout first says how it was elected. */
 const ELECTION_SHOWN_US = 2_500_000
 const STALE_READ_SHOWN_US = 5_000_000

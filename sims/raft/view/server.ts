@@ -3,22 +3,29 @@
 import {
   counterPart,
   type DrawnNode,
-  hueOf,
+  describeUnsynced,
   logPart,
   type NodePart,
   PLAIN,
+  RETRY_MARK,
   timerPart,
 } from '../../../src/kit/index.ts'
 import { scalar } from '../apply.ts'
 import { compactedIndex, entryAt, lastLogIndex } from '../log.ts'
 import { isWrite, valueAtKey } from '../machine.ts'
-import type { AckedWrite } from '../observer/truth.ts'
 import type { Entry, Role } from '../state.ts'
 import { isRunning } from '../state.ts'
 import type { PictureView, ServerView } from '../system.ts'
 import { entryText, isSameRequest } from './entryText.ts'
+import { type LogMarks, NO_MARKS } from './logMarks.ts'
 import { serversIn, standingOf } from './members.ts'
-import { describeReceiving, describeStatus, isRemovedUnawares } from './status.ts'
+import {
+  describeCrash,
+  describeReceiving,
+  describeRestart,
+  describeStatus,
+  isRemovedUnawares,
+} from './status.ts'
 
 export type View = Extract<PictureView['nodes'][number], ServerView>
 
@@ -34,13 +41,13 @@ const BARE: DrawnNode = { ...PLAIN, glyph: 'follower', letter: 'F' }
 /** How far back the original of a retried request is looked for. */
 const MAX_RETRY_DISTANCE = 64
 
-export function server(node: View, view: PictureView, lost: readonly AckedWrite[] = []): DrawnNode {
+export function server(node: View, view: PictureView, marks: LogMarks = NO_MARKS): DrawnNode {
   const applied = appliedValue(node)
   return {
-    ...drawRole(node, view),
+    ...drawRole(node, view, marks),
     headline: counterPart('term', node.disk.currentTerm),
     parts: [
-      drawLog(node, view, lost),
+      drawLog(node, view, marks),
       counterPart('applied', applied),
       counterPart('voted for', node.disk.votedFor),
       timerPart('election', node.memory?.role === 'leader' ? null : node.timers.election),
@@ -51,24 +58,26 @@ export function server(node: View, view: PictureView, lost: readonly AckedWrite[
 
 /** The commit index is in memory, so a crashed server's entries are neither committed nor pending. */
 function drawLog(
-  { disk, memory, syncedLengths }: View,
+  { id, disk, memory, syncedLengths }: View,
   { nodes, truth }: PictureView,
-  lost: readonly AckedWrite[],
+  { lost, pinned, hueFor, crashOf }: LogMarks,
 ): NodePart {
   const compacted = compactedIndex(disk)
   const longest = Math.max(...serversIn(nodes).map((each) => lastLogIndex(each.disk)))
-  const leader = serversIn(nodes).find(({ id }) => id === truth.leaders[`t${truth.ledTerm}`])
+  const leader = serversIn(nodes).find((each) => each.id === truth.leaders[`t${truth.ledTerm}`])
   const isGapShown = leader === undefined || lastLogIndex(leader.disk) === longest
+  const unsynced = describeUnsynced(crashOf(id), lastLogIndex(disk), entryText)
   const log = logPart(
     'log',
-    { first: compacted + 1, last: lastLogIndex(disk), longest, isGapShown },
+    { first: compacted + 1, last: lastLogIndex(disk), longest, isGapShown, pinned, unsynced },
     (index) => {
       const entry = entryAt(disk, index)!
       const isRetry = isDuplicate(disk.log, index - compacted - 1)
       return {
         text: entryText(entry),
-        tag: isRetry ? tagRetry(index, entry.term) : `t${entry.term}`,
-        hue: hueOf(entry.term),
+        tag: `t${entry.term}`,
+        ...(isRetry && { note: RETRY_MARK }),
+        hue: hueFor(entry.term),
         ...(memory !== null && { state: index <= memory.commitIndex ? 'committed' : 'pending' }),
         ...(lost.some((write) => isSameRequest(write, entry)) && { state: 'lost' }),
         isVolatile: index > compacted + (syncedLengths.log ?? 0),
@@ -76,11 +85,6 @@ function drawLog(
     },
   )
   return compacted > 0 ? { ...log, empty: `snapshot up to #${compacted}` } : log
-}
-
-/** Beside a two-digit number there is no room for both, and only the hue shows the term. */
-function tagRetry(index: number, term: number): string {
-  return index < 10 && term < 10 ? `t${term} retry` : 'retry'
 }
 
 function isDuplicate(log: readonly Entry[], offset: number): boolean {
@@ -98,11 +102,12 @@ function appliedValue({ disk, memory }: View): string | null {
   return value === null ? null : `${key}=${scalar(value)}`
 }
 
-function drawRole(node: View, view: PictureView): DrawnNode {
+function drawRole(node: View, view: PictureView, marks: LogMarks): DrawnNode {
   const { currentTerm } = node.disk
-  const hue = hueOf(currentTerm)
+  const hue = marks.hueFor(currentTerm)
+  const crash = marks.crashOf(node.id)
   if (!isRunning(node)) {
-    const detail = lastLogIndex(node.disk) > 0 ? 'log on disk; applied state lost' : null
+    const detail = describeCrash(lastLogIndex(node.disk), crash)
     return { ...BARE, hue, role: 'crashed', caption: 'crashed', detail }
   }
   const { memory } = node
@@ -123,7 +128,7 @@ function drawRole(node: View, view: PictureView): DrawnNode {
     hue,
     role: word,
     caption: `${word}, term ${currentTerm}`,
-    detail: describeStatus(node, view),
+    detail: describeRestart(memory, crash) ?? describeStatus(node, view),
     ...(isRemovedUnawares(node, view) && { isOutside: true }),
   }
 }

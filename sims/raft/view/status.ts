@@ -1,8 +1,9 @@
 // The last line of a server's card: what it is waiting for, from its own memory.
 
-import { counted } from '../../../src/kit/index.ts'
+import { counted, LOG_WINDOW } from '../../../src/kit/index.ts'
 import { countOf, isMember } from '../configuration.ts'
 import { entryAt, lastLogIndex } from '../log.ts'
+import type { ServerMemo } from '../observer/truth.ts'
 import type { Memory } from '../state.ts'
 import type { PictureView, RunningServer } from '../system.ts'
 import { entryText } from './entryText.ts'
@@ -18,8 +19,6 @@ import {
 
 /** A healthy leader is only a few heartbeat rounds ahead of its acknowledgements, even across regions. */
 const MAX_UNANSWERED_ROUNDS = 5
-/** An older entry has scrolled off the card, so the status line also gives its index. */
-const ENTRIES_ON_CARD = 4
 
 export function describeStatus(node: RunningServer, view: PictureView): string | null {
   const { memory } = node
@@ -33,6 +32,21 @@ export function describeStatus(node: RunningServer, view: PictureView): string |
   if (membersChange(serversIn(view.nodes))) return `majority: ${halves.map(halfText).join(' and ')}`
   if (memory.role === 'leader') return null
   return memory.leader === null ? 'knows no leader' : `follows ${memory.leader}`
+}
+
+export function describeCrash(lastIndex: number, crash: ServerMemo['crash']): string | null {
+  if (crash !== null && crash.lastIndex > lastIndex) return `crashed before it synced #${lastIndex + 1}`
+  return lastIndex > 0 ? 'log on disk; applied state lost' : null
+}
+
+/** For a restarted follower that has not heard from a leader yet. */
+export function describeRestart(
+  { role, leader, lastApplied }: Memory,
+  crash: ServerMemo['crash'],
+): string | null {
+  return role === 'follower' && leader === null && crash !== null && lastApplied < crash.applied
+    ? `restart reset commit #${crash.applied} to #${lastApplied}`
+    : null
 }
 
 export function isRemovedUnawares({ id, memory }: RunningServer, { nodes }: PictureView): boolean {
@@ -74,9 +88,8 @@ function describeLeader({ id, disk, memory }: RunningServer, halves: readonly Ha
   const entry = index <= lastLogIndex(disk) ? entryAt(disk, index) : undefined
   if (entry !== undefined) {
     const missing = shortfall((server) => (matchIndex[server] ?? 0) >= index)
-    const name =
-      lastLogIndex(disk) - index < ENTRIES_ON_CARD ? entryText(entry) : `#${index} ${entryText(entry)}`
-    if (missing !== null) return `${name} acked by ${missing}`
+    const name = lastLogIndex(disk) - index < LOG_WINDOW ? entryText(entry) : `#${index} ${entryText(entry)}`
+    if (missing !== null) return `${name}: acks from ${missing}`
     if (entry.term < disk.currentTerm) return `#${index} waits for an entry of term ${disk.currentTerm}`
   }
   const unconfirmed = reads[0] && shortfall((server) => (ackedRound[server] ?? 0) >= reads[0]!.round)

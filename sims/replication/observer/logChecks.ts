@@ -15,6 +15,7 @@ import {
   markDuplicate,
   survivingWrites,
 } from './durability.ts'
+import { recordLoss } from './logHistory.ts'
 import {
   addVersion,
   isLost,
@@ -234,6 +235,7 @@ function checkComplete(truth: Truth, world: WorldView, chief: ReplicaView, repor
 /** The write is gone; if a client was told of it, a promise may be too. */
 export function lose(truth: Truth, world: WorldView, id: string, chief: string, report: Report): void {
   const known = know(truth, id, { isLost: true, source: '' })
+  recordLoss(truth, known.index, world.nowUs)
   const keys = Object.keys(truth.versions).filter((key) => versionNumber(truth, key, id) > 0)
   const text = keys
     .map((key) => `${key}=${shown(versionsOf(truth, key)[versionNumber(truth, key, id) - 1]!.value)}`)

@@ -5,6 +5,7 @@ import type { Observer } from '../system.ts'
 import { watchClient } from './clientChecks.ts'
 import { watchMaster } from './groupChanges.ts'
 import { watchReplica } from './logChecks.ts'
+import { trackCrash, trackDivergence } from './logHistory.ts'
 import { freshClientMemo, freshReplicaMemo, freshTruth } from './truth.ts'
 
 export const observer: Observer = {
@@ -18,7 +19,11 @@ export const observer: Observer = {
     const view = world.nodes[node]!
     if (view.process === 'master') watchMaster(truth.groupChanges, view, world.nowUs)
     const replica = truth.replicas[node]
-    if (replica && view.process === 'replica') watchReplica(truth, world, view, replica, report)
+    if (replica && view.process === 'replica') {
+      trackCrash(replica, view)
+      watchReplica(truth, world, view, replica, report)
+      trackDivergence(truth, world)
+    }
     const client = truth.clients[node]
     if (client && view.process === 'client') watchClient(truth, world, view, client, report)
   },

@@ -1,7 +1,8 @@
 // What the observer knows: every write that ever took effect, in order; which of them clients were told of; and who was in
 // charge. From it each answer is judged: how many versions and how long it is behind. No replica can see any of it.
 
-import type { EventRef, Json, NodeId, Settings, WrongOperation } from '../../../src/kit/index.ts'
+import type { CrashRecord, EventRef, Json, NodeId, Settings, WrongOperation } from '../../../src/kit/index.ts'
+import type { Entry } from '../log.ts'
 import { shown } from '../machine.ts'
 import type { Level } from '../messages.ts'
 import type { Report, WorldView } from '../system.ts'
@@ -45,6 +46,16 @@ export interface ReplicaMemo {
   /** Writes accepted while cut off that are not handed over yet. */
   held: number
   isInCharge: boolean
+  lastIndex: number
+  lastEntry: Entry | null
+  /** Null again once its log or its commit index has moved on. */
+  crash: CrashRecord<Entry> | null
+}
+
+/** A log index, and when something was last seen there. The index is 0 until then. */
+export interface Sighting {
+  index: number
+  atUs: number
 }
 
 export interface ClientMemo {
@@ -79,6 +90,9 @@ export interface Truth {
   /** When it replaced another primary; -1 if it was the first. */
   promotedUs: number
   groupChanges: GroupChanges
+  /** The first index at which a log differed from the primary's, and the first write that the latest loss removed. */
+  divergence: Sighting
+  loss: Sighting
   /** By id. */
   writes: Record<string, Known>
   /** By key, in the order in which they took effect. */
@@ -114,6 +128,8 @@ export function freshTruth(): Omit<Truth, 'replicas' | 'clients'> {
     chiefEpoch: 0,
     promotedUs: -1,
     groupChanges: { trigger: null, removals: {}, failover: null },
+    divergence: { index: 0, atUs: 0 },
+    loss: { index: 0, atUs: 0 },
     writes: {},
     versions: {},
     snapshot: {},
@@ -139,6 +155,9 @@ export function freshReplicaMemo(): ReplicaMemo {
     alone: 0,
     held: 0,
     isInCharge: false,
+    lastIndex: 0,
+    lastEntry: null,
+    crash: null,
   }
 }
 

@@ -62,7 +62,7 @@ export function lateAfterUs(view: Settings): number {
 function drawTimer(node: Manager, current: Configuration | null, view: Settings): NodePart {
   const { memory, clock } = node
   if (memory === null || current === null) return timerPart('timeout', null)
-  if (memory.change !== null) return timerPart('timeout', null, 'fencing')
+  if (memory.change !== null) return timerPart('timeout', null, 'off while it fences')
   const late = silentIn(node as LiveManager, lateAfterUs(view))
   const watched = current.members.find((id) => late.includes(id)) ?? current.members[0]!
   const setUs = view.nowUs - clock.monotonicUs + memory.heardUs[watched]!
@@ -91,7 +91,7 @@ function describeChange(node: LiveManager, { fenced, why }: Change, view: Settin
   const { failover } = settingsOf(view)
   const [answered, needed] = [countAnswers(base, fenced), failover === 'fastest' ? 1 : answersNeeded(base)]
   if (answered < needed && !canKeepPrimary(base, fenced))
-    return `fence acked by ${answered} of ${base.members.length}, needs ${needed}`
+    return `fence: ${answered} of ${base.members.length} replied, needs ${needed}`
   const leased = unfenced.filter((id) => memory.leaseUntilUs[id]! >= clock.monotonicUs)
   if (leased.length > 0) return `waits out the lease of ${nameSome(leased)}`
   const primary = base.members[0]!

@@ -29,12 +29,13 @@ const RECENT_ENTRIES = 8
 export function explainReplica(node: Replica, view: PictureView): string | null {
   const { id, disk } = node
   const loss = id === findLossReporter(view) ? explainLoss(view) : null
+  const retry = explainRetriedWrite(node, view)
   if (node.memory === null || node.paused)
-    return loss ?? explainSoleCopies(node, view) ?? explainPause(node, view)
+    return loss ?? explainSoleCopies(node, view) ?? explainPause(node, view) ?? retry
   const live = node as LiveReplica
   const configuration = configurationOf(live)
   const replay = explainPartialReplay(live)
-  if (isLeaseExpired(node)) return replay ?? explainExpiredLease(live, view)
+  if (isLeaseExpired(node)) return replay ?? retry ?? explainExpiredLease(live, view)
   if (loss !== null || replay !== null) return loss ?? replay
   if (disk.isWiped)
     return disk.log.length === 0
@@ -61,6 +62,20 @@ function explainPartialReplay({ id, disk, memory }: LiveReplica): string | null 
   return `${id} restarted, and the commit index on its disk is ${commitIndex}: it is saved only with the next write. So ${shortEntryText(next)} (#${commitIndex + 1}) stays unapplied until a primary confirms it`
 }
 
+/** For a write that the failover left behind on this replica, and that its client then sent to the new primary. */
+function explainRetriedWrite({ id, disk }: Replica, view: PictureView): string | null {
+  const { chief, divergence, promotedUs } = view.truth
+  const { index } = divergence
+  const own = disk.log[index - 1]
+  if (own === undefined || view.nowUs - promotedUs > FAILOVER_SHOWN_US) return null
+  const log = replicasIn(view).find((each) => each.id === chief)?.disk.log ?? []
+  const offset = log
+    .slice(index - 1, index - 1 + RECENT_ENTRIES)
+    .findIndex((entry) => entry.epoch > own.epoch && idOf(entry) === idOf(own))
+  if (offset < 0 || log[index - 1]!.epoch === own.epoch) return null
+  return `${chief} took over without ${id}’s ${shortEntryText(own)} (#${index}). The client had no OK for it and retried, so ${chief} has it as #${index + offset}`
+}
+
 function explainSpare(id: string, view: PictureView): string {
   const reads = settingsOf(view).reads === 'anywhere' ? ', but still serves any-replica reads' : ''
   return `${describeRemoval(id, view)}. It must catch up to rejoin${reads}`
@@ -78,7 +93,7 @@ function explainLoss(view: PictureView): string | null {
   const fate = isOnNoDisk
     ? `every disk with a copy lost ${them}`
     : `${view.truth.chief} took over without ${them}`
-  const cause = isAsync(view) ? `async replication acks before copying, and ${fate}` : fate
+  const cause = isAsync(view) ? `async replication replies OK before copying, and ${fate}` : fate
   const isUnmerged = view.truth.hasWrittenAlone && !isOnNoDisk
   return `${loss}: ${cause}${isUnmerged ? '. Only writes accepted after a lease expired are merged' : ''}`
 }
@@ -147,7 +162,7 @@ function explainNetwork(primary: string, view: PictureView): string | null {
     return `${primary} resends entries until they are acknowledged, which replaces dropped messages`
   if (faults.some(({ command }) => command.kind === 'latency' && command.links === 'all'))
     return isAsync(view)
-      ? `${primary} acks without waiting for replicas, so latency makes them lag further behind`
+      ? `${primary} replies OK without waiting for replicas, so latency makes them lag further behind`
       : `Each write waits for its replication, so latency between replicas delays the client too`
   return kinds.includes('duplicate') || kinds.includes('reorder')
     ? `${primary} numbers every entry, so replicas skip duplicates and never append out of order`
@@ -173,7 +188,12 @@ function explainExpiredLease(node: LiveReplica, view: PictureView): string | nul
   const refused = reads === 'anywhere' ? 'writes. Local reads need no lease' : 'requests'
   if (configurationOf(node) === null && memory.bootEpoch !== disk.epoch)
     return `${id} is fenced and gets no lease until the manager announces epoch ${disk.epoch}’s members, so it refuses ${refused}`
+  const members = configurationOf(node)?.members
+  // Its status line already says that no client reaches it, and the stage has room for few callouts.
+  if (members?.[0] !== id && isOutOfClientReach(id, view) && reads === 'anywhere') return null
   const slowness = explainSlowness(id, view)
+  if (slowness === null && members?.includes(id) === false)
+    return `${describeRemoval(id, view)}. Without a lease, it refuses ${refused}`
   return slowness === null
     ? `${id}’s lease was not renewed, so it cannot tell who is the primary now and refuses ${refused}`
     : `${slowness}. Its lease was not renewed in time, so it refuses ${refused}`

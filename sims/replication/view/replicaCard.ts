@@ -3,6 +3,8 @@
 import {
   counterPart,
   type DrawnNode,
+  describeUnsynced,
+  type Hue,
   hueOf,
   logPart,
   type NodePart,
@@ -20,6 +22,7 @@ import { configurationOf } from '../state.ts'
 import type { PictureView } from '../system.ts'
 import { type Place, placeIn } from '../views.ts'
 import { valueText } from './keysShown.ts'
+import { assignEpochHues, choosePinned, findCrash } from './logMarks.ts'
 import { entryText, shortEntryText } from './logTable.ts'
 import { describeStatus, type Rules } from './replicaStatus.ts'
 import { countLosses, describeLoss, isGone, isReplaced, judgeValue } from './verdicts.ts'
@@ -39,7 +42,8 @@ const LETTERS: Readonly<Record<Place, string>> = {
 /** `observed` is null when the card may show only what the replica itself knows. */
 export function drawReplica(node: Replica, rules: Rules, observed: PictureView | null): DrawnNode {
   const { reads, applyDelayUs, whenCutOff } = settingsOf(rules)
-  const [log, data] = [drawLog(node, observed), dataItems(node, observed)]
+  const hueFor = observed === null ? hueOf : assignEpochHues(observed)
+  const [log, data] = [drawLog(node, observed, hueFor), dataItems(node, observed)]
   // Compact cards show only the first part. Where replicas serve reads, what they return matters more than their log.
   const isDataFirst = reads === 'anywhere' || applyDelayUs > 0 || whenCutOff === 'answer'
   const parts = [log, queuePart('applied', 1, data)]
@@ -47,7 +51,7 @@ export function drawReplica(node: Replica, rules: Rules, observed: PictureView |
   return {
     ...PLAIN,
     ...drawRole(node, observed),
-    hue: hueOf(node.disk.epoch),
+    hue: hueFor(node.disk.epoch),
     headline: counterPart('epoch', node.disk.epoch),
     parts: [
       ...(isDataFirst ? parts.reverse() : parts),
@@ -92,22 +96,28 @@ function isOnlyBehind({ disk: { log } }: Replica, longest: number, view: Picture
 }
 
 /** What was applied is in memory, so a crashed replica's entries are neither applied nor pending. */
-function drawLog(node: Replica, observed: PictureView | null): NodePart {
+function drawLog(node: Replica, observed: PictureView | null, hueFor: (epoch: number) => Hue): NodePart {
   const { disk, memory, syncedLengths } = node
   const lengths = (observed === null ? [node] : replicasIn(observed)).map((each) => each.disk.log.length)
   const longest = Math.max(...lengths)
   const isGapShown = observed !== null && isOnlyBehind(node, longest, observed)
-  return logPart('log', { first: 1, last: disk.log.length, longest, isGapShown }, (index) => {
-    const entry = entryAt(disk.log, index)
-    return {
-      text: shortEntryText(entry),
-      tag: `e${entry.epoch}`,
-      hue: hueOf(entry.epoch),
-      ...(memory !== null && { state: index <= memory.machine.applied ? 'committed' : 'pending' }),
-      ...(observed !== null && isGone(observed.truth, idOf(entry)) && { state: 'lost' }),
-      isVolatile: index > (syncedLengths.log ?? 0),
-    }
-  })
+  const pinned = observed && choosePinned(observed)
+  const unsynced = describeUnsynced(findCrash(node.id, observed), disk.log.length, shortEntryText)
+  return logPart(
+    'log',
+    { first: 1, last: disk.log.length, longest, isGapShown, pinned, unsynced },
+    (index) => {
+      const entry = entryAt(disk.log, index)
+      return {
+        text: shortEntryText(entry),
+        tag: `e${entry.epoch}`,
+        hue: hueFor(entry.epoch),
+        ...(memory !== null && { state: index <= memory.machine.applied ? 'committed' : 'pending' }),
+        ...(observed !== null && isGone(observed.truth, idOf(entry)) && { state: 'lost' }),
+        isVolatile: index > (syncedLengths.log ?? 0),
+      }
+    },
+  )
 }
 
 /** A paused replica's timer has not fired, but its lease expires all the same. */

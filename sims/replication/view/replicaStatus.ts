@@ -8,6 +8,7 @@ import { isLeaseExpired, type LiveReplica, type Replica } from '../replicas.ts'
 import { settingsOf } from '../settings.ts'
 import { configurationOf, isFirst, membersAfter, readerOf } from '../state.ts'
 import type { PictureView } from '../system.ts'
+import { findCrash } from './logMarks.ts'
 import { shortEntryText } from './logTable.ts'
 import { countLosses, describeLag, describeLoss, describeSoleCopies, isReplaced } from './verdicts.ts'
 
@@ -18,11 +19,12 @@ const MAX_NAMES = 2
 export function describeStatus(node: Replica, rules: Rules, observed: PictureView | null): string | null {
   const loss = observed && describeLoss(node, observed)
   const sole = observed && describeSoleCopies(node, observed)
-  if (node.memory === null) return loss ?? (sole && `acked ${sole} only on this disk`)
+  if (node.memory === null)
+    return loss ?? (sole ? `acked ${sole} only on this disk` : describeCrash(node, observed))
   const live = node as LiveReplica
   if (node.paused) return loss ?? (sole ? `acked ${sole} only on this node` : 'paused: sends no heartbeats')
   const configuration = configurationOf(live)
-  const obstacle = describeLease(live, rules, observed)
+  const obstacle = describeRestart(live, observed) ?? describeLease(live, rules, observed)
   if (obstacle !== null) return obstacle
   if (configuration === null) return loss ?? describeUnassigned(live)
   if (configuration.members[0] === node.id)
@@ -39,6 +41,23 @@ export function describeStatus(node: Replica, rules: Rules, observed: PictureVie
     describeConflict(live) ??
     describePlace(live, configuration)
   )
+}
+
+function describeCrash({ id, disk }: Replica, observed: PictureView | null): string | null {
+  const crash = findCrash(id, observed)
+  if (crash === null) return null
+  if (crash.lastIndex > disk.log.length) return `crashed before it synced #${disk.log.length + 1}`
+  return crash.applied > disk.committed
+    ? `had applied #${crash.applied}; saved commit #${disk.committed}`
+    : 'log on disk; applied state lost'
+}
+
+/** For a restarted replica that has applied less than it had before the crash. */
+function describeRestart({ id, disk, memory }: LiveReplica, observed: PictureView | null): string | null {
+  const before = findCrash(id, observed)?.applied ?? 0
+  return memory.commitIndex < before && disk.alone.length === 0
+    ? `restart reset commit #${before} to #${memory.commitIndex}`
+    : null
 }
 
 function describeLease(node: LiveReplica, rules: Rules, observed: PictureView | null): string | null {
@@ -114,9 +133,9 @@ function describePrimary(node: LiveReplica, configuration: Configuration, sole: 
   if (node.memory.isAsync)
     return sole ? `async fallback: ${sole} only here` : 'timed out, so it fell back to async'
   if (sole !== null) return `acked ${sole} only on this node`
-  if (members.length === 1) return 'no replica left: acks on its own'
+  if (members.length === 1) return 'no replica left: commits alone'
   if (shape === 'chain') return `takes writes, forwards to ${members[1]}`
-  if (acks === 0) return 'async: acks before replicating'
+  if (acks === 0) return 'async: replies before replicating'
   return acks === members.length - 1 && acks <= MAX_NAMES
     ? `each write must reach ${members.slice(1).join(' and ')}`
     : `each write must reach ${counted(acks, 'replica')}`

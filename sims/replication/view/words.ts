@@ -75,8 +75,7 @@ export const notes = {
     '{client} has seen entry {seen}, and {node} has applied only {applied}, so the read of {key} waits',
   'readOn(client, key)': '{node} has caught up with {client}’s session token and serves its read of {key}',
   'readAlone(client, key)': '{node} has no lease but stays available, so {client} may get a stale {key}',
-  'refused(client)':
-    '{node} rejects {client}’s request: without a lease, it must not serve writes or consistent reads',
+  'refused(client)': '{node} has no lease, so it rejects a write or consistent read from {client}',
   'notReady(client)': '{node} knows of no active primary, so it rejects {client}’s request',
   'pointedOn(client, hint)': '{node} redirects {client} to {hint}',
 

@@ -28,15 +28,17 @@ export interface LogEntryPicture extends PartValue {
   readonly note?: string
 }
 
-/** The end of a log. */
+/** The end of a log, and at most one earlier entry. */
 export interface LogPart {
   readonly kind: 'log'
   /** Drawn only while the log is empty. */
   readonly title: string
-  /** At most `LOG_WINDOW` consecutive entries, the oldest first. */
+  /** At most `LOG_WINDOW` entries, the oldest first. They are consecutive, except after a pinned first entry. */
   readonly entries: readonly LogEntryPicture[]
   /** Set if it is too far behind the longest copy for their entries to line up. */
   readonly shorterBy?: number
+  /** Drawn after the entries: what a crash lost before it was synced, such as "x=1". */
+  readonly unsynced?: string
   /** Shown if there are no entries: "snapshot up to 12". Default: "empty". */
   readonly empty?: string
   /** Set by the lab, not by systems: entries that were removed or overwritten a moment ago. */
@@ -87,9 +89,11 @@ export interface CounterPart extends PartValue {
 export type NodePart = LogPart | TablePart | QueuePart | TimerPart | CounterPart
 
 /** What the marks on a system's cards mean. A mark without an entry is left out of the legend. */
-export type Legend = Readonly<Partial<Record<ValueState | 'plain' | 'hue' | 'volatile', string>>>
+export type Legend = Readonly<Partial<Record<ValueState | 'plain' | 'hue' | 'volatile' | 'retry', string>>>
 
-const LOG_WINDOW = 4
+export const LOG_WINDOW = 4
+/** The `note` of a log entry that repeats an earlier request. */
+export const RETRY_MARK = '↻'
 const MAX_ITEMS_PER_LINE = 8
 
 type Marks = Omit<PartValue, 'text' | 'isChanged'>
@@ -136,17 +140,24 @@ export interface LogRange {
   readonly longest?: number
   /** False if the longest copy is not what this log has to catch up with, so the gap gets no label. */
   readonly isGapShown?: boolean
+  /** An index that stays on the card after it has scrolled out of the window. */
+  readonly pinned?: number | null
+  readonly unsynced?: string | null
 }
 
 export function logPart(
   title: string,
-  { first, last, longest = last, isGapShown = true }: LogRange,
+  { first, last, longest = last, isGapShown = true, pinned = null, unsynced = null }: LogRange,
   entryAt: (index: number) => Omit<LogEntryPicture, 'index'>,
 ): LogPart {
   const isFarBehind = longest - last > LOG_WINDOW / 2
-  const end = isFarBehind ? last + 1 : Math.max(last, longest)
-  const entries: LogEntryPicture[] = []
-  for (let index = Math.max(first, end - LOG_WINDOW + 1); index <= last; index++)
-    entries.push({ index, ...entryAt(index) })
+  const end = isFarBehind || unsynced !== null ? last + 1 : Math.max(last, longest)
+  const start = Math.max(first, end - LOG_WINDOW + 1)
+  const isPinned = pinned !== null && pinned >= first && pinned < start
+  // The pinned entry and the count of hidden entries take one cell each.
+  const indexes = isPinned ? [pinned] : []
+  for (let index = isPinned ? Math.min(start + 2, last) : start; index <= last; index++) indexes.push(index)
+  const entries = indexes.map((index) => ({ index, ...entryAt(index) }))
+  if (unsynced !== null) return { kind: 'log', title, entries, unsynced }
   return { kind: 'log', title, entries, ...(isFarBehind && isGapShown && { shorterBy: longest - last }) }
 }

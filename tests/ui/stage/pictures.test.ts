@@ -31,9 +31,9 @@ test('entries that a new leader overwrites are drawn as pending, and then as dis
   const lines = (await lab.account()).actions.flatMap(({ consequences }) => consequences)
   const { row } = lines.find(({ text }) => text.startsWith('n1 discarded'))!
   const before = logOf((await lab.seek({ row: row - 1 })).frame, 'n1')
-  expect(before.entries.map(({ text, tag, state }) => `${text} ${tag} ${state}`)).toEqual([
+  expect(before.entries.map(({ text, tag, note = '', state }) => `${text} ${tag}${note} ${state}`)).toEqual([
     'x=4 t1 pending',
-    ...Array(3).fill('x=4 t1 retry pending'),
+    ...Array(3).fill('x=4 t1↻ pending'),
   ])
   const after = logOf((await lab.seek({ row })).frame, 'n1')
   expect(after.discarded?.[0]).toMatchObject({ index: 5, text: 'x=4' })

@@ -1,7 +1,7 @@
 // What the marks on the stage mean in this system, and the facts that belong to no single card or link.
 
 import { memo } from 'react'
-import type { Legend as LegendTexts, PartValue } from '../../../kit/pictures/nodeParts.ts'
+import { type Legend as LegendTexts, type PartValue, RETRY_MARK } from '../../../kit/pictures/nodeParts.ts'
 import { useShape } from '../../base/useShape.ts'
 import { marksOf } from './Parts.tsx'
 
@@ -37,6 +37,7 @@ export const Legend = memo(function Legend({ texts, hasSamples = true }: Props) 
       <li>
         <i className="card-value" {...marksOf({ isChanged: true })} /> just changed
       </li>
+      {texts.retry !== undefined && <li>{`${RETRY_MARK} ${texts.retry}`}</li>}
       {texts.hue !== undefined && (
         <li>
           <i className="stage-hues" /> {`color: ${texts.hue}`}

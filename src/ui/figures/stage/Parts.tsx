@@ -1,6 +1,6 @@
 // The parts of a card. Each value carries its state as data attributes, which cards.css and the legend share.
 
-import { use } from 'react'
+import { Fragment, use } from 'react'
 import type {
   CounterPart,
   LogPart,
@@ -53,7 +53,8 @@ export function CompactPart({ part }: { readonly part: NodePart }) {
   if (part.kind === 'counter' || part.kind === 'timer') return <Part part={part} />
   const line = { kind: 'queue', title: '', lines: 1, widthPx } as const
   if (part.kind === 'log') {
-    const newest = part.entries.slice(-countFitting([...part.entries].reverse(), widthPx, 1, 0, false))
+    const tail = part.entries.slice(countHidden(part.entries) > 0 ? 1 : 0)
+    const newest = tail.slice(-countFitting([...tail].reverse(), widthPx, 1, 0, false))
     return (
       <Queue {...line} items={newest} total={newest.length} title={newest.length === 0 ? part.title : ''} />
     )
@@ -63,19 +64,34 @@ export function CompactPart({ part }: { readonly part: NodePart }) {
   return <Queue {...line} items={items} total={part.total} title={items.length === 0 ? part.title : ''} />
 }
 
-function Log({ title, entries, empty = 'empty', shorterBy }: LogPart) {
+/** Entries between a pinned first entry and the end of the log. */
+function countHidden([first, second]: LogPart['entries']): number {
+  return first && second ? second.index - first.index - 1 : 0
+}
+
+function Log({ title, entries, empty = 'empty', shorterBy, unsynced }: LogPart) {
+  const hidden = countHidden(entries)
   return (
     <div className="card-log" data-part={title}>
-      {entries.length === 0 && <span className="card-title">{`${title}: ${empty}`}</span>}
-      {entries.map((entry) => (
-        <span key={entry.index} className="card-value" {...marksOf(entry)}>
-          <small>
-            {entry.tag ? `${entry.index} ${entry.tag}` : `#${entry.index}`}
-            {entry.note && <b>{` ${entry.note}`}</b>}
-          </small>
-          <span>{entry.text}</span>
-        </span>
+      {entries.length === 0 && !unsynced && <span className="card-title">{`${title}: ${empty}`}</span>}
+      {entries.map((entry, i) => (
+        <Fragment key={entry.index}>
+          {i === 1 && hidden > 0 && <small className="card-gap">{`…\n${hidden} more`}</small>}
+          <span className="card-value" {...marksOf(entry)}>
+            <small>
+              {entry.tag ? `${entry.index} ${entry.tag}` : `#${entry.index}`}
+              {entry.note && <b>{` ${entry.note}`}</b>}
+            </small>
+            <span>{entry.text}</span>
+          </span>
+        </Fragment>
       ))}
+      {unsynced && (
+        <small className="card-gap card-unsynced">
+          <s>{unsynced}</s>
+          no fsync
+        </small>
+      )}
       {shorterBy !== undefined && entries.length > 0 && (
         <small className="card-gap">{`shorter by ${shorterBy}`}</small>
       )}

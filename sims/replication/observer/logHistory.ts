@@ -1,0 +1,41 @@
+// What the cards need to know about the past of the logs: where they diverged, and what a crash lost.
+
+import { findFirstConflict } from '../../../src/kit/index.ts'
+import { type Entry, epochAt } from '../log.ts'
+import type { NodeView, WorldView } from '../system.ts'
+import type { ReplicaMemo, Truth } from './truth.ts'
+
+/** Must run before the memo is updated for this event. */
+export function trackCrash(memo: ReplicaMemo, { up, disk, memory }: NodeView<'replica'>): void {
+  const { applied, lastIndex, lastEntry } = memo
+  // A wiped disk has no epoch. It lost everything, synced or not.
+  if (!up && disk.epoch === 0) memo.crash = null
+  else if (!up && memo.up) memo.crash = Object.freeze({ applied, lastIndex, lastEntry })
+  else if (memo.up && (memory!.commitIndex > memo.commitIndex || disk.log.length !== lastIndex))
+    memo.crash = null
+  memo.lastIndex = disk.log.length
+  memo.lastEntry = disk.log.at(-1) ?? null
+}
+
+export function trackDivergence({ chief, divergence }: Truth, { nodes, nowUs }: WorldView): void {
+  const primary = nodes.find(({ id }) => id === chief)
+  if (primary?.process !== 'replica') return
+  let first = Number.POSITIVE_INFINITY
+  for (const node of nodes)
+    if (node.process === 'replica')
+      first = Math.min(first, findDivergence(node.disk.log, primary.disk.log) ?? first)
+  if (Number.isFinite(first)) Object.assign(divergence, { index: first, atUs: nowUs })
+}
+
+function findDivergence(a: readonly Entry[], b: readonly Entry[]): number | null {
+  return findFirstConflict(
+    1,
+    Math.min(a.length, b.length),
+    (index) => epochAt(a, index) === epochAt(b, index),
+  )
+}
+
+/** One failover can lose several writes. The first of them is kept. */
+export function recordLoss({ loss }: Truth, index: number, nowUs: number): void {
+  if (index > 0 && (loss.atUs < nowUs || index < loss.index)) Object.assign(loss, { index, atUs: nowUs })
+}
