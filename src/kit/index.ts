@@ -129,7 +129,13 @@ export type {
   WirePicture,
 } from './pictures/flowPicture.ts'
 export type { Heard, Knowing, KnownNode, OwnPast, SenderClaim } from './pictures/localView.ts'
-export { assignHues, type CrashRecord, describeUnsynced, findFirstConflict } from './pictures/logMarks.ts'
+export {
+  assignHues,
+  type CrashRecord,
+  describeCrashLoss,
+  describeUnsynced,
+  findFirstConflict,
+} from './pictures/logMarks.ts'
 export {
   counterPart,
   LOG_WINDOW,

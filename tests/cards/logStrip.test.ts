@@ -44,8 +44,22 @@ test.each([
   const slow: Step = [2_400, { kind: 'slowDisk', node: 'n1', syncUs: 400_000 }]
   const crashed = await frameAfter(link, [slow, [3_050, crash('n1')]], 3_300)
   expect(logOf(crashed, 'n1').unsynced).toBe('x=1')
-  expect(cardOf(crashed, 'n1').detail).toBe(`crashed before it synced #${index}`)
+  expect(cardOf(crashed, 'n1').detail).toBe(`crash lost unsynced #${index}`)
   expect(logOf(await frameAfter(link, [slow, [3_050, wipe('n1')]], 3_300), 'n1').unsynced).toBeUndefined()
+})
+
+test('unsynced entries leave the card once the log has new ones in their place', async () => {
+  const lying = ['n1', 'n2', 'n3']
+  const steps: Step[] = [
+    ...lying.map((node): Step => [2_400, { kind: 'lyingDisk', node }]),
+    [2_400, cut(lying, ['n4', 'n5'])],
+    ...lying.map((node): Step => [5_000, crash(node)]),
+    [5_100, { kind: 'heal' }],
+  ]
+  expect(logOf(await frameAfter(RAFT, steps, 5_110), 'n1').unsynced).toBe('5 more')
+  const later = await frameAfter(RAFT, steps, 9_000)
+  expect(logOf(later, 'n1').unsynced).toBeUndefined()
+  expect(listReasons(later).join()).toContain('On n1, n2 and n3, the disk ignored fsync')
 })
 
 test('a restarted replica compares its saved commit index with what it had applied', async () => {
@@ -55,7 +69,7 @@ test('a restarted replica compares its saved commit index with what it had appli
     [2_400, crash('n3')],
   ]
   expect(cardOf(await frameAfter(link, down, 3_000), 'n2').detail).toBe('had applied #2; saved commit #1')
-  const frame = await frameAfter(link, [...down, [4_000, crash('n1')], [4_000, restart('n2')]], 7_000)
+  const frame = await frameAfter(link, [...down, [4_000, crash('n1')], [4_300, restart('n2')]], 7_000)
   expect(cardOf(frame, 'n2').detail).toBe('restart reset commit #2 to #1')
 })
 

@@ -139,12 +139,12 @@ function recordReplaced(state: Truth, memo: ServerMemo, firstIndex: number, atUs
 }
 
 function trackCrash(memo: ServerMemo, { up, disk }: ServerView, lastApplied: number): void {
-  const { crash } = memo
   // A wiped disk has no term. It lost everything, synced or not.
   if (!up && disk.currentTerm === 0) memo.crash = null
   else if (!up && memo.up)
     memo.crash = Object.freeze({ applied: memo.lastApplied, lastIndex: memo.length, lastEntry: memo.last })
-  else if (up && crash !== null && lastApplied > 0 && lastApplied >= crash.applied) memo.crash = null
+  else if (memo.up && (lastApplied > memo.lastApplied || lastLogIndex(disk) !== memo.length))
+    memo.crash = null
 }
 
 function remember(

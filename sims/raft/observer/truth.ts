@@ -52,7 +52,7 @@ export interface ServerMemo {
   /** Terms of its entries after lastApplied; those before are the committed ones. */
   tail: number[]
   replaced: Replaced | null
-  /** Null again once it has reapplied what it had applied before the crash. */
+  /** Null again once its log or its applied index has moved on. */
   crash: CrashRecord<Entry> | null
   /** How far it was, the farthest that its leader had gone back, and how much of a snapshot it had, when it was last seen to get on. */
   progress: {

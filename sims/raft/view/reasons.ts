@@ -78,8 +78,14 @@ function explainLoss({ id }: ServerView, view: PictureView): string | null {
   const lost = recentWrongAnswers(view, LOSS_SHOWN_US).filter(({ word }) => word === 'lost')
   if (lost.length === 0) return null
   const loss = `Acked ${listNodes(lost.map(({ request }) => label(request)))} ${lost.length > 1 ? 'are' : 'is'} lost`
-  if (lost.every(({ incident }) => incident.explanation === ALL_COPIES_LOST))
-    return `${loss}: every disk that held a copy lost it`
+  if (lost.every(({ incident }) => incident.explanation === ALL_COPIES_LOST)) {
+    const liars = nodes.filter((_, i) => truth.servers[i]?.wasLiedTo).map((each) => each.id)
+    const cause =
+      liars.length > 0
+        ? `. On ${listNodes(liars)}, the disk ignored fsync, so a crash lost entries it had reported as stored`
+        : ''
+    return `${loss}: every disk that held a copy lost it${cause}`
+  }
   const forgetful = serversIn(nodes).filter(
     (server) => server.disk.isReplacement || truth.servers[nodes.indexOf(server)]!.wasLiedTo,
   )

@@ -1,6 +1,6 @@
 // The last line of a server's card: what it is waiting for, from its own memory.
 
-import { counted, LOG_WINDOW } from '../../../src/kit/index.ts'
+import { counted, describeCrashLoss, LOG_WINDOW } from '../../../src/kit/index.ts'
 import { countOf, isMember } from '../configuration.ts'
 import { entryAt, lastLogIndex } from '../log.ts'
 import type { ServerMemo } from '../observer/truth.ts'
@@ -35,8 +35,7 @@ export function describeStatus(node: RunningServer, view: PictureView): string |
 }
 
 export function describeCrash(lastIndex: number, crash: ServerMemo['crash']): string | null {
-  if (crash !== null && crash.lastIndex > lastIndex) return `crashed before it synced #${lastIndex + 1}`
-  return lastIndex > 0 ? 'log on disk; applied state lost' : null
+  return describeCrashLoss(crash, lastIndex) ?? (lastIndex > 0 ? 'log on disk; applied state lost' : null)
 }
 
 /** For a restarted follower that has not heard from a leader yet. */

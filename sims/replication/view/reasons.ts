@@ -18,7 +18,7 @@ import { shortEntryText } from './logTable.ts'
 import { lateAfterUs } from './managerCard.ts'
 import { isOutOfClientReach } from './replicaStatus.ts'
 import { describeRemoval } from './triggers.ts'
-import { describeSoleCopies, recentLosses } from './verdicts.ts'
+import { describeSoleCopies, isGone, recentLosses } from './verdicts.ts'
 
 const MERGE_SHOWN_US = 2_500_000
 const STALE_READ_NEWS_US = 2_500_000
@@ -34,7 +34,7 @@ export function explainReplica(node: Replica, view: PictureView): string | null 
     return loss ?? explainSoleCopies(node, view) ?? explainPause(node, view) ?? retry
   const live = node as LiveReplica
   const configuration = configurationOf(live)
-  const replay = explainPartialReplay(live)
+  const replay = explainPartialReplay(live, view)
   if (isLeaseExpired(node)) return replay ?? retry ?? explainExpiredLease(live, view)
   if (loss !== null || replay !== null) return loss ?? replay
   if (disk.isWiped)
@@ -54,11 +54,13 @@ export function explainReplica(node: Replica, view: PictureView): string | null 
 }
 
 /** For a restarted replica that is still at the commit index on its disk, and has no primary to advance it. */
-function explainPartialReplay({ id, disk, memory }: LiveReplica): string | null {
+function explainPartialReplay({ id, disk, memory }: LiveReplica, { truth }: PictureView): string | null {
   const { bootEpoch, matched, commitIndex } = memory
   if (bootEpoch === 0 || disk.verifiedEpoch > bootEpoch || matched >= 0) return null
   const next = disk.log[commitIndex]
   if (next === undefined || commitIndex !== disk.committed || memory.inherited > 0) return null
+  // No primary will ever confirm a lost write.
+  if (isGone(truth, idOf(next))) return null
   return `${id} restarted, and the commit index on its disk is ${commitIndex}: it is saved only with the next write. So ${shortEntryText(next)} (#${commitIndex + 1}) stays unapplied until a primary confirms it`
 }
 

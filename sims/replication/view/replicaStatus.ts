@@ -1,6 +1,6 @@
 // The last line of a replica's card: what it waits for, or why it refuses requests.
 
-import { counted, isCut } from '../../../src/kit/index.ts'
+import { counted, describeCrashLoss, isCut } from '../../../src/kit/index.ts'
 import { entryAt } from '../log.ts'
 import { isSiblings } from '../machine.ts'
 import type { Configuration } from '../messages.ts'
@@ -24,7 +24,8 @@ export function describeStatus(node: Replica, rules: Rules, observed: PictureVie
   const live = node as LiveReplica
   if (node.paused) return loss ?? (sole ? `acked ${sole} only on this node` : 'paused: sends no heartbeats')
   const configuration = configurationOf(live)
-  const obstacle = describeRestart(live, observed) ?? describeLease(live, rules, observed)
+  const restart = loss === null ? describeRestart(live, observed) : null
+  const obstacle = restart ?? describeLease(live, rules, observed)
   if (obstacle !== null) return obstacle
   if (configuration === null) return loss ?? describeUnassigned(live)
   if (configuration.members[0] === node.id)
@@ -46,7 +47,8 @@ export function describeStatus(node: Replica, rules: Rules, observed: PictureVie
 function describeCrash({ id, disk }: Replica, observed: PictureView | null): string | null {
   const crash = findCrash(id, observed)
   if (crash === null) return null
-  if (crash.lastIndex > disk.log.length) return `crashed before it synced #${disk.log.length + 1}`
+  const unsynced = describeCrashLoss(crash, disk.log.length)
+  if (unsynced !== null) return unsynced
   return crash.applied > disk.committed
     ? `had applied #${crash.applied}; saved commit #${disk.committed}`
     : 'log on disk; applied state lost'
