@@ -18,7 +18,7 @@ import { shortEntryText } from './logTable.ts'
 import { lateAfterUs } from './managerCard.ts'
 import { isOutOfClientReach } from './replicaStatus.ts'
 import { describeRemoval } from './triggers.ts'
-import { describeSoleCopies, recentLosses } from './verdicts.ts'
+import { describeSoleCopies, isGone, recentLosses } from './verdicts.ts'
 
 const MERGE_SHOWN_US = 2_500_000
 const STALE_READ_NEWS_US = 2_500_000
@@ -29,12 +29,13 @@ const RECENT_ENTRIES = 8
 export function explainReplica(node: Replica, view: PictureView): string | null {
   const { id, disk } = node
   const loss = id === findLossReporter(view) ? explainLoss(view) : null
+  const retry = explainRetriedWrite(node, view)
   if (node.memory === null || node.paused)
-    return loss ?? explainSoleCopies(node, view) ?? explainPause(node, view)
+    return loss ?? explainSoleCopies(node, view) ?? explainPause(node, view) ?? retry
   const live = node as LiveReplica
   const configuration = configurationOf(live)
-  const replay = explainPartialReplay(live)
-  if (isLeaseExpired(node)) return replay ?? explainExpiredLease(live, view)
+  const replay = explainPartialReplay(live, view)
+  if (isLeaseExpired(node)) return replay ?? retry ?? explainExpiredLease(live, view)
   if (loss !== null || replay !== null) return loss ?? replay
   if (disk.isWiped)
     return disk.log.length === 0
@@ -53,12 +54,28 @@ export function explainReplica(node: Replica, view: PictureView): string | null 
 }
 
 /** For a restarted replica that is still at the commit index on its disk, and has no primary to advance it. */
-function explainPartialReplay({ id, disk, memory }: LiveReplica): string | null {
+function explainPartialReplay({ id, disk, memory }: LiveReplica, { truth }: PictureView): string | null {
   const { bootEpoch, matched, commitIndex } = memory
   if (bootEpoch === 0 || disk.verifiedEpoch > bootEpoch || matched >= 0) return null
   const next = disk.log[commitIndex]
   if (next === undefined || commitIndex !== disk.committed || memory.inherited > 0) return null
+  // No primary will ever confirm a lost write.
+  if (isGone(truth, idOf(next))) return null
   return `${id} restarted, and the commit index on its disk is ${commitIndex}: it is saved only with the next write. So ${shortEntryText(next)} (#${commitIndex + 1}) stays unapplied until a primary confirms it`
+}
+
+/** For a write that the failover left behind on this replica, and that its client then sent to the new primary. */
+function explainRetriedWrite({ id, disk }: Replica, view: PictureView): string | null {
+  const { chief, divergence, promotedUs } = view.truth
+  const { index } = divergence
+  const own = disk.log[index - 1]
+  if (own === undefined || view.nowUs - promotedUs > FAILOVER_SHOWN_US) return null
+  const log = replicasIn(view).find((each) => each.id === chief)?.disk.log ?? []
+  const offset = log
+    .slice(index - 1, index - 1 + RECENT_ENTRIES)
+    .findIndex((entry) => entry.epoch > own.epoch && idOf(entry) === idOf(own))
+  if (offset < 0 || log[index - 1]!.epoch === own.epoch) return null
+  return `${chief} took over without ${id}’s ${shortEntryText(own)} (#${index}). The client had no OK for it and retried, so ${chief} has it as #${index + offset}`
 }
 
 function explainSpare(id: string, view: PictureView): string {
@@ -78,7 +95,7 @@ function explainLoss(view: PictureView): string | null {
   const fate = isOnNoDisk
     ? `every disk with a copy lost ${them}`
     : `${view.truth.chief} took over without ${them}`
-  const cause = isAsync(view) ? `async replication acks before copying, and ${fate}` : fate
+  const cause = isAsync(view) ? `async replication replies OK before copying, and ${fate}` : fate
   const isUnmerged = view.truth.hasWrittenAlone && !isOnNoDisk
   return `${loss}: ${cause}${isUnmerged ? '. Only writes accepted after a lease expired are merged' : ''}`
 }
@@ -147,7 +164,7 @@ function explainNetwork(primary: string, view: PictureView): string | null {
     return `${primary} resends entries until they are acknowledged, which replaces dropped messages`
   if (faults.some(({ command }) => command.kind === 'latency' && command.links === 'all'))
     return isAsync(view)
-      ? `${primary} acks without waiting for replicas, so latency makes them lag further behind`
+      ? `${primary} replies OK without waiting for replicas, so latency makes them lag further behind`
       : `Each write waits for its replication, so latency between replicas delays the client too`
   return kinds.includes('duplicate') || kinds.includes('reorder')
     ? `${primary} numbers every entry, so replicas skip duplicates and never append out of order`
@@ -173,7 +190,12 @@ function explainExpiredLease(node: LiveReplica, view: PictureView): string | nul
   const refused = reads === 'anywhere' ? 'writes. Local reads need no lease' : 'requests'
   if (configurationOf(node) === null && memory.bootEpoch !== disk.epoch)
     return `${id} is fenced and gets no lease until the manager announces epoch ${disk.epoch}’s members, so it refuses ${refused}`
+  const members = configurationOf(node)?.members
+  // Its status line already says that no client reaches it, and the stage has room for few callouts.
+  if (members?.[0] !== id && isOutOfClientReach(id, view) && reads === 'anywhere') return null
   const slowness = explainSlowness(id, view)
+  if (slowness === null && members?.includes(id) === false)
+    return `${describeRemoval(id, view)}. Without a lease, it refuses ${refused}`
   return slowness === null
     ? `${id}’s lease was not renewed, so it cannot tell who is the primary now and refuses ${refused}`
     : `${slowness}. Its lease was not renewed in time, so it refuses ${refused}`
