@@ -2,7 +2,8 @@
 // no proposer finds out, and also once a proposer believes that it is chosen.
 
 import * as kit from '../../src/kit/index.ts'
-import type { LogRecord, System } from './system.ts'
+import { settingsOf } from './settings.ts'
+import { ALL_KEYS, type LogRecord, type ProposerMemory, type System } from './system.ts'
 
 type World = kit.WorldView<System>
 type Report = kit.Report<System>
@@ -19,6 +20,13 @@ interface Register {
   revealedRow: number | null
 }
 
+interface Trouble {
+  readonly key: string
+  readonly atUs: number
+  /** An acceptor already had a value from an earlier ballot. */
+  readonly isAdoption: boolean
+}
+
 export interface Truth {
   registers: Record<string, Register>
   /** In order of first use. */
@@ -31,12 +39,16 @@ export interface Truth {
   forgotten: Record<kit.NodeId, LogRecord[]>
   /** By proposer: its latest ballot. */
   ballots: Record<kit.NodeId, number>
+  /** The registers that were last preempted, resent or adopted, the newest first. */
+  troubled: Trouble[]
   ballotCount: number
   chosenCount: number
   hasLostState: boolean
   conflicts: kit.Incidents
   wrong: kit.WrongOperation[]
 }
+
+const MAX_TROUBLED = 4
 
 const LOST_STATE = 'Paxos assumes that a synced write survives a crash, and a disk did not keep it.'
 
@@ -49,6 +61,7 @@ export const observer: kit.Observer<Truth, System> = {
     written: {},
     forgotten: {},
     ballots: {},
+    troubled: [],
     ballotCount: 0,
     chosenCount: 0,
     hasLostState: false,
@@ -119,8 +132,20 @@ function observeProposer(
 ): void {
   if (node.disk.ballot > (truth.ballots[node.id] ?? 0)) truth.ballotCount++
   truth.ballots[node.id] = node.disk.ballot
+  noteTrouble(truth, world, node.memory!)
   const { lastChosenKey: key, chosen } = node.memory!
   if (key !== null) choose(truth, world, key, chosen[key]!, report)
+}
+
+function noteTrouble(truth: Truth, world: World, { attempts }: ProposerMemory): void {
+  for (const { key, ballot, rejections, phase, dueUs, requestedUs } of Object.values(attempts)) {
+    const votes = Object.keys(truth.registers[key]?.votes ?? {})
+    const isAdoption = votes.some((proposal) => Number.parseInt(proposal, 10) < ballot)
+    const isResent = phase !== 'forwarded' && dueUs - requestedUs >= 2 * settingsOf(world).resendUs
+    if (key === ALL_KEYS || !(isAdoption || rejections > 0 || isResent)) continue
+    const others = truth.troubled.filter((each) => each.key !== key)
+    truth.troubled = [{ key, atUs: world.nowUs, isAdoption }, ...others].slice(0, MAX_TROUBLED)
+  }
 }
 
 function choose(truth: Truth, world: World, key: string, value: number, report: Report): void {

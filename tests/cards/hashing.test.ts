@@ -41,7 +41,11 @@ function storeCard(id: string, disk: Disk, view: PictureView): ReturnType<Oracle
   const absent = (map ? [...new Set([...keysOf(map.now), ...Object.keys(view.truth.acked)])] : [])
     .filter((key) => !(key in disk.data) && ownersOf(map!.now, key).includes(id))
     .map((key) => absentItem(id, key, map!, view))
-  const onDisk = absent.length === 0 ? held.length : `${held.length} of ${held.length + absent.length}`
+  const isGivingUp = Object.keys(disk.data).some(
+    (key) => map!.was !== null && !ownersOf(map!.now, key).includes(id),
+  )
+  const onDisk =
+    absent.length === 0 || isGivingUp ? held.length : `${held.length} of ${held.length + absent.length}`
   if (view.nodes.some(({ plan }) => plan.keys))
     return { 'on disk': onDisk, keys: { items: [...held, ...absent] } }
   const stays = Object.keys(disk.data).map((key) => ownersOf(map!.now, key).includes(id))

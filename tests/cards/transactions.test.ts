@@ -80,3 +80,35 @@ test('a request that is applied twice is called out', async () => {
     'request c1.1 was applied twice',
   )
 })
+
+test('a dropped request and the aborts that it causes stay on the coordinator’s card', async () => {
+  const lab = await open(`${SANDBOX}?dice=2`)
+  await lab.seek({ us: 2_500_000 })
+  await lab.inject({ kind: 'crash', node: 'BankA' })
+  await lab.seek({ us: 3_000_000 })
+  await lab.inject({ kind: 'restart', node: 'BankA' })
+  expect(await cardAt(lab, 3_300, 'k1')).toContain(
+    'BankA: request was dropped\nBankB: executed\nc2.2: awaits 2 replies',
+  )
+  const later = await cardAt(lab, 4_600, 'k1')
+  expect(later).toContain('c1.2: abort: no BankA reply')
+  expect(later).toContain('c2.2: abort: lock timeout')
+})
+
+test.each([
+  [3_010, 4_600, 'without a pre-commit ack from BankB'],
+  [3_080, 3_200, 'had every pre-commit ack for c1.2'],
+])('3PC says whether it committed by acks or by timeout, after a cut at %i ms', async (cutMs, ms, text) => {
+  const lab = await open(`${SANDBOX}?dice=2&set=protocol:threePhase`)
+  await lab.seek({ us: cutMs * 1000 })
+  await lab.inject({
+    kind: 'cut',
+    name: 'BankB cut off',
+    links: [
+      ['k1', 'BankB'],
+      ['BankB', 'k1'],
+    ],
+  })
+  expect(await cardAt(lab, ms, 'k1')).toContain('BankB: no commit ack yet')
+  expect(lab.getState().frame.cluster.nodes.find(({ id }) => id === 'k1')!.reason).toContain(text)
+})

@@ -4,12 +4,17 @@
 import type { Op } from '../../sims/transactions/messages.ts'
 import type { Disk, LogRecord, Memory, SagaRecord, StepRecord } from '../../sims/transactions/state.ts'
 import type { Oracle, Value } from './oracle.ts'
+import { provider, raftServer } from './transactionsOtherServers.ts'
+import { overview } from './transactionsOverview.ts'
 
 type Node = Parameters<Oracle>[0]
 /** Which transaction a card is about is the view's choice, so `subject` is read off the card. */
 type View = Parameters<Oracle>[1] & {
   readonly subject: string | undefined
   readonly lastKey: string | undefined
+  readonly listed: readonly string[]
+  /** The participants whose request the card marks as lost. */
+  readonly lost: readonly string[]
 }
 type Card = ReturnType<Oracle>
 type Rows = [string, Value][]
@@ -140,13 +145,16 @@ function transactions(node: Node, view: View): Card {
         isVolatile: isUnsynced(node, record),
       },
     ])
+  const rolledBack = view.listed
+    .filter((tx) => memory?.decided[tx] === 'abort')
+    .map((tx): Rows[number] => [tx, 'aborted'])
   const first = ['prepared', 'worked', 'waits'].flatMap((phase) =>
     tasks.filter((task) => task.phase === phase),
   )[0]
   const takesOver = view.settings.protocol === 'threePhase' && first?.isRecovered === false
   const isPrepared = voted.length > 0
   return {
-    transactions: tableWithPinned([...voted, ...running], ended, view),
+    transactions: tableWithPinned([...voted, ...running], [...ended, ...rolledBack], view),
     ...(view.settings.place === 'beside'
       ? decision(node, view)
       : { [!isPrepared ? 'timeout' : takesOver ? 'take over' : 'ask again']: deadline(node, first?.dueUs) }),
@@ -253,7 +261,7 @@ function decision(node: Node, { settings, subject: tx }: View): Card {
   return { 'decision log': { items: tx ? [item] : [] } }
 }
 
-function votes(node: Node, tx: string | undefined): Rows {
+function votes(node: Node, { subject: tx, lost, truth }: View): Rows {
   const open = memoryOf(node)?.deals[tx ?? '']
   const records = logOf(node).filter((record) => record.tx === tx)
   const stored = records.findLast((record) => record.role === 'acceptor')
@@ -283,23 +291,27 @@ function votes(node: Node, tx: string | undefined): Rows {
     )
   const { parts, phase, worked, acks, tell, outcome } = open
   return (parts.length > 0 ? parts.map(({ site }) => site) : (open.council?.members ?? tell)).map((site) => {
+    if (phase === 'works' && lost.includes(site) && !worked[site] && truth.ledger.setbacks.outages[site])
+      return [site, 'request was dropped']
     if (phase === 'works') return [site, worked[site] ? 'executed' : 'no reply yet']
     const vote =
       open.votes[site]?.replace('read', 'read-only') ??
       (outcome === 'commit' ? 'yes' : phase === 'votes' ? 'no vote yet' : 'unknown')
-    if (phase === 'precommits' && vote === 'yes') return [site, `pre-commit ${acks[site] ? 'acked' : 'sent'}`]
+    if (phase === 'precommits' && vote === 'yes')
+      return [site, acks[site] ? 'pre-commit acked' : 'no pre-commit ack']
     const owesAck = phase === 'tells' && tell.includes(site)
-    return [site, owesAck ? `${vote}, ${acks[site] ? 'acked' : 'no ack yet'}` : vote]
+    return [site, !owesAck ? vote : acks[site] ? `${outcome} acked` : `no ${outcome} ack yet`]
   })
 }
 
 function coordinator(node: Node, view: View): Card {
   const tx = view.subject
   const open = memoryOf(node)?.deals[tx ?? '']
-  const shown = votes(node, tx)
+  const shown = votes(node, view)
   return {
-    [shown.length > 0 ? `${open?.phase === 'works' ? 'replies' : 'votes'} on ${tx}` : 'votes in memory']:
-      table(shown, []),
+    [shown.length > 0
+      ? `${open?.phase === 'works' ? 'replies' : open?.phase === 'tells' ? 'acks' : 'votes'} on ${tx}`
+      : 'votes in memory']: table(shown, []),
     ...decision(node, view),
     [open?.phase === 'tells' ? 'resend' : 'timeout']: deadline(node, open?.dueUs),
   }
@@ -341,42 +353,20 @@ function orchestrator(node: Node, { subject: tx }: View): Card {
   return { [tx ? `steps of saga ${tx}` : 'sagas']: table(steps, []), retry: deadline(node, open?.dueUs) }
 }
 
-// The other servers.
-
-function provider(node: Node): Card {
-  const words: Readonly<Record<string, string>> = {
-    onHold: 'authorized',
-    captured: 'charged',
-    voided: 'released',
-  }
-  const log: { key: string; amount: number; standing: string }[] = node.disk.log
-  const charges = log
-    .toReversed()
-    .map(({ key, amount, standing }): Rows[number] => [
-      key,
-      `${amount > 0 ? `$${amount} ` : ''}${words[standing] ?? standing}`,
-    ])
-  return { 'charges by idempotency key': table([], charges) }
-}
-
-function raftServer({ disk, memory }: Node): Card {
-  const log: { op: string; key: string; value: unknown; expect?: unknown }[] = disk.log
-  const proposals = log.filter(({ op, expect }) => op === 'cas' && !expect)
-  const decisions = proposals.toReversed().map(({ key }): Rows[number] => {
-    const first = proposals.find((entry) => entry.key === key)!
-    const state = !memory ? undefined : log.indexOf(first) < memory.commitIndex ? 'committed' : 'pending'
-    return [key, { text: first.value === 'abort' ? 'abort' : 'commit', state }]
-  })
-  return { term: disk.currentTerm, decisions: table([], decisions) }
-}
-
 export const oracle: Oracle = (node, bare, card) => {
   const texts = (card.parts ?? []).map((part) =>
     part.title === 'decision log' && part.kind === 'queue' ? part.items[0]?.text : part.title,
   )
   const listed = card.parts?.[1]
-  const lastKey = listed?.kind === 'table' ? listed.rows.at(-1)?.key : undefined
-  const view = { ...bare, lastKey, subject: texts.join(' ').match(/c\d\.[^\s:]+/)?.[0] }
+  const drawn = listed?.kind === 'table' ? listed.rows : []
+  const lost = drawn.filter(({ text }) => text === 'request was dropped').map(({ key }) => key)
+  const view = {
+    ...bare,
+    lost,
+    listed: drawn.map(({ key }) => key),
+    lastKey: drawn.at(-1)?.key,
+    subject: texts.join(' ').match(/c\d\.[^\s:]+/)?.[0],
+  }
   const { protocol, place } = view.settings
   if (node.process === 'provider') return provider(node)
   if (node.process === 'server') return raftServer(node)
@@ -386,5 +376,6 @@ export const oracle: Oracle = (node, bare, card) => {
     return { ...rows(node, view), ...work(node, view) }
   }
   if (node.process === 'client' || protocol === 'choreographed' || place === 'beside') return {}
-  return protocol === 'orchestrated' ? orchestrator(node, view) : coordinator(node, view)
+  const details = protocol === 'orchestrated' ? orchestrator(node, view) : coordinator(node, view)
+  return { ...details, ...overview(node, view, card) }
 }

@@ -13,9 +13,9 @@ const writeCaption = ({ key, value }: { key: string; value: number }) => `write 
 const valueCaption = ({ key, value }: { key: string; value: number | null }) =>
   value === null ? `${key} not found` : `${key}=${value}`
 
-/** "mango", "mango +2" */
+/** "mango", "mango, 2 more" */
 function nameKeys(keys: readonly string[]): string {
-  return keys.length > 1 ? `${keys[0]} +${keys.length - 1}` : (keys[0] ?? 'no keys')
+  return keys.length > 1 ? `${keys[0]}, ${keys.length - 1} more` : (keys[0] ?? 'no keys')
 }
 
 /** The sign of `op` tells replication from read repair and hinted handoff. */
@@ -76,7 +76,7 @@ export const { describe, look, arrival } = describeMessages<StoreMessage>(
     ReadReply: { mark: 'reply', caption: (m) => (m.value === null ? 'not found' : `value ${m.value}`) },
     Store: { mark: 'request', caption: storeCaption },
     Stored: { mark: 'reply', caption: 'ack' },
-    Ask: { mark: 'vote', caption: 'list my keys' },
+    Ask: { mark: 'vote', caption: 'request key list' },
     Digest: {
       mark: 'granted',
       details: batchDetails,

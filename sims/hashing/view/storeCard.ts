@@ -11,7 +11,7 @@ import {
   percent,
   queuePart,
 } from '../../../src/kit/index.ts'
-import { isMember, type Layout, placementOf } from '../layout.ts'
+import { isMember, type Layout, ownersOf, placementOf } from '../layout.ts'
 import { isRing, ringShares } from '../placement/ring.ts'
 import type { NodeView } from '../system.ts'
 import { COPY_STATES, type Copy, type CopyState, listCopies } from './copies.ts'
@@ -47,7 +47,7 @@ export function drawStore(node: NodeView<'store'>, context: StoreContext): Drawn
     role,
     value: shortKeyCount(held),
     caption: node.memory === null ? 'crashed' : isSpare ? 'not a member' : counted(held, 'key'),
-    detail: describeStoreStatus(node, copies, context),
+    detail: describeStoreStatus(node, copies, context) ?? describeWeight(node),
     isBroken: copies.some(({ state }) => state === 'lost'),
     ...(isSpare && { isOutside: true }),
     ...drawKeys(node, copies, held, context),
@@ -60,12 +60,14 @@ export function shortKeyCount(keys: number): string {
 }
 
 function drawKeys(
-  { disk }: NodeView<'store'>,
+  { id, disk }: NodeView<'store'>,
   copies: readonly Copy[],
   held: number,
   { keyLines, hue }: StoreContext,
 ): Pick<DrawnNode, 'headline' | 'parts'> {
-  const onDisk = counterPart('on disk', held < copies.length ? `${held} of ${copies.length}` : held)
+  // While keys also leave, the total would be more than the node will ever own.
+  const isShort = held < copies.length && !isGivingUpKeys(id, disk)
+  const onDisk = counterPart('on disk', isShort ? `${held} of ${copies.length}` : held)
   if (keyLines === 0) {
     const replicas = copies.filter(({ state }) => state === 'replica').length
     return {
@@ -83,6 +85,10 @@ function drawKeys(
   return { headline: onDisk, parts: [queuePart('keys', keyLines, items)] }
 }
 
+function isGivingUpKeys(id: NodeId, { view, data }: NodeView<'store'>['disk']): boolean {
+  return view?.was != null && Object.keys(data).some((key) => !ownersOf(view.now, key).includes(id))
+}
+
 function describeRole({ id, disk: { view, hasLeft } }: NodeView<'store'>, latestEpoch: number): string {
   if (view === null) return 'shard'
   const [isIn, wasIn] = [isMember(view.now, id), isMember(view.was ?? view.now, id)]
@@ -94,9 +100,8 @@ function describeRole({ id, disk: { view, hasLeft } }: NodeView<'store'>, latest
 /** Whatever most decides which keys the member gets. */
 function describeMember(layout: Layout, id: NodeId, isOutdated: boolean): string {
   const index = layout.members.findIndex((member) => member.id === id)
-  const { weight, domain, shard } = layout.members[index]!
+  const { domain, shard } = layout.members[index]!
   if (shard !== undefined) return `shard ${shard}`
-  if (weight !== 1) return `weight ${weight}`
   const [widest, , host] = domain.split('/')
   // Failure domains matter only to replicas. A full path is "zone/rack/host", with a bare name for the zone.
   if (widest !== id && layout.copies > 1) return host === undefined ? widest! : `zone ${widest}`
@@ -105,4 +110,9 @@ function describeMember(layout: Layout, id: NodeId, isOutdated: boolean): string
   return isRing(placement) && !isOutdated
     ? `${percent(ringShares(placement)[index]!) || '<1'}% of ring`
     : 'shard'
+}
+
+function describeWeight({ id, disk: { view } }: NodeView<'store'>): string | null {
+  const weight = view?.now.members.find((member) => member.id === id)?.weight ?? 1
+  return weight === 1 ? null : `weight ${weight}: aims for ${weight}× the keys`
 }

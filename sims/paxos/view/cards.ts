@@ -23,6 +23,17 @@ const ACCEPTED_LINES = 2
 /** Bounds the cost of a card, however long the log is. */
 const RECENT_RECORDS = 40
 
+/** As long as the stage shows a decision. */
+const PINNED_US = 2_500_000
+
+/** The registers that callouts may still be about, the most important first. */
+export function listPinned({ truth, nowUs }: PictureView): string[] {
+  return truth.troubled
+    .filter(({ atUs }) => nowUs - atUs <= PINNED_US)
+    .sort((a, b) => Number(b.isAdoption) - Number(a.isAdoption))
+    .map(({ key }) => key)
+}
+
 // Acceptors.
 
 /** By the last record, which never changes and is shared only by logs that are equal up to it. */
@@ -39,14 +50,16 @@ function readLog(log: readonly LogRecord[]): AcceptorMemory {
 export function acceptorCard(
   { disk: { log }, memory, syncedLengths }: Node<'acceptor'>,
   truth?: Truth,
+  pinned: readonly string[] = [],
 ): kit.DrawnNode {
   const state = memory ?? readLog(log)
   const recent = log.slice(-RECENT_RECORDS).reverse()
   const unsynced = log.slice(syncedLengths.log ?? 0)
   const key = recent[0]?.key ?? ALL_KEYS
   const promised = promisedFor(state, key)
-  const keys = new Set(recent.filter(({ value }) => value !== null).map((record) => record.key))
-  const rows = [...keys]
+  const [latest, ...earlier] = recent.filter(({ value }) => value !== null).map((record) => record.key)
+  const kept = pinned.filter((each) => each in state.accepted)
+  const rows = [...new Set(latest === undefined ? [] : [latest, ...kept, ...earlier])]
     .slice(0, ACCEPTED_LINES)
     .map((each) => drawAccepted(state.accepted[each]!, unsynced, truth))
   const scope = key === ALL_KEYS ? 'all registers' : key
@@ -121,7 +134,11 @@ const PHASES: Readonly<Record<Attempt['phase'], { role: string; replies: string;
   queued: { role: 'campaigning', replies: 'replies', timer: 'retry' },
 }
 
-export function proposerCard(node: Node<'proposer'>, cluster: Cluster): kit.DrawnNode {
+export function proposerCard(
+  node: Node<'proposer'>,
+  cluster: Cluster,
+  pinned: readonly string[] = [],
+): kit.DrawnNode {
   const { disk, memory } = node
   const attempts = Object.values(memory?.attempts ?? {})
   // A campaign holds up every write, so it comes first.
@@ -151,9 +168,32 @@ export function proposerCard(node: Node<'proposer'>, cluster: Cluster): kit.Draw
       kit.counterPart('proposes', proposal, { state: 'pending', hue }),
       kit.timerPart(phase.timer, attempt && deadlineOf(node, attempt, cluster)),
       kit.counterPart('learned', learned, { state: 'committed' }),
+      ...(hasManyRegisters(cluster) ? [kit.queuePart('earlier', 1, listEarlier(memory, write, pinned))] : []),
     ],
     detail: memory === null ? 'only its last ballot is on disk' : describeProposer(memory, attempt, cluster),
   }
+}
+
+/** A lesson has one register, and needs the room. */
+function hasManyRegisters(cluster: Cluster): boolean {
+  return settingsOf(cluster).workloadEveryUs > 0
+}
+
+/** The registers that the rest of the card leaves out: those still open, then pinned ones that it has learned. */
+function listEarlier(
+  memory: ProposerMemory | null,
+  shown: Attempt | undefined,
+  pinned: readonly string[],
+): kit.PartValue[] {
+  if (memory === null) return []
+  const open = Object.values(memory.attempts).filter((each) => each !== shown && each.key !== ALL_KEYS)
+  const learned = pinned.filter((key) => key in memory.chosen && key !== memory.lastChosenKey)
+  return [
+    ...open.map(
+      ({ key, phase }): kit.PartValue => ({ text: `${key} ${PHASES[phase].role}`, state: 'pending' }),
+    ),
+    ...learned.map((key): kit.PartValue => ({ text: `${key}=${memory.chosen[key]}`, state: 'committed' })),
+  ]
 }
 
 function ballotText(ballot: number): string | null {
@@ -188,7 +228,7 @@ function describeProposer(
   if (phase === 'backoff') return `preempted by ballot #${memory.highestSeen}`
   if (phase === 'forwarded') return 'waits for the leader’s reply'
   if (phase === 'queued') return 'waits for its election'
-  const tally = `has ${replies.length}, needs ${quorum}`
+  const tally = `${replies.length} of ${quorum} ${PHASES[phase].replies}`
   if (phase === 'accept')
     return value === preferred
       ? `has ${kit.counted(replies.length, 'accept')}, needs ${quorum}`

@@ -2,7 +2,7 @@
 
 import * as kit from '../../../src/kit/index.ts'
 import type { PictureView } from '../system.ts'
-import { acceptorCard, proposerCard } from './cards.ts'
+import { acceptorCard, listPinned, proposerCard } from './cards.ts'
 import { explainAcceptor, explainProposer } from './reasons.ts'
 
 type Node<P> = PictureView['nodes'][number] & { readonly process: P }
@@ -10,9 +10,11 @@ type Node<P> = PictureView['nodes'][number] & { readonly process: P }
 const MAX_COLUMNS = 24
 
 export function picture(view: PictureView): ReturnType<kit.Sim['picture']> {
+  const pinned = listPinned(view)
   const nodes = view.nodes.map((node) => {
     if (node.process === 'client') return drawClient(node, view)
-    const card = node.process === 'proposer' ? proposerCard(node, view) : acceptorCard(node, view.truth)
+    const card =
+      node.process === 'proposer' ? proposerCard(node, view, pinned) : acceptorCard(node, view.truth, pinned)
     const reason = node.process === 'proposer' ? explainProposer(node, view) : explainAcceptor(node, view)
     return reason === null ? card : { ...card, reason }
   })

@@ -72,6 +72,7 @@ function valueText({ key, value }: { key: string; value: number | null }): strin
   return value === null ? `${key} is empty` : `${key}=${value}`
 }
 
+const scopeOf = ({ key }: { key: string }) => (key === ALL_KEYS ? 'all' : key)
 const ballotText = ({ key, ballot }: { key: string; ballot: number }) => `${key} ballot=${ballot}`
 
 export const messages = describeMessages<Message>(
@@ -84,18 +85,20 @@ export const messages = describeMessages<Message>(
     Read: { mark: 'request', caption: (m) => `read ${m.key}`, details: (m) => m.key },
     Result: {
       mark: 'reply',
-      caption: (m) => ({ written: 'OK', taken: `already ${valueText(m)}`, read: valueText(m) })[m.status],
+      caption: (m) =>
+        ({ written: `OK ${valueText(m)}`, taken: `already ${valueText(m)}`, read: valueText(m) })[m.status],
       details: (m) => `${m.status} ${valueText(m)}`,
     },
     Prepare: {
       mark: 'vote',
-      caption: (m) => `prepare ${m.key === ALL_KEYS ? 'all' : m.key} #${m.ballot}`,
+      caption: (m) => `prepare ${scopeOf(m)} #${m.ballot}`,
       details: ballotText,
     },
     Promised: {
       mark: 'granted',
       label: 'Promise',
-      caption: (m) => (m.value === null ? `promise #${m.ballot}` : `promise, has ${valueText(m)}`),
+      caption: (m) =>
+        m.value === null ? `promise ${scopeOf(m)} #${m.ballot}` : `promise, has ${valueText(m)}`,
       details: (m) =>
         `${ballotText(m)} accepted=${m.key === ALL_KEYS ? m.accepted.length : (m.value ?? 'none')}`,
     },
@@ -104,7 +107,7 @@ export const messages = describeMessages<Message>(
       caption: (m) => `accept ${valueText(m)} #${m.ballot}`,
       details: (m) => `${ballotText(m)} value=${m.value}`,
     },
-    Accepted: { mark: 'reply', caption: (m) => `accepted #${m.ballot}`, details: ballotText },
+    Accepted: { mark: 'reply', caption: (m) => `accepted ${m.key} #${m.ballot}`, details: ballotText },
     Rejected: {
       mark: 'refusal',
       caption: (m) => `no to #${m.ballot}: promised #${m.promised}`,

@@ -5,8 +5,9 @@ import type { ClientMemory } from '../client.ts'
 import type { Standing } from '../messages.ts'
 import type { Wish } from '../requests.ts'
 import type { TransactionSettings } from '../settings.ts'
-import { type LogRecord, settingsOf } from '../state.ts'
+import { isSite, type LogRecord, settingsOf } from '../state.ts'
 import type { NodeView, WorldView } from '../system.ts'
+import { type Setbacks, watchSetbacks } from './setbacks.ts'
 import { oversold, type Truth } from './truth.ts'
 
 export interface Requested extends Pick<TransactionSettings, 'protocol' | 'seat'> {
@@ -42,6 +43,7 @@ export interface Ledger {
   readonly lostWork: Record<NodeId, { readonly tx: string; readonly atUs: number }>
   /** Each participant's latest takeover. */
   readonly takeovers: Record<NodeId, Takeover>
+  readonly setbacks: Setbacks
   readonly first: Record<'parted' | 'doubleCharge' | 'oversold', EventRef | null>
 }
 
@@ -52,6 +54,7 @@ export function emptyLedger(): Ledger {
     lengths: {},
     lostWork: {},
     takeovers: {},
+    setbacks: { waits: {}, latest: [], outages: {} },
     first: { parted: null, doubleCharge: null, oversold: null },
   }
 }
@@ -63,6 +66,7 @@ export function updateLedger(truth: Truth, world: WorldView, node: NodeView): vo
   else if (node.process === 'client' && node.memory !== null) recordRequest(ledger, world, node.memory)
   if (node.process === 'participant' && settingsOf(world).protocol === 'threePhase')
     recordTakeover(ledger, atUs, node)
+  if (isSite(node)) watchSetbacks(ledger.setbacks, node, world)
   if (truth.parted > 0) ledger.first.parted ??= { row, atUs }
   if (truth.doubleCharges > 0) ledger.first.doubleCharge ??= { row, atUs }
   if (oversold(truth) > 0) ledger.first.oversold ??= { row, atUs }

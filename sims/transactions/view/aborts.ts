@@ -4,12 +4,11 @@ import type { Span } from '../observer/truth.ts'
 import { isSagaIn } from '../state.ts'
 import type { PictureView } from '../system.ts'
 import { formatTime } from './damage.ts'
-import { describePastLoss } from './lostRequests.ts'
+import { describeLoss } from './lostRequests.ts'
+import { findSetback } from './overview.ts'
+import { ABORT_SHOWN_US } from './pinned.ts'
 import { isLate } from './reasons.ts'
-import { nodeName, type Site } from './siteState.ts'
-
-/** Long enough to span a restart and the timeout that follows it. */
-const SHOWN_US = 5_000_000
+import { nodeName, nodeNames, type Site } from './siteState.ts'
 
 export function explainAbort(site: Site, sites: readonly Site[], view: PictureView): string | undefined {
   if (isSagaIn(site.settings)) return undefined
@@ -23,7 +22,7 @@ export function explainAbort(site: Site, sites: readonly Site[], view: PictureVi
 
 function explainLostWork(site: Site, { truth, nowUs }: PictureView): string | undefined {
   const lost = truth.ledger.lostWork[site.node.id]
-  return lost === undefined || nowUs - lost.atUs > SHOWN_US
+  return lost === undefined || nowUs - lost.atUs > ABORT_SHOWN_US
     ? undefined
     : `${nodeName(site, site.node.id)}’s crash erased its work on ${lost.tx}: it can recover a transaction only if its yes vote is on disk`
 }
@@ -46,20 +45,17 @@ function listAborted({ requests, state }: Site, ...whys: string[]) {
 }
 
 function explainTimeout(site: Site, view: PictureView): string | undefined {
-  const { truth, nowUs } = view
   if (!site.isUp || site.broken.impatient || site.settings.protocol === 'paxosCommit') return undefined
   const [aborted] = listAborted(site, 'noVote', 'tooSlow')
-  const fate = truth.fates[aborted?.tx ?? '']
-  if (aborted === undefined || fate === undefined) return undefined
-  // The observer records no decision time for an abort before the vote.
-  const atUs =
-    aborted.why === 'tooSlow' ? Math.min(nowUs, fate.sinceUs + site.settings.voteTimeoutUs) : fate.decidedUs
-  if (atUs < 0 || nowUs - atUs > SHOWN_US) return undefined
-  const loss = aborted.why === 'tooSlow' ? describePastLoss(site, aborted.tx, view) : undefined
+  const setback = aborted && findSetback(site, aborted.tx)
+  if (setback === undefined || view.nowUs - setback.atUs > ABORT_SHOWN_US) return undefined
+  const { tx, phase, silent, atUs } = setback
+  const self = nodeName(site, site.node.id)
+  const loss = describeLoss(site, tx, silent, view)
   if (loss !== undefined)
-    return `${loss}. ${nodeName(site, site.node.id)} never resends it, so ${aborted.tx} timed out at ${formatTime(atUs)}`
-  const [awaited, request] = aborted.why === 'noVote' ? ['vote', 'prepare'] : ['reply', 'the operations']
-  return `${nodeName(site, site.node.id)} aborted ${aborted.tx} at ${formatTime(atUs)}: a ${awaited} was still missing at the timeout, and it never resends ${request}`
+    return `${loss}. ${self} never resends it, so ${tx} timed out at ${formatTime(atUs)}`
+  const [awaited, request] = phase === 'votes' ? ['vote', 'prepare'] : ['reply', 'the operations']
+  return `${self} aborted ${tx} at ${formatTime(atUs)}: it had no ${awaited} from ${nodeNames(site, silent)} at the timeout, and never resends ${request}`
 }
 
 function explainLockTimeout(site: Site, sites: readonly Site[], view: PictureView): string | undefined {
@@ -72,7 +68,7 @@ function explainLockTimeout(site: Site, sites: readonly Site[], view: PictureVie
     ({ tx, kind, fromUs, untilUs }) =>
       kind === 'waits' && timedOut.includes(tx) && untilUs - fromUs >= site.settings.lockTimeoutUs,
   )
-  if (wait === undefined || view.nowUs - wait.untilUs > SHOWN_US) return undefined
+  if (wait === undefined || view.nowUs - wait.untilUs > ABORT_SHOWN_US) return undefined
   // Spans do not name their rows, so the blocker is certain only if there was a single holder.
   const [holder, ...others] = spans.filter((span) => span.kind === 'locks' && covers(span, wait.untilUs))
   if (holder === undefined || others.length > 0 || holder.tx === wait.tx) return undefined

@@ -13,10 +13,11 @@ import { majorityOf } from '../paxosCommit/acceptorGroup.ts'
 import { writersOf } from '../phases/transaction.ts'
 import type { Acceptance, Transaction } from '../state.ts'
 import { hueOfName } from './hue.ts'
-import { failureText } from './names.ts'
+import { abortCause, overviewParts, withSubject } from './overview.ts'
 import { deadlinePart, hueAt, nodeName, nodeNames, type Site } from './siteState.ts'
 
 const MAX_VOTE_LINES = 3
+const REPLIES: Partial<Record<Transaction['phase'], string>> = { works: 'replies', tells: 'acks' }
 
 export function coordinatorParts(site: Site): NodePart[] {
   const { voteTimeoutUs, resendUs } = site.settings
@@ -30,7 +31,9 @@ export function coordinatorParts(site: Site): NodePart[] {
       site.isUp && open?.phase === 'tells' ? 'resend' : 'timeout',
       open?.dueUs ?? -1,
       isWaitingForVotes ? voteTimeoutUs : resendUs,
+      site.isUp && Object.keys(site.state.deals).length > 0 ? `none for ${findSubject(site)}` : undefined,
     ),
+    ...overviewParts(site, findSubject(site)),
   ]
 }
 
@@ -126,8 +129,8 @@ function votesPart(site: Site): NodePart {
     tx === undefined
       ? []
       : listVotes(site, tx).map((row) => ({ ...row, key: nodeName(site, row.key), hue: hueAt(site, tx) }))
-  const isExecuting = findOpen(site)?.phase === 'works'
-  const title = rows.length === 0 ? 'votes in memory' : `${isExecuting ? 'replies' : 'votes'} on ${tx}`
+  const noun = (site.isUp && REPLIES[findOpen(site)?.phase ?? 'votes']) || 'votes'
+  const title = rows.length === 0 ? 'votes in memory' : `${noun} on ${tx}`
   return tablePart(title, Math.min(MAX_VOTE_LINES, site.participants), rows)
 }
 
@@ -136,7 +139,7 @@ function listVotes(site: Site, tx: string): RowPicture[] {
   const acceptance = site.state.acceptances[tx]
   if (acceptance !== undefined && open?.phase !== 'tells') return listAcceptedVotes(site, acceptance)
   if (open !== undefined) {
-    const rows = membersOf(open).map((id) => drawVote(open, id))
+    const rows = membersOf(open).map((id) => drawVote(site, open, id))
     // If not all fit, those that it waits for matter most.
     return rows.length <= MAX_VOTE_LINES
       ? rows
@@ -151,17 +154,22 @@ function membersOf({ parts, council, tell }: Transaction): readonly NodeId[] {
   return parts.length > 0 ? parts.map(({ site }) => site) : (council?.members ?? tell)
 }
 
-function drawVote({ phase, worked, votes, acks, outcome, tell }: Transaction, key: NodeId): RowPicture {
+function drawVote(site: Site, open: Transaction, key: NodeId): RowPicture {
+  const { tx, phase, worked, votes, acks, outcome, tell } = open
   const vote = votes[key] ?? (outcome === 'commit' ? 'yes' : undefined)
+  if (phase === 'works' && site.isRequestLost?.(tx, key))
+    return { key, text: 'request was dropped', state: 'stale' }
   if (phase === 'works')
     return worked[key] ? { key, text: 'executed' } : { key, text: 'no reply yet', state: 'pending' }
   const text = vote === 'read' ? 'read-only' : (vote ?? (phase === 'votes' ? 'no vote yet' : 'unknown'))
   if (phase === 'precommits' && vote === 'yes')
-    return acks[key] ? { key, text: 'pre-commit acked' } : { key, text: 'pre-commit sent', state: 'pending' }
+    return acks[key]
+      ? { key, text: 'pre-commit acked' }
+      : { key, text: 'no pre-commit ack', state: 'pending' }
   if (phase === 'tells' && tell.includes(key))
     return acks[key]
-      ? { key, text: `${text}, acked` }
-      : { key, text: `${text}, no ack yet`, state: 'pending' }
+      ? { key, text: `${outcome} acked` }
+      : { key, text: `no ${outcome} ack yet`, state: 'pending' }
   return vote === undefined ? { key, text, state: 'pending' } : { key, text, isVolatile: outcome === null }
 }
 
@@ -191,7 +199,7 @@ export function describeCoordinator(site: Site): string | null {
   const tx = findSubject(site)
   if (!site.isUp) return describeDisk(site, tx)
   const open = findOpen(site)
-  if (open !== undefined) return describeOpen(site, open)
+  if (open !== undefined) return withSubject(site, open.tx, describeOpen(site, open))
   const [proposal] = Object.values(site.state.proposals)
   if (proposal !== undefined) return `asks the Raft cluster about ${proposal.tx}`
   if (tx === undefined) return null
@@ -199,7 +207,7 @@ export function describeCoordinator(site: Site): string | null {
   if (protocol === 'twoPhase' && place !== 'replicated' && isForgotten(site, tx))
     return `no record of ${tx}: presumes abort`
   const known = site.state.requests[requestOf(tx)]
-  if (known?.tx === tx && known.outcome === 'abort') return `aborted ${tx}: ${failureText(known.why)}`
+  if (known?.tx === tx && known.outcome === 'abort') return `aborted ${tx}: ${abortCause(site, known)}`
   const promised = site.state.acceptances[tx]?.promised ?? 0
   return promised > 0 ? `promised ballot ${promised}` : null
 }

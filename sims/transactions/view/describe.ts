@@ -31,6 +31,7 @@ function orderCaption({ request, parts }: Order): string {
 
 function answerCaption({ outcome, why, values }: Answer): string {
   if (why === 'tooSlow') return 'aborted: timeout'
+  if (why === 'noVote') return 'aborted: missing vote'
   if (why === 'noStep') return 'undone: timeout'
   if (outcome === 'abort') return why === 'duplicate' ? 'duplicate ID' : failureText(why)
   // A saga that changes a row reads at most that one.
@@ -77,7 +78,7 @@ const own = describeMessages<TransactionMessage>(
     },
     Worked: {
       caption: (m) => (m.isDone ? 'executed' : failureText(m.why)),
-      fullCaption: (m) => readText(m) ?? (m.isDone ? 'executed' : failureText(m.why)),
+      fullCaption: (m) => readText(m) ?? `${m.tx} ${m.isDone ? 'executed' : failureText(m.why)}`,
       mark: (m) => replyIf(m.isDone),
       label: 'ExecuteReply',
       details: (m) => `${m.tx} ${m.isDone ? 'done' : m.why}`,
@@ -113,7 +114,7 @@ const own = describeMessages<TransactionMessage>(
     },
     GiveWay: { caption: about('abort'), mark: 'refusal', label: 'AbortVictim' },
     PreCommit: { caption: about('pre-commit'), mark: 'vote' },
-    PreAck: { caption: about('ack'), fullCaption: about('pre-commit ack'), mark: 'reply' },
+    PreAck: { caption: 'pre-commit ack', fullCaption: about('pre-commit ack'), mark: 'reply' },
     StateAsk: { caption: (m) => `state of ${m.tx}?`, mark: 'request' },
     StateTell: {
       caption: (m) => (m.standing === 'pre' ? 'pre-committed' : m.standing),
@@ -147,7 +148,7 @@ const own = describeMessages<TransactionMessage>(
     Undo: {
       caption: 'compensate',
       fullCaption: (m) => `undo: ${firstOp(m.ops, -1)}`,
-      mark: 'refusal',
+      mark: 'request',
       details: step,
     },
     Stepped: {

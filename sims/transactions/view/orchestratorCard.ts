@@ -5,7 +5,8 @@ import type { Part } from '../messages.ts'
 import { writersOf } from '../phases/transaction.ts'
 import { retryAfterUs } from '../saga/saga.ts'
 import type { LogRecord, Saga, SagaRecord } from '../state.ts'
-import { failureText, opText } from './names.ts'
+import { opText } from './names.ts'
+import { abortCause, overviewParts, withSubject } from './overview.ts'
 import { deadlinePart, hueAt, nodeName, type Site } from './siteState.ts'
 
 interface Progress extends Pick<Saga, 'tx' | 'parts' | 'direction' | 'why'> {
@@ -31,6 +32,7 @@ export function orchestratorParts(site: Site): NodePart[] {
       ...rows.slice(0, first),
     ]),
     deadlinePart(site, 'retry', open?.dueUs ?? -1, retryAfterUs(open?.attempts ?? 0, settings)),
+    ...overviewParts(site, progress?.tx),
   ]
 }
 
@@ -108,12 +110,12 @@ export function describeOrchestrator(site: Site): string | null {
   if (!site.isUp) return `resumes ${tx} after a restart`
   const name = nodeName(site, parts[step]!.site)
   const attempt = attempts > 1 ? `, try ${attempts}` : ''
-  if (isUndoingTimeout(site, open)) return `cancels ${name}’s step${attempt}`
-  return direction === 'back' ? `${name} must compensate${attempt}` : `waits for ${name}${attempt}`
+  const undo = isUndoingTimeout(site, open) ? `cancels ${name}’s step` : `${name} must compensate`
+  return withSubject(site, tx, `${direction === 'back' ? undo : `waits for ${name}`}${attempt}`)
 }
 
-function describeFinished({ recent }: Site): string | null {
-  const last = recent.find(({ record }) => record.role === 'saga' && record.kind === 'ended')?.record
+function describeFinished(site: Site): string | null {
+  const last = site.recent.find(({ record }) => record.role === 'saga' && record.kind === 'ended')?.record
   if (last?.role !== 'saga') return null
-  return last.outcome === 'abort' ? `${last.tx} failed: ${failureText(last.why)}` : `${last.tx} completed`
+  return last.outcome === 'abort' ? `${last.tx} failed: ${abortCause(site, last)}` : `${last.tx} completed`
 }

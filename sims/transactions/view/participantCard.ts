@@ -88,7 +88,14 @@ function listOutcomes(site: Site, lines: number, taken: number): RowPicture[] {
       isVolatile,
     })
   })
-  return takeWithPinned(rows, count, pinned, ({ key }) => key)
+  return takeWithPinned([...rows, ...listRolledBack(site, pinned, rows)], count, pinned, ({ key }) => key)
+}
+
+/** An abort before the vote leaves no log record. */
+function listRolledBack(site: Site, pinned: readonly string[], logged: readonly RowPicture[]): RowPicture[] {
+  return [...new Set(pinned)]
+    .filter((tx) => site.state.decided[tx] === 'abort' && logged.every(({ key }) => key !== tx))
+    .map((key) => ({ key, text: 'aborted', state: 'stale', hue: hueOfFinished(key, site.requests) }))
 }
 
 /** After a yes vote, a timeout only makes it ask again, except in three-phase commit. */

@@ -16,6 +16,7 @@ import { serverCard } from './cards.ts'
 import { explainCompensations, explainDamage, isRecent } from './damage.ts'
 import { explainFaults } from './faults.ts'
 import { hueOfName } from './hue.ts'
+import { isRequestLost } from './lostRequests.ts'
 import { rowName } from './names.ts'
 import { listPinned } from './pinned.ts'
 import { providerRow } from './providerPicture.ts'
@@ -89,6 +90,8 @@ function contextOf(view: PictureView): Context {
       .map(({ request }) => request)
       .reverse(),
     pinned: listPinned(view),
+    setbacks: truth.ledger.setbacks.latest,
+    isRequestLost: (tx, id) => isRequestLost(tx, id, view),
     awaited: nodes.filter(isSite).flatMap(({ disk }) => {
       const last = disk.log.at(-1)
       return last?.role === 'participant' && last.kind !== 'commit' ? [last] : []
@@ -145,6 +148,7 @@ const ABORTED: Readonly<Record<string, string>> = {
   noStep: 'undone, step timed out',
   lockTimeout: 'lock timeout',
   deadlock: 'aborted, deadlock',
+  tooSlow: 'aborted, timeout',
   noVote: 'aborted, no vote',
   declined: 'undone, card declined',
   unheard: 'undone, charge unknown',

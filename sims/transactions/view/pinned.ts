@@ -1,4 +1,4 @@
-// Keeps a stuck, blocked, split or compensated transaction on the participants' cards while newer ones arrive.
+// Keeps a stuck, blocked, split, aborted or compensated transaction on the cards while newer ones arrive.
 
 import { isHalfDone } from '../observer/sagas.ts'
 import { isParted } from '../observer/truth.ts'
@@ -10,6 +10,8 @@ import type { Site } from './siteState.ts'
 const MAX_SEARCHED = 40
 /** A healthy transaction is over well before this. */
 const STUCK_US = 1_000_000
+/** How long an abort is explained. Long enough to span a restart and the timeout that follows it. */
+export const ABORT_SHOWN_US = 5_000_000
 
 /** The most important first. */
 export function listPinned({ truth, nowUs }: PictureView): string[] {
@@ -19,6 +21,7 @@ export function listPinned({ truth, nowUs }: PictureView): string[] {
     ...fates.filter((fate) => isParted(fate) && isRecent(fate.movedUs, nowUs)),
     ...sagas.filter((saga) => isHalfDone(saga) && nowUs - saga.sinceUs > STUCK_US),
     ...Object.values(truth.ledger.takeovers).filter(({ atUs }) => isRecent(atUs, nowUs)),
+    ...truth.ledger.setbacks.latest.filter(({ atUs }) => nowUs - atUs <= ABORT_SHOWN_US).reverse(),
     ...truth.past.filter(
       ({ kind, fromUs, untilUs }) =>
         kind === 'doubts' && untilUs - fromUs > STUCK_US && isRecent(untilUs, nowUs),

@@ -8,6 +8,7 @@ import type { PictureView } from '../system.ts'
 import { isOnlyReceiving } from './faults.ts'
 import { explainLostRequest } from './lostRequests.ts'
 import { isUndoingTimeout } from './orchestratorCard.ts'
+import { findSetback } from './overview.ts'
 import { nodeName, nodeNames, type Site } from './siteState.ts'
 
 /** A reply counts as late after this many times the longest one-way delay. */
@@ -17,7 +18,10 @@ export function explainWait(site: Site, view: PictureView): string | undefined {
   const { tasks, deals, sagas } = site.state
   return [
     ...Object.values(tasks).map((task) => explainDoubt(site, task, view)),
-    ...Object.values(deals).map((transaction) => explainCoordinator(site, transaction, view)),
+    // A decided transaction can wait for an ack indefinitely, and would hide the others.
+    ...Object.values(deals)
+      .sort((a, b) => Number(a.outcome !== null) - Number(b.outcome !== null))
+      .map((transaction) => explainCoordinator(site, transaction, view)),
     ...Object.values(sagas).map((saga) => explainSaga(site, saga)),
   ].find(Boolean)
 }
@@ -47,7 +51,7 @@ function explainDoubt(site: Site, task: Task, view: PictureView): string | undef
 }
 
 function explainCoordinator(site: Site, transaction: Transaction, view: PictureView): string | undefined {
-  const { tx, phase, parts, worked, votes, acks, outcome, dueUs, sinceUs, council } = transaction
+  const { tx, phase, parts, worked, votes, acks, outcome, dueUs, council } = transaction
   if (!site.isUp || site.node.paused) return undefined
   const { protocol, voteTimeoutUs } = site.settings
   const self = nodeName(site, site.node.id)
@@ -59,9 +63,7 @@ function explainCoordinator(site: Site, transaction: Transaction, view: PictureV
   if (phase === 'tells' && transaction.client === null && council === undefined)
     return `${self}’s log has “${outcome} ${tx}” but no record that it was acknowledged, so ${self} resends it`
   if (phase === 'tells' && protocol === 'threePhase' && outcome === 'commit')
-    return site.node.clock.monotonicUs - sinceUs > voteTimeoutUs
-      ? `All voted yes on ${tx}, so ${self} committed it: 3PC takes silence for a crash. It needs acks only to forget ${tx}`
-      : undefined
+    return explainThreePhaseCommit(site, transaction, view)
   if (council !== undefined) return undefined
   const isOverdue = isLate(site, dueUs - voteTimeoutUs)
   const timeout = `${voteTimeoutUs / 1_000_000} s`
@@ -82,6 +84,24 @@ function explainCoordinator(site: Site, transaction: Transaction, view: PictureV
     return `A commit needs every yes. ${self} sends prepare only once, and aborts ${tx} after ${timeout} without a vote from ${silent(votes)}`
   return phase === 'precommits'
     ? `3PC takes silence for a crash: at the timeout, ${self} commits ${tx} even without a pre-commit ack from ${silent(acks)}`
+    : undefined
+}
+
+function explainThreePhaseCommit(
+  site: Site,
+  { tx, tell, acks, sinceUs }: Transaction,
+  view: PictureView,
+): string | undefined {
+  const self = nodeName(site, site.node.id)
+  const silent = findSetback(site, tx)?.silent
+  if (silent !== undefined)
+    return `All voted yes on ${tx}, so ${self} committed it without a pre-commit ack from ${nodeNames(site, silent)}: 3PC takes silence for a crash`
+  const late = tell.filter((id) => !(id in acks))
+  const isStuck =
+    site.node.clock.monotonicUs - sinceUs > site.settings.voteTimeoutUs ||
+    late.some((id) => !canTalk(view, site.node.id, id))
+  return isStuck
+    ? `${self} had every pre-commit ack for ${tx}, so it committed. Only the commit ack from ${nodeNames(site, late)} is missing`
     : undefined
 }
 

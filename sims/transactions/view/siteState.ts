@@ -1,6 +1,7 @@
 // What the cards of participants and coordinators are drawn from: a site's memory, or its disk while it is down.
 
 import { type Hue, type NodeId, type NodePart, timerPart } from '../../../src/kit/index.ts'
+import type { Setback } from '../observer/setbacks.ts'
 import { recover } from '../recovery.ts'
 import type { TransactionSettings } from '../settings.ts'
 import type { Disk, Effect, LogRecord, Memory, ParticipantRecord } from '../state.ts'
@@ -9,7 +10,7 @@ import { hueOfFinished, hueOfName } from './hue.ts'
 
 export type SiteNode = PictureView['nodes'][number] & SiteView
 
-/** What a card needs besides its node. It selects what is shown, and never supplies a value. */
+/** What a card needs besides its node. It selects what is shown and explains aborts, but never supplies state. */
 export interface Context {
   readonly settings: TransactionSettings
   readonly broken: PictureView['broken']
@@ -20,8 +21,11 @@ export interface Context {
   readonly requests: readonly string[]
   /** Each participant's last record, if it is a yes vote or an abort. Its coordinator's card shows that transaction. */
   readonly awaited: readonly ParticipantRecord[]
-  /** Transactions that keep a line on a participant's card, the most important first. */
+  /** Transactions that keep a line on the cards, the most important first. */
   readonly pinned?: readonly string[]
+  readonly setbacks?: readonly Setback[]
+  /** Whether a transaction's request to a participant was dropped while that participant was down. */
+  readonly isRequestLost?: (tx: string, participant: NodeId) => boolean
 }
 
 export interface RecentRecord {
@@ -83,9 +87,15 @@ export function nodeNames(site: Site, ids: readonly NodeId[]): string {
 }
 
 /** `dueUs` is on the node's own clock. Its one real timer gives the offset to simulated time. */
-export function deadlinePart(site: Site, title: string, dueUs: number, lengthUs: number): NodePart {
+export function deadlinePart(
+  site: Site,
+  title: string,
+  dueUs: number,
+  lengthUs: number,
+  idle = 'not running',
+): NodePart {
   const { tick } = site.node.timers
-  if (!site.isUp || tick === undefined || dueUs < 0) return timerPart(title, null)
+  if (!site.isUp || tick === undefined || dueUs < 0) return timerPart(title, null, idle)
   const untilUs = dueUs + tick.dueUs - site.state.tickUs
   return timerPart(title, { setUs: untilUs - lengthUs, dueUs: untilUs })
 }

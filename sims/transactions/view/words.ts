@@ -7,7 +7,7 @@ import { words as raftWords } from '../raft.ts'
 export const notes = {
   'logs(kind, tx, mode)': '{node} writes “{kind} {tx}” to its log{mode:reason}',
   'recovers(inDoubt, open)':
-    '{node} recovers only what is in its log: {inDoubt:transactions} in doubt, and {open} logged earlier but unfinished',
+    '{node} recovers only what is in its log: {open:transactions} to resume, and {inDoubt} waiting for a decision',
 
   // Work
   'begins(tx, sites, client)': '{client} requests {tx}, and {node} sends its operations to {sites:nodes}',
@@ -263,7 +263,7 @@ export const reasons = {
   stillWaits: 'it is still waiting for a lock',
   lockTimeout: 'a row was locked for too long',
   deadlock: 'it was the youngest transaction in a deadlock',
-  tooSlow: 'a participant did not reply before the timeout',
+  tooSlow: 'the coordinator’s timeout expired',
   pre: 'it has the pre-commit',
   uncertain: 'it is in doubt',
   recovered: 'it was down, and is in doubt',

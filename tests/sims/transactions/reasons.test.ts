@@ -184,7 +184,7 @@ test('a participant that crashes as it votes explains both aborts', async () => 
     'BankA’s crash erased its work on c1.2: it can recover a transaction only if its yes vote is on disk',
   )
   expect(await calloutAt(4_990, 'k1')).toContain(
-    'k1 aborted c1.2 at 4.4 s: a vote was still missing at the timeout, and it never resends prepare',
+    'k1 aborted c1.2 at 4.4 s: it had no vote from BankA at the timeout, and never resends prepare',
   )
   expect(await calloutAt(4_990, 'BankB')).toContain(
     'c2.2 timed out at 3.5 s waiting for a lock at BankB: c1.2 held it and had not finished',
@@ -235,8 +235,7 @@ test('a request that was dropped at a crashed bank is named while it waits and a
   await run('twoPhase', [2_500, { kind: 'crash', node: 'BankA', loseDisk: true }])
   expect((await calloutAt(2_990, 'k1')).join()).toContain('request to BankA was dropped while BankA was down')
   await lab.inject({ kind: 'restart', node: 'BankA' })
-  const loss =
-    'c1.2’s request to BankA was dropped after BankA crashed at 2.5 s. k1 never resends it, so c1.2'
+  const loss = 'c1.2’s request to BankA was dropped while BankA was down. k1 never resends it, so c1.2'
   expect(await calloutAt(3_010, 'k1')).toContain(`${loss} waits out its 1.5 s timeout and aborts`)
   expect(await calloutAt(4_600, 'k1')).toContain(`${loss} timed out at 4.4 s`)
 })

@@ -128,7 +128,7 @@ test('a transfer names its keys, and a spare has a card from its request to join
     expect(idsIn(frame)).toBe('A B C D dir c1')
     for (const { caption } of frame.cluster.arrows!) captions.add(caption)
   }
-  expect([...captions]).toEqual(expect.arrayContaining(['fetch mango +2', 'move mango +2']))
+  expect([...captions]).toEqual(expect.arrayContaining(['fetch mango, 2 more', 'move mango, 2 more']))
 })
 
 test('a node that is seen alone shows its own disk, without the verdict that keys are lost', async () => {

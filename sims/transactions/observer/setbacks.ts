@@ -1,0 +1,71 @@
+// A coordinator forgets an aborted transaction at once. The stage still has to say whom it was waiting for.
+
+import type { NodeId } from '../../../src/kit/index.ts'
+import { type Memory, settingsOf, type Transaction } from '../state.ts'
+import type { SiteView, WorldView } from '../system.ts'
+
+const MAX_SETBACKS = 12
+
+export interface Wait extends Pick<Transaction, 'tx' | 'request' | 'phase' | 'dueUs'> {
+  /** The participants that had not replied in this phase. */
+  readonly silent: readonly NodeId[]
+  /** When the operations were sent to the first of them. */
+  readonly sentUs: number
+}
+
+/** An abort, or a 3PC commit at the timeout of the pre-commit phase. */
+export interface Setback extends Wait {
+  readonly coordinator: NodeId
+  readonly atUs: number
+}
+
+export interface Setbacks {
+  /** By coordinator and transaction. */
+  readonly waits: Record<NodeId, Record<string, Wait>>
+  /** The oldest first. */
+  readonly latest: Setback[]
+  /** Each site's latest downtime. `untilUs` is null while it lasts. */
+  readonly outages: Record<NodeId, { readonly fromUs: number; readonly untilUs: number | null }>
+}
+
+export function listSilent({ phase, parts, worked, votes, acks }: Transaction): NodeId[] {
+  const sites = parts.map(({ site }) => site)
+  if (phase === 'precommits') return sites.filter((id) => votes[id] === 'yes' && !(id in acks))
+  return sites.filter((id) => !(id in (phase === 'works' ? worked : votes)))
+}
+
+export function watchSetbacks({ waits, latest, outages }: Setbacks, node: SiteView, world: WorldView): void {
+  const atUs = world.nowUs
+  const { id, memory } = node
+  const outage = outages[id]
+  if (memory === null) {
+    if (outage?.untilUs !== null) outages[id] = { fromUs: atUs, untilUs: null }
+    waits[id] = {}
+    return
+  }
+  if (outage?.untilUs === null) outages[id] = { ...outage, untilUs: atUs }
+  waits[id] ??= {}
+  const own = waits[id]
+  for (const wait of Object.values(own)) {
+    if (isWaiting(memory.deals[wait.tx])) continue
+    delete own[wait.tx]
+    if (isSetback(wait, memory)) latest.push(Object.freeze({ ...wait, coordinator: id, atUs }))
+    if (latest.length > MAX_SETBACKS) latest.shift()
+  }
+  for (const tx of memory.touched) {
+    const open = memory.deals[tx]
+    if (open === undefined || !isWaiting(open)) continue
+    const { request, phase, dueUs } = open
+    const sentUs = settingsOf(world).workOrder === 'inOrder' ? atUs : (own[tx]?.sentUs ?? atUs)
+    own[tx] = Object.freeze({ tx, request, phase, dueUs, sentUs, silent: listSilent(open) })
+  }
+}
+
+function isWaiting(open: Transaction | undefined): boolean {
+  return open?.phase === 'works' || open?.phase === 'votes' || open?.phase === 'precommits'
+}
+
+/** The node's one timer moves past a deadline only by firing, so it tells a timeout from the last ack. */
+function isSetback({ request, phase, dueUs }: Wait, { requests, tickUs }: Memory): boolean {
+  return phase === 'precommits' ? tickUs < 0 || tickUs > dueUs : requests[request]?.outcome === 'abort'
+}
