@@ -53,7 +53,14 @@ function earlier(memory: ProposerMemory | null, card: Card) {
   const part = card.parts!.at(-1)!
   const kept = part.kind === 'queue' ? part.items.filter(({ state }) => state === 'committed') : []
   const learned = kept.map(({ text }) => text.split('=')[0]!).map((key) => `${key}=${memory!.chosen[key]}`)
-  return { items: [...open.map(({ key, phase }) => `${key} ${PHASES[phase]}`), ...learned] }
+  return {
+    items: [
+      ...open.map(
+        ({ key, phase, value }) => `${key}${phase === 'accept' ? `=${value}` : ''} ${PHASES[phase]}`,
+      ),
+      ...learned,
+    ],
+  }
 }
 
 function proposer(node: Node, card: Card): ReturnType<Oracle> {

@@ -190,7 +190,10 @@ function listEarlier(
   const learned = pinned.filter((key) => key in memory.chosen && key !== memory.lastChosenKey)
   return [
     ...open.map(
-      ({ key, phase }): kit.PartValue => ({ text: `${key} ${PHASES[phase].role}`, state: 'pending' }),
+      ({ key, phase, value }): kit.PartValue => ({
+        text: `${phase === 'accept' ? `${key}=${value}` : key} ${PHASES[phase].role}`,
+        state: 'pending',
+      }),
     ),
     ...learned.map((key): kit.PartValue => ({ text: `${key}=${memory.chosen[key]}`, state: 'committed' })),
   ]
