@@ -39,7 +39,7 @@ export const notes = {
     '{node}’s read model is already at event {upTo}, so {count:events} delivered again have no effect',
   'hearsEnd(end)': '{node} learns that the log has {end:events}, and it has them all',
   'asksAgain(offset)': '{node} got no response, so it retries the fetch from offset {offset}',
-  'answerIgnored(source)': '{node} ignores a late response from {source}',
+  'answerIgnored(source)': '{node} ignores a late response',
   'shows(client, key, value, upTo)':
     '{node} answers {client} from its read model: {key} is {value}, up to event {upTo}',
   'waitsFor(client, key, offset, upTo)':
