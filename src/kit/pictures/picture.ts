@@ -160,10 +160,31 @@ export interface MapPicture {
 export interface ArrowPicture extends Pick<FlightPicture, 'id' | 'from' | 'to' | 'mark' | 'hue'> {
   readonly caption: string
   readonly fate: 'flying' | 'delivered' | 'lost'
-  /** Set for a refusal that is old enough for its sender's card to have changed since. */
+  /** The time since it was sent, if that is long enough for its sender's card to have changed. */
   readonly ageUs?: number
+  /** It has reached a paused node, which has not read it yet. */
+  readonly isQueued?: true
+  /** It ended a while ago, and is about to leave the stage. */
+  readonly isFading?: true
   /** What is wrong with the answer that it carries: "stale". */
   readonly flaw: string | null
+}
+
+/** A lost message, or the lost copies of one broadcast. */
+export interface LossPicture {
+  readonly from: string
+  readonly to: readonly string[]
+  readonly caption: string
+  readonly atUs: number
+  /** "receiver was down" */
+  readonly reason: string
+}
+
+/** What was lost in the last few seconds, apart from background traffic. */
+export interface LossesPicture {
+  /** The most telling ones, the oldest first. */
+  readonly listed: readonly LossPicture[]
+  readonly total: number
 }
 
 /** What the stage needs to know about a whole story to position its nodes. */
@@ -177,6 +198,7 @@ export interface LayoutHints {
 
 export interface ClusterPicture {
   readonly arrows?: readonly ArrowPicture[]
+  readonly losses?: LossesPicture
   readonly hints?: LayoutHints
   /** Only of a system of one's own, or one with regions. */
   readonly map?: MapPicture

@@ -15,14 +15,16 @@ const MAX_SCANNED_MESSAGES = 600
 const MAX_QUEUED_MESSAGES = 40
 /** How long an arrow stays after the story's last step, where no next step clears it. */
 const LINGER_US = 300_000
-const MIN_DATED_US = 100_000
+const FADE_US = 150_000
+/** A refusal is dated sooner, because it contradicts the card of a sender that has recovered since. */
+const MIN_DATED_US = { refusal: 100_000, other: 500_000 }
 const SILENCE_US = 80_000
 
 type Source = Pick<Narrated, 'sim' | 'trace'>
 export type Steps = Pick<RunInfo, 'beats' | 'predict'>
 
 /** null for background traffic. A system without captions falls back to its message labels. */
-function captionOf({ sim, trace }: Source, sent: TraceMessage): string | null {
+export function captionOf({ sim, trace }: Source, sent: TraceMessage): string | null {
   const { label, caption = label } = sim.look(sent.message)
   return caption === null || isQuietMessage(sim, trace, sent) ? null : caption
 }
@@ -61,9 +63,8 @@ export function arrowsOf(
     if (caption === null || from === to || isHidden) continue
     const { mark, hue } = sim.look(sent.message)
     const [fate, flaw] = hasEnded ? [sent.fate, flaws.get(endRow) ?? null] : ['flying' as const, null]
-    const ageUs = world.nowUs - trace.atUs(trace.sentBy(id))
-    const isDated = mark === 'refusal' && isAfterStory && ageUs >= MIN_DATED_US
-    latest.set(link, { id, from, to, caption, mark, hue, fate, flaw, ...(isDated && { ageUs }) })
+    const arrow = { id, from, to, caption, mark, hue, fate, flaw }
+    latest.set(link, isAfterStory ? withAge(arrow, source, world) : arrow)
   }
   const arrows = [...latest.values()]
   return selectArrows(
@@ -73,11 +74,23 @@ export function arrowsOf(
   )
 }
 
-export function withFullCaptions(
-  arrows: readonly ArrowPicture[],
+function withAge(arrow: ArrowPicture, { trace }: Source, { nowUs, nodes }: World): ArrowPicture {
+  const { id, to, mark, fate } = arrow
+  const ageUs = nowUs - trace.atUs(trace.sentBy(id))
+  const isPaused = nodes.some((node) => node.id === to && node.paused)
+  return {
+    ...arrow,
+    ...(ageUs >= MIN_DATED_US[mark === 'refusal' ? mark : 'other'] && { ageUs }),
+    ...(fate === 'flying' && isPaused && trace.dueUs(id) <= nowUs && { isQueued: true }),
+    ...(fate !== 'flying' && nowUs - trace.atUs(trace.endRow(id)) >= FADE_US && { isFading: true }),
+  }
+}
+
+export function withFullCaptions<T extends Pick<ArrowPicture, 'id' | 'caption'>>(
+  arrows: readonly T[],
   { sim, trace }: Source,
   recentPast: RecentPast,
-): ArrowPicture[] {
+): T[] {
   const captions = new Map<number, string>()
   for (const id of arrows.map((arrow) => arrow.id).sort((a, b) => a - b)) {
     const { fullCaption } = sim.look(trace.messageAt(id).message)

@@ -29,6 +29,7 @@ import { withDecisions } from './decisions.ts'
 import { groupStatusesOf } from './groupStatus.ts'
 import { inspectNodes } from './inspect.ts'
 import { layoutHintsOf, sandboxHintsOf } from './layoutHints.ts'
+import { lossesOf } from './lostMessages.ts'
 import { mapOf, withDistance } from './map.ts'
 import { generalMetrics, metricsOf, serviceMetrics } from './metrics.ts'
 import { markChanges } from './partChanges.ts'
@@ -109,30 +110,36 @@ function stageOf(
   source: FrameSource,
   { nodes }: ClusterPicture,
   wrong: ReturnType<Sim['wrong']>,
-): Pick<ClusterPicture, 'nodes' | 'arrows' | 'hints'> {
+): Pick<ClusterPicture, 'nodes' | 'arrows' | 'losses' | 'hints'> {
   const { narrated, world, steps, recentPast } = source
   const earlierRow = windowStart(narrated, world, steps)
   // Before the first event no node has started, so everything would count as changed.
   const earlier = earlierRow < 0 ? [] : recentPast.cardsAt(earlierRow)
   const marked = nodes.map((node, i) => markChanges(node, earlier[i]))
+  const losses = lossesOf(narrated, world, findLastStepRow(source), recentPast)
   return {
     nodes: withReasons(marked, source),
+    ...(losses && { losses }),
     arrows: withFullCaptions(arrowsOf(narrated, world, steps, wrong), narrated, recentPast),
     hints: source.isSandbox ? sandboxHintsOf(source) : layoutHintsOf(source),
   }
 }
 
 function withReasons(bare: readonly NodePicture[], source: FrameSource): NodePicture[] {
-  const { narrated, world, steps } = source
+  const { narrated, world } = source
   const nodes = bare.map((node) => withWipe(node, source))
-  // A story's captions give its reasons, and one on the stage could give away the answer to its question.
-  // A sandbox's only step follows its first successful write, which a fault can put off for the whole run.
-  const isUntold = source.isSandbox && steps.beats.length <= 1
-  const stepRows = isUntold ? [] : steps.beats.map((beat) => beat.row)
-  const lastStepRow = Math.max(-1, ...stepRows, steps.predict?.row ?? -1)
+  const lastStepRow = findLastStepRow(source)
   return source.row > lastStepRow
     ? withDecisions(nodes, narrated, world, lastStepRow)
     : nodes.map(({ reason: _, ...node }) => node)
+}
+
+function findLastStepRow({ steps, isSandbox }: FrameSource): number {
+  // A story's captions give its reasons, and one on the stage could give away the answer to its question.
+  // A sandbox's only step follows its first successful write, which a fault can put off for the whole run.
+  const isUntold = isSandbox && steps.beats.length <= 1
+  const stepRows = isUntold ? [] : steps.beats.map((beat) => beat.row)
+  return Math.max(-1, ...stepRows, steps.predict?.row ?? -1)
 }
 
 /** Restarting ends the fault, but the empty disk explains what happens next. */

@@ -6,10 +6,10 @@ import { isolate } from '../../../src/kit/chaos/partitions.ts'
 import type { Frame } from '../../../src/lab/frame.ts'
 import { createLocalLab } from '../../../src/lab/remote/local.ts'
 import { describeClients } from '../../../src/ui/features/sandbox/describeClients.ts'
-import { boxAt } from '../../../src/ui/figures/shared/geometry.ts'
+import { boxAt, centre } from '../../../src/ui/figures/shared/geometry.ts'
 import { arrowText } from '../../../src/ui/figures/stage/ariaLabels.ts'
 import { planStage } from '../../../src/ui/figures/stage/plan.ts'
-import { pointAt, touches } from '../../../src/ui/figures/stage/routes.ts'
+import { findCrossing, pointAt, touches } from '../../../src/ui/figures/stage/routes.ts'
 import { buildScene } from '../../../src/ui/figures/stage/scene.ts'
 import LINKS from './testdata/links.json' with { type: 'json' }
 
@@ -145,7 +145,7 @@ test('reasons name their node, and make way for messages while the run is paused
 
 test('a refusal shows its age, because its sender may have changed since', async () => {
   const { arrows } = (await open(LINKS.resumedPrimary)).frame.cluster
-  expect(arrows!.map(arrowText)).toContain('refused: no lease (0.3 s ago)')
+  expect(arrows!.map(arrowText)).toContain('refused: no lease (sent 0.3 s ago)')
 })
 
 test('a client stops explaining a retry once a later request has succeeded', async () => {
@@ -154,4 +154,24 @@ test('a client stops explaining a retry once a later request has succeeded', asy
     (await lab.seek({ us })).frame.cluster.nodes.find(({ id }) => id === 'Bob')!.decisions?.length ?? 0
   expect(await countAt(3_900_000)).toBeGreaterThan(0)
   expect(await countAt(5_795_000)).toBe(0)
+})
+
+test('a reason stays on its node’s side of a partition, and the lost messages clear of the wall', async () => {
+  const { lab } = await open('#/raft/sandbox-2?dice=2')
+  await lab.seek({ us: 2_300_000 })
+  const links = ['n1', 'n2'].flatMap((a) =>
+    ['n3', 'n4', 'n5'].flatMap((b): [string, string][] => [
+      [a, b],
+      [b, a],
+    ]),
+  )
+  await lab.inject({ kind: 'cut', name: 'test', links })
+  for (let us = 3_100_000; us < 6_000_000; us += 300_000) {
+    const { plan, callouts, losses } = draw((await lab.seek({ us })).frame)
+    const { lines } = plan.walls[0]!
+    expect(callouts.length).toBeGreaterThan(0)
+    for (const { node, box } of callouts)
+      expect(findCrossing([centre(plan.boxes.get(node)!), centre(box)], lines), `${node} at ${us}`).toBeNull()
+    for (const { box } of [...callouts, losses!]) expect(touches(lines[0]!, box), `at ${us}`).toBe(false)
+  }
 })

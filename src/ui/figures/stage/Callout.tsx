@@ -1,32 +1,43 @@
 // A node's reasons, beside its card. Screen readers get them from the card's label.
 
-import { use } from 'react'
-import { direction, moved, normal, pathOf } from '../shared/geometry.ts'
-import { type Callout as CalloutView, TITLE_OVERHANG_PX } from './callouts.ts'
+import { type CSSProperties, use } from 'react'
+import { type Box, direction, moved, normal, pathOf } from '../shared/geometry.ts'
+import { type Callout as CalloutView, inThePast, TITLE_OVERHANG_PX } from './callouts.ts'
+import type { LossList } from './lossList.ts'
 import { MomentContext } from './moment.ts'
+
+/** An older decision is paler, so that it is not taken for the present state. */
+const FADE_US = 1_000_000
 
 export function Callout({ node, title, lines, box }: CalloutView) {
   const nowUs = use(MomentContext)
   return (
-    <div
-      className="stage-callout"
-      data-callout={node}
-      style={{
-        left: box.x,
-        top: box.y + TITLE_OVERHANG_PX,
-        width: box.w,
-        minHeight: box.h - TITLE_OVERHANG_PX,
-      }}
-      aria-hidden
-    >
+    <div className="stage-callout" data-callout={node} style={styleOf(box)} aria-hidden>
       <b>{title}</b>
       {lines.map(({ text, atUs }) => (
-        <p key={text}>
-          {keepWordsWhole(text)} {atUs !== null && <small>{describeAge(nowUs - atUs)}</small>}
+        <p key={text} data-old={(atUs !== null && nowUs - atUs >= FADE_US) || undefined}>
+          {atUs !== null && <small>{describeAge(nowUs - atUs)}</small>}
+          {keepWordsWhole(atUs === null ? text : ` ${inThePast(text)}`)}
         </p>
       ))}
     </div>
   )
+}
+
+/** Screen readers get the list from the stage's label. */
+export function LostMessages({ lines, omitted, box }: LossList) {
+  return (
+    <div className="stage-callout stage-losses" style={styleOf(box)} aria-hidden>
+      <b>{omitted === 0 ? 'Lost messages' : `Lost messages (+${omitted} more)`}</b>
+      {lines.map((line, i) => (
+        <p key={i}>{keepWordsWhole(line)}</p>
+      ))}
+    </div>
+  )
+}
+
+function styleOf({ x, y, w, h }: Box): CSSProperties {
+  return { left: x, top: y + TITLE_OVERHANG_PX, width: w, minHeight: h - TITLE_OVERHANG_PX }
 }
 
 const TAIL_HALF_WIDTH_PX = 8
@@ -40,7 +51,7 @@ export function CalloutTail({ stem: [tip, base] }: Pick<CalloutView, 'stem'>) {
 }
 
 function describeAge(ageUs: number): string {
-  return ageUs < 50_000 ? '(just now)' : `(${(ageUs / 1e6).toFixed(1)} s ago)`
+  return ageUs < 50_000 ? 'Just now:' : `${(ageUs / 1e6).toFixed(1)} s ago:`
 }
 
 /** A word joiner stops a line from breaking inside "db-2" or "−$500". */

@@ -46,6 +46,9 @@ export const Legend = memo(function Legend({ texts, hasSamples = true }: Props) 
         <i className="stage-in-flight" /> in flight
       </li>
       <li>
+        <i className="stage-background-dot" /> background
+      </li>
+      <li>
         <b aria-hidden>✕</b> dropped
       </li>
     </ul>

@@ -8,7 +8,7 @@ import { Hatched } from '../glyphs/Hatch.tsx'
 import { SIZES, useSizes } from '../shared/sizes.ts'
 import { useBox } from '../shared/useBox.ts'
 import { clusterWords, nodeWords } from './ariaLabels.ts'
-import { Callout } from './Callout.tsx'
+import { Callout, LostMessages } from './Callout.tsx'
 import { CardContents } from './Card.tsx'
 import { cardSize, isPlainClient } from './cardSize.ts'
 import { MomentContext } from './moment.ts'
@@ -87,6 +87,7 @@ const Drawing = memo(function Drawing(props: DrawingProps) {
       {scene.callouts.map((callout) => (
         <Callout key={callout.node} {...callout} />
       ))}
+      {scene.losses && <LostMessages {...scene.losses} />}
       {cluster.nodes.map((node) => (
         <Card
           key={node.id}

@@ -164,6 +164,7 @@ function Wall({ wall, onHeal }: { readonly wall: WallView; readonly onHeal: Prop
 function colorOf({ arrow }: Pick<ArrowView, 'arrow'>) {
   return {
     'data-hue': arrow.hue ?? undefined,
+    'data-fading': arrow.isFading,
     className: arrow.flaw === null ? 'step-arrow' : 'step-arrow flawed',
   }
 }

@@ -6,6 +6,7 @@ import type {
   ClusterPicture,
   FlightPicture,
   LinkPicture,
+  LossPicture,
   NodePicture,
 } from '../../../kit/pictures/picture.ts'
 
@@ -45,9 +46,17 @@ function valueWords({ text, state }: PartValue): string {
   return state === undefined ? text : `${text} (${state})`
 }
 
-export function arrowText({ caption, flaw, ageUs }: ArrowPicture): string {
+export function arrowText({ caption, flaw, ageUs, isQueued }: ArrowPicture): string {
   const text = flaw === null ? caption : `${caption}, ${flaw}`
-  return ageUs === undefined ? text : `${text} (${(ageUs / 1e6).toFixed(1)} s ago)`
+  const sent = ageUs === undefined ? [] : [`sent ${(ageUs / 1e6).toFixed(1)} s ago`]
+  const remarks = isQueued ? ['queued', ...sent] : sent
+  return remarks.length === 0 ? text : `${text} (${remarks.join(', ')})`
+}
+
+/** "At 2.1 s, k1 → BankA: “prepare c1.2” (receiver was down)" */
+export function lossWords({ from, to, caption, atUs, reason }: LossPicture, cluster: ClusterPicture): string {
+  const receivers = to.map((id) => nameIn(cluster, id)).join(', ')
+  return `At ${(atUs / 1e6).toFixed(1)} s, ${nameIn(cluster, from)} → ${receivers}: “${caption}” (${reason})`
 }
 
 export function flightWords(flight: FlightPicture): string {
@@ -77,5 +86,6 @@ export function clusterWords(cluster: ClusterPicture): string {
     ...[...arrows]
       .sort((a, b) => a.id - b.id)
       .map((arrow) => `${name(arrow.from)} to ${name(arrow.to)}: ${arrowText(arrow)}${fates[arrow.fate]}`),
+    ...(cluster.losses?.listed ?? []).map((loss) => `Lost message: ${lossWords(loss, cluster)}`),
   ].join('. ')
 }

@@ -8,13 +8,15 @@ import {
   clampInto,
   distance,
   grown,
+  meetsBox,
   nearestIn,
   overlap,
   type Point,
 } from '../shared/geometry.ts'
 import { textWidth } from '../shared/textWidth.ts'
+import { segmentsOf } from './outlines.ts'
 import type { StagePlan } from './plan.ts'
-import { type Route, touches } from './routes.ts'
+import { findCrossing, type Route, touches } from './routes.ts'
 
 export interface Callout {
   readonly node: string
@@ -47,12 +49,22 @@ const WIDTHS_PX = [250, 340, 180, 130]
 const GAPS_PX = [8, 34, 70]
 const MAX_STEM_PX = 110
 const GRID_PX = 50
+const WALL_HALF_WIDTH_PX = 5
 /** These match stage.css. */
 const TEXT = { px: 12, lineHeightPx: 15, paddingXPx: 7, paddingYPx: 4, gapPx: 3, titlePx: 12 }
 export const TITLE_OVERHANG_PX = 8
-/** The widest age, which follows the sentence of a decision. */
-const AGE = '(2.5 s ago)'
-const COST = { arrow: 160, route: 12, wall: 40, apart: 170, dropped: 150, width: 6, distance: 0.15 }
+/** The widest age, which precedes the sentence of a decision. */
+const AGE = '2.5 s ago:'
+const COST = {
+  arrow: 160,
+  route: 12,
+  wall: 220,
+  beyondWall: 260,
+  apart: 170,
+  dropped: 150,
+  width: 6,
+  distance: 0.15,
+}
 
 /** Placing them takes a few milliseconds, and they change far less often than frames arrive. */
 const latest = new WeakMap<StagePlan, { readonly key: string; readonly callouts: Callout[] }>()
@@ -148,21 +160,29 @@ function place(
       cost +
       COST.arrow * covered(arrows, box) +
       COST.route * links +
-      COST.wall * covered(walls, box) -
+      COST.wall * Number(touchesWall(walls, box)) +
+      COST.beyondWall * Number(findCrossing([centre(card), centre(box)], walls) !== null) -
       COST.dropped * lines.length,
   )
   if (best === undefined) return null
   return { node: node.id, title: node.label ?? node.id, lines: best.lines, box: best.box, stem: best.stem }
 }
 
+export function touchesWall(walls: readonly Route[], box: Box): boolean {
+  const padded = grown(box, WALL_HALF_WIDTH_PX)
+  return walls.some((line) => segmentsOf(line).some((segment) => meetsBox(segment, padded)))
+}
+
+export function listGridBoxes(w: number, h: number, stage: Box): Box[] {
+  const steps = (roomPx: number) => range(0, roomPx + GRID_PX, GRID_PX)
+  return cross(steps(stage.w - w), steps(stage.h - h), (x, y) => clampInto({ x, y, w, h }, stage))
+}
+
 function spotsApart(card: Box, lines: Callout['lines'], stage: Box): Spot[] {
   return WIDTHS_PX.flatMap((w, rank) => {
-    const h = heightOf(lines, w)
-    const steps = (roomPx: number) => range(0, roomPx + GRID_PX, GRID_PX)
-    return cross(steps(stage.w - w), steps(stage.h - h), (x, y) => {
-      const box = clampInto({ x, y, w, h }, stage)
-      return { lines, box, stem: stemOf(card, box), cost: COST.apart + spotCost(card, box, rank) }
-    })
+    const costOf = (box: Box) => COST.apart + spotCost(card, box, rank)
+    const boxes = listGridBoxes(w, heightOf(lines, w), stage)
+    return boxes.map((box) => ({ lines, box, stem: stemOf(card, box), cost: costOf(box) }))
   })
 }
 
@@ -193,11 +213,19 @@ function spotCost(card: Box, box: Box, widthRank: number): number {
   return COST.width * widthRank + COST.distance * distance(centre(box), centre(card))
 }
 
-function heightOf(lines: Callout['lines'], widthPx: number): number {
+export function heightOf(lines: Callout['lines'], widthPx: number): number {
   const rows = sum(lines, ({ text, atUs }) =>
-    countRows([...text.split(' '), ...(atUs === null ? [] : [AGE])], widthPx - 2 * TEXT.paddingXPx),
+    countRows(
+      atUs === null ? text.split(' ') : [AGE, ...inThePast(text).split(' ')],
+      widthPx - 2 * TEXT.paddingXPx,
+    ),
   )
   return rows * TEXT.lineHeightPx + (lines.length - 1) * TEXT.gapPx + 2 * TEXT.paddingYPx + TEXT.titlePx
+}
+
+/** A decision is shown with its age, so a time in its sentence counts back from then and not from now. */
+export function inThePast(text: string): string {
+  return text.replace(/\bago\b/g, 'earlier')
 }
 
 function countRows(words: readonly string[], widthPx: number): number {

@@ -1,7 +1,18 @@
 // Places labels along routes, one after the other: clear of the cards and of each other, and where possible of other routes.
 
-import { type Box, boxAt, clampInto, grown, overlap, type Point } from '../shared/geometry.ts'
-import { pointAt, type Route, touches } from './routes.ts'
+import { sum } from 'd3-array'
+import {
+  type Box,
+  boxAt,
+  centre,
+  clampInto,
+  distance,
+  grown,
+  nearestIn,
+  overlap,
+  type Point,
+} from '../shared/geometry.ts'
+import { findCrossing, pointAt, type Route, touches } from './routes.ts'
 
 export interface Label {
   readonly text: string
@@ -37,9 +48,17 @@ const FAR = [-1.3, 1.3, -2.3, 2.3, -3.3, 3.3, -4.3, 4.3].flatMap((y) =>
 )
 /** For a second label in a narrow gap between two cards. */
 const ASIDE = [-2.5, 2.5, -3.5, 3.5].map((x) => [x, 0] as const)
+const MAX_SHORT_TIE_PX = 26
+/** In covered routes. */
+const LONG_TIE_COST = 1.5
 
 /** A label that lies on one of the `routes` other than its own would seem to belong to that one. */
-export function createLabeler(cards: readonly Box[], stage: Box, routes: readonly Route[]): Labeler {
+export function createLabeler(
+  cards: readonly Box[],
+  stage: Box,
+  routes: readonly Route[],
+  walls: readonly Route[],
+): Labeler {
   const taken = [...cards]
   function* listFree(
     route: Route,
@@ -57,12 +76,22 @@ export function createLabeler(cards: readonly Box[], stage: Box, routes: readonl
   }
   return {
     along(route, text, size, isRequired, shares = SHARES) {
-      const isClear = ({ box }: Label) => routes.every((other) => other === route || !touches(other, box))
+      const others = routes.filter((other) => other !== route)
+      const otherWalls = walls.filter((wall) => wall !== route)
+      const isOverWall = ({ box, anchor }: Label) =>
+        otherWalls.some((wall) => touches(wall, box)) ||
+        findCrossing([anchor, centre(box)], otherWalls) !== null
+      const isClear = (label: Label) =>
+        !others.some((other) => touches(other, label.box)) && !isOverWall(label)
+      const costOf = (label: Label) =>
+        sum(others, (other) => Number(touches(other, label.box))) +
+        Number(isOverWall(label)) +
+        (distance(label.anchor, nearestIn(label.box, label.anchor)) > MAX_SHORT_TIE_PX ? LONG_TIE_COST : 0)
       const near = listNearOffsets(route, size)
       const free = (offsets: Offsets) => listFree(route, text, size, offsets, shares)
       const label = isRequired
-        ? (findIn(free([...near, ...FAR.slice(0, 6)]), isClear) ??
-          findIn(free([...near, ...FAR, ...ASIDE]), () => true))
+        ? (findCheapest(free([...near, ...FAR.slice(0, 6)]), costOf) ??
+          findIn(free([...FAR.slice(6), ...ASIDE]), () => true))
         : findIn(free(near), isClear)
       if (label !== null) taken.push(grown(label.box, 1))
       return label
@@ -78,6 +107,17 @@ function listNearOffsets(route: Route, { w, h }: Pick<Box, 'w' | 'h'>): Offsets 
   const [dx, dy] = [Math.abs(from.x - to.x), Math.abs(from.y - to.y)]
   if (route.length <= 8 || dx >= w + 36 || dy >= h + 24) return NEAR
   return dy > dx ? [...BESIDE, ...NEAR.slice(1)] : NEAR.slice(1)
+}
+
+/** Stops at the first that costs nothing, which is the usual case. */
+function findCheapest(labels: Iterable<Label>, costOf: (label: Label) => number): Label | null {
+  let best: { label: Label; cost: number } | null = null
+  for (const label of labels) {
+    const cost = costOf(label)
+    if (cost === 0) return label
+    if (best === null || cost < best.cost) best = { label, cost }
+  }
+  return best?.label ?? null
 }
 
 function findIn(labels: Iterable<Label>, isWanted: (label: Label) => boolean): Label | null {

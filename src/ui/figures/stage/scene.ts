@@ -14,6 +14,7 @@ import { arrowText, nameIn } from './ariaLabels.ts'
 import { type Callout, calloutsOf } from './callouts.ts'
 import { describeTags, TAG_OVERHANG_PX } from './cardSize.ts'
 import { createLabeler, type Label, type Labeler } from './labels.ts'
+import { type LossList, lossListOf } from './lossList.ts'
 import type { StagePlan } from './plan.ts'
 import { cutShort, findCrossing, pointAt, type Route, touches } from './routes.ts'
 
@@ -49,6 +50,7 @@ export interface Scene {
   readonly dots: readonly DotView[]
   readonly notes: readonly Label[]
   readonly callouts: readonly Callout[]
+  readonly losses: LossList | null
 }
 
 export interface SceneOptions {
@@ -113,25 +115,26 @@ function annotate(
       cutShare === null ? [] : boxAt(pointAt(route, cutShare), 22, 22),
     ),
   ]
-  const callouts = calloutsOf(
-    cluster,
-    plan,
-    cards,
-    reserved,
-    isPlaying ? [] : arrows.map(({ route }) => route),
-  )
+  const avoided = isPlaying ? [] : arrows.map(({ route }) => route)
+  const callouts = calloutsOf(cluster, plan, cards, reserved, avoided)
+  const taken = [...cards.values(), ...reserved, ...callouts.map(({ box }) => box)]
+  const linkRoutes = links.map(({ route }) => route)
+  const losses = lossListOf(cluster, plan, taken, linkRoutes, avoided)
   const ends = arrows.map(({ route }) => boxAt(route.at(-1)!, 14, 14))
   const place = createLabeler(
-    [...cards.values(), ...reserved, ...ends, ...callouts.map(({ box }) => box)],
+    [...taken, ...ends, ...(losses ? [losses.box] : [])],
     plan.stage,
     [...arrows, ...faulty].map(({ route }) => route),
+    plan.walls.flatMap(({ lines }) => lines),
   )
   const labelled = new Set(faulty.slice(0, MAX_FAULT_LABELS))
   return {
-    links: links.map((view) => (labelled.has(view) ? labelFault(view, cluster, place) : view)),
+    // Arrows choose first: a fault's label names its link, so it is understood from further away.
     arrows: labelArrows(arrows, place),
+    links: links.map((view) => (labelled.has(view) ? labelFault(view, cluster, place) : view)),
     notes: labelWalls(cluster, plan, place),
     callouts,
+    losses,
   }
 }
 
