@@ -4,6 +4,7 @@
 import type { ClusterNode } from '../cluster/cluster.ts'
 import type { MessageRef, Outcome, Violation } from '../engineTypes.ts'
 import type { Distance } from '../topology/topology.ts'
+import type { LossesPicture } from './losses.ts'
 import type { CounterPart, NodePart } from './nodeParts.ts'
 
 /** A cycle of four hues: term n takes hue ((n - 1) mod 4) + 1. null is ink: nobody's. */
@@ -168,23 +169,6 @@ export interface ArrowPicture extends Pick<FlightPicture, 'id' | 'from' | 'to' |
   readonly isFading?: true
   /** What is wrong with the answer that it carries: "stale". */
   readonly flaw: string | null
-}
-
-/** A lost message, or the lost copies of one broadcast. */
-export interface LossPicture {
-  readonly from: string
-  readonly to: readonly string[]
-  readonly caption: string
-  readonly atUs: number
-  /** "receiver was down" */
-  readonly reason: string
-}
-
-/** What was lost in the last few seconds, apart from background traffic. */
-export interface LossesPicture {
-  /** The most telling ones, the oldest first. */
-  readonly listed: readonly LossPicture[]
-  readonly total: number
 }
 
 /** What the stage needs to know about a whole story to position its nodes. */

@@ -3,7 +3,7 @@
 
 import type { TraceMessage } from '../../engine/trace.ts'
 import type { World } from '../../engine/world.ts'
-import type { LossesPicture } from '../../kit/pictures/picture.ts'
+import type { LossesPicture } from '../../kit/pictures/losses.ts'
 import { type Narrated, reasonLost } from '../words/narrate.ts'
 import { captionOf, withFullCaptions } from './arrows.ts'
 import { serversOf } from './clusterOf.ts'

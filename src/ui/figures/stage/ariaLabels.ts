@@ -1,12 +1,12 @@
 // The stage in words, for screen readers and the outline.
 
+import type { LossPicture } from '../../../kit/pictures/losses.ts'
 import type { NodePart, PartValue } from '../../../kit/pictures/nodeParts.ts'
 import type {
   ArrowPicture,
   ClusterPicture,
   FlightPicture,
   LinkPicture,
-  LossPicture,
   NodePicture,
 } from '../../../kit/pictures/picture.ts'
 

@@ -1,7 +1,8 @@
 // Finds room for the list of lost messages. It takes only what the cards and the callouts leave free.
 
 import { least, range, sum } from 'd3-array'
-import type { ClusterPicture, LossPicture } from '../../../kit/pictures/picture.ts'
+import type { LossPicture } from '../../../kit/pictures/losses.ts'
+import type { ClusterPicture } from '../../../kit/pictures/picture.ts'
 import { type Box, overlap } from '../shared/geometry.ts'
 import { textWidth } from '../shared/textWidth.ts'
 import { lossWords } from './ariaLabels.ts'
