@@ -4,6 +4,7 @@
 import type { ClusterNode } from '../cluster/cluster.ts'
 import type { MessageRef, Outcome, Violation } from '../engineTypes.ts'
 import type { Distance } from '../topology/topology.ts'
+import type { LossesPicture } from './losses.ts'
 import type { CounterPart, NodePart } from './nodeParts.ts'
 
 /** A cycle of four hues: term n takes hue ((n - 1) mod 4) + 1. null is ink: nobody's. */
@@ -160,8 +161,12 @@ export interface MapPicture {
 export interface ArrowPicture extends Pick<FlightPicture, 'id' | 'from' | 'to' | 'mark' | 'hue'> {
   readonly caption: string
   readonly fate: 'flying' | 'delivered' | 'lost'
-  /** Set for a refusal that is old enough for its sender's card to have changed since. */
+  /** The time since it was sent, if that is long enough for its sender's card to have changed. */
   readonly ageUs?: number
+  /** It has reached a paused node, which has not read it yet. */
+  readonly isQueued?: true
+  /** It ended a while ago, and is about to leave the stage. */
+  readonly isFading?: true
   /** What is wrong with the answer that it carries: "stale". */
   readonly flaw: string | null
 }
@@ -177,6 +182,7 @@ export interface LayoutHints {
 
 export interface ClusterPicture {
   readonly arrows?: readonly ArrowPicture[]
+  readonly losses?: LossesPicture
   readonly hints?: LayoutHints
   /** Only of a system of one's own, or one with regions. */
   readonly map?: MapPicture
