@@ -77,7 +77,7 @@ const own = describeMessages<TransactionMessage>(
       details: (m) => `${m.tx} ops=${m.ops.length}`,
     },
     Worked: {
-      caption: (m) => (m.isDone ? 'executed' : failureText(m.why)),
+      caption: (m) => `${m.tx} ${m.isDone ? 'executed' : failureText(m.why)}`,
       fullCaption: (m) => readText(m) ?? `${m.tx} ${m.isDone ? 'executed' : failureText(m.why)}`,
       mark: (m) => replyIf(m.isDone),
       label: 'ExecuteReply',
