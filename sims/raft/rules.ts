@@ -14,7 +14,7 @@ export const rules = defineRules([
   {
     id: 'votesTwice',
     title: 'Votes more than once in a term',
-    help: 'A server votes forevery candidate that asks.',
+    help: 'A server votes for every candidate that asks.',
     breaks: 'electionSafety',
     paper: '§5.2',
   },

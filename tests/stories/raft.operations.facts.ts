@@ -42,7 +42,7 @@ export const facts: Readonly<Record<string, Facts>> = {
     'n2 has room again, so x=5 commits. {node} waited {elapsedUs:ms} for its OK.': (m) =>
       waited(5)(m) && last(m, 'n2') > 5,
     'n3 has no room for entry {index}. What happens to that write?': (m) => isFull(m, 'n3'),
-    'A leader waits for a majority, not forevery follower.': always,
+    'A leader waits for a majority, not for every follower.': always,
     'The majority masks one full disk just as it masks one crash, so it is easy to miss.': always,
     'Without a snapshot, a server needs every entry to rebuild its state after a restart.': always,
   },

@@ -108,7 +108,7 @@ export const diskFull: Scenario = {
     options: [
       {
         text: 'It waits until n3 has room',
-        feedback: 'A leader waits for a majority, not forevery follower.',
+        feedback: 'A leader waits for a majority, not for every follower.',
       },
       {
         text: 'It is committed without n3',
