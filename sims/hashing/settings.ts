@@ -1,7 +1,7 @@
 // What a person can change about the store: how keys are placed, what copies are for, what moving costs, the network,
 // and what its clients do. How keys are placed, the directory takes up within a moment and announces.
 
-import { common, type SettingSpec, type Settings } from '../../src/kit/index.ts'
+import { common, MS, type SettingSpec, type Settings } from '../../src/kit/index.ts'
 import type { PartitionBy, QueryBy } from './protocol/keys.ts'
 import type { Policy } from './protocol/layout.ts'
 import type { Apart } from './protocol/placement/copies.ts'
@@ -43,8 +43,6 @@ export interface StoreSettings {
   readonly salts: number
   readonly clientCacheUs: number
 }
-
-const MS = 1000
 
 const POLICIES = [
   { value: 'one', title: 'one replica' },

@@ -1,9 +1,8 @@
 // Random designs for `sweep load --any-cluster`. Each has spare capacity and short recovery timers, so an outage that
 // outlasts the faults points to a bug in the model and not in the design. Rates are low to keep sweeps fast.
 
-import { type Dice, diceFrom, type RandomDesigns } from '../../src/kit/index.ts'
+import { type Dice, diceFrom, type RandomDesigns, S } from '../../src/kit/index.ts'
 
-const S = 1_000_000
 const ROUTING = ['by turns', 'random', 'two choices', 'least busy', 'by key']
 const LIMITERS = [
   'token bucket',

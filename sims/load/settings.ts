@@ -1,6 +1,6 @@
 // What holds for the whole system. Everything else is said at its boxes.
 
-import { common, type SettingSpec, type Settings } from '../../src/kit/index.ts'
+import { common, MS, type SettingSpec, type Settings } from '../../src/kit/index.ts'
 
 export interface LoadSettings {
   readonly latencyMinUs: number
@@ -12,8 +12,6 @@ export interface LoadSettings {
 export function settingsOf(ctx: { readonly settings: Settings }): LoadSettings {
   return ctx.settings as unknown as LoadSettings
 }
-
-const MS = 1000
 
 export const settings: readonly SettingSpec[] = [
   common('latencyMinUs', { default: 500 }),

@@ -3,6 +3,7 @@
 import {
   common,
   evenNetwork,
+  MS,
   type NetworkOptions,
   type SettingSpec,
   type Settings,
@@ -35,8 +36,6 @@ export interface QuorumSettings {
   readonly workloadKeys: number
   readonly workloadLevels: 'settings' | 'mixed'
 }
-
-const MS = 1000
 
 export const settings: readonly SettingSpec[] = [
   {

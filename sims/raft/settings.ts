@@ -1,6 +1,6 @@
 // What a person can change about a Raft cluster, its network, its disks and its clients.
 
-import { common, type SettingSpec, type Settings } from '../../src/kit/index.ts'
+import { common, MS, type SettingSpec, type Settings } from '../../src/kit/index.ts'
 
 export interface RaftSettings {
   readonly electionMinUs: number
@@ -31,8 +31,6 @@ export interface RaftSettings {
 
 /** An entry of a log changes at most this far from the end in one event; observers rely on it. */
 export const MAX_ENTRIES_PER_MESSAGE = 64
-
-const MS = 1000
 
 export const settings: readonly SettingSpec[] = [
   {

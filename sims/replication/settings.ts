@@ -1,7 +1,7 @@
 // What a person can change about the replicas, their master, the network, the disks and the clients, and from that what
 // a write has to wait for.
 
-import { common, type SettingSpec, type Settings } from '../../src/kit/index.ts'
+import { common, MS, type SettingSpec, type Settings } from '../../src/kit/index.ts'
 
 export interface ReplicationSettings {
   readonly protocol: 'primaryBackup' | 'chain'
@@ -49,8 +49,6 @@ export function acksFor(
   // Who falls back when nobody answers need not wait for replicas that are not there.
   return Math.min(wanted, (semiSyncTimeoutUs > 0 ? members : replicas) - 1)
 }
-
-const MS = 1000
 
 export const settings: readonly SettingSpec[] = [
   {

@@ -1,6 +1,6 @@
 // What a person can change about the transactions, their coordinator, the network, the disks and the clients.
 
-import { common, type SettingSpec } from '../../src/kit/index.ts'
+import { common, MS, type SettingSpec } from '../../src/kit/index.ts'
 import type { Presumption } from './protocol/messages.ts'
 import { settings as raftSettings } from './raft.ts'
 
@@ -45,7 +45,6 @@ export interface TransactionSettings {
   readonly workloadKeys: number
 }
 
-const MS = 1000
 const RAFT_KEYS = [
   'electionMinUs',
   'electionMaxUs',

@@ -200,7 +200,6 @@ export {
   crash,
   cut,
   heal,
-  MS,
   numberedNodes,
   read,
   restart,
@@ -257,3 +256,4 @@ export { power } from './util/power.ts'
 export { quoted, type Result } from './util/result.ts'
 export { isSameJson } from './util/sameJson.ts'
 export { nearest } from './util/suggestions.ts'
+export { MS, S } from './util/time.ts'

@@ -2,10 +2,10 @@
 
 import { type ScalerPlan, scalerPlan } from '../../../src/design/plan.ts'
 import type { Plan, ScenarioNode } from '../../../src/kit/index.ts'
+import { S } from '../../../src/kit/index.ts'
 
 type Nodes = readonly ScenarioNode[]
 
-const S = 1_000_000
 const MIN_WARM_UP_US = 5 * S
 const MIN_WINDOW_US = 10 * S
 const MAX_PHASE_US = 3600 * S

@@ -29,6 +29,7 @@ import {
   TAKE_DEFAULTS,
 } from '../../../src/design/legacy/grammar1/options.ts'
 import { SCALING_DEFAULTS } from '../../../src/design/legacy/grammar1/scaling.ts'
+import { S } from '../../../src/kit/index.ts'
 import { carriesRequests, downstreamOf, type Wire, wiresFrom } from './wiring.ts'
 
 /** Options whose plan field has another name. Released run files contain these fields, so they cannot be renamed. */
@@ -113,7 +114,6 @@ export function planTemplateOf(kind: Kind): Fields {
   return DEFAULTS[kind === 'log' ? 'queue' : PROCESSES[kind]]!
 }
 
-const S = 1_000_000
 const BY_KIND: Partial<Record<Kind, Options>> = {
   limiter: { rateLimit: 1_000 },
   cache: { versionCheck: true },

@@ -8,6 +8,7 @@ import {
   isQueueKind,
   type Options,
 } from '../../../src/design/index.ts'
+import { S } from '../../../src/kit/index.ts'
 import { mix } from '../parts/hash.ts'
 import { countUnits, isReplicated, writeDelayUs } from './databases.ts'
 import { callOptionsInEffect, distanceUs, optionsInEffect, roundTripUs, type Wired } from './defaults.ts'
@@ -21,7 +22,6 @@ export interface Demand {
   readonly fanOut: number
 }
 
-const S = 1_000_000
 const NO_DEMAND: Demand = { reads: 0, writes: 0, keys: 0, fanOut: 1 }
 /** More keys change the result little, and take long to add up. */
 const MAX_SUMMED_KEYS = 5_000

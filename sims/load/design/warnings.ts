@@ -12,7 +12,7 @@ import {
   regionsOf,
   warning,
 } from '../../../src/design/index.ts'
-import { exp } from '../../../src/kit/index.ts'
+import { exp, S } from '../../../src/kit/index.ts'
 import { countUnits } from './databases.ts'
 import { callOptionsInEffect, distanceUs, type Wired } from './defaults.ts'
 import { type Estimates, totalOf } from './demand.ts'
@@ -21,7 +21,6 @@ import { formatRate } from './problem.ts'
 import { applyRules, namesOf, type Rule } from './rule.ts'
 import { downstreamOf, type Wire, wiresFrom } from './wiring.ts'
 
-const S = 1_000_000
 /** Below this a cache only adds a hop. */
 const MIN_HIT_RATE = 0.1
 /** Relative to the misses that a stated hit rate allows. */

@@ -1,6 +1,6 @@
 // Runs one drill on one seed: warm-up, faults, and time for the last requests to finish.
 
-import { type Command, createWorld, type Link, type World } from '../../../src/kit/index.ts'
+import { type Command, createWorld, type Link, S, type World } from '../../../src/kit/index.ts'
 import { unreplicatedIn } from '../database/findings.ts'
 import { listShards, type Server } from '../database/status.ts'
 import type { Drill } from './challenge.ts'
@@ -8,7 +8,6 @@ import { findTarget, planStrike, type Strike } from './faults.ts'
 import { type GradedDesign, selectComponents } from './roles.ts'
 import { Run } from './run.ts'
 
-export const S = 1_000_000
 export const SAMPLES_PER_S = 2
 export const DEFAULT_DEADLINE_S = 2
 const DEFAULT_WARMUP_S = 2

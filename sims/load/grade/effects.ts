@@ -2,11 +2,10 @@
 
 import type { Measurement } from '../../../src/design/index.ts'
 import { boxPlan } from '../../../src/design/plan.ts'
-import { listed } from '../../../src/kit/index.ts'
+import { listed, S } from '../../../src/kit/index.ts'
 import { type Fact, type LedgerEntry, unpack } from '../ledger/entries.ts'
 import { requestKey } from '../parts/receipts.ts'
 import type { Limit } from './challenge.ts'
-import { S } from './drill.ts'
 import { type Span, withCause } from './explain.ts'
 import { isSameName } from './roles.ts'
 import type { Request } from './run.ts'

@@ -2,7 +2,7 @@
 
 import { isElected, isQueueKind, type Measurement } from '../../../src/design/index.ts'
 import { boxPlan, queuePlan } from '../../../src/design/plan.ts'
-import { counted, percent } from '../../../src/kit/index.ts'
+import { counted, percent, S } from '../../../src/kit/index.ts'
 import { explainOutage } from '../database/findings.ts'
 import { countNeeded, listShards, type ShardStatus } from '../database/status.ts'
 import { countNodes, isReplicated } from '../design/databases.ts'
@@ -11,7 +11,7 @@ import { downstreamOf as componentsBehind, type Wire } from '../design/wiring.ts
 import { downstreamOf } from '../ledger/design.ts'
 import type { Why } from '../parts/messages.ts'
 import { type ComponentUsage, measureBetween } from '../window.ts'
-import { type Drilled, S, SAMPLES_PER_S } from './drill.ts'
+import { type Drilled, SAMPLES_PER_S } from './drill.ts'
 import { listUsers } from './roles.ts'
 import type { Request, Sample } from './run.ts'
 

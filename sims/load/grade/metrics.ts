@@ -2,11 +2,11 @@
 
 import { findComponent, type Measurement } from '../../../src/design/index.ts'
 import { boxPlan } from '../../../src/design/plan.ts'
-import { counted, grouped, type Incidents } from '../../../src/kit/index.ts'
+import { counted, grouped, type Incidents, S } from '../../../src/kit/index.ts'
 import { downstreamOf } from '../ledger/design.ts'
 import { auditLedger, findLosses } from '../ledger/partitions.ts'
 import type { Limit, Metric } from './challenge.ts'
-import { type Drilled, S, SAMPLES_PER_S } from './drill.ts'
+import { type Drilled, SAMPLES_PER_S } from './drill.ts'
 import { measureActiveServers, measureOrphans, measureOutdated, measureStalenessAge } from './effects.ts'
 import {
   explainBacklog,

@@ -3,6 +3,7 @@
 
 import type { LimiterKind } from '../../../src/design/plan.ts'
 import type { NodeId } from '../../../src/kit/index.ts'
+import { MS, S } from '../../../src/kit/index.ts'
 import type { Limits } from '../parts/limits.ts'
 
 export interface Level {
@@ -21,8 +22,6 @@ export interface Excess {
   readonly burst: number
 }
 
-const S = 1_000_000
-const MS = 1_000
 /** Windows promise less, and are not held to it. */
 const PROMISING: ReadonlySet<string> = new Set(['bucket', 'gcra', 'leaky'])
 

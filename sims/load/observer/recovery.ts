@@ -2,6 +2,7 @@
 // have been healed for a while it is measured again, and must be at least half of that. If more people come than before, or
 // the system is another, nothing of the kind is promised.
 
+import { S } from '../../../src/kit/index.ts'
 import { settingsOf } from '../settings.ts'
 import type { NodeView, WorldView } from '../system.ts'
 import { burstUsed, type Level } from './levels.ts'
@@ -47,7 +48,6 @@ export interface Failure {
   readonly wanted: number
 }
 
-const S = 1_000_000
 const MEASURED_US = 3 * S
 /** At low rates the measurement runs longer, or a few requests in flight would look like an outage. */
 const MIN_EXPECTED_SUCCESSES = 10

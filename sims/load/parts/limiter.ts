@@ -3,6 +3,7 @@
 // the time, so that it can be tried decision by decision.
 
 import type { LimiterKind } from '../../../src/design/plan.ts'
+import { MS, S } from '../../../src/kit/index.ts'
 
 export interface LimitRule {
   readonly limiter: LimiterKind
@@ -28,9 +29,6 @@ export interface Limiter {
 
 /** Refused, or let in after so many µs. */
 export type Decision = number | 'refused'
-
-const S = 1_000_000
-const MS = 1_000
 
 export function freshLimiter(): Limiter {
   return { value: 0, atUs: -1, before: 0, log: [] }

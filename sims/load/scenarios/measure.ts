@@ -1,14 +1,12 @@
 // What stories of load tell and claim is counted between two moments of their run.
 
 import type { Intervention, Plan, Row, Scalar, ToldMoment } from '../../../src/kit/index.ts'
-import { asProcess } from '../../../src/kit/index.ts'
+import { asProcess, S } from '../../../src/kit/index.ts'
 import { lengthOf } from '../parts/fifo.ts'
 import { isServer } from '../parts/roles.ts'
 import { busyUsAt } from '../parts/work.ts'
 import type { ServiceMemory } from '../protocol/components/service.ts'
 import type { LoadSystem, NodeView, ProcessName, Story } from '../system.ts'
-
-export const S = 1_000_000
 
 /** What became of the requests that ended in a stretch of time. */
 export interface Answers {

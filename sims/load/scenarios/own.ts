@@ -1,8 +1,9 @@
 // Where people begin with a system of their own. It opens with the smallest one that has something to be learnt from.
 
 import { boxes } from '../../../src/design/legacy/grammar1/nodes.ts'
+import { S } from '../../../src/kit/index.ts'
 import type { Scenario, Story } from '../system.ts'
-import { mostAnswered, S } from './measure.ts'
+import { mostAnswered } from './measure.ts'
 
 const LINE = 'users(100/s) -> api -> db'
 

@@ -4,8 +4,6 @@ import { boxes } from '../../../src/design/legacy/grammar1/nodes.ts'
 import { type Command, createWorld, defaultSettings, type World, worldSpec } from '../../../src/kit/index.ts'
 import { sim } from '../sim.ts'
 
-export const S = 1_000_000
-
 export type TimedCommand = readonly [atUs: number, command: Command]
 
 /** A fault is healed by its place among the commands. */

@@ -1,10 +1,10 @@
 // Hit ratios of caches under Zipf's law, and what a hot key does when it expires: measured on runs, beside the characteristic time
 // approximation, which is known to be exact to a fraction of a percent here.
 
-import { exp, type Table, type TableRow, type World } from '../../../src/kit/index.ts'
+import { exp, S, type Table, type TableRow, type World } from '../../../src/kit/index.ts'
 import type { CacheMemory } from '../protocol/components/cache.ts'
 import type { StoreMemory } from '../protocol/components/store.ts'
-import { bench, memoryOf, S } from './bench.ts'
+import { bench, memoryOf } from './bench.ts'
 
 const KEYS = 1_000
 const RATE = 1_000

@@ -1,11 +1,10 @@
 // Limiters, decision by decision: a gateway that is asked at exact times, beside what the rules of those in use come to.
 
 import type { Table, TableRow } from '../../../src/kit/index.ts'
+import { MS, S } from '../../../src/kit/index.ts'
 import type { ServiceMemory } from '../protocol/components/service.ts'
 import type { UsersMemory } from '../protocol/components/users.ts'
-import { bench, memoryOf, S, type TimedCommand } from './bench.ts'
-
-const MS = 1_000
+import { bench, memoryOf, type TimedCommand } from './bench.ts'
 
 export const limiters: Table = {
   id: 'limiters',

@@ -1,11 +1,11 @@
 // How long requests wait in queues: measured on runs, beside what queueing theory says exactly.
 
-import { exp, power, type Table, type TableRow, type World } from '../../../src/kit/index.ts'
+import { exp, power, S, type Table, type TableRow, type World } from '../../../src/kit/index.ts'
 import { lengthOf } from '../parts/fifo.ts'
 import { inside } from '../parts/jobs.ts'
 import type { ServiceMemory } from '../protocol/components/service.ts'
 import type { UsersMemory } from '../protocol/components/users.ts'
-import { bench, memoryOf, S } from './bench.ts'
+import { bench, memoryOf } from './bench.ts'
 import { batched, mean, quantile, timesOf } from './times.ts'
 
 const WORK_US = 10_000

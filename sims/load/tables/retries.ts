@@ -1,9 +1,9 @@
 // What retries cost and bring: measured on runs, beside arithmetic.
 
-import { type Plan, power, type Table, type TableRow, type World } from '../../../src/kit/index.ts'
+import { type Plan, power, S, type Table, type TableRow, type World } from '../../../src/kit/index.ts'
 import type { ServiceMemory } from '../protocol/components/service.ts'
 import type { UsersMemory } from '../protocol/components/users.ts'
-import { bench, memoryOf, S, type TimedCommand } from './bench.ts'
+import { bench, memoryOf, type TimedCommand } from './bench.ts'
 import { timesOf } from './times.ts'
 
 export const retries: Table = {

@@ -3,6 +3,7 @@
 import {
   type Comeback,
   milliseconds,
+  S,
   type Samples,
   type Settings,
   samplesPerPoint,
@@ -14,7 +15,6 @@ import { settingsOf } from '../settings.ts'
 import type { NodeView } from '../system.ts'
 import { boxBetween, cacheBetween, placesOf, usersBetween, wireBetween } from './gauges.ts'
 
-const S = 1_000_000
 /** A hit rate over fewer reads is noise, and gets no chart. */
 const MIN_READS = 3
 

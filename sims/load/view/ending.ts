@@ -1,9 +1,8 @@
 // How a future under load ended: was service back?
 
 import type { Sim } from '../../../src/kit/index.ts'
+import { S } from '../../../src/kit/index.ts'
 import { placesOf, usersBetween } from './gauges.ts'
-
-const S = 1_000_000
 
 export const ending: NonNullable<Sim['ending']> = {
   afterUs: 30 * S,

@@ -8,6 +8,7 @@ import {
   type FlowPicture,
   type Glyph,
   PLAIN,
+  S,
   type WirePicture,
 } from '../../../src/kit/index.ts'
 import { lengthOf } from '../parts/fifo.ts'
@@ -25,7 +26,6 @@ import { queueBox } from './queueBox.ts'
 import { findReasons, MIN_FAILING_SHARE } from './reasons.ts'
 import { isOff, powerSays, scalerBox } from './scalerBox.ts'
 
-const S = 1_000_000
 /** Queued requests that are drawn individually. */
 const MAX_CELLS = 20
 const MAX_ENTRIES = 3

@@ -2,13 +2,11 @@
 
 import { scalerPlan } from '../../../src/design/plan.ts'
 import type { Fact, WhyNotQuestion } from '../../../src/kit/index.ts'
-import { counted } from '../../../src/kit/index.ts'
+import { counted, S } from '../../../src/kit/index.ts'
 import { lengthOf } from '../parts/fifo.ts'
 import { isServer } from '../parts/roles.ts'
 import type { ServiceMemory } from '../protocol/components/service.ts'
 import type { PictureNode, PictureView } from '../system.ts'
-
-const S = 1_000_000
 
 export function whyScaled(view: PictureView, scaler: PictureNode<'scaler'>): readonly WhyNotQuestion[] {
   const { servers, wishes } = scaler.memory!

@@ -5,6 +5,7 @@ import {
   createWorld,
   type Distribution,
   type Intervention,
+  MS,
   power,
   type Table,
   type TableRow,
@@ -13,7 +14,6 @@ import {
 import { raft } from '../protocol/raft.ts'
 import { defaults } from '../settings.ts'
 
-const MS = 1000
 const WAN: Distribution = { kind: 'uniform', minUs: 30 * MS, maxUs: 40 * MS }
 const WAN_TIMEOUTS = { electionMinUs: 300 * MS, electionMaxUs: 600 * MS }
 /** Long enough that nobody stands again before the first votes are counted. */

@@ -3,10 +3,10 @@
 // takes 1 ms, a query 5 ms, an update 50 ms where it enters and 20 ms at each of the others.
 
 import type { Ctx, NodeId, Process, Table, TableRow } from '../../../src/kit/index.ts'
+import { MS } from '../../../src/kit/index.ts'
 import type { ReplicationMessage } from '../protocol/messages.ts'
 import { benchWorld, READY_US } from './bench.ts'
 
-const MS = 1000
 const CLIENTS = 25
 const ALLOWED = 0.03
 

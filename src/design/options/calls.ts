@@ -1,7 +1,8 @@
 // The options of calls: how a caller picks a server, and how it protects itself from a slow or failing one.
 
+import { MS } from '../../kit/util/time.ts'
 import { SERVING } from './servers.ts'
-import { choiceOption, FROM_ONE, forKinds, MS, numberOption, switchOption } from './spec.ts'
+import { choiceOption, FROM_ONE, forKinds, numberOption, switchOption } from './spec.ts'
 
 const CALLERS = ['users', ...SERVING] as const
 

@@ -1,8 +1,9 @@
 // The options of caches, databases and queues.
 
+import { MS } from '../../kit/util/time.ts'
 import { PRIMARY_MODES } from '../database.ts'
 import { MANY } from './servers.ts'
-import { choiceOption, FROM_ONE, forKinds, MS, numberOption, switchOption } from './spec.ts'
+import { choiceOption, FROM_ONE, forKinds, numberOption, switchOption } from './spec.ts'
 
 export const CACHE_OPTIONS = forKinds(
   ['cache', 'cdn'],

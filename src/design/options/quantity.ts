@@ -1,6 +1,7 @@
 // Splits the text of an option into words and quantities ("10k rps", "1.5 s", "90%"), and writes quantities back.
 
 import { parseSmallNumber, SMALL_NUMBER } from '../../kit/topology/grammar.ts'
+import { S } from '../../kit/util/time.ts'
 import type { NumberType } from './spec.ts'
 
 export interface Quantity {
@@ -11,7 +12,6 @@ export interface Quantity {
 
 export type Token = string | Quantity
 
-const S = 1_000_000
 const TIME_UNITS: readonly (readonly [pattern: string, us: number])[] = [
   ['us|µs|μs|microseconds?', 1],
   ['ms|msecs?|millis|milliseconds?', 1_000],

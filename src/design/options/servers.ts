@@ -1,7 +1,8 @@
 // The options of users and of the servers that handle their requests.
 
+import { MS } from '../../kit/util/time.ts'
 import type { Kind } from '../kinds.ts'
-import { choiceOption, FROM_ONE, forKinds, MS, numberOption, switchOption } from './spec.ts'
+import { choiceOption, FROM_ONE, forKinds, numberOption, switchOption } from './spec.ts'
 
 /** Higher rates take too long to simulate. */
 export const MAX_RATE = 20_000

@@ -45,7 +45,6 @@ type Extras = Partial<Omit<OptionSpec, 'key' | 'title' | 'help' | 'type' | 'spel
 type Declared = Omit<OptionSpec, 'kinds'> & Extras
 
 const BOUNDS = { min: 0, max: 1_000_000_000 }
-export const MS = 1_000
 export const FROM_ONE = { min: 1, max: 10_000 }
 
 export function numberOption(

@@ -2,9 +2,8 @@
 
 import type { Intervention, Link } from '../../engine/intervention.ts'
 import type { Json } from '../../engine/json.ts'
+import { MS } from '../util/time.ts'
 import type { ScenarioNode } from './scenario.ts'
-
-export const MS = 1000
 
 /** Messages take about 10 ms, so that interventions between them can be timed in every seed. */
 export const STEADY = { latencyMinUs: 9_500, latencyMaxUs: 10_500 } as const

@@ -3,7 +3,7 @@
 
 import type { AnySystem, SystemTypes } from '../../engine/systemTypes.ts'
 import type { InvariantSpec } from '../system/sim.ts'
-import { MS } from './interventions.ts'
+import { MS } from '../util/time.ts'
 import type { Change, Row, Story, ToldMoment } from './scenario.ts'
 
 /** What a goal asks of the run. Most goals ask for one thing only. */

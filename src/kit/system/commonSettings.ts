@@ -4,9 +4,8 @@
 import type { Distribution } from '../../engine/distribution.ts'
 import type { WorldView } from '../../engine/observer.ts'
 import type { Settings } from '../../engine/process.ts'
+import { MS } from '../util/time.ts'
 import type { SettingSpec } from './sim.ts'
-
-const MS = 1000
 
 const COMMON = {
   latencyMinUs: {

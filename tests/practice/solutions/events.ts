@@ -1,7 +1,8 @@
 // One way to solve each task on the stories about event sourcing.
 
-import { crash, MS, restart, tell } from '../../../src/kit/story/interventions.ts'
+import { crash, restart, tell } from '../../../src/kit/story/interventions.ts'
 import type { Change } from '../../../src/kit/story/scenario.ts'
+import { MS } from '../../../src/kit/util/time.ts'
 
 const crashBetween = crash('u1', 180, 'r1')
 

@@ -1,7 +1,8 @@
 // One way to solve each task on the stories about a distributed lock.
 
-import { crash, MS, restart } from '../../../src/kit/story/interventions.ts'
+import { crash, restart } from '../../../src/kit/story/interventions.ts'
 import type { Change } from '../../../src/kit/story/scenario.ts'
+import { MS } from '../../../src/kit/util/time.ts'
 
 const paused = (fromMs: number, untilMs: number): Change => ({
   add: [

@@ -1,8 +1,9 @@
 // One way to solve each task on the stories about leaderless replication.
 
 import { between } from '../../../src/kit/chaos/partitions.ts'
-import { MS, tell } from '../../../src/kit/story/interventions.ts'
+import { tell } from '../../../src/kit/story/interventions.ts'
 import type { Change } from '../../../src/kit/story/scenario.ts'
+import { MS } from '../../../src/kit/util/time.ts'
 
 const cut = (here: readonly string[], there: readonly string[]) =>
   ({

@@ -1,8 +1,9 @@
 // One way to solve each task on Raft's stories.
 
 import { alone } from '../../../src/kit/chaos/partitions.ts'
-import { crash, MS, restart, tell } from '../../../src/kit/story/interventions.ts'
+import { crash, restart, tell } from '../../../src/kit/story/interventions.ts'
 import type { Change } from '../../../src/kit/story/scenario.ts'
+import { MS } from '../../../src/kit/util/time.ts'
 
 const SERVERS = ['n1', 'n2', 'n3', 'n4', 'n5']
 const cutN1 = { id: 'u1', atUs: 300 * MS, do: { kind: 'cut', ...alone('n1', SERVERS) } } as const

@@ -1,8 +1,9 @@
 // One way to solve each task on the stories about replication.
 
 import { between } from '../../../src/kit/chaos/partitions.ts'
-import { crash, MS, tell } from '../../../src/kit/story/interventions.ts'
+import { crash, tell } from '../../../src/kit/story/interventions.ts'
 import type { Change } from '../../../src/kit/story/scenario.ts'
+import { MS } from '../../../src/kit/util/time.ts'
 
 export const REPLICATION: Readonly<Record<string, Change>> = {
   'replication/lose-a-write': { add: [crash('u1', 440, 'n1')] },

@@ -2,8 +2,9 @@
 
 import type { Intervention, MessageAct } from '../../../src/engine/intervention.ts'
 import { between } from '../../../src/kit/chaos/partitions.ts'
-import { crash, MS, restart } from '../../../src/kit/story/interventions.ts'
+import { crash, restart } from '../../../src/kit/story/interventions.ts'
 import type { Change } from '../../../src/kit/story/scenario.ts'
+import { MS } from '../../../src/kit/util/time.ts'
 
 function message(atMs: number, act: MessageAct, from: string, to: string, nth = 0): Intervention {
   return { id: 'u1', atUs: atMs * MS, do: { kind: 'message', act, message: { from, to, nth } } }

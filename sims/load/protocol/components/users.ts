@@ -3,7 +3,7 @@
 // the moment at which it was wanted.
 
 import { usersPlan } from '../../../../src/design/plan.ts'
-import { ln, type NodeState } from '../../../../src/kit/index.ts'
+import { ln, type NodeState, S } from '../../../../src/kit/index.ts'
 import { drawAbout } from '../../parts/about.ts'
 import { type Entry, nextDue, schedule } from '../../parts/agenda.ts'
 import { addJob, type Job, newJob, noJobs, removeJob } from '../../parts/jobs.ts'
@@ -39,7 +39,6 @@ export interface UsersMemory extends Asker {
 
 type State = NodeState<Versions, UsersMemory>
 
-const S = 1_000_000
 const TWO_32 = 4294967296
 const KEEP_EVERY_US = 250_000
 /** After a request that took no time, such as one an open breaker rejects. Zero think time would stop the clock. */

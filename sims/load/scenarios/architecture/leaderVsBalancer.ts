@@ -2,10 +2,10 @@
 // both notice the crash after about the same time, and differ in how many requests it affects.
 
 import { boxPlan } from '../../../../src/design/plan.ts'
-import { count, crash, MS, percent, share, withFields } from '../../../../src/kit/index.ts'
+import { count, crash, MS, percent, S, share, withFields } from '../../../../src/kit/index.ts'
 import { designNodes } from '../../design/compile.ts'
 import type { Scenario, Story } from '../../system.ts'
-import { answers, doing, mostAnswered, plan, S } from '../measure.ts'
+import { answers, doing, mostAnswered, plan } from '../measure.ts'
 import { failedRequests } from '../tradeoffRows.ts'
 
 const design = (options: string) =>

@@ -1,11 +1,11 @@
 // The same 20 ms of work in one process or in four. Every process has the same faults, at different times: it stalls for less
 // than 1% of the run, and is down for 1% of it. A request that needs all four meets four times as many.
 
-import { type Intervention, MS, percent, share, withFields } from '../../../../src/kit/index.ts'
+import { type Intervention, MS, percent, S, share, withFields } from '../../../../src/kit/index.ts'
 import { designNodes } from '../../design/compile.ts'
 import { summarizeTraffic } from '../../ledger/traffic.ts'
 import type { Scenario, Story } from '../../system.ts'
-import { answers, doing, plan, S } from '../measure.ts'
+import { answers, doing, plan } from '../measure.ts'
 import { p50Latency, p99Latency } from '../tradeoffRows.ts'
 
 const SERVICES = ['web', 'orders', 'stock', 'billing']

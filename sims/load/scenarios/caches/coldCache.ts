@@ -2,9 +2,9 @@
 // fill it in time, and so it stays empty.
 
 import { boxes } from '../../../../src/design/legacy/grammar1/nodes.ts'
-import { percent, share } from '../../../../src/kit/index.ts'
+import { percent, S, share } from '../../../../src/kit/index.ts'
 import type { Scenario, Story } from '../../system.ts'
-import { answers, doing, fewAnswered, inForce, mostAnswered, nodeAt, plan, S, tells } from '../measure.ts'
+import { answers, doing, fewAnswered, inForce, mostAnswered, nodeAt, plan, tells } from '../measure.ts'
 import { loadOn, successRate } from '../tradeoffRows.ts'
 
 const LINE =

@@ -1,9 +1,9 @@
 // A value that everybody reads expires. Until the first one has brought it back, all others ask for the same.
 
 import { boxes } from '../../../../src/design/legacy/grammar1/nodes.ts'
-import { count } from '../../../../src/kit/index.ts'
+import { count, S } from '../../../../src/kit/index.ts'
 import type { Scenario, Story, StoryNote } from '../../system.ts'
-import { answers, doing, nodeAt, plan, S, tells } from '../measure.ts'
+import { answers, doing, nodeAt, plan, tells } from '../measure.ts'
 
 const LINE = `users(200/s, 1 key, 2s timeout) -> cache(6s, 2s timeout) -> db(10 workers, 500ms, always the same, 40 places)`
 const OPEN = 5.5

@@ -2,10 +2,10 @@
 // with cache-aside, where api calls the database itself.
 
 import { type CachePlan, cachePlan } from '../../../../src/design/plan.ts'
-import { count, crash, duration, MS, restart, tell, withFields } from '../../../../src/kit/index.ts'
+import { count, crash, duration, MS, restart, S, tell, withFields } from '../../../../src/kit/index.ts'
 import { designNodes } from '../../design/compile.ts'
 import type { Scenario, Story } from '../../system.ts'
-import { nodeAt, plan, S } from '../measure.ts'
+import { nodeAt, plan } from '../measure.ts'
 
 const LINE = `writer (0 req/s, 1 key, 100% writes) -> api (1ms, constant, no health checks) -> cache (write-through) -> db (30ms, constant)
 reader (0 req/s, 1 key, 0% writes) -> api`

@@ -1,10 +1,10 @@
 // Every prompt as a scenario: it opens with the smallest system, which people change as they like.
 
 import { boxes } from '../../../../src/design/legacy/grammar1/nodes.ts'
-import { nodesRunning, type ToldMoment, withFields } from '../../../../src/kit/index.ts'
+import { nodesRunning, S, type ToldMoment, withFields } from '../../../../src/kit/index.ts'
 import { designNodes } from '../../design/compile.ts'
 import type { Scenario, Story } from '../../system.ts'
-import { nodeAt, S } from '../measure.ts'
+import { nodeAt } from '../measure.ts'
 import { FLOWS } from './flows.ts'
 import type { Prompt } from './prompt.ts'
 import { REQUESTS } from './requests.ts'

@@ -2,9 +2,9 @@
 // follow keeps the posts of all others waiting.
 
 import { boxes } from '../../../../src/design/legacy/grammar1/nodes.ts'
-import { count, duration, promisesHold, type Row, type ToldMoment } from '../../../../src/kit/index.ts'
+import { count, duration, promisesHold, type Row, S, type ToldMoment } from '../../../../src/kit/index.ts'
 import type { Scenario, Story } from '../../system.ts'
-import { S, tells } from '../measure.ts'
+import { tells } from '../measure.ts'
 import { queueDisk, waitingAt } from './queued.ts'
 
 const LINE =

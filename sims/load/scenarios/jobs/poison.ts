@@ -1,9 +1,9 @@
 // The same broken request goes into a log and into a job queue. Where order is kept, everything behind it waits.
 
 import { boxes } from '../../../../src/design/legacy/grammar1/nodes.ts'
-import { count, promisesHold } from '../../../../src/kit/index.ts'
+import { count, promisesHold, S } from '../../../../src/kit/index.ts'
 import type { Scenario, Story, StoryNote } from '../../system.ts'
-import { nodeAt, plan, S, tells } from '../measure.ts'
+import { nodeAt, plan, tells } from '../measure.ts'
 import { queueDisk, waitingAt } from './queued.ts'
 
 const LINE = `shop(20/s) -> api(5ms) -> (log(4 partitions) + jobs(3s, aside after 3));

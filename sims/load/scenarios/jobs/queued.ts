@@ -1,8 +1,9 @@
 // What stories of jobs read off a queue.
 
+import { S } from '../../../../src/kit/index.ts'
 import type { QueueDisk } from '../../protocol/queue/disk.ts'
 import type { Story } from '../../system.ts'
-import { nodeAt, S } from '../measure.ts'
+import { nodeAt } from '../measure.ts'
 
 /** What the queue has on disk at the end. */
 export function queueDisk(story: Story): QueueDisk {

@@ -2,9 +2,9 @@
 // start. Afterwards it keeps them for as long as its window.
 
 import { boxes } from '../../../../src/design/legacy/grammar1/nodes.ts'
-import { count, promisesHold, type ToldMoment, withFields } from '../../../../src/kit/index.ts'
+import { count, promisesHold, S, type ToldMoment, withFields } from '../../../../src/kit/index.ts'
 import type { Scenario, Story, StoryNote } from '../../system.ts'
-import { mostAnswered, nodeAt, plan, S, tells } from '../measure.ts'
+import { mostAnswered, nodeAt, plan, tells } from '../measure.ts'
 import { failedRequests } from '../tradeoffRows.ts'
 
 const LINE =

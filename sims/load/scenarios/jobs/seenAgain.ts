@@ -1,9 +1,9 @@
 // A queue cannot tell a slow worker from a dead one. When the visibility timeout is over it gives the job to the next.
 
 import { boxes } from '../../../../src/design/legacy/grammar1/nodes.ts'
-import { count, promisesHold } from '../../../../src/kit/index.ts'
+import { count, promisesHold, S } from '../../../../src/kit/index.ts'
 import type { Scenario, Story } from '../../system.ts'
-import { nodeAt, plan, S, tells } from '../measure.ts'
+import { nodeAt, plan, tells } from '../measure.ts'
 import { runs } from './queued.ts'
 
 const LINE = 'app(0/s) -> jobs(30s) -> worker*3(1 worker, 70s, always the same) -> db'

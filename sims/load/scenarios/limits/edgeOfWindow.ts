@@ -3,9 +3,9 @@
 import { boxes } from '../../../../src/design/legacy/grammar1/nodes.ts'
 import type { BoxPlan } from '../../../../src/design/plan.ts'
 import type { Row } from '../../../../src/kit/index.ts'
-import { count } from '../../../../src/kit/index.ts'
+import { count, S } from '../../../../src/kit/index.ts'
 import type { Scenario, Story } from '../../system.ts'
-import { nodeAt, plan, planAt, S, tells } from '../measure.ts'
+import { nodeAt, plan, planAt, tells } from '../measure.ts'
 
 const LINE = 'users(0/s, evenly) -> gate(at most 10/s, fixed window, 8 workers, 1ms)'
 /** Half an interval before the edge, so that ten come on each side of it. */

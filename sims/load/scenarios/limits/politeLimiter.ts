@@ -1,9 +1,9 @@
 // nginx does not refuse a burst that it allows: it lets it in one by one. Whoever does not know that looks for the time elsewhere.
 
 import { boxes } from '../../../../src/design/legacy/grammar1/nodes.ts'
-import { count } from '../../../../src/kit/index.ts'
+import { count, S } from '../../../../src/kit/index.ts'
 import type { Scenario, Story, StoryNote } from '../../system.ts'
-import { answers, doing, nodeAt, plan, S, tells } from '../measure.ts'
+import { answers, doing, nodeAt, plan, tells } from '../measure.ts'
 import { meanLatency } from '../tradeoffRows.ts'
 
 const LINE =

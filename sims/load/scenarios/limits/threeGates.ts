@@ -2,9 +2,9 @@
 // that can be down.
 
 import { boxes } from '../../../../src/design/legacy/grammar1/nodes.ts'
-import { promisesHold } from '../../../../src/kit/index.ts'
+import { promisesHold, S } from '../../../../src/kit/index.ts'
 import type { Scenario, Story } from '../../system.ts'
-import { answers, doing, inForce, S, tells } from '../measure.ts'
+import { answers, doing, inForce, tells } from '../measure.ts'
 import { loadOn, p50Latency } from '../tradeoffRows.ts'
 
 const LINE = `users(240/s) -> lb -> gate*3(at most 50/s, 8 workers, 1ms) -> counter:store(counts for all, optional, 1ms, 50ms timeout); gate -> api(8 workers, 5ms)`

@@ -2,9 +2,9 @@
 
 import { boxes } from '../../../../src/design/legacy/grammar1/nodes.ts'
 import type { BoxPlan, UsersPlan } from '../../../../src/design/plan.ts'
-import { percent, share } from '../../../../src/kit/index.ts'
+import { percent, S, share } from '../../../../src/kit/index.ts'
 import type { Scenario } from '../../system.ts'
-import { answers, doing, plan, planAt, S, tells } from '../measure.ts'
+import { answers, doing, plan, planAt, tells } from '../measure.ts'
 import { meanLatency, p99Latency } from '../tradeoffRows.ts'
 
 const LINE = 'users(85/s, 10s timeout) -> api(1 worker, 10ms, 10000 places)'

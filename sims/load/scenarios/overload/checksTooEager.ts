@@ -2,9 +2,9 @@
 // taken out as well.
 
 import { boxes } from '../../../../src/design/legacy/grammar1/nodes.ts'
-import { count, percent, promisesHold } from '../../../../src/kit/index.ts'
+import { count, percent, promisesHold, S } from '../../../../src/kit/index.ts'
 import type { Scenario, Story, StoryNote } from '../../system.ts'
-import { answers, degrade, heal, inForce, mostAnswered, S, serverAt, tells } from '../measure.ts'
+import { answers, degrade, heal, inForce, mostAnswered, serverAt, tells } from '../measure.ts'
 import { successRate } from '../tradeoffRows.ts'
 
 const LINE =

@@ -1,9 +1,9 @@
 // Whoever fails at once looks idle. A balancer that looks for idle servers sends it more and more.
 
 import { boxes } from '../../../../src/design/legacy/grammar1/nodes.ts'
-import { percent, share } from '../../../../src/kit/index.ts'
+import { percent, S, share } from '../../../../src/kit/index.ts'
 import type { Scenario, Story } from '../../system.ts'
-import { answers, degrade, doing, mostAnswered, plan, S, tells } from '../measure.ts'
+import { answers, degrade, doing, mostAnswered, plan, tells } from '../measure.ts'
 import { successRate } from '../tradeoffRows.ts'
 
 const LINE = 'users(175/s) -> lb(least busy) -> api*10(1 worker, 40ms)'

@@ -1,9 +1,9 @@
 // More places in the queue of a server that is overloaded: as many are refused, and everybody else waits.
 
 import { boxes } from '../../../../src/design/legacy/grammar1/nodes.ts'
-import { duration, percent, share } from '../../../../src/kit/index.ts'
+import { duration, percent, S, share } from '../../../../src/kit/index.ts'
 import type { Scenario, Story } from '../../system.ts'
-import { answers, doing, plan, S, tells } from '../measure.ts'
+import { answers, doing, plan, tells } from '../measure.ts'
 
 const LINE = 'users(120/s, 10s timeout) -> api(1 worker, 10ms, 10 places)'
 const LONGER = 15

@@ -1,9 +1,9 @@
 // In order of arrival, an overloaded server works only for those who have given up. The other way round, most are answered.
 
 import { boxes } from '../../../../src/design/legacy/grammar1/nodes.ts'
-import { duration, percent } from '../../../../src/kit/index.ts'
+import { duration, percent, S } from '../../../../src/kit/index.ts'
 import type { Scenario, Story } from '../../system.ts'
-import { answers, doing, fewAnswered, mostAnswered, plan, S, serverAt, tells } from '../measure.ts'
+import { answers, doing, fewAnswered, mostAnswered, plan, serverAt, tells } from '../measure.ts'
 import { successRate } from '../tradeoffRows.ts'
 
 const LINE = 'users(130/s, 500ms timeout, tells no deadline) -> api(1 worker, 10ms, 10000 places)'

@@ -1,9 +1,10 @@
 // Queues that are not shared: requests wait at one server while another is idle.
 
 import { boxes, idsOf } from '../../../../src/design/legacy/grammar1/nodes.ts'
+import { S } from '../../../../src/kit/index.ts'
 import { lengthOf } from '../../parts/fifo.ts'
 import type { Scenario, Story } from '../../system.ts'
-import { answers, doing, plan, S, serverAt, tells } from '../measure.ts'
+import { answers, doing, plan, serverAt, tells } from '../measure.ts'
 import { meanLatency } from '../tradeoffRows.ts'
 
 const LINE = 'users(300/s) -> lb(random) -> api*8(1 worker, 20ms)'

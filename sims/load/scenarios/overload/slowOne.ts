@@ -2,9 +2,9 @@
 
 import { boxes } from '../../../../src/design/legacy/grammar1/nodes.ts'
 import type { BoxPlan } from '../../../../src/design/plan.ts'
-import { percent, share } from '../../../../src/kit/index.ts'
+import { percent, S, share } from '../../../../src/kit/index.ts'
 import type { Scenario, Story } from '../../system.ts'
-import { answers, degrade, doing, mostAnswered, plan, planAt, S, tells } from '../measure.ts'
+import { answers, degrade, doing, mostAnswered, plan, planAt, tells } from '../measure.ts'
 import { meanLatency, successRate } from '../tradeoffRows.ts'
 
 const LINE = 'users(175/s) -> lb(by turns) -> api*10(1 worker, 40ms)'

@@ -1,9 +1,9 @@
 // The power of two choices: a look at one more server brings nearly as much as a look at all.
 
 import { boxes } from '../../../../src/design/legacy/grammar1/nodes.ts'
-import { share } from '../../../../src/kit/index.ts'
+import { S, share } from '../../../../src/kit/index.ts'
 import type { Scenario, Story } from '../../system.ts'
-import { answers, plan, S, tells } from '../measure.ts'
+import { answers, plan, tells } from '../measure.ts'
 import { meanLatency } from '../tradeoffRows.ts'
 
 const LINE = 'users(400/s, 5s timeout) -> lb(random) -> api*10(1 worker, 20ms)'

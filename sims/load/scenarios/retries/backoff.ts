@@ -1,9 +1,9 @@
 // Backoff and jitter spread retries over time. They do not make them fewer, so the same failure lasts as long.
 
 import { boxes } from '../../../../src/design/legacy/grammar1/nodes.ts'
-import { promisesHold } from '../../../../src/kit/index.ts'
+import { promisesHold, S } from '../../../../src/kit/index.ts'
 import type { Scenario, Story } from '../../system.ts'
-import { degrade, doing, fewAnswered, heal, inForce, mostAnswered, S, tells } from '../measure.ts'
+import { degrade, doing, fewAnswered, heal, inForce, mostAnswered, tells } from '../measure.ts'
 import { loadOn, retryCount, successRate } from '../tradeoffRows.ts'
 
 const LINE = 'users(140/s, 2 tries, backoff 1s) -> db(1 worker, 150/s, 10000 places)'

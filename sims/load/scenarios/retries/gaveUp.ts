@@ -2,9 +2,9 @@
 
 import { boxes } from '../../../../src/design/legacy/grammar1/nodes.ts'
 import type { UsersPlan } from '../../../../src/design/plan.ts'
-import { percent } from '../../../../src/kit/index.ts'
+import { percent, S } from '../../../../src/kit/index.ts'
 import type { Scenario, Story, StoryNote } from '../../system.ts'
-import { answers, doing, fewAnswered, mostAnswered, plan, planAt, S, tells } from '../measure.ts'
+import { answers, doing, fewAnswered, mostAnswered, plan, planAt, tells } from '../measure.ts'
 import { finalQueue, successRate } from '../tradeoffRows.ts'
 
 const LINE =

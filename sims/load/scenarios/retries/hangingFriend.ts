@@ -2,7 +2,7 @@
 
 import { boxes } from '../../../../src/design/legacy/grammar1/nodes.ts'
 import type { BoxPlan } from '../../../../src/design/plan.ts'
-import { percent, promisesHold } from '../../../../src/kit/index.ts'
+import { percent, promisesHold, S } from '../../../../src/kit/index.ts'
 import { inside } from '../../parts/jobs.ts'
 import type { Scenario, Story } from '../../system.ts'
 import {
@@ -13,7 +13,6 @@ import {
   nodeAt,
   plan,
   planAt,
-  S,
   serverAt,
   tells,
 } from '../measure.ts'

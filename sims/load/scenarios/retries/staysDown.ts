@@ -2,9 +2,9 @@
 // its size: 150 requests a second are possible, 140 come, a second try after a second, and ten seconds without the database.
 
 import { boxes } from '../../../../src/design/legacy/grammar1/nodes.ts'
-import { breaks, promisesHold } from '../../../../src/kit/index.ts'
+import { breaks, promisesHold, S } from '../../../../src/kit/index.ts'
 import type { Scenario, Story } from '../../system.ts'
-import { degrade, doing, fewAnswered, heal, inForce, mostAnswered, S, tells } from '../measure.ts'
+import { degrade, doing, fewAnswered, heal, inForce, mostAnswered, tells } from '../measure.ts'
 import { finalQueue, loadOn, retryCount, successRate } from '../tradeoffRows.ts'
 
 const LINE = 'users(140/s, 2 tries) -> db(1 worker, 150/s, 10000 places)'

@@ -1,9 +1,9 @@
 // An outage leaves a backlog. It is worked off with what is to spare, and in a busy system that is little.
 
 import { boxes } from '../../../../src/design/legacy/grammar1/nodes.ts'
-import { count, duration } from '../../../../src/kit/index.ts'
+import { count, duration, S } from '../../../../src/kit/index.ts'
 import type { Scenario, Story } from '../../system.ts'
-import { answers, degrade, doing, fewAnswered, heal, inForce, mostAnswered, S, tells } from '../measure.ts'
+import { answers, degrade, doing, fewAnswered, heal, inForce, mostAnswered, tells } from '../measure.ts'
 import { failedRequests } from '../tradeoffRows.ts'
 
 const LINE = 'users(28/s, evenly) -> db(1 worker, 30/s, always the same, 10000 places)'

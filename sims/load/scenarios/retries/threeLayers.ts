@@ -1,10 +1,10 @@
 // Retries multiply: each layer repeats all that the layers behind it do. One request is enough to see it.
 
 import { boxes } from '../../../../src/design/legacy/grammar1/nodes.ts'
-import { count, duration } from '../../../../src/kit/index.ts'
+import { count, duration, S } from '../../../../src/kit/index.ts'
 import { isServer } from '../../parts/roles.ts'
 import type { Scenario, Story, StoryNote } from '../../system.ts'
-import { degrade, nodeAt, plan, S, tells } from '../measure.ts'
+import { degrade, nodeAt, plan, tells } from '../measure.ts'
 
 const LINE =
   'users(0/s, 10s timeout) -> web(1ms) -> orders(1ms, 4 tries) -> stock(1ms, 4 tries) -> db(1ms, 4 tries)'

@@ -2,6 +2,7 @@
 // moment a client asks, in a world where a message takes 10 ms, a forced write 1 ms, and each send of the outcome 4 ms.
 
 import type { Settings } from '../../../../src/kit/index.ts'
+import { MS } from '../../../../src/kit/index.ts'
 import type { Outcome } from '../state.ts'
 
 export interface CrashPoint {
@@ -16,8 +17,6 @@ export interface CrashPoint {
   /** Who stands in doubt while it is away: the one that died, the others, or all. */
   readonly inDoubt: 'nobody' | 'itself' | 'others' | 'all'
 }
-
-const MS = 1000
 
 export const CALM: Settings = {
   latencyMinUs: 10 * MS,

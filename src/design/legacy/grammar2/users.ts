@@ -4,12 +4,12 @@ import { estimated } from '../../../kit/metrics/estimate.ts'
 import { note, warning } from '../../../kit/topology/grammar.ts'
 import { MAX_NODES } from '../../../kit/topology/topology.ts'
 import { grouped } from '../../../kit/util/result.ts'
+import { S } from '../../../kit/util/time.ts'
 import { kindOfName } from '../../kinds.ts'
 import { formatOption } from '../../options/match.ts'
 import { specFor } from './brackets.ts'
 import { type Parts, takeOptions } from './parts.ts'
 
-const S = 1_000_000
 /** The estimator's defaults. */
 const REQUESTS_PER_DAY = 10
 const PEAK_FACTOR = 2

@@ -3,11 +3,11 @@
 import type { Operation } from '../../../kit/engineTypes.ts'
 import { percentile } from '../../../kit/metrics/metric.ts'
 import type { TimeChart, TimeCharts, TimeLine } from '../../../kit/metrics/timeCharts.ts'
+import { S } from '../../../kit/util/time.ts'
 
 const POINTS = 120
 /** Few clients ask at a time, so each point tells of this many steps before it. */
 const WINDOW = 10
-const S = 1_000_000
 
 interface Point {
   readonly answered: number

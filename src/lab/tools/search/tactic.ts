@@ -2,6 +2,7 @@
 // (Groce et al., "Swarm Testing", ISSTA 2012).
 
 import type { Dice } from '../../../kit/chaos/random.ts'
+import { MS, S } from '../../../kit/util/time.ts'
 import { drawLogUniform, drawSome } from './draws.ts'
 import { classifyCommand, MOVES, type MoveKind } from './moves.ts'
 import type { FailingRun } from './replay.ts'
@@ -41,8 +42,6 @@ export interface Tactic {
   readonly healsAtEnd: boolean
 }
 
-const MS = 1000
-const S = 1_000_000
 /** Long enough for the liveness guarantees of the protocols. */
 const CALM_US = 22 * S
 const CALM_EVENTS = 4000
