@@ -1,17 +1,16 @@
 // What is not promised under some settings, and why.
 
-import type { Settings } from '../../src/kit/index.ts'
-import { settingsOf } from './settings.ts'
+import type { EventsSettings } from './settings.ts'
 
-export function whyMayLose(settings: Settings): string | null {
-  return settingsOf({ settings }).commit === 'before' ? 'the offset is committed first' : null
+export function whyMayLose(settings: EventsSettings): string | null {
+  return settings.commit === 'before' ? 'the offset is committed first' : null
 }
 
-export function whyMayDouble(settings: Settings): string | null {
-  const { commit, looksAtNumber } = settingsOf({ settings })
+export function whyMayDouble(settings: EventsSettings): string | null {
+  const { commit, looksAtNumber } = settings
   return commit === 'after' && !looksAtNumber ? 'an event that is delivered again is applied again' : null
 }
 
-export function whyMayStall(settings: Settings): string | null {
-  return settingsOf({ settings }).lossProbability > 0 ? 'messages get lost' : null
+export function whyMayStall(settings: EventsSettings): string | null {
+  return settings.lossProbability > 0 ? 'messages get lost' : null
 }

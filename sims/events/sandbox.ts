@@ -1,8 +1,8 @@
 // The event sourcing sandbox: where reads go, and when a consumer commits its offset.
 
-import { crashIf, type Sandbox, type SettingControl, type Settings } from '../../src/kit/index.ts'
+import { crashIf, type Sandbox, type SettingControl } from '../../src/kit/index.ts'
 import { whyMayDouble, whyMayLose } from './guaranteeLimits.ts'
-import { type Level, settingsOf } from './settings.ts'
+import type { EventsSettings, Level } from './settings.ts'
 import type { EventsSystem } from './system.ts'
 
 const READS: SettingControl = {
@@ -30,7 +30,7 @@ const DELIVERY: SettingControl = {
   ],
 }
 
-function describeDelivery(settings: Settings): string {
+function describeDelivery(settings: EventsSettings): string {
   if (whyMayLose(settings)) return 'A read model applies each event at most once: a crash can skip one.'
   if (whyMayDouble(settings)) return 'A read model applies each event at least once: a crash can repeat one.'
   return 'A read model applies each event exactly once.'
@@ -43,7 +43,7 @@ const FRESHNESS: Readonly<Record<Level, string>> = {
 }
 
 export const sandbox: Sandbox<EventsSystem> = {
-  guarantee: (settings) => `${describeDelivery(settings)} ${FRESHNESS[settingsOf({ settings }).reads]}`,
+  guarantee: (settings) => `${describeDelivery(settings)} ${FRESHNESS[settings.reads]}`,
   controls: () => [READS, DELIVERY],
   requests: [
     { action: 'deposit', title: 'Deposit', icon: 'write' },

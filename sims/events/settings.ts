@@ -1,7 +1,7 @@
 // What a person can change: when a projector commits its offset, how fast it works, what reads ask for, the network and
 // the clients.
 
-import { common, MS, type SettingSpec, type Settings } from '../../src/kit/index.ts'
+import { common, defineSettings, MS, type SettingsFrom, type Swarm } from '../../src/kit/index.ts'
 
 /** When the offset is committed: before the events are applied, after it, or in one record with what they made. */
 export type Commit = 'before' | 'after' | 'together'
@@ -9,30 +9,7 @@ export type Commit = 'before' | 'after' | 'together'
 /** Whatever the read model has; at least what the reader wrote; or the writer itself. */
 export type Level = 'model' | 'own' | 'writer'
 
-export interface EventsSettings {
-  readonly commit: Commit
-  readonly looksAtNumber: boolean
-  readonly batch: number
-  readonly applyUs: number
-  readonly fetchUs: number
-  readonly rebuild: 'inPlace' | 'beside'
-  readonly snapshotEvery: number
-  readonly reads: Level
-  readonly latencyMaxUs: number
-  readonly lossProbability: number
-  readonly diskSyncUs: number
-  readonly clientTimeoutUs: number
-  readonly clientRetries: number
-  readonly workloadEveryUs: number
-  readonly workloadReads: number
-  readonly workloadKeys: number
-}
-
-export function settingsOf(ctx: { readonly settings: Settings }): EventsSettings {
-  return ctx.settings as unknown as EventsSettings
-}
-
-const projecting: readonly SettingSpec[] = [
+const projecting = defineSettings([
   {
     key: 'commit',
     title: 'Commit the consumer offset',
@@ -90,9 +67,9 @@ const projecting: readonly SettingSpec[] = [
     ],
     help: 'In a side-by-side rebuild, the old model serves reads until the new one is ready.',
   },
-]
+])
 
-const writing: readonly SettingSpec[] = [
+const writing = defineSettings([
   {
     key: 'snapshotEvery',
     title: 'Events between snapshots',
@@ -102,9 +79,9 @@ const writing: readonly SettingSpec[] = [
     max: 100_000,
     help: 'After a restart, the writer loads its last snapshot and the events after it. 0: no snapshots, it replays the whole log.',
   },
-]
+])
 
-const clients: readonly SettingSpec[] = [
+const clients = defineSettings([
   {
     key: 'reads',
     title: 'Reads',
@@ -125,9 +102,9 @@ const clients: readonly SettingSpec[] = [
   common('workloadEveryUs'),
   common('workloadReads'),
   common('workloadKeys', { help: 'How many accounts the automatic operations use.' }),
-]
+])
 
-export const settings: readonly SettingSpec[] = [
+export const settings = defineSettings([
   ...projecting,
   ...writing,
   common('latencyMinUs'),
@@ -136,7 +113,9 @@ export const settings: readonly SettingSpec[] = [
   common('duplicateProbability'),
   common('diskSyncUs'),
   ...clients,
-]
+])
+
+export type EventsSettings = SettingsFrom<typeof settings>
 
 /** Values that random runs draw from. */
 export const swarm = {
@@ -151,4 +130,4 @@ export const swarm = {
   latencyMaxUs: [6 * MS, 15 * MS, 40 * MS],
   workloadEveryUs: [15 * MS, 60 * MS, 200 * MS],
   workloadReads: [0.2, 0.5],
-}
+} satisfies Swarm<EventsSettings>

@@ -8,6 +8,7 @@ import type { EventsMessage } from './protocol/messages.ts'
 import type { ProjectorDisk, ProjectorMemory } from './protocol/state.ts'
 import type { WriterDisk, WriterMemory } from './protocol/writer.ts'
 import type { rules } from './rules.ts'
+import type { EventsSettings } from './settings.ts'
 import type { notes, reasons } from './view/words.ts'
 
 /** The fields of notes and violations that are not numbers. */
@@ -29,6 +30,7 @@ export interface EventsSystem {
   guarantees: kit.GuaranteesOf<typeof invariants, Fields>
   rule: (typeof rules)[number]['id']
   timer: kit.ClientTimer | 'fetch' | 'apply'
+  settings: EventsSettings
   nodes: {
     client: { disk: object; memory: ClientMemory }
     projector: { disk: ProjectorDisk; memory: ProjectorMemory }

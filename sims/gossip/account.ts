@@ -18,7 +18,6 @@ import {
   stuck,
 } from '../../src/kit/index.ts'
 import { awaitedBy } from './protocol/client.ts'
-import { settingsOf } from './settings.ts'
 import type { System } from './system.ts'
 
 type View = AccountView<System>
@@ -103,9 +102,7 @@ function findReason(view: View, running: readonly NodeId[]): string | null {
   const hasDetours = broken.every(([a, b]) =>
     running.some((id) => canTalk(view, a, id) && canTalk(view, id, b)),
   )
-  return hasDetours && settingsOf(view).indirectProbes > 0
-    ? 'Indirect probes [can|could] bypass the cut'
-    : null
+  return hasDetours && view.settings.indirectProbes > 0 ? 'Indirect probes [can|could] bypass the cut' : null
 }
 
 function reply({ id, f, client, outcome, result }: Operation, view: View): string | null {

@@ -2,6 +2,7 @@
 // Accuracy is not among the guarantees: no failure detector can tell a slow member from a crashed one.
 
 import { defineGuarantees, defineRules } from '../../src/kit/index.ts'
+import type { GossipSettings } from './settings.ts'
 
 export const invariants = defineGuarantees([
   {
@@ -21,7 +22,8 @@ export const invariants = defineGuarantees([
     fields: ['observer', 'member', 'status', 'waitedUs'],
     broken:
       '{observer} has listed the running {member} as {status} for {waitedUs:ms}, although the network is healthy',
-    unless: ({ lossProbability }) => (Number(lossProbability) > 0 ? 'the correction may be lost' : null),
+    unless: ({ lossProbability }: GossipSettings) =>
+      Number(lossProbability) > 0 ? 'the correction may be lost' : null,
   },
   {
     id: 'newestWins',

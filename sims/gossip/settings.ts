@@ -1,31 +1,25 @@
 // What can be configured, and the values that random runs draw from.
 
-import { common, MS, type SettingSpec, type Settings } from '../../src/kit/index.ts'
+import {
+  common,
+  defineSettings,
+  MS,
+  type NumberSpec,
+  type SettingsFrom,
+  type Swarm,
+} from '../../src/kit/index.ts'
 
-interface GossipSettings {
-  readonly probing: 'roundRobin' | 'random' | 'all'
-  readonly periodUs: number
-  readonly ackTimeoutUs: number
-  readonly indirectProbes: number
-  readonly suspicionUs: number
-  readonly retransmitFactor: number
-  readonly syncEveryUs: number
-  readonly cacheTtlUs: number
-  readonly clientTimeoutUs: number
-  readonly latencyMinUs: number
-  readonly latencyMaxUs: number
-  readonly lossProbability: number
-}
-
-export function settingsOf({ settings }: { readonly settings: Settings }): GossipSettings {
-  return settings as unknown as GossipSettings
-}
-
-function time(key: string, title: string, defaultMs: number, minMs: number, help: string): SettingSpec {
+function time<Key extends string>(
+  key: Key,
+  title: string,
+  defaultMs: number,
+  minMs: number,
+  help: string,
+): NumberSpec<Key> {
   return { key, title, help, type: 'time', default: defaultMs * MS, min: minMs * MS, max: 60_000 * MS }
 }
 
-export const settings: readonly SettingSpec[] = [
+export const settings = defineSettings([
   {
     key: 'probing',
     title: 'Probe targets',
@@ -101,7 +95,9 @@ export const settings: readonly SettingSpec[] = [
   }),
   common('clientRetries', { default: 2 }),
   common('workloadEveryUs'),
-]
+])
+
+export type GossipSettings = SettingsFrom<typeof settings>
 
 export const swarm = {
   probing: ['roundRobin', 'roundRobin', 'random', 'all'],
@@ -113,4 +109,4 @@ export const swarm = {
   syncEveryUs: [250 * MS, 500 * MS],
   cacheTtlUs: [0, 1_000 * MS],
   latencyMaxUs: [5 * MS, 15 * MS, 40 * MS],
-}
+} satisfies Swarm<GossipSettings>

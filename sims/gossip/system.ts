@@ -3,6 +3,7 @@
 import type * as kit from '../../src/kit/index.ts'
 import type { invariants, rules } from './guarantees.ts'
 import type { Truth } from './observer/observer.ts'
+import type { GossipSettings } from './settings.ts'
 import type { notes } from './view/words.ts'
 
 export type Status = 'alive' | 'suspect' | 'dead'
@@ -72,6 +73,7 @@ export interface System {
   guarantees: kit.GuaranteesOf<typeof invariants, Fields>
   rule: (typeof rules)[number]['id']
   timer: kit.ClientTimer | 'period' | 'ack' | 'sync' | `suspect ${string}`
+  settings: GossipSettings
   nodes: {
     member: { disk: object; memory: MemberMemory }
     client: { disk: object; memory: ClientMemory }

@@ -1,17 +1,16 @@
 // Which promises the settings make: some schemes promise nothing of the kind, and some settings ask for less.
 
-import type { Settings } from '../../src/kit/index.ts'
 import { needed } from './protocol/layout.ts'
 import { schemeOf } from './protocol/placement/schemes.ts'
-import { settingsOf } from './protocol/state.ts'
+import type { StoreSettings } from './settings.ts'
 
 /** With so many points a share of twice what is fair is eight standard deviations off. */
 export const FAIR_TOKENS = 64
 
-type Unless = (settings: Settings) => string | null
+type Unless = (settings: StoreSettings) => string | null
 
 export const whyNotFresh: Unless = (settings) => {
-  const { copies, reads, writes, meanwhile, clientCacheUs } = settingsOf({ settings })
+  const { copies, reads, writes, meanwhile, clientCacheUs } = settings
   const [r, w] = [needed(reads, copies), needed(writes, copies)]
   if (r + w <= copies || 2 * w <= copies) return `of ${copies} replicas, a read asks ${r} and a write ${w}`
   if (meanwhile === 'miss') return 'reads do not find keys that are moving'
@@ -19,21 +18,21 @@ export const whyNotFresh: Unless = (settings) => {
 }
 
 export const whyNotLeast: Unless = (settings) => {
-  const { moves, title } = schemeOf(settingsOf({ settings }).scheme)
+  const { moves, title } = schemeOf(settings.scheme)
   return moves === 'least' ? null : `${title} does not guarantee it`
 }
 
 export const whyNotFair: Unless = (settings) => {
-  const { scheme, tokens } = settingsOf({ settings })
+  const { scheme, tokens } = settings
   if (scheme !== 'ring') return 'only a plain ring guarantees it'
   return tokens < FAIR_TOKENS ? `it takes ${FAIR_TOKENS} virtual nodes per node` : null
 }
 
 export const whyNoLid: Unless = (settings) =>
-  settingsOf({ settings }).scheme === 'bounded' ? null : 'this scheme has no load limit'
+  settings.scheme === 'bounded' ? null : 'this scheme has no load limit'
 
 export const whyNotApart: Unless = (settings) => {
-  const { copies, isSpread } = settingsOf({ settings })
+  const { copies, isSpread } = settings
   if (copies < 2) return 'there is only one replica'
   return isSpread ? null : 'separate failure domains are off'
 }

@@ -1,10 +1,10 @@
 // The sharding sandbox: the placement scheme, virtual nodes and replicas.
 
-import { countControl, type Sandbox, type SettingControl, type Settings } from '../../src/kit/index.ts'
+import { countControl, type Sandbox, type SettingControl } from '../../src/kit/index.ts'
 import { whyNotLeast } from './guaranteeLimits.ts'
 import { needed } from './protocol/layout.ts'
-import { settingsOf } from './protocol/state.ts'
 import { MOD_N, RING } from './scenarios/tradeoffs.ts'
+import type { StoreSettings } from './settings.ts'
 import type { HashingSystem } from './system.ts'
 
 const PLACEMENT: SettingControl = {
@@ -24,8 +24,8 @@ const VIRTUAL_NODES: SettingControl = {
   })),
 }
 
-function describeGuarantee(settings: Settings): string {
-  const { copies, reads, writes } = settingsOf({ settings })
+function describeGuarantee(settings: StoreSettings): string {
+  const { copies, reads, writes } = settings
   const moves =
     whyNotLeast(settings) === null
       ? 'A join moves only the new node’s keys.'

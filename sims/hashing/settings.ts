@@ -1,48 +1,8 @@
 // What a person can change about the store: how keys are placed, what copies are for, what moving costs, the network,
 // and what its clients do. How keys are placed, the directory takes up within a moment and announces.
 
-import { common, MS, type SettingSpec, type Settings } from '../../src/kit/index.ts'
-import type { PartitionBy, QueryBy } from './protocol/keys.ts'
-import type { Policy } from './protocol/layout.ts'
-import type { Apart } from './protocol/placement/copies.ts'
-import type { SchemeId } from './protocol/placement/placement.ts'
+import { common, defineSettings, MS, type SettingsFrom } from '../../src/kit/index.ts'
 import { SCHEMES } from './protocol/placement/schemes.ts'
-
-export interface StoreSettings {
-  readonly scheme: SchemeId
-  readonly tokens: number
-  readonly parts: number
-  readonly epsilon: number
-  readonly copies: number
-  readonly isSpread: boolean
-  readonly apart: Apart
-  readonly writes: Policy
-  readonly reads: Policy
-  readonly readFrom: 'first' | 'any'
-  readonly partitionBy: PartitionBy
-  readonly posts: number
-  readonly meanwhile: 'forward' | 'wait' | 'miss'
-  readonly removeAfterUs: number
-  readonly recordBytes: number
-  readonly bytesPerSecond: number
-  readonly chunkKeys: number
-  readonly serviceUs: number
-  readonly databaseUs: number
-  readonly latencyMinUs: number
-  readonly latencyMaxUs: number
-  readonly lossProbability: number
-  readonly diskSyncUs: number
-  readonly clientTimeoutUs: number
-  readonly clientRetries: number
-  readonly workloadEveryUs: number
-  readonly workloadReads: number
-  readonly workloadQueries: number
-  readonly queryBy: QueryBy
-  readonly crowd: 'even' | 'celebrity' | 'recent'
-  readonly crowdShare: number
-  readonly salts: number
-  readonly clientCacheUs: number
-}
 
 const POLICIES = [
   { value: 'one', title: 'one replica' },
@@ -50,7 +10,7 @@ const POLICIES = [
   { value: 'all', title: 'all replicas' },
 ] as const
 
-const placing: readonly SettingSpec[] = [
+const placing = defineSettings([
   {
     key: 'scheme',
     title: 'Sharding scheme',
@@ -143,9 +103,9 @@ const placing: readonly SettingSpec[] = [
     ],
     help: 'The part of a post that decides its shard. Posts with the same shard key are on the same node.',
   },
-]
+])
 
-const moving: readonly SettingSpec[] = [
+const moving = defineSettings([
   {
     key: 'posts',
     title: 'Posts at the start',
@@ -203,9 +163,9 @@ const moving: readonly SettingSpec[] = [
     max: 100,
     help: 'How many keys a node moves before it handles other requests again.',
   },
-]
+])
 
-const machines: readonly SettingSpec[] = [
+const machines = defineSettings([
   {
     key: 'serviceUs',
     title: 'Time per request',
@@ -228,9 +188,9 @@ const machines: readonly SettingSpec[] = [
   common('latencyMaxUs', { default: 5 * MS }),
   common('lossProbability'),
   common('diskSyncUs'),
-]
+])
 
-const clients: readonly SettingSpec[] = [
+const clients = defineSettings([
   common('clientTimeoutUs', {
     default: 200 * MS,
     help: 'After this timeout, the client retries on another replica.',
@@ -311,12 +271,14 @@ const clients: readonly SettingSpec[] = [
     max: 60_000 * MS,
     help: 'How long a client answers repeated reads from its own cache, even if the value is outdated. 0: no cache.',
   },
-]
+])
 
-export const settings: readonly SettingSpec[] = [...placing, ...moving, ...machines, ...clients]
+export const settings = defineSettings([...placing, ...moving, ...machines, ...clients])
+
+export type StoreSettings = SettingsFrom<typeof settings>
 
 /** Under these the clients are busy by themselves; sweeps run with them. */
-export const traffic: Settings = { workloadEveryUs: 60 * MS, clientTimeoutUs: 100 * MS }
+export const traffic: Partial<StoreSettings> = { workloadEveryUs: 60 * MS, clientTimeoutUs: 100 * MS }
 
 /** Values that random runs draw from, so that every corner is visited. */
 export const swarm = {

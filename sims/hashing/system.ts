@@ -10,6 +10,7 @@ import type { DirectoryDisk, DirectoryMemory } from './protocol/directory.ts'
 import type { StoreMessage } from './protocol/messages.ts'
 import type { Disk, Memory } from './protocol/state.ts'
 import type { rules } from './rules.ts'
+import type { StoreSettings } from './settings.ts'
 import type { notes, reasons } from './view/words.ts'
 
 /** The fields of notes and violations that are not numbers. */
@@ -31,6 +32,7 @@ export interface HashingSystem {
   guarantees: kit.GuaranteesOf<typeof invariants, Fields>
   rule: (typeof rules)[number]['id']
   timer: 'view' | 'retry' | 'workload' | 'tick' | 'ops' | 'hints' | 'pull'
+  settings: StoreSettings
   nodes: {
     cache: { disk: object; memory: CacheMemory }
     client: { disk: object; memory: ClientMemory }

@@ -2,7 +2,7 @@
 
 import { defineGuarantees, defineRules } from '../../src/kit/index.ts'
 import { LEVEL_NAMES } from './protocol/sql.ts'
-import { settingsOf } from './settings.ts'
+import type { IsolationSettings } from './settings.ts'
 
 const BERENSON = 'Berenson et al. 1995'
 const PORTS = 'Ports and Grittner 2012'
@@ -24,7 +24,7 @@ export const invariants = defineGuarantees([
     paper: BERENSON,
     fields: ['xid', 'anomaly', 'other'],
     broken: 'T{xid} committed although it missed a write of T{other}: {anomaly}',
-    unless: (settings) =>
+    unless: (settings: IsolationSettings) =>
       settings.isolation === 'read-committed'
         ? 'read committed takes a new snapshot for each statement'
         : null,
@@ -36,8 +36,8 @@ export const invariants = defineGuarantees([
     paper: PORTS,
     fields: ['xid', 'anomaly', 'other'],
     broken: 'T{xid} and T{other} committed, but no serial order explains their reads: {anomaly}',
-    unless(settings) {
-      const { isolation } = settingsOf({ settings })
+    unless(settings: IsolationSettings) {
+      const { isolation } = settings
       return isolation === 'serializable' ? null : `${LEVEL_NAMES[isolation]} does not track reads`
     },
   },
@@ -48,7 +48,7 @@ export const invariants = defineGuarantees([
     paper: GRAY,
     fields: ['xid'],
     broken: 'The commit of T{xid} was acknowledged, but did not survive the crash',
-    unless: (settings) =>
+    unless: (settings: IsolationSettings) =>
       settings.synchronousCommit ? null : 'asynchronous commit replies before the fsync',
   },
   {

@@ -1,20 +1,7 @@
 // The settings of the database and its clients, and the table that they start with.
 
-import { common, MS, type Plan, type SettingSpec, type Settings } from '../../src/kit/index.ts'
-import type { Level, Row } from './protocol/sql.ts'
-
-interface IsolationSettings {
-  readonly isolation: Level
-  readonly synchronousCommit: boolean
-  readonly walWriterDelayUs: number
-  readonly sessionTimeoutUs: number
-  readonly clientTimeoutUs: number
-  readonly clientRetries: number
-}
-
-export function settingsOf(of: { readonly settings: Settings }): IsolationSettings {
-  return of.settings as unknown as IsolationSettings
-}
+import { common, defineSettings, MS, type Plan, type SettingsFrom, type Swarm } from '../../src/kit/index.ts'
+import type { Row } from './protocol/sql.ts'
 
 /** What a node knows about the table. A lesson puts its own into every node's plan. */
 export type Schema = {
@@ -40,7 +27,7 @@ export function schemaOf({ plan }: { readonly plan: Plan }): Schema {
   return (plan.schema as Schema | undefined) ?? DEFAULT_SCHEMA
 }
 
-export const settings: readonly SettingSpec[] = [
+export const settings = defineSettings([
   {
     key: 'isolation',
     title: 'Isolation level',
@@ -92,7 +79,9 @@ export const settings: readonly SettingSpec[] = [
   common('workloadEveryUs', {
     help: 'Mean pause between the automatic transactions of a client. 0: clients run only the statements that you send.',
   }),
-]
+])
+
+export type IsolationSettings = SettingsFrom<typeof settings>
 
 export const swarm = {
   isolation: ['read-committed', 'snapshot', 'serializable'],
@@ -103,4 +92,4 @@ export const swarm = {
   clientTimeoutUs: [80 * MS, 300 * MS],
   clientRetries: [1, 10],
   workloadEveryUs: [30 * MS, 100 * MS],
-}
+} satisfies Swarm<IsolationSettings>

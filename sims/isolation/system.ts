@@ -7,6 +7,7 @@ import type { ClientMemory } from './protocol/client.ts'
 import type { DatabaseMemory } from './protocol/database.ts'
 import type { Row, SqlError, Statement } from './protocol/sql.ts'
 import type { Disk } from './protocol/store/wal.ts'
+import type { IsolationSettings } from './settings.ts'
 import type { notes, reasons } from './view/words.ts'
 
 /** `n` numbers the request. `xid` and `bootUs` identify the transaction, since a crash can cause an xid to be reused. */
@@ -40,6 +41,7 @@ export interface System {
   guarantees: kit.GuaranteesOf<typeof invariants, Fields>
   rule: (typeof rules)[number]['id']
   timer: kit.ClientTimer | 'keepalive' | 'sweep' | 'walWriter'
+  settings: IsolationSettings
   nodes: {
     database: { disk: Disk; memory: DatabaseMemory }
     client: { disk: object; memory: ClientMemory }

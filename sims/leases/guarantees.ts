@@ -1,19 +1,18 @@
 // What is promised. That only one believes that it has the lock is not among the
 // promises: no clock can keep it. It is counted instead, in metrics.ts.
 
-import { defineGuarantees, type Settings } from '../../src/kit/index.ts'
-import { settingsOf } from './settings.ts'
+import { defineGuarantees } from '../../src/kit/index.ts'
+import type { LeaseSettings } from './settings.ts'
 
 const KLEPPMANN = 'Kleppmann 2016, How to do distributed locking'
 const CHUBBY = 'Burrows 2006, §2.4'
 const LEASES = 'Gray and Cheriton 1989, §2'
 
-const comparesNothing = (settings: Settings) =>
-  settingsOf({ settings }).storage === 'nothing' ? 'the storage checks nothing' : null
-const comparesNoTokens = (settings: Settings) =>
-  settingsOf({ settings }).storage === 'versions' ? 'the storage checks versions' : comparesNothing(settings)
-const losesMessages = (settings: Settings) =>
-  settingsOf({ settings }).lossProbability > 0 ? 'messages get lost' : null
+const comparesNothing = (settings: LeaseSettings) =>
+  settings.storage === 'nothing' ? 'the storage checks nothing' : null
+const comparesNoTokens = (settings: LeaseSettings) =>
+  settings.storage === 'versions' ? 'the storage checks versions' : comparesNothing(settings)
+const losesMessages = (settings: LeaseSettings) => (settings.lossProbability > 0 ? 'messages get lost' : null)
 
 export const invariants = defineGuarantees([
   {

@@ -10,13 +10,13 @@ import {
 import { jobName } from './observer/file.ts'
 import type { Ledger, Version } from './observer/ledger.ts'
 import { soFar, type Truth } from './observer/truth.ts'
-import { settingsOf } from './settings.ts'
+import type { LeasesSystem } from './system.ts'
 
 const UNFENCED =
   'The storage accepted a write based on an outdated value, which a lease cannot prevent without fencing.'
 const UNREPLICATED = 'The storage is not replicated, so it cannot recover what its disk loses.'
 
-export function outcome(view: OutcomeView<Truth>): Findings {
+export function outcome(view: OutcomeView<Truth, LeasesSystem>): Findings {
   const { ledger, overlap, refused } = view.truth
   const lineage = lineageOf(ledger)
   const [kept, written] = [groupByJob(lineage), groupByJob(ledger.versions)]
@@ -87,7 +87,7 @@ function lossOf(
 }
 
 /** The lock has no queue, so a healthy wait has no upper bound. A client that gives up is still an error. */
-function lateAfterUs({ truth, settings }: OutcomeView<Truth>): number {
+function lateAfterUs({ truth, settings }: OutcomeView<Truth, LeasesSystem>): number {
   const isDisrupted = truth.ledger.isDisrupted || truth.grants.some(({ end }) => end === 'ranOut')
-  return isDisrupted ? settingsOf({ settings }).clientTimeoutUs : Number.POSITIVE_INFINITY
+  return isDisrupted ? settings.clientTimeoutUs : Number.POSITIVE_INFINITY
 }

@@ -1,38 +1,14 @@
 // What a person can change about the lock, the work done under it, the storage, the clocks, the network and the clients.
 
-import { common, MS, type SettingSpec, type Settings } from '../../src/kit/index.ts'
+import { common, defineSettings, MS, type SettingsFrom, type Swarm } from '../../src/kit/index.ts'
 import type { Ctx } from './system.ts'
-
-export interface LeaseSettings {
-  readonly ttlUs: number
-  readonly lockDelayUs: number
-  readonly askEveryUs: number
-  readonly renews: boolean
-  readonly workUs: number
-  readonly checksClock: boolean
-  readonly gapUs: number
-  readonly storage: 'tokens' | 'versions' | 'nothing'
-  readonly clock: 'monotonic' | 'wall'
-  readonly retryUs: number
-  readonly latencyMinUs: number
-  readonly latencyMaxUs: number
-  readonly lossProbability: number
-  readonly diskSyncUs: number
-  readonly clientTimeoutUs: number
-  readonly clientRetries: number
-  readonly workloadEveryUs: number
-}
-
-export function settingsOf(of: { readonly settings: Settings }): LeaseSettings {
-  return of.settings as unknown as LeaseSettings
-}
 
 /** What a node takes for the time when it counts a lease. */
 export function clockUs(ctx: Pick<Ctx<object>, 'settings' | 'now' | 'wallNow'>): number {
-  return settingsOf(ctx).clock === 'wall' ? ctx.wallNow() : ctx.now()
+  return ctx.settings.clock === 'wall' ? ctx.wallNow() : ctx.now()
 }
 
-export const settings: readonly SettingSpec[] = [
+export const settings = defineSettings([
   {
     key: 'ttlUs',
     title: 'Lease duration (TTL)',
@@ -135,10 +111,12 @@ export const settings: readonly SettingSpec[] = [
   }),
   common('clientRetries'),
   common('workloadEveryUs'),
-]
+])
+
+export type LeaseSettings = SettingsFrom<typeof settings>
 
 /** Under these the clients are busy by themselves; sweeps run with them. */
-export const traffic: Settings = { workloadEveryUs: 120 * MS }
+export const traffic: Partial<LeaseSettings> = { workloadEveryUs: 120 * MS }
 
 /**
  * Values that random runs draw from. Storage that compares nothing is not among them: it promises nothing. And a lease
@@ -158,4 +136,4 @@ export const swarm = {
   workloadEveryUs: [30 * MS, 120 * MS],
   latencyMaxUs: [6 * MS, 15 * MS, 30 * MS],
   diskSyncUs: [200, 1 * MS, 30 * MS],
-}
+} satisfies Swarm<LeaseSettings>

@@ -9,6 +9,7 @@ import type { LeaseMessage } from './protocol/messages.ts'
 import type { StorageDisk, StorageMemory } from './protocol/storage.ts'
 import type { WorkerMemory } from './protocol/worker.ts'
 import type { rules } from './rules.ts'
+import type { LeaseSettings } from './settings.ts'
 import type { notes } from './view/words.ts'
 
 /** The fields of notes and violations that are not numbers. */
@@ -24,6 +25,7 @@ export interface LeasesSystem {
   guarantees: kit.GuaranteesOf<typeof invariants, Fields>
   rule: (typeof rules)[number]['id']
   timer: kit.ClientTimer | 'expiry' | 'next' | 'ask' | 'renew' | 'work' | 'send'
+  settings: LeaseSettings
   nodes: {
     client: { disk: ClientDisk; memory: ClientMemory }
     lock: { disk: LockDisk; memory: LockMemory }

@@ -11,7 +11,6 @@ import { summarizeTraffic } from './ledger/traffic.ts'
 import type { Truth } from './observer/observer.ts'
 import { lengthOf } from './parts/fifo.ts'
 import { isDatabase, isQueue, isReplicated, isServer, isWriteBack } from './parts/roles.ts'
-import { settingsOf } from './settings.ts'
 import type { LoadSystem, NodeView } from './system.ts'
 
 type View = OutcomeView<Truth, LoadSystem>
@@ -130,6 +129,6 @@ function p99OverGoal({ settings }: View, p99Us: number | null): Detail {
   return {
     id: 'p99OverGoalMs',
     title: 'p99 target missed by',
-    value: p99Us === null ? null : Math.max(0, p99Us - settingsOf({ settings }).goalUs) / 1000,
+    value: p99Us === null ? null : Math.max(0, p99Us - settings.goalUs) / 1000,
   }
 }

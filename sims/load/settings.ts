@@ -1,19 +1,8 @@
 // What holds for the whole system. Everything else is said at its boxes.
 
-import { common, MS, type SettingSpec, type Settings } from '../../src/kit/index.ts'
+import { common, defineSettings, MS, type SettingsFrom } from '../../src/kit/index.ts'
 
-export interface LoadSettings {
-  readonly latencyMinUs: number
-  readonly latencyMaxUs: number
-  readonly recoveryUs: number
-  readonly goalUs: number
-}
-
-export function settingsOf(ctx: { readonly settings: Settings }): LoadSettings {
-  return ctx.settings as unknown as LoadSettings
-}
-
-export const settings: readonly SettingSpec[] = [
+export const settings = defineSettings([
   common('latencyMinUs', { default: 500 }),
   common('latencyMaxUs', { default: 1_500 }),
   common('lossProbability'),
@@ -36,4 +25,6 @@ export const settings: readonly SettingSpec[] = [
     min: 1_000 * MS,
     max: 600_000 * MS,
   },
-]
+])
+
+export type LoadSettings = SettingsFrom<typeof settings>

@@ -17,6 +17,7 @@ import type { StoreMemory } from './protocol/components/store.ts'
 import type { UsersMemory } from './protocol/components/users.ts'
 import type { WorkerMemory } from './protocol/components/worker.ts'
 import type { QueueDisk } from './protocol/queue/disk.ts'
+import type { LoadSettings } from './settings.ts'
 import type { notes } from './view/words.ts'
 
 /** The fields of notes and violations that are not numbers. */
@@ -66,6 +67,7 @@ export interface LoadSystem {
     | 'again'
     | `work ${number}`
     | ComponentTimer
+  settings: LoadSettings
   nodes: {
     balancer: { disk: Versions; memory: ServiceMemory }
     service: { disk: Versions; memory: ServiceMemory }

@@ -20,7 +20,6 @@ import type { RegionRecord } from './observer/truth.ts'
 import { isConflict } from './protocol/resolution.ts'
 import { formatValue } from './protocol/text.ts'
 import { BALANCE, CART, countMissing, hasSeen, type Value } from './protocol/writes.ts'
-import { optionsOf } from './settings.ts'
 import type { System } from './system.ts'
 
 type View = AccountView<System>
@@ -51,7 +50,7 @@ export const account: AccountWords<System> = {
   },
   conditions: (view) => [...findWaitingClients(view), ...describeRegions(view)],
   role: (node, view) =>
-    optionsOf(view).withdrawals === 'home' && node === view.truth.regions[0]!.id ? 'the home region' : null,
+    view.settings.withdrawals === 'home' && node === view.truth.regions[0]!.id ? 'the home region' : null,
   namesClient: true,
   reply,
   findHarmed,
@@ -113,7 +112,7 @@ function describeRegions(view: View): readonly Condition[] {
     return [safe(`Anti-entropy [can|could] relay writes through ${findRelay(apart[0]!)!.id}`)]
   const isSkewed = view.faults.some(({ command }) => command.kind === 'clock')
   if (isSkewed)
-    return optionsOf(view).resolution === 'wallClock'
+    return view.settings.resolution === 'wallClock'
       ? []
       : [safe('Conflict resolution [does|did] not use wall clocks')]
   return [safe('Every region [can|could] replicate to the others')]

@@ -2,7 +2,7 @@
 
 import { defineGuarantees, defineRules } from '../../src/kit/index.ts'
 import { isLastWriteWins } from './protocol/resolution.ts'
-import { optionsOf } from './settings.ts'
+import type { MultiLeaderSettings } from './settings.ts'
 
 const CRDTS = 'Shapiro et al. 2011'
 const CLOCKS = 'Lamport 1978'
@@ -60,8 +60,8 @@ export const invariants = defineGuarantees([
     paper: DYNAMO,
     fields: ['change'],
     broken: '“{change}” was dropped in favor of a write that had not seen it',
-    unless: (settings) =>
-      isLastWriteWins(optionsOf({ settings }).resolution) ? 'last write wins keeps only one version' : null,
+    unless: (settings: MultiLeaderSettings) =>
+      isLastWriteWins(settings.resolution) ? 'last write wins keeps only one version' : null,
   },
   {
     id: 'noOverdraft',
@@ -70,8 +70,8 @@ export const invariants = defineGuarantees([
     paper: 'Bailis et al. 2014',
     fields: ['value'],
     broken: 'The approved withdrawals take the account to {value}',
-    unless(settings) {
-      const { withdrawals, resolution } = optionsOf({ settings })
+    unless(settings: MultiLeaderSettings) {
+      const { withdrawals, resolution } = settings
       if (withdrawals === 'local') return 'each region approves withdrawals on its own'
       return resolution === 'crdt' ? null : 'a concurrent deposit can overwrite a withdrawal'
     },

@@ -1,8 +1,8 @@
 // The multi-leader sandbox: how conflicts are resolved, on which data, and who approves a withdrawal.
 
-import type { OutcomeFigure, RequestTool, Sandbox, SettingControl, Settings } from '../../src/kit/index.ts'
+import type { OutcomeFigure, RequestTool, Sandbox, SettingControl } from '../../src/kit/index.ts'
 import { isLastWriteWins } from './protocol/resolution.ts'
-import { optionsOf } from './settings.ts'
+import type { MultiLeaderSettings } from './settings.ts'
 import type { System } from './system.ts'
 
 const RESOLUTION: SettingControl = {
@@ -71,8 +71,8 @@ const HARMS: Readonly<Record<string, OutcomeFigure>> = {
   balance: { id: 'overdrafts', title: 'Overdrafts' },
 }
 
-function guarantee(settings: Settings): string {
-  const { resolution, workload, withdrawals } = optionsOf({ settings })
+function guarantee(settings: MultiLeaderSettings): string {
+  const { resolution, workload, withdrawals } = settings
   if (isLastWriteWins(resolution)) return 'Regions converge, but one of two concurrent writes is lost.'
   if (workload === 'register') return 'Regions converge, and concurrent writes are kept as siblings.'
   if (workload === 'cart')

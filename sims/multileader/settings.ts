@@ -1,25 +1,10 @@
 // What can be configured, and the values that chaos draws from.
 
-import { common, MS, type SettingSpec, type Settings } from '../../src/kit/index.ts'
+import { common, defineSettings, MS, type SettingsFrom, type Swarm } from '../../src/kit/index.ts'
 
 export type Resolution = 'wallClock' | 'lamport' | 'siblings' | 'crdt'
 
-interface Options {
-  readonly resolution: Resolution
-  readonly withdrawals: 'local' | 'home'
-  readonly antiEntropyUs: number
-  readonly workload: 'register' | 'cart' | 'balance'
-  readonly workloadReads: number
-  readonly latencyMinUs: number
-  readonly latencyMaxUs: number
-  readonly diskSyncUs: number
-}
-
-export function optionsOf({ settings }: { readonly settings: Settings }): Options {
-  return settings as Settings & Options
-}
-
-export const settings: readonly SettingSpec[] = [
+export const settings = defineSettings([
   {
     key: 'resolution',
     title: 'Conflict resolution',
@@ -74,7 +59,9 @@ export const settings: readonly SettingSpec[] = [
     help: 'After this long, a client retries in its own region with the same idempotency key.',
   }),
   common('clientRetries', { default: 3 }),
-]
+])
+
+export type MultiLeaderSettings = SettingsFrom<typeof settings>
 
 export const swarm = {
   resolution: ['wallClock', 'lamport', 'siblings', 'crdt', 'crdt'],
@@ -84,4 +71,4 @@ export const swarm = {
   workloadEveryUs: [30 * MS, 100 * MS, 400 * MS],
   latencyMaxUs: [5 * MS, 15 * MS, 80 * MS],
   diskSyncUs: [1, 1 * MS, 20 * MS],
-}
+} satisfies Swarm<MultiLeaderSettings>

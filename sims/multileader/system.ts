@@ -6,7 +6,7 @@ import type { invariants, rules } from './guarantees.ts'
 import type { Truth } from './observer/truth.ts'
 import type { Data } from './protocol/resolution.ts'
 import type { Task, Value, Vector, Write } from './protocol/writes.ts'
-import type { Resolution } from './settings.ts'
+import type { MultiLeaderSettings, Resolution } from './settings.ts'
 
 /** `id` is the idempotency key. `isForHome` is fixed for all retries, so that only one region can execute the request. */
 export type Request = Task & { type: 'Request'; id: number; client: kit.NodeId; isForHome: boolean }
@@ -90,6 +90,7 @@ export interface System {
   guarantees: kit.GuaranteesOf<typeof invariants, Fields>
   rule: (typeof rules)[number]['id']
   timer: kit.ClientTimer | 'antiEntropy'
+  settings: MultiLeaderSettings
   nodes: {
     leader: { disk: RegionDisk; memory: RegionMemory }
     client: {

@@ -16,7 +16,6 @@ import {
   stuck,
 } from '../../src/kit/index.ts'
 import { quorumSize } from './protocol/proposer.ts'
-import { settingsOf } from './settings.ts'
 import type { LogRecord, System } from './system.ts'
 
 type View = AccountView<System>
@@ -81,7 +80,7 @@ function countReached(view: View, proposer: NodeId): number {
 }
 
 function findLeader(view: View): NodeId | undefined {
-  if (!settingsOf(view).stableLeader) return undefined
+  if (!view.settings.stableLeader) return undefined
   const leaders = nodesRunning(view.nodes, 'proposer').filter(({ memory }) => memory?.term)
   return leaders.sort((a, b) => b.memory!.term!.ballot - a.memory!.term!.ballot)[0]?.id
 }

@@ -1,23 +1,12 @@
 // What can be configured, and the values that random runs draw from.
 
-import { common, MS, type SettingSpec, type Settings } from '../../src/kit/index.ts'
+import { common, defineSettings, MS, type SettingsFrom, type Swarm } from '../../src/kit/index.ts'
 
-interface PaxosSettings {
-  readonly stableLeader: boolean
-  readonly leaderTimeoutUs: number
-  readonly backoffUs: number
-  readonly resendUs: number
-  readonly clientTimeoutUs: number
-  readonly workloadEveryUs: number
-  readonly workloadReads: number
-  readonly workloadCompetes: boolean
+export function settingsOf(from: { readonly settings: PaxosSettings }): PaxosSettings {
+  return from.settings
 }
 
-export function settingsOf({ settings }: { readonly settings: Settings }): PaxosSettings {
-  return settings as unknown as PaxosSettings
-}
-
-export const settings: readonly SettingSpec[] = [
+export const settings = defineSettings([
   {
     key: 'stableLeader',
     title: 'Stable leader (Multi-Paxos)',
@@ -71,7 +60,9 @@ export const settings: readonly SettingSpec[] = [
     type: 'switch',
     default: true,
   },
-]
+])
+
+export type PaxosSettings = SettingsFrom<typeof settings>
 
 export const swarm = {
   stableLeader: [false, false, true],
@@ -82,4 +73,4 @@ export const swarm = {
   latencyMaxUs: [5 * MS, 15 * MS, 40 * MS],
   diskSyncUs: [100, MS, 10 * MS],
   clientTimeoutUs: [200 * MS, 500 * MS],
-}
+} satisfies Swarm<PaxosSettings>

@@ -3,6 +3,7 @@
 import type * as kit from '../../src/kit/index.ts'
 import type { invariants, rules } from './guarantees.ts'
 import type { Truth } from './observer/observer.ts'
+import type { PaxosSettings } from './settings.ts'
 import type { notes } from './view/words.ts'
 
 /** In place of a register's key: a leader prepares all registers at once. */
@@ -113,6 +114,7 @@ export interface System {
   guarantees: kit.GuaranteesOf<typeof invariants, Fields>
   rule: (typeof rules)[number]['id']
   timer: kit.ClientTimer | 'attempt'
+  settings: PaxosSettings
   nodes: {
     proposer: { disk: ProposerDisk; memory: ProposerMemory }
     acceptor: { disk: AcceptorDisk; memory: AcceptorMemory }

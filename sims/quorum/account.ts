@@ -15,7 +15,7 @@ import {
   stuck,
 } from '../../src/kit/index.ts'
 import { preferenceList } from './protocol/ring.ts'
-import { needsOf, settingsOf, versionsAt } from './protocol/state.ts'
+import { needsOf, versionsAt } from './protocol/state.ts'
 import type { QuorumSystem } from './system.ts'
 
 type View = AccountView<QuorumSystem>
@@ -67,7 +67,7 @@ function ringIn({ nodes }: View): readonly NodeId[] {
 /** Looks at the client and the key with the fewest replicas within reach of one coordinator. */
 function conditions(view: View): readonly Condition[] {
   const ring = ringIn(view)
-  const { copies, r, w, isStrict } = needsOf('default', ring.length, settingsOf(view))
+  const { copies, r, w, isStrict } = needsOf('default', ring.length, view.settings)
   const keys = new Set(nodesRunning(view.nodes, 'replica').flatMap(({ disk }) => Object.keys(disk.data)))
   const clients = nodesRunning(view.nodes, 'client').filter(({ id }) => haltedAs(view, id) === null)
   const cases = clients.flatMap(({ id: client }) => {
@@ -93,7 +93,7 @@ function conditions(view: View): readonly Condition[] {
 
 function reply({ f, key, value, outcome }: Operation, view: View): string | null {
   if (f !== 'write' || outcome !== 'ok') return null
-  const home = preferenceList(ringIn(view), key, settingsOf(view).n)
+  const home = preferenceList(ringIn(view), key, view.settings.n)
   const holders = nodesRunning(view.nodes, 'replica')
     .filter(({ disk }) => versionsAt(disk, key).some((version) => version.value === value))
     .map(({ id }) => id)

@@ -2,7 +2,7 @@
 // named, so that nobody takes a tick for a promise that was never made.
 
 import { defineGuarantees } from '../../src/kit/index.ts'
-import { settingsIn } from './settings.ts'
+import type { QuorumSettings } from './settings.ts'
 
 export const invariants = defineGuarantees([
   {
@@ -13,7 +13,7 @@ export const invariants = defineGuarantees([
     paper: 'Gifford 1979; Dynamo §4.5',
     fields: ['key', 'value', 'write', 'agoUs'],
     broken: 'A read of {key} returned {value}, although {write} had been acknowledged {agoUs:ms} before',
-    unless: (settings) => (meets(settings) ? null : 'R+W is not more than N'),
+    unless: (settings: QuorumSettings) => (meets(settings) ? null : 'R+W is not more than N'),
   },
   {
     id: 'noInversion',
@@ -23,8 +23,8 @@ export const invariants = defineGuarantees([
     paper: 'Attiya, Bar-Noy and Dolev 1995',
     fields: ['key', 'value', 'other', 'client'],
     broken: 'A read of {key} returned {value}, after {client} had read {other}',
-    unless: (settings) => {
-      if (!settingsIn(settings).writeBack) return 'reads do not write back'
+    unless: (settings: QuorumSettings) => {
+      if (!settings.writeBack) return 'reads do not write back'
       return meets(settings) ? null : 'R+W is not more than N'
     },
   },
@@ -36,10 +36,8 @@ export const invariants = defineGuarantees([
     paper: 'Gifford 1979; Dynamo §4.5',
     fields: ['client', 'need', 'copies', 'key'],
     broken: '{client} required {need} of the {copies} replicas of {key}, and was answered with fewer',
-    unless: (settings) =>
-      settingsIn(settings).whenCutOff === 'refuse'
-        ? null
-        : 'fallback nodes may count, except at strict levels',
+    unless: (settings: QuorumSettings) =>
+      settings.whenCutOff === 'refuse' ? null : 'fallback nodes may count, except at strict levels',
   },
   {
     id: 'onCopies',
@@ -59,8 +57,8 @@ export const invariants = defineGuarantees([
     fields: ['write', 'other', 'operation'],
     broken:
       'The acknowledged write {write} is lost: {other} replaced it, although its writer had not seen it',
-    unless: (settings) => {
-      const { conflicts, whenCutOff } = settingsIn(settings)
+    unless: (settings: QuorumSettings) => {
+      const { conflicts, whenCutOff } = settings
       if (conflicts !== 'lww') return null
       if (whenCutOff === 'answer') return 'last write wins also drops writes across a partition'
       return meets(settings) ? null : 'last write wins, and R+W is not more than N'
@@ -82,8 +80,8 @@ export const invariants = defineGuarantees([
     fields: ['replica', 'key', 'value', 'other'],
     broken:
       '{replica} keeps {value} and {other} as siblings of {key}, although the second writer had seen the first value',
-    unless: (settings) =>
-      settingsIn(settings).conflicts === 'lww' ? 'with last write wins there are none' : null,
+    unless: (settings: QuorumSettings) =>
+      settings.conflicts === 'lww' ? 'with last write wins there are none' : null,
   },
   {
     id: 'repairs',
@@ -92,7 +90,7 @@ export const invariants = defineGuarantees([
     paper: 'Dynamo §5',
     fields: ['replica', 'key', 'value', 'latest'],
     broken: '{replica} still has {key}={value}, although a read has returned {latest}',
-    unless: (settings) => (settingsIn(settings).asks === 'all' ? null : 'a read asks only some replicas'),
+    unless: (settings: QuorumSettings) => (settings.asks === 'all' ? null : 'a read asks only some replicas'),
   },
   {
     id: 'converges',
@@ -103,11 +101,11 @@ export const invariants = defineGuarantees([
     fields: ['replica', 'key', 'value', 'latest'],
     broken:
       '{replica} still has {key}={value}, although {latest} was acknowledged and there was no fault since',
-    unless: (settings) => (settingsIn(settings).exchangeEveryUs === 0 ? 'anti-entropy is off' : null),
+    unless: (settings: QuorumSettings) => (settings.exchangeEveryUs === 0 ? 'anti-entropy is off' : null),
   },
 ])
 
-function meets(settings: Parameters<typeof settingsIn>[0]): boolean {
-  const { n, r, w } = settingsIn(settings)
+function meets(settings: QuorumSettings): boolean {
+  const { n, r, w } = settings
   return Math.min(r, n) + Math.min(w, n) > n
 }

@@ -1,7 +1,7 @@
 // The leaderless sandbox: N, R and W.
 
-import { countControl, type Sandbox, type SettingControl, type Settings } from '../../src/kit/index.ts'
-import { settingsIn } from './settings.ts'
+import { countControl, type Sandbox, type SettingControl } from '../../src/kit/index.ts'
+import type { QuorumSettings } from './settings.ts'
 import type { QuorumSystem } from './system.ts'
 
 /** More buttons would not fit in a row. Inspect has the full range. */
@@ -18,8 +18,8 @@ function withReadRepair({ title, options }: SettingControl): SettingControl {
   }
 }
 
-function guarantee(settings: Settings): string {
-  const { n, r, w, whenCutOff } = settingsIn(settings)
+function guarantee(settings: QuorumSettings): string {
+  const { n, r, w, whenCutOff } = settings
   if (whenCutOff === 'answer')
     return 'Sloppy quorums keep serving during a partition, but reads can be stale.'
   const [reads, writes] = [Math.min(r, n), Math.min(w, n)]

@@ -2,42 +2,16 @@
 
 import {
   common,
+  defineSettings,
   evenNetwork,
   MS,
   type NetworkOptions,
-  type SettingSpec,
-  type Settings,
+  type SettingsFrom,
+  type Swarm,
 } from '../../src/kit/index.ts'
-import { type Fit, legsOf } from './latencyFits.ts'
-import type { Conflicts } from './protocol/versions.ts'
+import { legsOf } from './latencyFits.ts'
 
-export interface QuorumSettings {
-  readonly n: number
-  readonly r: number
-  readonly w: number
-  readonly asks: 'all' | 'enough'
-  readonly whenCutOff: 'refuse' | 'answer'
-  readonly conflicts: Conflicts
-  readonly writeBack: boolean
-  readonly hints: boolean
-  readonly exchangeEveryUs: number
-  readonly handoffAfterUs: number
-  readonly giveUpAfterUs: number
-  readonly latencies: 'uniform' | Fit
-  readonly latencyMinUs: number
-  readonly latencyMaxUs: number
-  readonly lossProbability: number
-  readonly duplicateProbability: number
-  readonly diskSyncUs: number
-  readonly clientTimeoutUs: number
-  readonly anyCoordinator: boolean
-  readonly workloadEveryUs: number
-  readonly workloadReads: number
-  readonly workloadKeys: number
-  readonly workloadLevels: 'settings' | 'mixed'
-}
-
-export const settings: readonly SettingSpec[] = [
+export const settings = defineSettings([
   {
     key: 'n',
     cap: { process: 'replica' },
@@ -187,21 +161,18 @@ export const settings: readonly SettingSpec[] = [
     ],
     help: 'For the automatic operations of clients: a level says how many replicas must answer.',
   },
-]
+])
 
-/** The settings as this system knows them. */
-export function settingsIn(settings: Settings): QuorumSettings {
-  return settings as unknown as QuorumSettings
-}
+export type QuorumSettings = SettingsFrom<typeof settings>
 
-export function network(settings: Settings): NetworkOptions {
-  const { latencies } = settingsIn(settings)
+export function network(settings: QuorumSettings): NetworkOptions {
+  const { latencies } = settings
   const even = evenNetwork(settings)
   return latencies === 'uniform' ? even : { ...even, legs: () => legsOf(latencies) }
 }
 
 /** What a run of chaos draws from. Every value of these keeps every promise that it makes. */
-export const swarm: Readonly<Record<string, readonly (number | boolean | string)[]>> = {
+export const swarm = {
   workloadEveryUs: [20 * MS, 60 * MS, 250 * MS],
   asks: ['all', 'all', 'enough'],
   whenCutOff: ['refuse', 'refuse', 'answer'],
@@ -216,4 +187,4 @@ export const swarm: Readonly<Record<string, readonly (number | boolean | string)
   diskSyncUs: [200, 1_000, 30_000],
   workloadKeys: [1, 3, 6],
   workloadLevels: ['settings', 'mixed'],
-}
+} satisfies Swarm<QuorumSettings>

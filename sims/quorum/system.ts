@@ -7,6 +7,7 @@ import type { ClientDisk, ClientMemory } from './protocol/client.ts'
 import type { QuorumMessage, Why } from './protocol/messages.ts'
 import type { Disk, Memory } from './protocol/state.ts'
 import type { rules } from './rules.ts'
+import type { QuorumSettings } from './settings.ts'
 import type { notes } from './view/words.ts'
 
 /** The fields of notes and violations that are not numbers. */
@@ -24,6 +25,7 @@ export interface QuorumSystem {
   guarantees: kit.GuaranteesOf<typeof invariants, Fields>
   rule: (typeof rules)[number]['id']
   timer: 'answer' | 'workload' | 'exchange' | 'handoff' | 'patience'
+  settings: QuorumSettings
   nodes: {
     client: { disk: ClientDisk; memory: ClientMemory }
     replica: { disk: Disk; memory: Memory }

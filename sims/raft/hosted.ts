@@ -4,7 +4,7 @@ import type { HostedProtocol } from '../../src/kit/index.ts'
 import { valueAtKey } from './protocol/machine.ts'
 import type { ClientQuery, ClientReply, ClientRequest } from './protocol/messages.ts'
 import { raft } from './protocol/raft.ts'
-import { type Disk, type Memory, settingsOf } from './protocol/state.ts'
+import type { Disk, Memory } from './protocol/state.ts'
 import { defaults, MAX_ENTRIES_PER_MESSAGE } from './settings.ts'
 import { arrival, describe, look } from './view/describe.ts'
 import { words } from './view/words.ts'
@@ -16,7 +16,7 @@ const server: typeof raft = {
     const memory = raft.boot(disk, ctx)
     if (disk.currentTerm > 0 || disk.isReplacement) return memory
     // It has never had a leader to stay loyal to.
-    memory.leaderHeardUs -= settingsOf(ctx).electionMinUs
+    memory.leaderHeardUs -= ctx.settings.electionMinUs
     if (ctx.group('server')[0] === ctx.id) ctx.setTimer('election', 0)
     return memory
   },

@@ -1,38 +1,11 @@
 // What a person can change about a Raft cluster, its network, its disks and its clients.
 
-import { common, MS, type SettingSpec, type Settings } from '../../src/kit/index.ts'
-
-export interface RaftSettings {
-  readonly electionMinUs: number
-  readonly electionMaxUs: number
-  readonly heartbeatUs: number
-  readonly preVote: boolean
-  readonly checkQuorum: boolean
-  readonly reads: 'readIndex' | 'lease' | 'local' | 'follower'
-  readonly batchReads: boolean
-  readonly pipelineDepth: number
-  readonly parallelDisk: boolean
-  readonly snapshotAfter: number
-  readonly trailingEntries: number
-  readonly keysPerChunk: number
-  readonly sessionTtlUs: number
-  readonly maxEntriesPerMessage: number
-  readonly latencyMinUs: number
-  readonly latencyMaxUs: number
-  readonly lossProbability: number
-  readonly duplicateProbability: number
-  readonly diskSyncUs: number
-  readonly clientTimeoutUs: number
-  readonly clientRetries: number
-  readonly workloadEveryUs: number
-  readonly workloadReads: number
-  readonly workloadKeys: number
-}
+import { common, defaultsOf, defineSettings, MS, type SettingsFrom } from '../../src/kit/index.ts'
 
 /** An entry of a log changes at most this far from the end in one event; observers rely on it. */
 export const MAX_ENTRIES_PER_MESSAGE = 64
 
-export const settings: readonly SettingSpec[] = [
+export const settings = defineSettings([
   {
     key: 'electionMinUs',
     title: 'Minimum election timeout',
@@ -168,9 +141,9 @@ export const settings: readonly SettingSpec[] = [
   common('workloadEveryUs'),
   common('workloadReads'),
   common('workloadKeys'),
-]
+])
+
+export type RaftSettings = SettingsFrom<typeof settings>
 
 /** Every setting at its default. */
-export const defaults = Object.fromEntries(
-  settings.map((spec) => [spec.key, spec.default]),
-) as unknown as RaftSettings & Settings
+export const defaults = defaultsOf(settings)

@@ -7,6 +7,7 @@ import type { ClientMemory } from './protocol/client.ts'
 import type { AdminRequest, RaftMessage } from './protocol/messages.ts'
 import type { Command, Disk, Memory } from './protocol/state.ts'
 import type { rules } from './rules.ts'
+import type { RaftSettings } from './settings.ts'
 import type { notes, reasons } from './view/words.ts'
 
 export type Reason = kit.CodeOf<keyof typeof reasons>
@@ -37,6 +38,7 @@ export interface RaftSystem {
   guarantees: kit.GuaranteesOf<typeof invariants, Fields>
   rule: (typeof rules)[number]['id']
   timer: 'compact' | 'retry' | 'operator' | 'workload' | 'heartbeat' | 'quorum' | 'election' | 'transfer'
+  settings: RaftSettings
   nodes: {
     client: { disk: kit.ClientDisk; memory: ClientMemory }
     server: { disk: Disk; memory: Memory }
@@ -67,3 +69,5 @@ export type Claim = kit.Claim<RaftSystem>
 export type Practice = kit.Practice<RaftSystem>
 export type GoalPart = kit.GoalPart<RaftSystem>
 export type StoryNote<Code extends NoteCode = NoteCode> = kit.StoryNote<RaftSystem, Code>
+export type FaultPlan = kit.FaultPlan<RaftSystem>
+export type Target = kit.Target<RaftSystem>

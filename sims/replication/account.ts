@@ -21,7 +21,6 @@ import { explainBlockedFailover } from './diskLoss.ts'
 import { currentOf } from './protocol/master.ts'
 import type { Configuration } from './protocol/messages.ts'
 import { hasSlowLink } from './replicas.ts'
-import { settingsOf } from './settings.ts'
 import type { NodeView, ReplicationSystem } from './system.ts'
 
 type View = AccountView<ReplicationSystem>
@@ -140,7 +139,7 @@ function conditions(view: View): readonly Condition[] {
 
 function describeBlockedFailover(view: View, group: Configuration | null): string | null {
   const manager = managerIn(view)
-  const { whenCutOff, failover, leaseUs } = settingsOf(view)
+  const { whenCutOff, failover, leaseUs } = view.settings
   const replicas = nodesRunning(view.nodes, 'replica')
   if (!replicas.some(({ id }) => canTalk(view, id, manager.id))) {
     const running = replicas.filter(({ id }) => haltedAs(view, id) === null)

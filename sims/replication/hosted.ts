@@ -1,6 +1,7 @@
 // Primary-replica replication behind a database of a design.
 
 import type { HostedProtocol, NodeState } from '../../src/kit/index.ts'
+import { defaultsOf } from '../../src/kit/index.ts'
 import { answersNeeded, canKeepPrimary, countAnswers } from './protocol/failover.ts'
 import { sendTo } from './protocol/hops.ts'
 import { epochAt } from './protocol/log.ts'
@@ -10,7 +11,7 @@ import type { Reply, Request } from './protocol/messages.ts'
 import { replica } from './protocol/replica.ts'
 import { type Disk, isFirst, type Memory, mayAct, type ReplicaCtx, type State } from './protocol/state.ts'
 import { report } from './protocol/views.ts'
-import { settings, settingsOf } from './settings.ts'
+import { settings } from './settings.ts'
 import { arrival, describe, look } from './view/describe.ts'
 import { words } from './view/words.ts'
 
@@ -27,7 +28,7 @@ const server: typeof replica = {
 
 /** Otherwise a synchronous replica would hide a write that it has from its readers until the next write or heartbeat. */
 function announceCommits(state: State, ctx: ReplicaCtx, handleEvent: () => void): void {
-  const { acks, reads } = settingsOf(ctx)
+  const { acks, reads } = ctx.settings
   if (acks === 'none' || reads !== 'anywhere') return handleEvent()
   const { memory } = state
   const readableAt = (id: string) => Math.min(memory.commitIndex, memory.hops[id]?.match ?? 0)
@@ -49,7 +50,7 @@ export const hosted: HostedProtocol<Disk, Memory> = {
   },
   messageTypes: ['Report', 'Fence', 'View', 'Promote', 'Append', 'Appended'],
   settings: (roundTripUs) => ({
-    ...Object.fromEntries(settings.map((spec) => [spec.key, spec.default])),
+    ...defaultsOf(settings),
     batchIntervalUs: 4_000,
     heartbeatUs: 100_000,
     leaseUs: 300_000 + 2 * roundTripUs,
@@ -61,7 +62,7 @@ export const hosted: HostedProtocol<Disk, Memory> = {
     op: value === null ? 'read' : 'write',
     key,
     value,
-    level: value === null && settingsOf(ctx).reads === 'anywhere' ? 'eventual' : 'strong',
+    level: value === null && ctx.settings.reads === 'anywhere' ? 'eventual' : 'strong',
     seen: 0,
   }),
   toReply: ({ sequenceNum, status, response }: Reply) => ({

@@ -1,8 +1,8 @@
 // The replication sandbox: when a write is acknowledged, and where reads go.
 
-import { crashIf, type Sandbox, type SettingControl, type Settings } from '../../src/kit/index.ts'
+import { crashIf, type Sandbox, type SettingControl } from '../../src/kit/index.ts'
 import { whyLogsMayPart } from './guaranteeLimits.ts'
-import { settingsOf } from './settings.ts'
+import type { ReplicationSettings } from './settings.ts'
 import type { ReplicationSystem } from './system.ts'
 
 const REPLICATION: SettingControl = {
@@ -40,8 +40,8 @@ const PARTITION: SettingControl = {
   ],
 }
 
-function guarantee(settings: Settings): string {
-  const { reads, whenCutOff, conflicts } = settingsOf({ settings })
+function guarantee(settings: ReplicationSettings): string {
+  const { reads, whenCutOff, conflicts } = settings
   const isDurable = whyLogsMayPart(settings) === null
   if (whenCutOff === 'answer') {
     const fate = conflicts === 'lastWriter' ? 'one of two conflicting writes is lost' : 'writes can conflict'

@@ -1,41 +1,10 @@
 // What a person can change about the replicas, their master, the network, the disks and the clients, and from that what
 // a write has to wait for.
 
-import { common, MS, type SettingSpec, type Settings } from '../../src/kit/index.ts'
+import { common, defineSettings, MS, type SettingsFrom } from '../../src/kit/index.ts'
 
-export interface ReplicationSettings {
-  readonly protocol: 'primaryBackup' | 'chain'
-  readonly acks: 'none' | 'one' | 'k' | 'all'
-  readonly acksNeeded: number
-  readonly semiSyncTimeoutUs: number
-  readonly reads: 'primary' | 'anywhere'
-  readonly session: 'none' | 'token'
-  readonly failover: 'caughtUp' | 'fastest' | 'byHand'
-  readonly whenCutOff: 'refuse' | 'answer'
-  readonly conflicts: 'siblings' | 'lastWriter' | 'merge'
-  readonly shipDelayUs: number
-  /** The minimum time between two batches of entries. Only hosted.ts sets it. */
-  readonly batchIntervalUs?: number
-  readonly applyDelayUs: number
-  readonly leaseUs: number
-  readonly heartbeatUs: number
-  readonly latencyMinUs: number
-  readonly latencyMaxUs: number
-  readonly lossProbability: number
-  readonly duplicateProbability: number
-  readonly diskSyncUs: number
-  readonly queryUs: number
-  readonly updateUs: number
-  readonly copyUs: number
-  readonly clientTimeoutUs: number
-  readonly clientRetries: number
-  readonly workloadEveryUs: number
-  readonly workloadReads: number
-  readonly workloadKeys: number
-}
-
-export function settingsOf(from: { readonly settings: Settings }): ReplicationSettings {
-  return from.settings as unknown as ReplicationSettings
+export function settingsOf(from: { readonly settings: ReplicationSettings }): ReplicationSettings {
+  return from.settings
 }
 
 /** Replicas besides the one that took it that must have a write on disk before its client is told. */
@@ -50,7 +19,7 @@ export function acksFor(
   return Math.min(wanted, (semiSyncTimeoutUs > 0 ? members : replicas) - 1)
 }
 
-export const settings: readonly SettingSpec[] = [
+export const settings = defineSettings([
   {
     key: 'protocol',
     title: 'Replication',
@@ -232,4 +201,9 @@ export const settings: readonly SettingSpec[] = [
   common('workloadEveryUs'),
   common('workloadReads'),
   common('workloadKeys'),
-]
+])
+
+export type ReplicationSettings = SettingsFrom<typeof settings> & {
+  /** The minimum time between two batches of entries. Only hosted.ts sets it. */
+  readonly batchIntervalUs?: number
+}

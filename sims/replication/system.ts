@@ -33,6 +33,7 @@ export interface ReplicationSystem {
   guarantees: kit.GuaranteesOf<typeof invariants, Fields>
   rule: (typeof rules)[number]['id']
   timer: 'apply' | 'retry' | 'workload' | 'tick' | 'decide' | 'patience' | 'lease' | 'ship'
+  settings: ReplicationSettings
   nodes: {
     client: { disk: kit.ClientDisk; memory: ClientMemory }
     master: { disk: MasterDisk; memory: MasterMemory }

@@ -1,4 +1,4 @@
-// SKELETON: the system's settings and appearance, and all its parts put together.
+// SKELETON: the system's appearance, and all its parts put together.
 
 import * as kit from '../../src/kit/index.ts'
 import { drawRegister } from './card.ts'
@@ -6,6 +6,7 @@ import { client } from './client.ts'
 import { invariants, observer, rules } from './guarantees.ts'
 import { register } from './register.ts'
 import { powerCut } from './scenarios.ts'
+import { settings } from './settings.ts'
 import { type Message, notes, type System } from './system.ts'
 
 export const sim = kit.defineSim<System>({
@@ -16,13 +17,7 @@ export const sim = kit.defineSim<System>({
   protocol: {
     processes: { register, client },
     servers: ['register'],
-    settings: [
-      kit.common('latencyMinUs', { default: 1_000 }),
-      kit.common('latencyMaxUs', { default: 3_000 }),
-      kit.common('diskSyncUs', { default: 10_000 }),
-      kit.common('clientTimeoutUs', { default: 50_000, help: 'A client retries after this long.' }),
-      kit.common('workloadEveryUs'),
-    ],
+    settings,
     rules,
   },
   checks: { invariants, observer, outcome: ({ truth }) => ({ lostWrites: truth.lostWrites }) },

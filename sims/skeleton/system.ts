@@ -3,6 +3,7 @@
 import type * as kit from '../../src/kit/index.ts'
 import { CLIENT_NOTES, type Incidents, type RetryingMemory } from '../../src/kit/index.ts'
 import type { invariants, rules } from './guarantees.ts'
+import type { settings } from './settings.ts'
 
 /** `n` numbers a client's requests, and is the same in every retry. */
 export type Write = { type: 'Write'; n: number; value: number }
@@ -35,6 +36,7 @@ export interface System {
   guarantees: kit.GuaranteesOf<typeof invariants, Fields>
   rule: (typeof rules)[number]['id']
   timer: kit.ClientTimer
+  settings: kit.SettingsFrom<typeof settings>
   nodes: {
     register: { disk: Disk; memory: object }
     client: {

@@ -17,7 +17,7 @@ import {
   stuck,
   waitFor,
 } from '../../src/kit/index.ts'
-import { isSagaIn, isSite, settingsOf } from './protocol/state.ts'
+import { isSagaIn, isSite } from './protocol/state.ts'
 import type { TransactionsSystem } from './system.ts'
 import { rowName } from './view/names.ts'
 
@@ -108,7 +108,7 @@ export const account: AccountWords<TransactionsSystem> = {
   role(node, view) {
     const coordinators = nodesRunning(view.nodes, 'coordinator')
     if (view.nodes.find(({ id }) => id === node)!.process === 'provider') return 'the payment provider'
-    const { protocol, place } = settingsOf(view)
+    const { protocol, place } = view.settings
     const isUnused = protocol === 'choreographed' || place === 'beside'
     if (coordinators.length !== 1 || coordinators[0]!.id !== node || isUnused) return null
     return protocol === 'orchestrated' ? 'the orchestrator' : 'the coordinator'
@@ -136,7 +136,7 @@ function nameUnfinished({ nodes }: View, node: NodeId): string {
 
 function describeFailure({ id, f, result }: Operation, view: View): string {
   const cause = result === 'tooFew' && f !== 'order' ? ': the balance was too low' : because(result)
-  if (!isSagaIn(settingsOf(view))) return `The transaction was aborted${cause}`
+  if (!isSagaIn(view.settings)) return `The transaction was aborted${cause}`
   const { sagas, ledger } = view.truth
   const undone = sagas[ledger.requests[id]?.request ?? '']?.undone ?? {}
   return `The saga failed${Object.keys(undone).length > 0 ? ' and was compensated' : ''}${cause}`
@@ -144,7 +144,7 @@ function describeFailure({ id, f, result }: Operation, view: View): string {
 
 function reply(operation: Operation, view: View): string | null {
   const { outcome, result } = operation
-  const isSaga = isSagaIn(settingsOf(view))
+  const isSaga = isSagaIn(view.settings)
   if (outcome === 'fail') return describeFailure(operation, view)
   if (outcome !== 'ok') return null
   if (result !== null) return `The accounts added up to ${result}`
@@ -160,7 +160,7 @@ function findDoubts(view: View): readonly Condition[] {
   if (doubts.length === 0) return []
   const { coordinator } = doubts[0]!.task
   const ids = [...new Set(doubts.filter(({ task }) => task.coordinator === coordinator).map(({ id }) => id))]
-  const { protocol, place } = settingsOf(view)
+  const { protocol, place } = view.settings
   const decision =
     protocol === 'twoPhase' && place !== 'replicated' ? `${coordinator}’s decision` : 'a decision'
   const verbs =

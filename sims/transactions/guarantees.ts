@@ -1,18 +1,19 @@
 // The promises. AC1 to AC5 are atomic commitment as Bernstein, Hadzilacos and Goodman define it, under their names.
 
-import type { Settings } from '../../src/kit/index.ts'
 import { defineGuarantees } from '../../src/kit/index.ts'
-import { isSagaIn, settingsOf } from './protocol/state.ts'
+import { isSagaIn } from './protocol/state.ts'
+import type { TransactionSettings } from './settings.ts'
 
 const AC = 'Bernstein, Hadzilacos and Goodman, §7.3'
 
-const isSaga = (settings: Settings) => isSagaIn(settingsOf({ settings }))
-const onlyTwoPhase = (settings: Settings) => (isSaga(settings) ? 'a saga commits each step separately' : null)
-const onlySaga = (settings: Settings) => (isSaga(settings) ? null : 'this protocol is not a saga')
-const onlyPaxos = (settings: Settings) =>
-  settingsOf({ settings }).protocol === 'paxosCommit' ? null : 'only Paxos Commit has acceptors'
-const losesNone = (settings: Settings) =>
-  settingsOf({ settings }).lossProbability > 0 ? 'messages get lost' : null
+const isSaga = (settings: TransactionSettings) => isSagaIn(settings)
+const onlyTwoPhase = (settings: TransactionSettings) =>
+  isSaga(settings) ? 'a saga commits each step separately' : null
+const onlySaga = (settings: TransactionSettings) => (isSaga(settings) ? null : 'this protocol is not a saga')
+const onlyPaxos = (settings: TransactionSettings) =>
+  settings.protocol === 'paxosCommit' ? null : 'only Paxos Commit has acceptors'
+const losesNone = (settings: TransactionSettings) =>
+  settings.lossProbability > 0 ? 'messages get lost' : null
 
 export const invariants = defineGuarantees([
   {
@@ -49,7 +50,7 @@ export const invariants = defineGuarantees([
     paper: AC,
     fields: ['tx'],
     broken: '{tx} was aborted, although there was no failure and all voted yes',
-    unless: (settings) => onlyTwoPhase(settings) ?? losesNone(settings),
+    unless: (settings: TransactionSettings) => onlyTwoPhase(settings) ?? losesNone(settings),
   },
   {
     id: 'ac5',
@@ -59,7 +60,7 @@ export const invariants = defineGuarantees([
     paper: AC,
     fields: ['site', 'tx'],
     broken: '{site} still does not know the outcome of {tx}, long after the last fault',
-    unless: (settings) => onlyTwoPhase(settings) ?? losesNone(settings),
+    unless: (settings: TransactionSettings) => onlyTwoPhase(settings) ?? losesNone(settings),
   },
   {
     id: 'oneValue',
@@ -99,7 +100,8 @@ export const invariants = defineGuarantees([
     fields: ['anomaly', 'tx', 'other', 'key'],
     broken:
       '{anomaly}: {tx} and {other} could not have run one after the other, in any order, as row {key} shows',
-    unless: (settings) => (isSaga(settings) ? 'others can read and write between two steps of a saga' : null),
+    unless: (settings: TransactionSettings) =>
+      isSaga(settings) ? 'others can read and write between two steps of a saga' : null,
   },
   {
     id: 'oneTotal',
@@ -109,7 +111,8 @@ export const invariants = defineGuarantees([
     paper: 'Papadimitriou 1979',
     fields: ['client', 'total', 'expected'],
     broken: '{client} found {total} in all accounts, but the total is always {expected}',
-    unless: (settings) => (isSaga(settings) ? 'a saga guarantees it only at its end' : null),
+    unless: (settings: TransactionSettings) =>
+      isSaga(settings) ? 'a saga guarantees it only at its end' : null,
   },
   {
     id: 'onceOnly',

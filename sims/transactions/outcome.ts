@@ -13,7 +13,7 @@ import { auditRequests } from './observer/effects.ts'
 import { longestOf } from './observer/spans.ts'
 import { oversold, requestOf, type Truth } from './observer/truth.ts'
 import { ITEM } from './protocol/requests.ts'
-import { isProvider, isSagaIn, settingsOf } from './protocol/state.ts'
+import { isProvider, isSagaIn } from './protocol/state.ts'
 import type { TransactionsSystem } from './system.ts'
 
 type View = OutcomeView<Truth, TransactionsSystem>
@@ -51,7 +51,7 @@ export function outcome(view: View): Findings {
 
 function inconsistentOutcomes(view: View): Detail {
   const { parted: count, ledger } = view.truth
-  const explanation = settingsOf(view).protocol === 'threePhase' ? THREE_PHASE : null
+  const explanation = view.settings.protocol === 'threePhase' ? THREE_PHASE : null
   const text = `${counted(count, 'transaction')} committed at one participant and aborted at another`
   const detail = harmfulDetail(
     'inconsistentOutcomes',
@@ -59,7 +59,7 @@ function inconsistentOutcomes(view: View): Detail {
     { count, first: ledger.first.parted, explanation },
     text,
   )
-  return measuredIf(!isSagaIn(settingsOf(view)), detail)
+  return measuredIf(!isSagaIn(view.settings), detail)
 }
 
 function doubleCharges(

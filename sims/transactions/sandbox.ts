@@ -1,12 +1,7 @@
 // The transactions sandbox: 2PC, 3PC or a saga, and crashes in the middle of each.
 
-import {
-  crashIf,
-  type RequestTool,
-  type Sandbox,
-  type SettingControl,
-  type Settings,
-} from '../../src/kit/index.ts'
+import { crashIf, type RequestTool, type Sandbox, type SettingControl } from '../../src/kit/index.ts'
+import type { TransactionSettings } from './settings.ts'
 import type { TransactionsSystem } from './system.ts'
 
 const PROTOCOL: SettingControl = {
@@ -41,7 +36,7 @@ const ORDERS: readonly RequestTool[] = [{ action: 'order', title: 'Order', icon:
 const isSaga = ({ protocol }: { readonly protocol?: unknown }): boolean =>
   protocol === 'orchestrated' || protocol === 'choreographed'
 
-function describeGuarantee({ protocol, place }: Settings): string {
+function describeGuarantee({ protocol, place }: TransactionSettings): string {
   if (isSaga({ protocol })) return 'Every saga completes or is compensated. Readers can see partial results.'
   if (protocol === 'threePhase')
     return 'A coordinator crash blocks no participant, but a partition can split a transaction into commit and abort.'

@@ -1,49 +1,7 @@
 // What a person can change about the transactions, their coordinator, the network, the disks and the clients.
 
-import { common, MS, type SettingSpec } from '../../src/kit/index.ts'
-import type { Presumption } from './protocol/messages.ts'
+import { common, defineSettings, MS, type SettingsFrom } from '../../src/kit/index.ts'
 import { settings as raftSettings } from './raft.ts'
-
-export interface TransactionSettings {
-  readonly protocol: 'twoPhase' | 'threePhase' | 'paxosCommit' | 'orchestrated' | 'choreographed'
-  readonly survives: number
-  readonly faster: boolean
-  readonly stepRetries: number
-  readonly backoffUs: number
-  readonly undoFails: number
-  readonly stepFails: number
-  readonly pivot: 'none' | 'card'
-  readonly unknownBy: 'again' | 'lookup' | 'failed'
-  readonly providerTimeoutUs: number
-  readonly declines: number
-  readonly recognises: 'key' | 'check' | 'unique'
-  readonly seat: 'taken' | 'reserved'
-  readonly presumption: Presumption
-  readonly place: 'apart' | 'beside' | 'replicated'
-  readonly cooperative: boolean
-  readonly readOnly: boolean
-  readonly concurrency: 'locks' | 'validation'
-  readonly deadlocks: 'timeout' | 'detected'
-  readonly workOrder: 'together' | 'inOrder'
-  readonly lastVotes: boolean
-  readonly lockTimeoutUs: number
-  readonly voteTimeoutUs: number
-  readonly idleUs: number
-  readonly inquireUs: number
-  readonly resendUs: number
-  readonly sendGapUs: number
-  readonly latencyMinUs: number
-  readonly latencyMaxUs: number
-  readonly lossProbability: number
-  readonly duplicateProbability: number
-  readonly diskSyncUs: number
-  readonly clientTimeoutUs: number
-  readonly clientRetries: number
-  readonly workloadEveryUs: number
-  readonly workload: 'orders' | 'transfers' | 'both'
-  readonly workloadReads: number
-  readonly workloadKeys: number
-}
 
 const RAFT_KEYS = [
   'electionMinUs',
@@ -53,9 +11,15 @@ const RAFT_KEYS = [
   'checkQuorum',
   'reads',
   'maxEntriesPerMessage',
-]
+] as const
 
-export const settings: readonly SettingSpec[] = [
+type RaftSpec = (typeof raftSettings)[number]
+
+function isOffered(spec: RaftSpec): spec is Extract<RaftSpec, { key: (typeof RAFT_KEYS)[number] }> {
+  return RAFT_KEYS.some((key) => key === spec.key)
+}
+
+export const settings = defineSettings([
   {
     key: 'protocol',
     title: 'Transaction protocol',
@@ -374,5 +338,7 @@ export const settings: readonly SettingSpec[] = [
   }),
   common('workloadKeys', { help: 'The number of accounts, spread over the participants.' }),
   // Of the Raft servers, where there are any.
-  ...raftSettings.filter(({ key }) => RAFT_KEYS.includes(key)),
-]
+  ...raftSettings.filter(isOffered),
+])
+
+export type TransactionSettings = SettingsFrom<typeof settings>

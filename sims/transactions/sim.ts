@@ -1,13 +1,6 @@
 // Transactions as the lab knows them: everything of this folder, put together.
 
-import {
-  defineSim,
-  forClients,
-  type ScenarioNode,
-  type Settings,
-  soleLeader,
-  withOwn,
-} from '../../src/kit/index.ts'
+import { defineSim, forClients, type ScenarioNode, soleLeader, withOwn } from '../../src/kit/index.ts'
 import { own } from './cluster.ts'
 import { invariants } from './guarantees.ts'
 import { observer } from './observer/observer.ts'
@@ -22,7 +15,7 @@ import { rules } from './rules.ts'
 import { shop, topology } from './scenarios/cluster.ts'
 import { scenarios } from './scenarios/index.ts'
 import { paidTopology } from './scenarios/paid.ts'
-import { settings } from './settings.ts'
+import { settings, type TransactionSettings } from './settings.ts'
 import type { TransactionsSystem } from './system.ts'
 import { decisions } from './view/decisions.ts'
 import { arrival, describe, look } from './view/describe.ts'
@@ -52,7 +45,7 @@ const actions = forClients([
 ])
 
 /** With three, one may be away: of coordinators that accept votes, and of servers that keep what was decided. */
-function chaosNodes({ protocol, place }: Settings): readonly ScenarioNode[] {
+function chaosNodes({ protocol, place }: TransactionSettings): readonly ScenarioNode[] {
   if (protocol === 'paxosCommit' && place !== 'beside') return [{ id: 'k3', process: 'coordinator' }]
   if (protocol === 'twoPhase' && place === 'replicated')
     return ['r1', 'r2', 'r3'].map((id) => ({ id, process: 'server' }))

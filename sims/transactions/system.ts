@@ -9,6 +9,7 @@ import type { ProviderDisk, ProviderMemory } from './protocol/payment/provider.t
 import type { Disk, Memory, Outcome } from './protocol/state.ts'
 import type { RaftDisk, RaftMemory, RaftMessage } from './raft.ts'
 import type { rules } from './rules.ts'
+import type { TransactionSettings } from './settings.ts'
 import type { notes, reasons } from './view/words.ts'
 
 /** The fields of notes and violations that are not numbers. */
@@ -32,6 +33,7 @@ export interface TransactionsSystem {
   guarantees: kit.GuaranteesOf<typeof invariants, Fields>
   rule: (typeof rules)[number]['id']
   timer: 'election' | 'retry' | 'workload' | 'tick'
+  settings: TransactionSettings
   nodes: {
     participant: { disk: Disk; memory: Memory }
     coordinator: { disk: Disk; memory: Memory }

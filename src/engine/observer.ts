@@ -3,8 +3,16 @@
 
 import type { ActiveFault } from './intervention.ts'
 import type { Json, Scalar } from './json.ts'
-import type { Message, NodeId, Plan, Settings } from './process.ts'
-import type { AnySystem, GuaranteeId, IfTyped, NoteCode, ProcessName, SystemTypes } from './systemTypes.ts'
+import type { Message, NodeId, Plan } from './process.ts'
+import type {
+  AnySystem,
+  GuaranteeId,
+  IfTyped,
+  NoteCode,
+  ProcessName,
+  SettingsOf,
+  SystemTypes,
+} from './systemTypes.ts'
 
 /** A node as the outside sees it. `memory` is null while it is down. */
 export interface NodeView {
@@ -59,7 +67,7 @@ export interface WorldView<S extends SystemTypes = AnySystem> {
   readonly nodes: readonly NodeOf<S>[]
   readonly history: readonly Operation[]
   /** What was promised may depend on these. */
-  readonly settings: Settings
+  readonly settings: SettingsOf<S>
   /** Rule switches: true means the rule is left out. */
   readonly broken?: Readonly<Record<string, boolean>>
   /** What must come about in the end need not while something is broken, nor at once after that. */

@@ -9,6 +9,7 @@ import type {
   NoteCode,
   ProcessName,
   RuleId,
+  SettingsOf,
   SystemTypes,
   TimerName,
 } from './systemTypes.ts'
@@ -71,7 +72,7 @@ export interface Ctx<
   readonly id: NodeId
   /** The other nodes that run the same process, in the order of the topology. */
   readonly peers: readonly NodeId[]
-  readonly settings: Settings
+  readonly settings: SettingsOf<S>
   /** This node's own options, with whatever degrades it now. No crash destroys them. */
   readonly plan: Plan
   /** Rule switches: true means the rule is left out. */
@@ -139,7 +140,7 @@ export interface Process<Disk, Memory, M extends Message = Message, S extends Sy
    * How long handling the message takes the node, µs; others that take time wait their turn behind it. 0: no time, and
    * no waiting. Left out: nothing takes time.
    */
-  serviceUs?(message: M, settings: Settings): number
+  serviceUs?(message: M, settings: SettingsOf<S>): number
   /** An empty disk: at the first start, or in the place of one that was lost. */
   format(isReplacement?: boolean): Disk
   /** Start or restart with what the disk kept: makes the memory anew and arms the first timers. */

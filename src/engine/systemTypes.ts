@@ -1,6 +1,7 @@
 // The names and types that a system declares once, so that the compiler checks every use of them.
 
 import type { Scalar } from './json.ts'
+import type { Settings } from './process.ts'
 
 export interface SystemTypes {
   readonly message: { readonly type: string }
@@ -10,6 +11,7 @@ export interface SystemTypes {
   readonly guarantees: Readonly<Record<string, Signature>>
   readonly rule: string
   readonly timer: string
+  readonly settings: Settings
   /** By process name. */
   readonly nodes: Readonly<Record<string, { readonly disk: unknown; readonly memory: unknown }>>
   /** The observer's state. */
@@ -34,6 +36,9 @@ export type GuaranteeId<S extends SystemTypes> = keyof S['guarantees'] & string
 export type ProcessName<S extends SystemTypes> = keyof S['nodes'] & string
 export type RuleId<S extends SystemTypes> = IfTyped<S, S['rule'], string>
 export type TimerName<S extends SystemTypes> = IfTyped<S, S['timer'], string>
+export type SettingsOf<S extends SystemTypes> = IfTyped<S, S['settings'], Settings>
+/** Overrides for some of a system's settings. */
+export type SomeSettings<S extends SystemTypes> = IfTyped<S, Partial<S['settings']>, Settings>
 
 /** A record with some of the keys `K`. */
 export type KeyedBy<K extends string, Value> = string extends K

@@ -231,6 +231,13 @@ export { describeMessages } from './system/messages.ts'
 export { asProcess, nodesRunning } from './system/nodes.ts'
 export { type CodeOf, defineWords, type NotesOf, noteReader } from './system/notes.ts'
 export { checkOrders, type FieldCheck } from './system/orders.ts'
+export {
+  defaultsOf,
+  defineSettings,
+  type NumberSpec,
+  type SettingsFrom,
+  type Swarm,
+} from './system/settings.ts'
 export type {
   ActionSpec,
   Before,

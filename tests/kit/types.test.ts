@@ -1,6 +1,7 @@
 // What must not compile. `tsc` fails if a line marked as an error is accepted. Each mistake follows its correct form.
 
-import { expectTypeOf, test } from 'vitest'
+import { expect, expectTypeOf, test } from 'vitest'
+import type { LeaseSettings } from '../../sims/leases/settings.ts'
 import type {
   Ctx,
   NodeView,
@@ -10,10 +11,13 @@ import type {
   Scenario,
   Story,
   StoryNote,
+  WorldView,
 } from '../../sims/leases/system.ts'
 import { breaks } from '../../src/kit/story/claims.ts'
+import { common } from '../../src/kit/system/commonSettings.ts'
 import { describeMessages } from '../../src/kit/system/messages.ts'
 import type { NotesOf } from '../../src/kit/system/notes.ts'
+import { defaultsOf, defineSettings, type SettingsFrom, type Swarm } from '../../src/kit/system/settings.ts'
 
 export function inHandlers(
   ctx: Ctx<object>,
@@ -76,6 +80,59 @@ export function inStories(story: Story): unknown[] {
     breaks('fred', '') satisfies Scenario['claims'][number],
   ]
 }
+
+export function inSettings(ctx: Ctx<object>, world: WorldView, view: PictureView): unknown[] {
+  return [
+    ctx.settings.ttlUs + 1,
+    // @ts-expect-error misspelled setting
+    ctx.settings.tllUs,
+    world.settings.clock === 'wall',
+    // @ts-expect-error choice that is not offered
+    world.settings.clock === 'atomic',
+    view.settings.renews,
+    // @ts-expect-error setting of another system
+    view.settings.preVote,
+    { clock: 'wall' } satisfies Scenario['settings'],
+    // @ts-expect-error misspelled setting
+    { clcok: 'wall' } satisfies Scenario['settings'],
+    // @ts-expect-error choice that is not offered
+    { clock: 'atomic' } satisfies Scenario['settings'],
+    { clock: ['wall'] } satisfies Swarm<LeaseSettings>,
+    // @ts-expect-error choice that is not offered
+    { clock: ['wall', 'atomic'] } satisfies Swarm<LeaseSettings>,
+  ]
+}
+
+const MODE = {
+  key: 'mode',
+  title: '',
+  help: '',
+  type: 'choice',
+  choices: [
+    { value: 'sync', title: '' },
+    { value: 'async', title: '' },
+  ],
+} as const
+
+// @ts-expect-error a default that is not offered
+defineSettings([{ ...MODE, default: 'semiSync' }])
+
+test('the specs give each setting its type and its default', () => {
+  const specs = defineSettings([
+    { ...MODE, default: 'sync' },
+    { key: 'hints', title: '', help: '', type: 'switch', default: true },
+    common('clientRetries', { default: 3 }),
+  ])
+  expectTypeOf<SettingsFrom<typeof specs>>().toEqualTypeOf<{
+    readonly mode: 'sync' | 'async'
+    readonly hints: boolean
+    readonly clientRetries: number
+  }>()
+  expectTypeOf<
+    Parameters<NonNullable<Process<object, object>['serviceUs']>>[1]
+  >().toEqualTypeOf<LeaseSettings>()
+  expect(defaultsOf(specs)).toEqual({ mode: 'sync', hints: true, clientRetries: 3 })
+})
 
 // @ts-expect-error a message without a row
 describeMessages<{ type: 'Ping' } | { type: 'Pong' }>({ Ping: { mark: 'request' } })

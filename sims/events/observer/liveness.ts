@@ -4,7 +4,6 @@
 import { atFarthest } from '../../../src/kit/index.ts'
 import { whyMayStall } from '../guaranteeLimits.ts'
 import { isAtStop } from '../protocol/state.ts'
-import { settingsOf } from '../settings.ts'
 import type { Report, WorldView } from '../system.ts'
 import { logIn } from './modelChecks.ts'
 import type { Truth } from './truth.ts'
@@ -14,7 +13,7 @@ const SLACK_US = 1_000_000
 
 /** Some questions, with the longest work on a batch and some messages and syncs. */
 function patienceUs(world: WorldView): number {
-  const { fetchUs, batch, applyUs, latencyMaxUs, diskSyncUs } = settingsOf(atFarthest(world))
+  const { fetchUs, batch, applyUs, latencyMaxUs, diskSyncUs } = atFarthest(world).settings
   return SLACK_US + 3 * fetchUs + 2 * batch * applyUs + 20 * (latencyMaxUs + diskSyncUs)
 }
 

@@ -4,7 +4,6 @@
 import { type Balances, type Event, eventsFrom, folded, isSame, NOTHING } from '../protocol/log.ts'
 import { addedTo, flawsOf, type ReadModel, type Stretch } from '../protocol/readModel.ts'
 import type { ProjectorDisk, ProjectorMemory } from '../protocol/state.ts'
-import { settingsOf } from '../settings.ts'
 import type { NodeView, Report, WorldView } from '../system.ts'
 import { freshModel, type ModelMemo, type Truth } from './truth.ts'
 
@@ -55,7 +54,7 @@ function watchRebuild(memo: ModelMemo, { nowUs }: WorldView, { isRebuilding, mod
 
 /** What was not promised when the model was begun, or at any time since, is not asked of it before it is begun anew. */
 function watchSettings(memo: ModelMemo, { settings }: WorldView, { generation }: ReadModel): void {
-  const { commit, looksAtNumber } = settingsOf({ settings })
+  const { commit, looksAtNumber } = settings
   const before = generation === memo.generation ? memo : freshModel()
   memo.sawBefore = before.sawBefore || commit === 'before'
   memo.sawAfter = before.sawAfter || commit === 'after'

@@ -12,7 +12,7 @@ import {
   type RetryingMemory,
   retryingClient,
 } from '../../../src/kit/index.ts'
-import { type Level, settingsOf } from '../settings.ts'
+import type { Level } from '../settings.ts'
 import type { Ctx, EventsSystem } from '../system.ts'
 import type { Decided, Shown } from './messages.ts'
 
@@ -113,7 +113,7 @@ function parseOrder({ name, key = 'x', amount = 0, level, to }: Order, ctx: Clie
 function begin({ memory }: State, task: Task, ctx: ClientCtx): Request {
   const { f, key, amount } = task
   memory.n++
-  memory.level = task.level ?? settingsOf(ctx).reads
+  memory.level = task.level ?? ctx.settings.reads
   memory.server = serverFor(task, memory.level, ctx)
   ctx.note(f === 'read' ? 'reads' : f === 'deposit' ? 'deposits' : 'withdraws', key, memory.server, amount)
   return f === 'read' ? { f, key, value: null, level: memory.level } : { f, key, value: amount }

@@ -12,7 +12,6 @@
 //
 // How to read on: rebuild.ts, dropping the model; reads.ts, readers; writer.ts, whom it asks; log.ts, what all are made of.
 
-import { settingsOf } from '../settings.ts'
 import type { Process } from '../system.ts'
 import type { Event } from './log.ts'
 import type { Events } from './messages.ts'
@@ -88,7 +87,7 @@ function goOn(state: State, ctx: ProjectorCtx): void {
 }
 
 function fetch({ disk, memory }: State, ctx: ProjectorCtx): void {
-  const { batch, fetchUs } = settingsOf(ctx)
+  const { batch, fetchUs } = ctx.settings
   const { offset, stopAt } = disk
   const most = stopAt === null ? batch : Math.min(batch, stopAt - offset)
   const { n, isFirst } = memory
@@ -130,7 +129,7 @@ function take(state: State, events: readonly Event[], ctx: ProjectorCtx): void {
 
 function beginApplying({ memory }: State, ctx: ProjectorCtx): void {
   memory.step = 'applying'
-  ctx.setTimer('apply', memory.pending.length * settingsOf(ctx).applyUs)
+  ctx.setTimer('apply', memory.pending.length * ctx.settings.applyUs)
 }
 
 /** Where the offset is meanwhile, for the note. */
@@ -144,7 +143,7 @@ const OFFSET = {
 function apply(state: State, ctx: ProjectorCtx): void {
   const { disk, memory } = state
   if (memory.step !== 'applying') return
-  const looks = settingsOf(ctx).looksAtNumber && ctx.broken.ignoresNumber !== true
+  const looks = ctx.settings.looksAtNumber && ctx.broken.ignoresNumber !== true
   const { upTo } = disk.model
   const fresh = looks ? memory.pending.filter(({ n }) => n > upTo) : memory.pending
   const skipped = memory.pending.length - fresh.length

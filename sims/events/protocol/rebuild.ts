@@ -1,7 +1,6 @@
 // Dropping a read model and making it anew from the log: because it was wrong, because it is to be another one, or to see
 // what was so at some event. Readers are shown what there is of it; or, built beside, the old one until the new is ready.
 
-import { settingsOf } from '../settings.ts'
 import { EMPTY } from './readModel.ts'
 import { releaseReads } from './reads.ts'
 import { isAtStop, type ProjectorCtx, type State } from './state.ts'
@@ -13,7 +12,7 @@ export function rebuild(state: State, stopAt: number | null, ctx: ProjectorCtx):
   const balances = ctx.broken.rebuildsOnTop === true ? model.balances : EMPTY.balances
   if (stopAt === null) ctx.note('drops', model.upTo)
   else ctx.note('goesBack', stopAt)
-  ctx.write('old', settingsOf(ctx).rebuild === 'beside' ? (disk.old ?? model) : null)
+  ctx.write('old', ctx.settings.rebuild === 'beside' ? (disk.old ?? model) : null)
   ctx.write('model', { ...EMPTY, balances, generation: model.generation + 1 })
   ctx.write('offset', 0)
   ctx.write('isRebuilding', true)

@@ -1,7 +1,7 @@
 // What a projector keeps: on disk the read model and how far it has come; in memory the events it is about.
 
 import type { NodeId, NodeState } from '../../../src/kit/index.ts'
-import { type Commit, settingsOf } from '../settings.ts'
+import type { Commit } from '../settings.ts'
 import type { Ctx } from '../system.ts'
 import type { Event } from './log.ts'
 import type { ReadModel } from './readModel.ts'
@@ -47,7 +47,7 @@ export type State = NodeState<ProjectorDisk, ProjectorMemory>
 export type ProjectorCtx = Ctx<ProjectorDisk>
 
 export function commitOf(ctx: ProjectorCtx): Commit {
-  return ctx.broken.offsetFirst === true ? 'before' : settingsOf(ctx).commit
+  return ctx.broken.offsetFirst === true ? 'before' : ctx.settings.commit
 }
 
 /** What readers are shown. */

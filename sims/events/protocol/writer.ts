@@ -10,7 +10,6 @@
 // what the disk has leaves the writer, for what a crash takes back must not have been seen by others.
 
 import type { NodeId, NodeState } from '../../../src/kit/index.ts'
-import { settingsOf } from '../settings.ts'
 import type { Ctx, Process } from '../system.ts'
 import {
   type Balances,
@@ -115,7 +114,7 @@ function append(state: State, event: Event, ctx: WriterCtx): void {
   const { disk, memory } = state
   ctx.append('log', event)
   memory.model = withEvent(memory.model, event)
-  const { snapshotEvery } = settingsOf(ctx)
+  const { snapshotEvery } = ctx.settings
   if (snapshotEvery > 0 && event.n - (disk.snapshot?.upTo ?? 0) >= snapshotEvery) {
     ctx.write('snapshot', memory.model)
     ctx.note('snapshots', event.n)

@@ -4,7 +4,7 @@ import { absence, canTalk, counted } from '../../../src/kit/index.ts'
 import { whyMayDouble, whyMayLose } from '../guaranteeLimits.ts'
 import { flawsNow } from '../observer/modelChecks.ts'
 import { isAtStop } from '../protocol/state.ts'
-import { type Level, settingsOf } from '../settings.ts'
+import type { Level } from '../settings.ts'
 import type { PictureView } from '../system.ts'
 import type { Projector } from './lag.ts'
 
@@ -22,7 +22,7 @@ export function explainWriter({ id, up, paused }: Writer, view: PictureView): st
     return `${id}’s disk lost ${counted(truth.lostAfterAck, 'acknowledged event')}. The log has no replica, and their numbers are reused`
   if (up && !paused) return null
   const reads =
-    settingsOf(view).reads === 'writer'
+    view.settings.reads === 'writer'
       ? 'Reads go to it too'
       : 'Reads go to the read models, which do not need it'
   return `${id} is the only writer and has no failover, so commands get no reply while it is ${absence(view, id)}. ${reads}`
@@ -68,7 +68,7 @@ function explainLag(
   logLength: number,
 ): string | null {
   if (memory === null || paused || disk.model.upTo >= logLength) return null
-  const reads = EFFECT_ON_READS[settingsOf(view).reads]
+  const reads = EFFECT_ON_READS[view.settings.reads]
   if (isAtStop(disk)) return `${id} has stopped following the log. ${reads}`
   const writer = view.nodes.find(({ process }) => process === 'writer')!.id
   if (canTalk(view, id, writer)) return null

@@ -2,7 +2,6 @@
 // belief or the last intervention, and nothing is judged while a fault other than a crash is active.
 
 import { atFarthest, nodesRunning } from '../../../src/kit/index.ts'
-import { settingsOf } from '../settings.ts'
 import type { Report, World } from '../system.ts'
 import type { Truth } from './observer.ts'
 
@@ -18,7 +17,7 @@ export function checkLiveness(truth: Truth, world: World, report: Report): void 
   const members = nodesRunning(world.nodes, 'member')
   raiseLimits(truth, world, members.length)
   if (world.faults.some(({ command }) => command.kind !== 'crash')) return
-  const isLossless = settingsOf(world).lossProbability === 0
+  const isLossless = world.settings.lossProbability === 0
   for (const { id: observer, memory } of members) {
     if (memory === null) continue
     const { changedUs, orderedUs } = truth.members[observer]!
@@ -36,9 +35,8 @@ export function checkLiveness(truth: Truth, world: World, report: Report): void 
 
 /** The limits never shrink, because timers that were set under earlier settings may still be running. */
 function raiseLimits(truth: Truth, world: World, size: number): void {
-  const { probing, periodUs, suspicionUs, syncEveryUs, latencyMinUs, latencyMaxUs } = settingsOf(
-    atFarthest(world),
-  )
+  const { probing, periodUs, suspicionUs, syncEveryUs, latencyMinUs, latencyMaxUs } =
+    atFarthest(world).settings
   const passes = probing === 'random' ? RANDOM_PASSES : ROUND_ROBIN_PASSES
   const roundTripUs = 2 * Math.max(latencyMinUs, latencyMaxUs)
   truth.detectionLimitUs = Math.max(truth.detectionLimitUs, passes * size * periodUs + suspicionUs)

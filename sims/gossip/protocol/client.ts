@@ -1,7 +1,6 @@
 // Service discovery: a client asks one member which instances are up, caches the list, and sends requests round robin.
 
 import * as kit from '../../../src/kit/index.ts'
-import { settingsOf } from '../settings.ts'
 import type { ClientMemory, Ctx, System, Task } from '../system.ts'
 
 export const client = kit.retryingClient<System, Task>({
@@ -27,7 +26,7 @@ export const client = kit.retryingClient<System, Task>({
     return { f: task, key: 'service', value: null }
   },
   send({ memory }, task, ctx) {
-    const isCached = memory.fetchedUs !== null && ctx.now() - memory.fetchedUs < settingsOf(ctx).cacheTtlUs
+    const isCached = memory.fetchedUs !== null && ctx.now() - memory.fetchedUs < ctx.settings.cacheTtlUs
     if (task === 'request' && isCached) sendRequest(memory, ctx)
     else lookUp(memory, ctx)
   },
@@ -49,7 +48,7 @@ export const client = kit.retryingClient<System, Task>({
     ctx.note('discovers', from, m.instances.length)
     if (memory.task === 'lookup') return { outcome: 'ok', result: m.instances.length }
     sendRequest(memory, ctx)
-    ctx.setTimer('retry', settingsOf(ctx).clientTimeoutUs)
+    ctx.setTimer('retry', ctx.settings.clientTimeoutUs)
   },
 })
 

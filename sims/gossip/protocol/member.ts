@@ -5,7 +5,6 @@
 // Each member is also an instance of a service, and tells clients which instances it believes to be up.
 
 import type { NodeId, Process } from '../../../src/kit/index.ts'
-import { settingsOf } from '../settings.ts'
 import type { Ctx, MemberMemory, Message, Probe, ProbeFields, System } from '../system.ts'
 import {
   createEntry,
@@ -22,7 +21,7 @@ export const member: Process<object, MemberMemory, Message, System> = {
   name: 'member',
   format: () => ({}),
   boot(_disk, ctx) {
-    const { periodUs, syncEveryUs } = settingsOf(ctx)
+    const { periodUs, syncEveryUs } = ctx.settings
     const everyone = ctx.group('member')
     const isRestart = ctx.now() > 0
     // Members are not synchronized. One that restarts asks a peer for the current list at once.
@@ -62,7 +61,7 @@ export const member: Process<object, MemberMemory, Message, System> = {
     } else if (timer === 'ack') probeIndirectly(memory, ctx)
     else if (timer === 'sync') {
       startSync(memory, ctx)
-      ctx.setTimer('sync', settingsOf(ctx).syncEveryUs)
+      ctx.setTimer('sync', ctx.settings.syncEveryUs)
     } else onSuspicionTimeout(memory, timer.slice('suspect '.length), ctx)
   },
   // The current period is cut short, so its probe proves nothing and is dropped.
@@ -73,7 +72,7 @@ export const member: Process<object, MemberMemory, Message, System> = {
 }
 
 function startPeriod(memory: MemberMemory, ordered: NodeId | null, ctx: Ctx): void {
-  const { periodUs, ackTimeoutUs, probing } = settingsOf(ctx)
+  const { periodUs, ackTimeoutUs, probing } = ctx.settings
   const seq = ++memory.seq
   memory.periodCount++
   memory.isOrdered = ordered !== null
@@ -88,7 +87,7 @@ function startPeriod(memory: MemberMemory, ordered: NodeId | null, ctx: Ctx): vo
 }
 
 function pickTargets(memory: MemberMemory, ordered: NodeId | null, ctx: Ctx): NodeId[] {
-  const { probing } = settingsOf(ctx)
+  const { probing } = ctx.settings
   const live = livePeers(memory, ctx)
   if (probing === 'all') return ordered === null || live.includes(ordered) ? live : [...live, ordered]
   if (ordered !== null) return [ordered]
@@ -109,7 +108,7 @@ function sample(candidates: NodeId[], count: number, purpose: string, ctx: Ctx):
 function probeIndirectly(memory: MemberMemory, ctx: Ctx): void {
   for (const target of memory.awaited) {
     const candidates = ctx.peers.filter((id) => id !== target && memory.members[id]!.status === 'alive')
-    const helpers = sample(candidates, settingsOf(ctx).indirectProbes, 'helpers', ctx)
+    const helpers = sample(candidates, ctx.settings.indirectProbes, 'helpers', ctx)
     if (helpers.length === 0) ctx.note('noAck', target)
     else ctx.note('asksHelpers', target, helpers.length)
     for (const helper of helpers)

@@ -5,7 +5,6 @@
 // HashiCorp's memberlist, a member can refute that too, and a periodic exchange of whole lists repairs what gossip missed.
 
 import type { NodeId } from '../../../src/kit/index.ts'
-import { settingsOf } from '../settings.ts'
 import type { Ctx, Entry, MemberMemory, Status, Sync } from '../system.ts'
 
 const PRECEDENCE: Readonly<Record<Status, number>> = { alive: 0, suspect: 1, dead: 2 }
@@ -24,7 +23,7 @@ export function overrides(a: Entry, b: Entry): boolean {
 export function suspect(memory: MemberMemory, member: NodeId, ctx: Ctx): void {
   const { status, incarnation } = memory.members[member]!
   if (status !== 'alive') return ctx.note('stillSilent', member, status)
-  if (settingsOf(ctx).suspicionUs === 0) ctx.note('declaresDead', member)
+  if (ctx.settings.suspicionUs === 0) ctx.note('declaresDead', member)
   else ctx.note('suspects', member, incarnation)
   store(memory, createEntry(member, suspectedStatus(ctx), incarnation), ctx)
 }
@@ -51,7 +50,7 @@ function refute(memory: MemberMemory, { status, incarnation }: Entry, ctx: Ctx):
 
 function store(memory: MemberMemory, entry: Entry, ctx: Ctx): void {
   const { member, status } = entry
-  if (status === 'suspect') ctx.setTimer(`suspect ${member}`, settingsOf(ctx).suspicionUs)
+  if (status === 'suspect') ctx.setTimer(`suspect ${member}`, ctx.settings.suspicionUs)
   else if (memory.members[member]!.status === 'suspect') ctx.clearTimer(`suspect ${member}`)
   memory.members[member] = entry
   memory.transmissions[member] = 0
@@ -59,7 +58,7 @@ function store(memory: MemberMemory, entry: Entry, ctx: Ctx): void {
 }
 
 function suspectedStatus(ctx: Ctx): Status {
-  return settingsOf(ctx).suspicionUs === 0 ? 'dead' : 'suspect'
+  return ctx.settings.suspicionUs === 0 ? 'dead' : 'suspect'
 }
 
 /** The updates for one message, least spread first. An accused recipient always hears of it, so that it can refute. */
@@ -71,7 +70,7 @@ export function takeUpdates(
   const isAccused = members[to]!.status !== 'alive'
   const pending = Object.keys(transmissions)
   if (pending.length === 0 && !isAccused) return NO_UPDATES
-  const limit = settingsOf(ctx).retransmitFactor * (32 - Math.clz32(ctx.peers.length))
+  const limit = ctx.settings.retransmitFactor * (32 - Math.clz32(ctx.peers.length))
   const updates = isAccused ? [members[to]!] : []
   for (const member of pending.sort((a, b) => transmissions[a]! - transmissions[b]!)) {
     if (member === to) continue

@@ -2,7 +2,6 @@
 
 import * as kit from '../../../src/kit/index.ts'
 import { awaitedBy } from '../protocol/client.ts'
-import { settingsOf } from '../settings.ts'
 import type { Entry, MemberMemory, PictureView, Status } from '../system.ts'
 import { nameAll, STATUS_HUES } from './words.ts'
 
@@ -37,7 +36,7 @@ export function drawMember(node: Node<'member'>, scene: Scene): kit.DrawnNode {
       kit.queuePart('peers', 2, peers.map(drawEntry)),
       kit.counterPart('probing', summarize(memory?.awaited ?? [])),
       kit.counterPart('updates to send', memory && Object.keys(memory.transmissions).length),
-      kit.timerPart('suspicion', suspicion, settingsOf(scene).suspicionUs === 0 ? 'off' : 'none'),
+      kit.timerPart('suspicion', suspicion, scene.settings.suspicionUs === 0 ? 'off' : 'none'),
     ],
   } as const
   if (memory === null) return { ...kit.PLAIN, ...card, caption: 'crashed' }
@@ -86,7 +85,7 @@ function describeProbe({ id, timers }: Node<'member'>, memory: MemberMemory, sce
   const { awaited } = memory
   if (awaited.length > 0 && timers.ack === undefined) {
     const hasHelpers =
-      settingsOf(scene).indirectProbes > 0 &&
+      scene.settings.indirectProbes > 0 &&
       listedAs(memory, 'alive').some((peer) => peer !== id && peer !== awaited[0])
     return `no ack from ${summarize(awaited)}; ${hasHelpers ? 'asked helpers' : 'no helpers'}`
   }
@@ -116,7 +115,7 @@ export function drawCache(
       .map((text): kit.PartValue => ({ text, state: STATES.alive, hue: STATUS_HUES.alive })),
   ]
   const setUs = fetchedUs === null ? null : scene.nowUs - (clock.monotonicUs - fetchedUs)
-  const ttl = setUs === null ? null : { setUs, dueUs: setUs + settingsOf(scene).cacheTtlUs }
+  const ttl = setUs === null ? null : { setUs, dueUs: setUs + scene.settings.cacheTtlUs }
   const caption =
     fetchedUs === null
       ? 'no list yet'

@@ -2,7 +2,6 @@
 
 import * as kit from '../../../src/kit/index.ts'
 import type { Source } from '../observer/claims.ts'
-import { settingsOf } from '../settings.ts'
 import type { Entry, MemberMemory, PictureView } from '../system.ts'
 
 type Node<P> = PictureView['nodes'][number] & { readonly process: P }
@@ -52,7 +51,7 @@ function explainStopped(id: kit.NodeId, peers: readonly Running[], view: Picture
       ? 'With suspicion off, one probe is enough'
       : rumor.holders.some(({ entry }) => entry.status === 'dead')
         ? `${id} did not refute in time, so it was declared dead`
-        : `${id} has ${kit.milliseconds(settingsOf(view).suspicionUs)} ms to refute before it is declared dead`
+        : `${id} has ${kit.milliseconds(view.settings.suspicionUs)} ms to refute before it is declared dead`
   return `${describeRumor(rumor)}. ${rule}`
 }
 
@@ -99,7 +98,7 @@ function explainCut({ id, memory }: Running, peers: readonly Running[], view: Pi
   const bridged = far.filter((peer) => near.some((helper) => !isApart(helper, peer)))
   const link = bridged.find((peer) => peer > id)
   if (link !== undefined)
-    return settingsOf(view).indirectProbes > 0
+    return view.settings.indirectProbes > 0
       ? `Direct pings between ${id} and ${link} fail, but a probe still succeeds if a helper relays the ack`
       : `Indirect probes are off, so every probe between ${id} and ${link} fails. Refutations travel through other members`
   // A member that is cut off from everyone has its own reason.
@@ -123,7 +122,7 @@ export function explainClient({ id, memory, paused }: Node<'client'>, view: Pict
     return `${id}’s registry ${registry} is ${kit.absence(view, registry)}. After a lookup times out, ${id} asks the next member`
   const source = kit.nodesRunning(view.nodes, 'member').find((node) => node.id === registry)!
   if (source.memory!.members[absent]!.status === 'dead')
-    return settingsOf(view).cacheTtlUs === 0
+    return view.settings.cacheTtlUs === 0
       ? null
       : `${id} keeps ${absent} in its round robin until the cache TTL expires and a lookup succeeds`
   return kit.canTalk(view, registry, absent)

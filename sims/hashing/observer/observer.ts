@@ -12,7 +12,7 @@ import { whyNotFresh } from '../guaranteeLimits.ts'
 import type { Finished, Task } from '../protocol/clientState.ts'
 import { isMember, isOverlapping, keysOf, knowsPlaces, type View } from '../protocol/layout.ts'
 import { murmur3 } from '../protocol/placement/hash.ts'
-import { type Rec, settingsOf } from '../protocol/state.ts'
+import type { Rec } from '../protocol/state.ts'
 import type { NodeView, Observer, Report, WorldView } from '../system.ts'
 import { checkLayout } from './layoutChecks.ts'
 import { listLostKeys } from './lostKeys.ts'
@@ -60,7 +60,7 @@ export const observer: Observer = {
 
   after(truth, world, node, report) {
     const view = world.nodes[node]!
-    if (settingsOf(world).meanwhile === 'miss') truth.missUs = world.nowUs
+    if (world.settings.meanwhile === 'miss') truth.missUs = world.nowUs
     if (view.process === 'store' || view.process === 'cache') watchTally(truth, node, view.memory)
     if (view.process === 'directory') watchDepartures(truth, world, view.disk.view)
     if (view.process === 'directory') watchDirectory(truth, world, view)
@@ -109,7 +109,7 @@ function watchDirectory(truth: Truth, world: WorldView, { disk }: NodeView<'dire
 }
 
 function askedNow(world: WorldView): Asked {
-  const { scheme, tokens, epsilon, isSpread, apart } = settingsOf(world)
+  const { scheme, tokens, epsilon, isSpread, apart } = world.settings
   return { scheme, tokens, epsilon, isSpread, apart }
 }
 
@@ -310,7 +310,7 @@ function markStale(truth: Truth, world: WorldView, { id, result }: Operation, ex
 
 /** Reads are sure to meet a write if all layouts since were such, no disk was lost, and nobody asked for less. */
 function isPromised(truth: Truth, world: WorldView, { invokedUs }: Operation, floor: Acked): boolean {
-  const { clientCacheUs } = settingsOf(world)
+  const { clientCacheUs } = world.settings
   const isLoose = truth.layout === null || !isOverlapping(truth.layout) || truth.loose !== floor.loose
   return (
     isStore(truth) &&

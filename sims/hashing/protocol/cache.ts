@@ -3,7 +3,6 @@
 // database. When it crashes it has forgotten everything, and nothing is lost but time.
 
 import type { NodeId, NodeState } from '../../../src/kit/index.ts'
-import type { StoreSettings } from '../settings.ts'
 import type { Ctx, Process } from '../system.ts'
 import type { Get, Loaded, Put } from './messages.ts'
 import { counted, type Pace, STILL } from './pace.ts'
@@ -37,8 +36,7 @@ const MAX_MISSES = 200
 export const cache: Process<object, CacheMemory> = {
   name: 'cache',
 
-  serviceUs: ({ type }, settings) =>
-    type === 'Get' || type === 'Put' ? (settings as unknown as StoreSettings).serviceUs : 0,
+  serviceUs: ({ type }, settings) => (type === 'Get' || type === 'Put' ? settings.serviceUs : 0),
 
   format: () => ({}),
 

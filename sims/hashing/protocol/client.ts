@@ -10,7 +10,6 @@ import { MAX_SALTS, pairName, pairOf, type QueryBy, salted, userOf } from './key
 import { nodesFor, type View } from './layout.ts'
 import type { Done, Got, Located, Scanned } from './messages.ts'
 import { lookUp, targetOf } from './routing.ts'
-import { settingsOf } from './state.ts'
 import { drawKey, isCelebrity } from './workload.ts'
 
 export const client: Process<object, ClientMemory> = {
@@ -19,7 +18,7 @@ export const client: Process<object, ClientMemory> = {
   format: () => ({}),
 
   boot(_disk, ctx) {
-    const { clientTimeoutUs } = settingsOf(ctx)
+    const { clientTimeoutUs } = ctx.settings
     think(ctx)
     if (ctx.now() > 0) ctx.send(ctx.group('directory')[0]!, { type: 'AskView', epoch: 0 })
     ctx.setTimer('view', clientTimeoutUs)
@@ -96,7 +95,7 @@ function answerAskView({ memory }: State, from: NodeId, epoch: number, ctx: Clie
 function onViewTimer({ memory }: State, ctx: ClientCtx): void {
   if (memory.view !== null) return
   ctx.send(ctx.group('directory')[0]!, { type: 'AskView', epoch: 0 })
-  ctx.setTimer('view', settingsOf(ctx).clientTimeoutUs)
+  ctx.setTimer('view', ctx.settings.clientTimeoutUs)
 }
 
 /** Whoever answers knows a newer view: it is asked for it. */
@@ -126,7 +125,7 @@ function taskOf(order: Order, ctx: ClientCtx): Task | null {
 
 /** A read asks for one of a salted key's names, a write goes to all of them. */
 function keyTask(f: 'read' | 'write', key: string, value: number, ctx: ClientCtx): Task {
-  const { salts, readFrom } = settingsOf(ctx)
+  const { salts, readFrom } = ctx.settings
   const length = Math.min(salts, MAX_SALTS)
   const isSalted = length > 1 && isCelebrity(key, ctx)
   const names = isSalted ? Array.from({ length }, (_, i) => salted(key, i)) : [key]
@@ -184,7 +183,7 @@ function begin(state: State, task: Task, ctx: ClientCtx): void {
 
 function rememberedNow({ memory }: State, { f, key }: Task, ctx: ClientCtx): Remembered | null {
   const known = memory.remembered[key]
-  const isOn = settingsOf(ctx).clientCacheUs > 0
+  const isOn = ctx.settings.clientCacheUs > 0
   return f === 'read' && isOn && known !== undefined && known.untilUs > ctx.now() ? known : null
 }
 
@@ -197,7 +196,7 @@ function fromMemory(state: State, { value, version, tag }: Remembered, ctx: Clie
 /** Sends what is still to be asked. */
 function ask(task: Task, memory: ClientMemory, ctx: ClientCtx): void {
   const { view, n } = memory
-  ctx.setTimer('retry', settingsOf(ctx).clientTimeoutUs)
+  ctx.setTimer('retry', ctx.settings.clientTimeoutUs)
   if (view === null) return ctx.note('noView')
   const { epoch } = view
   if (task.step === 'scan') return askAll(task, view, n, ctx)
@@ -256,7 +255,7 @@ function onVersion(task: Task, from: NodeId, m: Got, memory: ClientMemory, ctx: 
 }
 
 function remember({ memory }: State, key: string, { value, version, tag }: Got, ctx: ClientCtx): void {
-  const { clientCacheUs } = settingsOf(ctx)
+  const { clientCacheUs } = ctx.settings
   if (clientCacheUs === 0 || value === null) return
   const known = { value, version, tag, untilUs: ctx.now() + clientCacheUs }
   memory.remembered = { ...memory.remembered, [key]: known }
@@ -302,7 +301,7 @@ function onRetry(state: State, ctx: ClientCtx): void {
   const { memory } = state
   const { task } = memory
   if (task === null) return
-  if (task.attempts >= settingsOf(ctx).clientRetries) {
+  if (task.attempts >= ctx.settings.clientRetries) {
     const outcome = isWrite(task) ? 'unknown' : 'fail'
     ctx.note('gaveUp', task.f, task.key, outcome)
     return end(state, outcome, null, 0, '', ctx)
@@ -336,7 +335,7 @@ function end(
 // Operations it sends by itself.
 
 function onWorkload(state: State, ctx: ClientCtx): void {
-  const { workloadReads, workloadQueries, queryBy } = settingsOf(ctx)
+  const { workloadReads, workloadQueries, queryBy } = ctx.settings
   const key = drawKey(ctx)
   const isRead = ctx.random('workload read') < workloadReads
   const isQuery = ctx.random('workload query') < workloadQueries

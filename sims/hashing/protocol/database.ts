@@ -2,7 +2,6 @@
 // one at a time, so when caches lose what they had it is what everybody waits for.
 
 import type { NodeId, NodeState } from '../../../src/kit/index.ts'
-import type { StoreSettings } from '../settings.ts'
 import type { Ctx, Process } from '../system.ts'
 import type { Load, Save } from './messages.ts'
 import { counted, type Pace, STILL } from './pace.ts'
@@ -23,8 +22,7 @@ export interface DatabaseMemory {
 export const database: Process<DatabaseDisk, DatabaseMemory> = {
   name: 'database',
 
-  serviceUs: ({ type }, settings) =>
-    type === 'Load' || type === 'Save' ? (settings as unknown as StoreSettings).databaseUs : 0,
+  serviceUs: ({ type }, settings) => (type === 'Load' || type === 'Save' ? settings.databaseUs : 0),
 
   format: () => ({ data: {}, last: {} }),
 

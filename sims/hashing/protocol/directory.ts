@@ -10,7 +10,6 @@ import { assigned } from './placement/directory.ts'
 import type { Member } from './placement/placement.ts'
 import { splitAt } from './placement/ranges.ts'
 import { planLayout } from './plan.ts'
-import { settingsOf } from './state.ts'
 
 /** A node that there is, whether it is a member or not. */
 export interface Seat extends Member {
@@ -260,7 +259,7 @@ function isOtherwise(a: Layout, b: Layout): boolean {
 }
 
 function lookForSilent(state: State, view: View, ctx: DirectoryCtx): void {
-  const { removeAfterUs } = settingsOf(ctx)
+  const { removeAfterUs } = ctx.settings
   const { memory } = state
   if (removeAfterUs === 0) return
   const wasAsking = ctx.now() - memory.lastPingUs < 2 * TICK_US

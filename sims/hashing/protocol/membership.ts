@@ -4,7 +4,7 @@
 import type { NodeId } from '../../../src/kit/index.ts'
 import { isMember, isOwedKeys, isOwner, keysOf, ownersOf, takesOver, type View } from './layout.ts'
 import type { ReplicaMessage, Scan, StoreMessage } from './messages.ts'
-import { FIRST, keep, type State, type StoreCtx, settingsOf } from './state.ts'
+import { FIRST, keep, type State, type StoreCtx } from './state.ts'
 
 /** How long a node waits for an answer about membership before it asks again. */
 const ASK_AGAIN_US = 150_000
@@ -169,5 +169,5 @@ export function tellView({ disk }: State, to: NodeId, epoch: number, ctx: StoreC
 
 /** Where keys on their way are waited for. */
 export function isWaiting({ memory }: State, ctx: StoreCtx): boolean {
-  return settingsOf(ctx).meanwhile === 'wait' && memory.pull !== null && !memory.pull.isReady
+  return ctx.settings.meanwhile === 'wait' && memory.pull !== null && !memory.pull.isReady
 }

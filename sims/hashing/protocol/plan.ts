@@ -1,16 +1,16 @@
 // What the directory makes of the settings: the layout that is asked for. Rules that are left out are left out here.
 
-import type { Plan, Settings } from '../../../src/kit/index.ts'
+import type { Plan } from '../../../src/kit/index.ts'
+import type { StoreSettings } from '../settings.ts'
 import { evenStarts, namedKeys } from './keys.ts'
 import { type Layout, optionsOf } from './layout.ts'
 import type { Member } from './placement/placement.ts'
 import { schemeOf } from './placement/schemes.ts'
-import { settingsOf } from './state.ts'
 
 interface Asked {
   /** Shards have as many `copies` as replicas, whatever the setting says. */
   readonly plan?: Plan
-  readonly settings: Settings
+  readonly settings: StoreSettings
   readonly broken: Readonly<Record<string, boolean>>
 }
 
@@ -26,7 +26,7 @@ export function planLayout(
 ): Layout {
   const { broken } = asked
   const { scheme, tokens, parts, epsilon, copies, isSpread, apart, writes, reads, partitionBy, posts } =
-    settingsOf(asked)
+    asked.settings
   const count = before?.posts ?? posts
   const keys = namedKeys(asked.plan)
   const layout: Layout = {

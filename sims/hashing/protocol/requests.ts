@@ -20,7 +20,6 @@ import {
   recordOf,
   type State,
   type StoreCtx,
-  settingsOf,
 } from './state.ts'
 
 /** A request is handed on so often; nodes that disagree must not play ball with it. */
@@ -40,7 +39,7 @@ export function onRequest(state: State, from: NodeId, request: Get | Put, ctx: S
     state.memory.waiting = [...others, { from, message: request }]
     return ctx.note('waitsForKey', request.key, request.client)
   }
-  if (isComing && request.type === 'Get' && settingsOf(ctx).meanwhile === 'miss')
+  if (isComing && request.type === 'Get' && ctx.settings.meanwhile === 'miss')
     return answerAlone(state, request, ctx)
   coordinate(state, view, request, ctx)
 }

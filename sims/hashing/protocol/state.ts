@@ -1,6 +1,6 @@
 // What a node of the store keeps, on disk and in memory, and what of the settings it goes by.
 
-import type { NodeId, NodeState, Settings } from '../../../src/kit/index.ts'
+import type { NodeId, NodeState } from '../../../src/kit/index.ts'
 import type { StoreSettings } from '../settings.ts'
 import type { Ctx } from '../system.ts'
 import type { View } from './layout.ts'
@@ -111,8 +111,8 @@ export function countServed(memory: Pick<Memory, 'served' | 'servedPace'>, nowUs
   memory.servedPace = counted(memory.servedPace, nowUs)
 }
 
-export function settingsOf(ctx: { readonly settings: Settings }): StoreSettings {
-  return ctx.settings as unknown as StoreSettings
+export function settingsOf(from: { readonly settings: StoreSettings }): StoreSettings {
+  return from.settings
 }
 
 export const NOTHING: Rec = Object.freeze({ version: 0, tag: '', value: 0 })

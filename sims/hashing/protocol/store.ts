@@ -31,7 +31,6 @@
 //   observer.ts     what is promised                     rules.ts        the rules that can be left out
 
 import type { NodeId } from '../../../src/kit/index.ts'
-import type { StoreSettings } from '../settings.ts'
 import type { Process } from '../system.ts'
 import { onHintStored, onHintsTimer, onOpsTimer } from './hints.ts'
 import { isAskedFor } from './keys.ts'
@@ -48,7 +47,7 @@ export const store: Process<Disk, Memory> = {
 
   /** Requests take time, and so does every key that is moved, at both ends. What is said about views takes none. */
   serviceUs(message, settings) {
-    const { serviceUs, recordBytes, bytesPerSecond } = settings as unknown as StoreSettings
+    const { serviceUs, recordBytes, bytesPerSecond } = settings
     if (message.type === 'Want' || message.type === 'Data')
       return Math.floor((message.count * recordBytes * 1_000_000) / bytesPerSecond)
     return REQUESTS.has(message.type) ? serviceUs : 0

@@ -17,7 +17,6 @@ import {
   type Source,
   type State,
   type StoreCtx,
-  settingsOf,
 } from './state.ts'
 
 /** Without an answer for this long a node asks again: and longer where keys take long, or nobody has answered before. */
@@ -42,7 +41,7 @@ export function beginPull(state: State, view: View, ctx: StoreCtx): void {
 
 /** Asking for what is still on its way would only make it later. */
 function windClock({ silences }: Pull, ctx: StoreCtx): void {
-  const { chunkKeys, recordBytes, bytesPerSecond } = settingsOf(ctx)
+  const { chunkKeys, recordBytes, bytesPerSecond } = ctx.settings
   const chunkUs = Math.floor((chunkKeys * recordBytes * 1_000_000) / bytesPerSecond)
   const times = Math.min(MAX_PATIENCE, 1 << Math.min(silences, 10))
   ctx.setTimer('pull', times * (ASK_AGAIN_US + 2 * ctx.farthestUs + 4 * chunkUs))
@@ -96,7 +95,7 @@ export function onData(state: State, from: NodeId, m: Data, ctx: StoreCtx): void
     ctx,
   )
   state.memory.takenKeys += taken
-  state.memory.takenBytes += taken * settingsOf(ctx).recordBytes
+  state.memory.takenBytes += taken * ctx.settings.recordBytes
   hearSomething(state, ctx)
   const come = m.records.map(({ key }) => key)
   source.asked = source.asked.filter((key) => !come.includes(key))
@@ -126,7 +125,7 @@ function wantMore(state: State, from: NodeId, source: Source, ctx: StoreCtx): vo
   const elsewhere = new Set(Object.keys(pull.sources).flatMap((id) => pull.sources[id]!.asked))
   const keys = missing(state, source)
     .filter(({ key }) => !elsewhere.has(key))
-    .slice(0, settingsOf(ctx).chunkKeys)
+    .slice(0, ctx.settings.chunkKeys)
     .map(({ key }) => key)
   if (keys.length === 0) return
   source.asked = Object.freeze(keys)

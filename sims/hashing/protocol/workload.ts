@@ -3,10 +3,9 @@
 
 import type { ClientCtx } from './clientState.ts'
 import { celebrity, firstRecent, namedKeys, postName } from './keys.ts'
-import { settingsOf } from './state.ts'
 
 export function drawKey(ctx: ClientCtx): string {
-  const { posts, crowd, crowdShare } = settingsOf(ctx)
+  const { posts, crowd, crowdShare } = ctx.settings
   const place = ctx.random('workload key')
   const isWithCrowd = ctx.random('workload crowd') < crowdShare
   const named = namedKeys(ctx.plan)
@@ -19,6 +18,6 @@ export function drawKey(ctx: ClientCtx): string {
 
 /** The key that is salted, if any is. */
 export function isCelebrity(key: string, ctx: ClientCtx): boolean {
-  const { crowd, posts } = settingsOf(ctx)
+  const { crowd, posts } = ctx.settings
   return crowd === 'celebrity' && key === celebrity(posts)
 }

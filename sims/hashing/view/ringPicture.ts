@@ -10,7 +10,6 @@ import type {
 import { isMember, type Layout, ownersOf, type View } from '../protocol/layout.ts'
 import type { StoreMessage } from '../protocol/messages.ts'
 import { servedLately } from '../protocol/pace.ts'
-import type { StoreSettings } from '../settings.ts'
 import type { NodeView, PictureView } from '../system.ts'
 import { findOutage, type Outage } from './availability.ts'
 import { verdictsOf } from './copies.ts'
@@ -41,9 +40,7 @@ export function ringOf(all: PictureView, view: View | null): RingPicture | null 
     ...(outage !== null && { outageReason: outage.reason }),
     flights: flightsOf(all, keepers, laid),
     behind: behindOf(all, keepers, view, laid),
-    keyBytes: keepers.every(({ process }) => process === 'cache')
-      ? null
-      : (all.settings as unknown as StoreSettings).recordBytes,
+    keyBytes: keepers.every(({ process }) => process === 'cache') ? null : all.settings.recordBytes,
   }
 }
 

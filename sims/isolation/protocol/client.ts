@@ -3,7 +3,6 @@
 
 import { type Operation, think } from '../../../src/kit/index.ts'
 import { orderProblem, parseOrder, type Task } from '../orders.ts'
-import { settingsOf } from '../settings.ts'
 import type { Ctx, Process, Query, Result } from '../system.ts'
 import {
   formatReply,
@@ -139,11 +138,11 @@ function isEnd(verb: Verb): boolean {
 
 function transmit(query: Query, ctx: ClientCtx): void {
   ctx.send(ctx.group('database')[0]!, query)
-  ctx.setTimer('retry', settingsOf(ctx).clientTimeoutUs)
+  ctx.setTimer('retry', ctx.settings.clientTimeoutUs)
 }
 
 function onTimeout(memory: ClientMemory, ctx: ClientCtx): void {
-  if (memory.retransmissions++ >= settingsOf(ctx).clientRetries) return fail(memory, 'timeout', ctx)
+  if (memory.retransmissions++ >= ctx.settings.clientRetries) return fail(memory, 'timeout', ctx)
   ctx.note('retransmits')
   transmit(memory.query!, ctx)
 }
@@ -155,7 +154,7 @@ function sendKeepalive({ transaction }: ClientMemory, ctx: ClientCtx): void {
 }
 
 function armKeepalive(ctx: ClientCtx): void {
-  ctx.setTimer('keepalive', Math.ceil(settingsOf(ctx).sessionTimeoutUs / 4))
+  ctx.setTimer('keepalive', Math.ceil(ctx.settings.sessionTimeoutUs / 4))
 }
 
 function complete(memory: ClientMemory, { xid, bootUs, rows, error }: Result, ctx: ClientCtx): void {

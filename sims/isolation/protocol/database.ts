@@ -2,7 +2,7 @@
 // request numbers, so a retransmitted statement runs only once, and with the server's boot time, so none survives a crash.
 
 import type { NodeId } from '../../../src/kit/index.ts'
-import { DEFAULT_ROWS, settingsOf } from '../settings.ts'
+import { DEFAULT_ROWS } from '../settings.ts'
 import type { Ctx, Process, Query, Result } from '../system.ts'
 import { formatRows, isWrite, nameRange, type Range, type Row, type SqlError } from './sql.ts'
 import { type Effect, findTransaction, type Store, type Transaction } from './store/mvcc.ts'
@@ -101,7 +101,7 @@ function handle(disk: Readonly<Disk>, memory: DatabaseMemory, ctx: DatabaseCtx, 
   if (memory.isFlushDue && memory.flushing === null) flush(disk, memory, ctx)
   if (!memory.isSweepArmed && store.active.length > 0) {
     memory.isSweepArmed = true
-    ctx.setTimer('sweep', Math.ceil(settingsOf(ctx).sessionTimeoutUs / 4))
+    ctx.setTimer('sweep', Math.ceil(ctx.settings.sessionTimeoutUs / 4))
   }
 }
 
@@ -121,7 +121,7 @@ function onQuery(memory: DatabaseMemory, from: NodeId, query: Query, ctx: Databa
   const open = store.active.find((each) => each.session === from && !each.isCommitting)
   if (verb === 'begin') {
     if (open !== undefined) abort(store, open, 'connectionLost')
-    return begin(store, from, n, settingsOf(ctx).isolation)
+    return begin(store, from, n, ctx.settings.isolation)
   }
   if (open?.xid !== query.xid || query.bootUs !== memory.bootUs) {
     ctx.note('unknownTransaction', query.xid, from)
@@ -140,7 +140,7 @@ function commit(memory: DatabaseMemory, transaction: Transaction, ctx: DatabaseC
   if (!transaction.isCommitting) return
   if (transaction.writes.length === 0) return finishCommit(store, transaction)
   ctx.append('wal', { xid: transaction.xid, key: null, value: null })
-  const { synchronousCommit, walWriterDelayUs } = settingsOf(ctx)
+  const { synchronousCommit, walWriterDelayUs } = ctx.settings
   // Right after the setting is turned off, a commit must not overtake those that still wait.
   const isBehindOthers = store.active.some((other) => other !== transaction && other.isCommitting)
   if ((synchronousCommit && !ctx.broken.commitsBeforeFlush) || isBehindOthers) {
@@ -179,7 +179,7 @@ function closeDeadSessions(memory: DatabaseMemory, ctx: DatabaseCtx): void {
   memory.isSweepArmed = false
   for (const transaction of memory.store.active) {
     const { heardUs } = memory.sessions.find(({ client }) => client === transaction.session)!
-    if (!transaction.isCommitting && ctx.now() - heardUs > settingsOf(ctx).sessionTimeoutUs)
+    if (!transaction.isCommitting && ctx.now() - heardUs > ctx.settings.sessionTimeoutUs)
       abort(memory.store, transaction, 'connectionLost')
   }
 }

@@ -22,7 +22,7 @@ import {
   type VersionedRow,
 } from '../protocol/store/mvcc.ts'
 import { listCommitted } from '../protocol/store/wal.ts'
-import { schemaOf, settingsOf } from '../settings.ts'
+import { schemaOf } from '../settings.ts'
 import type { NodeView, PictureView } from '../system.ts'
 import { explainDamage, explainStatement, explainWait } from './reasons.ts'
 
@@ -59,7 +59,7 @@ export function picture(view: PictureView): ReturnType<Sim['picture']> {
   const maxUnseen = view.settings.workloadEveryUs === 0 ? Number.POSITIVE_INFINITY : MAX_UNSEEN_VERSIONS
   const database: DatabasePicture = {
     node: server.id,
-    level: LEVEL_NAMES[settingsOf(view).isolation],
+    level: LEVEL_NAMES[view.settings.isolation],
     columns,
     sessions: view.nodes.filter((node) => node.process === 'client').map((node) => drawSession(node, server)),
     statements: listStatements(view).map((operation) => drawStatement(operation, view)),

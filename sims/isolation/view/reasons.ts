@@ -3,7 +3,6 @@
 import { counted, type Operation } from '../../../src/kit/index.ts'
 import type { Truth } from '../observer/observer.ts'
 import { replyOf } from '../outcome.ts'
-import { settingsOf } from '../settings.ts'
 import type { PictureView } from '../system.ts'
 
 /** The figure has room for about this many statements. */
@@ -29,12 +28,12 @@ function explainError(operation: Operation, view: PictureView): string | null {
   if (error === 'connectionLost')
     return `T${xid} is no longer open: a restart or a session timeout ended it.${doubt}`
   if (error !== 'timeout') return null
-  const { clientTimeoutUs, clientRetries } = settingsOf(view)
+  const { clientTimeoutUs, clientRetries } = view.settings
   return `The session gave up after ${counted(clientRetries + 1, 'attempt')} of ${clientTimeoutUs / 1e6} s without a reply.${doubt}`
 }
 
 export function explainWait(holder: number, key: string, view: PictureView): string {
-  const seconds = settingsOf(view).sessionTimeoutUs / 1e6
+  const seconds = view.settings.sessionTimeoutUs / 1e6
   return `T${holder} holds the row lock on ${key} until it ends, or until its session has been silent for over ${seconds} s.`
 }
 

@@ -1,7 +1,6 @@
 // The file: whether each write was made from what it replaces, by the newest holder, and stays once it was answered.
 
 import { type Entry, fileIn } from '../protocol/storage.ts'
-import { settingsOf } from '../settings.ts'
 import type { NodeView, Report, WorldView } from '../system.ts'
 import { grantOf, type Truth } from './truth.ts'
 
@@ -31,7 +30,7 @@ function onEntry(truth: Truth, world: WorldView, log: readonly Entry[], at: numb
   const before = log[at - 1]
   const grant = grantOf(truth, entry.token)
   if (grant !== undefined) grant.writes++
-  const { storage } = settingsOf(world)
+  const { storage } = world.settings
   if (storage === 'tokens' && before !== undefined && entry.token < before.token)
     report.violate('noStaleWrite', entry.worker, entry.token, before.worker, before.token)
   const overwritten = log.slice(entry.base, at).filter((each) => !isSameWrite(each, entry))
@@ -48,7 +47,7 @@ function onLost(truth: Truth, world: WorldView, lost: Entry, by: Entry, report: 
   truth.lost++
   const grant = grantOf(truth, lost.token)
   if (grant !== undefined) grant.lost++
-  if (settingsOf(world).storage !== 'nothing')
+  if (world.settings.storage !== 'nothing')
     report.violate('noLostUpdate', by.worker, by.value, lost.value, lost.worker)
   const operation = truth.jobs[jobName(lost.client, lost.n)]
   if (operation === undefined || truth.wrong.some((wrong) => wrong.operation === operation)) return

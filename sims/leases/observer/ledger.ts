@@ -1,9 +1,9 @@
 // Every version the file ever had and the version it was made from, including versions that its disk has since lost.
 
-import type { EventRef, NodeView, WorldView } from '../../../src/kit/index.ts'
+import type { EventRef, NodeView } from '../../../src/kit/index.ts'
 import type { ClientMemory } from '../protocol/client.ts'
 import type { Entry, StorageDisk } from '../protocol/storage.ts'
-import { settingsOf } from '../settings.ts'
+import type { WorldView } from '../system.ts'
 
 export interface Version extends EventRef {
   readonly entry: Entry
@@ -28,7 +28,7 @@ export function emptyLedger(): Ledger {
 }
 
 export function updateLedger(ledger: Ledger, world: WorldView, { process, disk, memory }: NodeView): void {
-  ledger.isDisrupted ||= world.faults.length > 0 || settingsOf(world).lossProbability > 0
+  ledger.isDisrupted ||= world.faults.length > 0 || world.settings.lossProbability > 0
   if (process === 'storage') recordVersions(ledger, world, disk)
   const client: ClientMemory | null = process === 'client' ? memory : null
   if (client !== null && client.task !== null) ledger.jobNumbers[client.operation] = disk.n

@@ -2,7 +2,7 @@
 // something is broken, and for a while after that, nothing is judged.
 
 import { atFarthest } from '../../../src/kit/index.ts'
-import { type LeaseSettings, settingsOf } from '../settings.ts'
+import type { LeaseSettings } from '../settings.ts'
 import type { Report, WorldView } from '../system.ts'
 import type { Truth } from './truth.ts'
 
@@ -21,7 +21,7 @@ export function calmUs(settings: LeaseSettings): number {
 export function checkLiveness(truth: Truth, world: WorldView, report: Report): void {
   if (world.nowUs < truth.nextLookUs) return
   truth.nextLookUs = world.nowUs + LOOK_EVERY_US
-  const settings = settingsOf(atFarthest(world))
+  const { settings } = atFarthest(world)
   const sinceUs = world.nowUs - calmUs(settings)
   if (world.faults.length > 0 || world.disturbedUs > sinceUs || settings.lossProbability > 0) return
   if (truth.grantedUs > sinceUs) return

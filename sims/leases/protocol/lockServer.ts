@@ -14,7 +14,7 @@
 // promises.ts, what is promised and how to break it; observer/, who holds it and who believes so.
 
 import type { NodeId, NodeState } from '../../../src/kit/index.ts'
-import { clockUs, settingsOf } from '../settings.ts'
+import { clockUs } from '../settings.ts'
 import type { Ctx, Process } from '../system.ts'
 import type { Ask, Release, Renew } from './messages.ts'
 
@@ -107,7 +107,7 @@ function lookAtClock({ memory }: LockState, ctx: LockCtx): void {
     ctx.note('runsOut', lease.worker, lease.token)
     memory.lease = null
     say(memory, 'ranOut', lease, ctx)
-    const { lockDelayUs } = settingsOf(ctx)
+    const { lockDelayUs } = ctx.settings
     if (lockDelayUs > 0) close(memory, 'delay', lockDelayUs, ctx)
   }
   if (memory.closedFor !== null && memory.closedUntilUs <= nowUs) open(memory, ctx)
@@ -151,7 +151,7 @@ function onAsk(state: LockState, from: NodeId, m: Ask, ctx: LockCtx): void {
 
 /** A new token for every grant, on disk before anybody hears of it. */
 function grant({ disk, memory }: LockState, worker: NodeId, { n, atUs }: Ask, ctx: LockCtx): void {
-  const { ttlUs } = settingsOf(ctx)
+  const { ttlUs } = ctx.settings
   const token = disk.token + 1
   ctx.write('token', token)
   ctx.write('ttlUs', ttlUs)

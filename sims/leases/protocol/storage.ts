@@ -8,7 +8,6 @@
 // whomever and under whatever token it is asked for: so a worker that never heard may ask again, and old copies do no harm.
 
 import type { NodeId, NodeState } from '../../../src/kit/index.ts'
-import { settingsOf } from '../settings.ts'
 import type { Ctx, Process } from '../system.ts'
 import type { Read, Refused, Write } from './messages.ts'
 
@@ -74,7 +73,7 @@ function onRead(state: State, from: NodeId, { token }: Read, ctx: StorageCtx): v
 
 function onWrite(state: State, from: NodeId, m: Write, ctx: StorageCtx): void {
   const { disk, memory } = state
-  const { storage: compares } = settingsOf(ctx)
+  const { storage: compares } = ctx.settings
   if (isDone(disk, m) && ctx.broken.noDedup !== true) {
     ctx.note('isDoneAlready', from, m.client, m.n, m.k + 1)
     return answer(state, from, m, ctx)
@@ -96,7 +95,7 @@ function onWrite(state: State, from: NodeId, m: Write, ctx: StorageCtx): void {
 }
 
 function isOld({ token }: StorageMemory, brought: number, ctx: StorageCtx): boolean {
-  return settingsOf(ctx).storage === 'tokens' && brought < token
+  return ctx.settings.storage === 'tokens' && brought < token
 }
 
 function isDone({ last }: StorageDisk, { client, n, k }: Write): boolean {

@@ -9,7 +9,7 @@
 // is not done twice. And whatever happened, it lets go of the token that it had, as a `finally` does.
 
 import type { NodeId, NodeState } from '../../../src/kit/index.ts'
-import { clockUs, settingsOf } from '../settings.ts'
+import { clockUs } from '../settings.ts'
 import type { Ctx, Process } from '../system.ts'
 import type { Granted, Held, Job, LeaseMessage, Lost, Refused, Renewed, Value, Written } from './messages.ts'
 
@@ -134,7 +134,7 @@ function wantLock(state: State, ctx: WorkerCtx): void {
 }
 
 function ask({ memory }: State, ctx: WorkerCtx): void {
-  const { askEveryUs } = settingsOf(ctx)
+  const { askEveryUs } = ctx.settings
   toLock(ctx, { type: 'Ask', n: memory.n, atUs: clockUs(ctx) })
   ctx.setTimer(
     'ask',
@@ -159,14 +159,14 @@ function onGranted({ memory }: State, m: Granted, ctx: WorkerCtx): void {
   memory.phase = 'reads'
   ctx.note('holds', m.token)
   ctx.clearTimer('ask')
-  if (settingsOf(ctx).renews) ctx.setTimer('renew', Math.floor(m.ttlUs / RENEWALS_PER_TTL))
+  if (ctx.settings.renews) ctx.setTimer('renew', Math.floor(m.ttlUs / RENEWALS_PER_TTL))
   readFile(memory, ctx)
 }
 
 function renew({ memory }: State, ctx: WorkerCtx): void {
   if (memory.held === null) return
   toLock(ctx, { type: 'Renew', token: memory.held.token, atUs: clockUs(ctx) })
-  ctx.setTimer('renew', Math.floor(settingsOf(ctx).ttlUs / RENEWALS_PER_TTL))
+  ctx.setTimer('renew', Math.floor(ctx.settings.ttlUs / RENEWALS_PER_TTL))
 }
 
 function onRenewed({ memory }: State, m: Renewed, ctx: WorkerCtx): void {
@@ -211,7 +211,7 @@ function letGo({ memory }: State, ctx: WorkerCtx): void {
 
 function readFile({ held }: WorkerMemory, ctx: WorkerCtx): void {
   toStorage(ctx, { type: 'Read', token: held?.token ?? 0 })
-  ctx.setTimer('retry', settingsOf(ctx).retryUs)
+  ctx.setTimer('retry', ctx.settings.retryUs)
 }
 
 function onValue({ memory }: State, m: Value, ctx: WorkerCtx): void {
@@ -225,13 +225,13 @@ function onValue({ memory }: State, m: Value, ctx: WorkerCtx): void {
 function work(memory: WorkerMemory, ctx: WorkerCtx): void {
   memory.phase = 'works'
   ctx.clearTimer('retry')
-  ctx.setTimer('work', settingsOf(ctx).workUs)
+  ctx.setTimer('work', ctx.settings.workUs)
 }
 
 /** The look at the clock, and then the write: two moments. */
 function look(state: State, ctx: WorkerCtx): void {
   const { memory } = state
-  const { checksClock, gapUs } = settingsOf(ctx)
+  const { checksClock, gapUs } = ctx.settings
   const { token, untilUs } = memory.held!
   const leftUs = untilUs - clockUs(ctx)
   if (checksClock && leftUs <= 0) {
@@ -253,7 +253,7 @@ function write({ memory }: State, ctx: WorkerCtx): void {
 function sendWrite({ job, k, held, value, version }: WorkerMemory, ctx: WorkerCtx): void {
   const { client, n } = job!
   toStorage(ctx, { type: 'Write', token: held!.token, client, n, k, base: version, value: value + 1 })
-  ctx.setTimer('retry', settingsOf(ctx).retryUs)
+  ctx.setTimer('retry', ctx.settings.retryUs)
 }
 
 function again({ memory }: State, ctx: WorkerCtx): void {

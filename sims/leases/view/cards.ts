@@ -14,7 +14,6 @@ import { isSameWrite } from '../observer/file.ts'
 import type { Truth } from '../observer/truth.ts'
 import { fileIn } from '../protocol/storage.ts'
 import type { WorkerMemory } from '../protocol/worker.ts'
-import { settingsOf } from '../settings.ts'
 import type { PictureView } from '../system.ts'
 
 type Node<P> = PictureView['nodes'][number] & { readonly process: P }
@@ -43,7 +42,7 @@ function drawDeadline(
   scene: Scene,
 ): NodePart {
   if (untilUs === undefined) return timerPart(title, null, 'none')
-  const leftUs = untilUs - (settingsOf(scene).clock === 'wall' ? node.clock.wallUs : node.clock.monotonicUs)
+  const leftUs = untilUs - (scene.settings.clock === 'wall' ? node.clock.wallUs : node.clock.monotonicUs)
   const dueUs = scene.nowUs + leftUs
   return timerPart(title, leftUs > 0 ? { setUs: dueUs - Math.max(lengthUs, leftUs), dueUs } : null, 'expired')
 }
@@ -55,7 +54,7 @@ function drawLock(node: Node<'lock'>, scene: Scene): DrawnNode {
   const { lease = null, closedFor = null, closedUntilUs } = memory ?? {}
   const hue = lease && hueOf(lease.token)
   const idle = memory === null ? 'crashed' : closedFor === null ? 'free' : 'wait'
-  const waitUs = closedFor === 'delay' ? settingsOf(scene).lockDelayUs : disk.ttlUs
+  const waitUs = closedFor === 'delay' ? scene.settings.lockDelayUs : disk.ttlUs
   return {
     ...PLAIN,
     glyph: 'coordinator',
@@ -103,7 +102,7 @@ function drawWorker(node: Node<'worker'>, scene: Scene): DrawnNode {
     parts: [
       counterPart('read', copy && `file=${copy.value}`, isOutdated ? { state: 'stale' } : {}),
       counterPart('writes done', memory?.job && `${memory.k}/${memory.job.count}`),
-      drawDeadline('lease', node, held?.untilUs, settingsOf(scene).ttlUs, scene),
+      drawDeadline('lease', node, held?.untilUs, scene.settings.ttlUs, scene),
     ],
     detail: memory && describeWork(memory, scene),
   }
@@ -123,7 +122,7 @@ function describeWork({ phase, value, version, refusal }: WorkerMemory, scene: S
     case 'works':
       return `computing file=${value + 1}`
     case 'poised':
-      return `${settingsOf(scene).checksClock ? 'lease checked; will' : 'about to'} write file=${value + 1}`
+      return `${scene.settings.checksClock ? 'lease checked; will' : 'about to'} write file=${value + 1}`
     case 'writes':
       return `sent file=${value + 1}, waiting for the ack`
   }
@@ -131,7 +130,7 @@ function describeWork({ phase, value, version, refusal }: WorkerMemory, scene: S
 
 function drawStorage(node: Node<'storage'>, scene: Scene): DrawnNode {
   const { disk, memory } = node
-  const { storage } = settingsOf(scene)
+  const { storage } = scene.settings
   const checks = storage === 'tokens' && scene.broken.noFencing === true ? 'nothing' : storage
   const token = memory?.token ?? disk.token
   const lost = scene.truth?.lost ?? 0

@@ -2,7 +2,6 @@
 
 import { canTalk, counted, isCut, milliseconds, type NodeId } from '../../../src/kit/index.ts'
 import { grantOf } from '../observer/truth.ts'
-import { settingsOf } from '../settings.ts'
 import type { PictureView } from '../system.ts'
 
 type Node<P = string> = PictureView['nodes'][number] & { readonly process: P }
@@ -36,7 +35,7 @@ function explainLock({ id, memory, paused }: Node<'lock'>, view: PictureView): s
 
 function explainCounter({ id, disk }: Node<'lock'>, view: PictureView): string | null {
   const { newestToken, reissuedToken } = view.truth
-  const isFenced = settingsOf(view).storage === 'tokens'
+  const isFenced = view.settings.storage === 'tokens'
   if (disk.token < newestToken)
     return `${id}’s disk lost the token counter, which had reached ${newestToken}, so old tokens are issued again, one per grant`
   const grant = grantOf(view.truth, reissuedToken)
@@ -49,7 +48,7 @@ function explainCounter({ id, disk }: Node<'lock'>, view: PictureView): string |
 
 /** Under delays, the lock can be granted again and again while no job makes progress. */
 function explainUnusedLeases(view: PictureView): string | null {
-  const { ttlUs, checksClock, renews } = settingsOf(view)
+  const { ttlUs, checksClock, renews } = view.settings
   if (!checksClock || view.broken.countsFromAnswer === true || view.broken.noTtl === true) return null
   if (!view.faults.some(({ command }) => DELAYS.includes(command.kind))) return null
   const { grants } = view.truth
@@ -80,7 +79,7 @@ function explainWorker(node: Node<'worker'>, view: PictureView): string | null {
     return `${id} cannot renew with ${lock}, but may use the lock until the lease expires on its own clock`
   if (server === undefined || canTalk(view, id, server)) return null
   if (phase === 'asks') return `${id} may not write without the lock, so it keeps retrying ${server}`
-  return settingsOf(view).renews
+  return view.settings.renews
     ? `${id} keeps renewing its lease while it waits for ${server}, which blocks other workers`
     : null
 }

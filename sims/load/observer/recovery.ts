@@ -3,7 +3,6 @@
 // the system is another, nothing of the kind is promised.
 
 import { S } from '../../../src/kit/index.ts'
-import { settingsOf } from '../settings.ts'
 import type { NodeView, WorldView } from '../system.ts'
 import { burstUsed, type Level } from './levels.ts'
 
@@ -80,7 +79,7 @@ export function recoveryAfter(
   const { nowUs, disturbedUs, faults, settings } = world
   if (disturbedUs !== recovery.disturbedUs) disturb(recovery, world, users, burstUsed(levels))
   if (recovery.stage === 'calm' || faults.length > 0) return null
-  const { recoveryUs } = settingsOf({ settings })
+  const { recoveryUs } = settings
   if (nowUs < disturbedUs + recoveryUs) return null
   if (recovery.stage === 'disturbed') {
     recovery.stage = 'measured'

@@ -13,13 +13,13 @@ import {
   type WhichRequest,
   type WhyNotQuestion,
 } from '../../../src/kit/index.ts'
-import { settingsOf } from '../settings.ts'
+import type { LoadSystem } from '../system.ts'
 import { REASONS } from '../view/words.ts'
 import { endedLately, requestOf } from './find.ts'
 import { followAll, type Hop, type Request } from './hops.ts'
 import { type Part, partsOf } from './time.ts'
 
-export const requests: Requests = {
+export const requests: Requests<LoadSystem> = {
   report(look, which) {
     const ended = endedLately(look)
     const chosen = choose(look, ended, which)
@@ -33,7 +33,7 @@ export const requests: Requests = {
   whySlow(look) {
     const ended = endedLately(look)
     const slowest = bySpeed(ended).slice(-Math.max(1, Math.round(ended.length / 100)))
-    const { goalUs } = settingsOf({ settings: look.view.settings })
+    const { goalUs } = look.view.settings
     if (slowest.length === 0 || latencyOf(slowest[0]!) <= goalUs) return null
     followAll(look, slowest)
     return slowQuestion(look, slowest)

@@ -5,21 +5,20 @@ import {
   milliseconds,
   S,
   type Samples,
-  type Settings,
   samplesPerPoint,
   type TimeChart,
   type TimeLine,
 } from '../../../src/kit/index.ts'
 import { percentileUs } from '../parts/latency.ts'
-import { settingsOf } from '../settings.ts'
+import type { LoadSettings } from '../settings.ts'
 import type { NodeView } from '../system.ts'
 import { boxBetween, cacheBetween, placesOf, usersBetween, wireBetween } from './gauges.ts'
 
 /** A hit rate over fewer reads is noise, and gets no chart. */
 const MIN_READS = 3
 
-export function comeback(settings: Settings): Comeback {
-  return { invariant: 'comesBack', withinUs: settingsOf({ settings }).recoveryUs }
+export function comeback(settings: LoadSettings): Comeback {
+  return { invariant: 'comesBack', withinUs: settings.recoveryUs }
 }
 
 /** What happened in the second before each point. */
@@ -40,10 +39,10 @@ interface Point {
 export function timeCharts(
   samples: Samples,
   nodes: readonly NodeView[],
-  settings: Settings,
+  settings: LoadSettings,
 ): readonly TimeChart[] {
   const points = pointsOf(samples, nodes)
-  const { goalUs } = settingsOf({ settings })
+  const { goalUs } = settings
   const line = (
     id: string,
     title: string,

@@ -15,7 +15,6 @@ import { lengthOf } from '../parts/fifo.ts'
 import { isReplicated } from '../parts/roles.ts'
 import type { Call } from '../protocol/call/known.ts'
 import type { ServiceMemory } from '../protocol/components/service.ts'
-import { settingsOf } from '../settings.ts'
 import type { PictureNode, PictureView } from '../system.ts'
 import { listEntries, type ShownEntry } from './cacheEntries.ts'
 import { drawCard } from './cards.ts'
@@ -109,7 +108,7 @@ export function flowOf(view: PictureView): FlowPicture {
   const { values: before = now.map(() => 0), overUs = Math.max(1, view.nowUs) } = view.lately ?? {}
   const lately = { before, now, seconds: Math.max(overUs, 1) / S }
   const places = placesOf(view.nodes)
-  const { latencyMinUs, latencyMaxUs } = settingsOf(view)
+  const { latencyMinUs, latencyMaxUs } = view.settings
   const at = new Map(
     [...places.users, ...places.boxes, ...places.scalers].map((place) => [place.node, place.at]),
   )

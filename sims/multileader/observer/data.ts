@@ -4,7 +4,6 @@ import { recordIncident } from '../../../src/kit/index.ts'
 import { type Data, isLastWriteWins, itemsOf } from '../protocol/resolution.ts'
 import { formatMoney } from '../protocol/text.ts'
 import { CART, countMissing, deltaOf, type Write } from '../protocol/writes.ts'
-import { optionsOf } from '../settings.ts'
 import type { RegionRecord, Scope } from './truth.ts'
 
 const UNION = 'A union of carts cannot tell a removed item from one that was never added.'
@@ -20,7 +19,7 @@ export function checkCart({ truth, world, report }: Scope, region: RegionRecord,
     recordIncident(
       truth.resurrections,
       world,
-      isLastWriteWins(optionsOf(world).resolution) ? OVERWRITTEN : UNION,
+      isLastWriteWins(world.settings.resolution) ? OVERWRITTEN : UNION,
     )
     report.note('resurrected', String(item), region.id)
   }

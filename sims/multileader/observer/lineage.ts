@@ -5,7 +5,6 @@ import { ALL_COPIES_LOST, recordIncident } from '../../../src/kit/index.ts'
 import { isLastWriteWins } from '../protocol/resolution.ts'
 import { formatTask } from '../protocol/text.ts'
 import { BALANCE, hasSeen, type Write } from '../protocol/writes.ts'
-import { optionsOf } from '../settings.ts'
 import { markWrong, type Scope, unmarkLost } from './truth.ts'
 
 const SKEWED = 'Clock skew gave it a lower timestamp than the write that it should have replaced.'
@@ -67,7 +66,7 @@ export function reportLoss(scope: Scope, write: Write): void {
 }
 
 function explainDiscard({ truth, world }: Scope, write: Write): string | null {
-  if (!isLastWriteWins(optionsOf(world).resolution)) return write.key === BALANCE ? UNMERGED : null
+  if (!isLastWriteWins(world.settings.resolution)) return write.key === BALANCE ? UNMERGED : null
   const winners = truth.regions.flatMap(({ held }) => held[write.key] ?? [])
   const hasLostToCause = winners.some(
     (winner) => hasSeen(write.vector, winner) && winner.wallUs > write.wallUs,

@@ -11,7 +11,7 @@ import {
 } from '../protocol/resolution.ts'
 import { formatTask, formatValue } from '../protocol/text.ts'
 import { BALANCE, CART, countMissing, deltaOf, hasDependencies, type Write } from '../protocol/writes.ts'
-import { optionsOf, type Resolution } from '../settings.ts'
+import type { Resolution } from '../settings.ts'
 import type { RegionMemory, RegionView } from '../system.ts'
 import { checkCart, debit } from './data.ts'
 import { recordLineage, release, retain } from './lineage.ts'
@@ -93,7 +93,7 @@ function onAccepted(scope: Scope, region: RegionRecord, write: Write): void {
   if (write.lamport <= region.lamport)
     report.violate('clockCondition', region.id, formatTask(write), write.lamport, region.lamport)
   if (write.op === 'deposit' && !truth.lineage[write.id]) truth.balance += deltaOf(write)
-  const isHome = optionsOf(world).withdrawals === 'home' && region === truth.regions[0]
+  const isHome = world.settings.withdrawals === 'home' && region === truth.regions[0]
   const held = region.held[write.key] ?? []
   const isChoice = write.key === BALANCE && region.resolution === 'siblings' && held.length > 1
   recordLineage(
@@ -124,7 +124,7 @@ function findDifference(data: Data, other: Data): string | null {
 
 /** A slow sync that is in progress outlasts the fault or the setting that caused it. */
 function trackSyncTime({ truth, world }: Scope): void {
-  truth.maxSyncUs = Math.max(truth.maxSyncUs, optionsOf(world).diskSyncUs)
+  truth.maxSyncUs = Math.max(truth.maxSyncUs, world.settings.diskSyncUs)
   for (const { command } of world.faults)
     if (command.kind === 'slowDisk') truth.maxSyncUs = Math.max(truth.maxSyncUs, command.syncUs)
 }
@@ -134,7 +134,7 @@ function checkCatchUp({ truth, world, report }: Scope, region: RegionRecord): vo
   const { target } = region
   if (world.faults.length > 0) return
   if (target !== null && target.atUs > world.disturbedUs) {
-    const { latencyMinUs, latencyMaxUs } = optionsOf(world)
+    const { latencyMinUs, latencyMaxUs } = world.settings
     const hopUs = Math.max(latencyMinUs, latencyMaxUs) + (world.farthestUs ?? 0) + 2 * truth.maxSyncUs
     const waitedUs = world.nowUs - target.atUs
     if (waitedUs < 2 * hopUs + CATCH_UP_SLACK_US) return

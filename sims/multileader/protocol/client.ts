@@ -2,7 +2,6 @@
 
 import { type Ctx, ownValue, retryingClient } from '../../../src/kit/index.ts'
 import { ITEMS, parseOrder } from '../actions.ts'
-import { optionsOf } from '../settings.ts'
 import type { Message, System } from '../system.ts'
 import { formatTask } from './text.ts'
 import { BALANCE, CART, type Task } from './writes.ts'
@@ -25,7 +24,7 @@ export const client = retryingClient<System, Task>({
   },
   drawTask: ({ disk }, ctx) => drawTask(disk, ctx),
   begin({ memory }, task, ctx) {
-    memory.isForHome = task.op === 'withdraw' && optionsOf(ctx).withdrawals === 'home'
+    memory.isForHome = task.op === 'withdraw' && ctx.settings.withdrawals === 'home'
     if (ctx.isRecorded) ctx.note('asks', formatTask(task))
     return { f: task.op, key: task.key, value: task.arg }
   },
@@ -46,7 +45,7 @@ export const client = retryingClient<System, Task>({
 })
 
 function drawTask(disk: Readonly<Disk>, ctx: Ctx<Disk, Message, System>): Task {
-  const { workload, workloadReads } = optionsOf(ctx)
+  const { workload, workloadReads } = ctx.settings
   const isRead = ctx.random('workload read') < workloadReads
   const isGain = ctx.random('workload kind') < 0.5
   const choice = ctx.randomInteger('workload value', 0, ITEMS.length - 1)

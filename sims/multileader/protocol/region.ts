@@ -7,7 +7,6 @@
 // vector, and its peers reply with the part of their log that the vector does not cover.
 
 import { hueOf, type NodeId, type NodeState, type Process } from '../../../src/kit/index.ts'
-import { optionsOf } from '../settings.ts'
 import type { Message, RegionCtx, RegionDisk, RegionMemory, Replicate, Request, System } from '../system.ts'
 import { noteResolution } from './notes.ts'
 import { cellOf, computeValue, lowestBalance, replay, resolve } from './resolution.ts'
@@ -30,7 +29,7 @@ export const leader: Process<RegionDisk, RegionMemory, Message, System> = {
   format: (isReplacement) => ({ log: [], executed: {}, actor: isReplacement ? '' : null }),
   boot(disk, ctx) {
     if (disk.actor === '') becomeNewActor(ctx)
-    const { resolution, antiEntropyUs } = optionsOf(ctx)
+    const { resolution, antiEntropyUs } = ctx.settings
     const data = replay(disk.log, resolution, ctx.broken)
     const memory = { data, resolution, vector: zeroVector(ctx.group('leader')), lamport: 0, rounds: 0 }
     for (const write of disk.log) advanceClocks(memory, write)
@@ -49,7 +48,7 @@ export const leader: Process<RegionDisk, RegionMemory, Message, System> = {
     adoptStrategy(state, ctx)
     state.memory.rounds++
     sendDigest(state.memory, ctx.peers, ctx)
-    ctx.setTimer('antiEntropy', optionsOf(ctx).antiEntropyUs)
+    ctx.setTimer('antiEntropy', ctx.settings.antiEntropyUs)
   },
 }
 
@@ -62,7 +61,7 @@ function becomeNewActor(ctx: RegionCtx): void {
 }
 
 function adoptStrategy({ disk, memory }: State, ctx: RegionCtx): void {
-  const { resolution } = optionsOf(ctx)
+  const { resolution } = ctx.settings
   if (resolution === memory.resolution) return
   memory.resolution = resolution
   memory.data = replay(disk.log, resolution, ctx.broken)

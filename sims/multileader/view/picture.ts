@@ -4,7 +4,6 @@ import * as kit from '../../../src/kit/index.ts'
 import { cellOf, type Data, isConflict, replay } from '../protocol/resolution.ts'
 import { formatTask, formatValue, formatVector } from '../protocol/text.ts'
 import { countMissing, type Task, type Value, type Write, zeroVector } from '../protocol/writes.ts'
-import { optionsOf } from '../settings.ts'
 import type { ClientView, PictureView, RegionView } from '../system.ts'
 import { explainClient, explainRegion } from './reasons.ts'
 import { drawRegion, hueOfActor } from './regionCard.ts'
@@ -28,7 +27,7 @@ export function picture(view: PictureView): ReturnType<kit.Sim['picture']> {
 }
 
 export function defaultKey(view: Pick<PictureView, 'settings'>): string {
-  const { workload } = optionsOf(view)
+  const { workload } = view.settings
   return workload === 'register' ? 'x' : workload
 }
 
@@ -49,7 +48,7 @@ export function describeOperation({ f, key, value, outcome, result }: kit.Operat
 }
 
 function compareKeys(regions: readonly RegionView[], view: PictureView): kit.KeyPicture[] {
-  const { resolution } = optionsOf(view)
+  const { resolution } = view.settings
   const data = new Map(
     regions.map(({ id, disk, memory }) => [id, memory?.data ?? replay(disk.log, resolution, view.broken)]),
   )

@@ -4,7 +4,6 @@ import * as kit from '../../../src/kit/index.ts'
 import { cellOf, isLastWriteWins } from '../protocol/resolution.ts'
 import { formatTask } from '../protocol/text.ts'
 import { BALANCE, countMissing, hasSeen, type Task } from '../protocol/writes.ts'
-import { optionsOf } from '../settings.ts'
 import type { ClientView, PictureView, RegionView } from '../system.ts'
 
 const LOSS_SHOWN_US = 10_000_000
@@ -44,7 +43,7 @@ function explainOwnFault(id: kit.NodeId, { faults }: PictureView): string | null
 function explainClock(id: kit.NodeId, view: PictureView): string | null {
   const fault = view.faults.findLast(({ command }) => command.kind === 'clock' && command.node === id)
   if (fault === undefined) return null
-  if (optionsOf(view).resolution !== 'wallClock')
+  if (view.settings.resolution !== 'wallClock')
     return 'This strategy uses logical clocks, so a wrong wall clock has no effect'
   const skewUs = view.nodes.find((node) => node.id === id)!.clock.wallUs - view.nowUs
   return skewUs < 0
@@ -111,7 +110,7 @@ function explainLateWrite(
 ): { readonly text: string; readonly atUs: number } | null {
   const region = kit.nodesRunning(view.nodes, 'leader').find((each) => each.id === memory?.region)
   const writes = region?.disk.log.slice(-MAX_SCANNED).filter(({ op }) => op === 'write') ?? []
-  const isByWallClock = optionsOf(view).resolution === 'wallClock'
+  const isByWallClock = view.settings.resolution === 'wallClock'
   for (const write of [...writes].reverse()) {
     const request = view.history[write.id]!
     const { client, invokedUs, completedUs, outcome } = request

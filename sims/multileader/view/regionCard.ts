@@ -5,7 +5,7 @@ import type { RegionRecord } from '../observer/truth.ts'
 import { cellOf, isLastWriteWins, mergesOperations } from '../protocol/resolution.ts'
 import { formatStamp, formatTask, formatValue } from '../protocol/text.ts'
 import { BALANCE, CART, countMissing, hasSeen, type Write } from '../protocol/writes.ts'
-import { optionsOf, type Resolution } from '../settings.ts'
+import type { Resolution } from '../settings.ts'
 import type { PictureView, RegionMemory } from '../system.ts'
 
 type Region = PictureView['nodes'][number] & { readonly process: 'leader' }
@@ -38,7 +38,7 @@ export function drawRegion(node: Region, cluster: Cluster): kit.DrawnNode {
   const { id, memory } = node
   const { key, regions } = cluster
   const value = memory && formatValue(key, cellOf(memory.data, key).value)
-  const isHome = key === BALANCE && optionsOf(cluster).withdrawals === 'home' && id === regions[0]
+  const isHome = key === BALANCE && cluster.settings.withdrawals === 'home' && id === regions[0]
   const rows = drawWrites(node, cluster)
   return {
     ...kit.PLAIN,
@@ -58,7 +58,7 @@ export function drawRegion(node: Region, cluster: Cluster): kit.DrawnNode {
 }
 
 function drawClock(memory: RegionMemory | null, cluster: Cluster): NonNullable<kit.DrawnNode['headline']> {
-  if (optionsOf(cluster).resolution === 'lamport') return kit.counterPart('Lamport', memory?.lamport)
+  if (cluster.settings.resolution === 'lamport') return kit.counterPart('Lamport', memory?.lamport)
   const counts = memory && Object.values(memory.vector)
   return cluster.regions.length <= MAX_VECTOR_LENGTH
     ? kit.counterPart('vector', counts && `[${counts.join(',')}]`)
@@ -83,7 +83,7 @@ function isAmong(writes: readonly Write[], { actor, seq }: Write): boolean {
 
 function drawWrites(node: Region, cluster: Cluster): kit.RowPicture[] {
   const { disk, memory, syncedLengths } = node
-  const resolution = memory?.resolution ?? optionsOf(cluster).resolution
+  const resolution = memory?.resolution ?? cluster.settings.resolution
   const unsynced = disk.log.slice(syncedLengths.log ?? 0)
   const keys = new Set<string>()
   return listWrites(node, cluster.key).map((write) => {

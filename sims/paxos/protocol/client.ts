@@ -1,7 +1,6 @@
 // A client writes and reads write-once registers through one proposer, and moves to the next after a timeout.
 
 import * as kit from '../../../src/kit/index.ts'
-import { settingsOf } from '../settings.ts'
 import type { ClientMemory, Ctx, System, Task } from '../system.ts'
 
 export const client = kit.retryingClient<System, Task>({
@@ -14,8 +13,7 @@ export const client = kit.retryingClient<System, Task>({
   },
   parseOrder: ({ name, key = 'x', value = 0 }) =>
     name === 'write' || name === 'read' ? { op: name, key: String(key), value: Number(value) } : null,
-  drawTask: ({ memory }, ctx) =>
-    (settingsOf(ctx).workloadCompetes ? drawSharedTask : drawOwnTask)(memory, ctx),
+  drawTask: ({ memory }, ctx) => (ctx.settings.workloadCompetes ? drawSharedTask : drawOwnTask)(memory, ctx),
   begin({ memory }, { op, key, value }, ctx) {
     memory.n++
     if (op === 'write') ctx.note('writes', key, value, memory.proposer)
@@ -46,7 +44,7 @@ export const client = kit.retryingClient<System, Task>({
 
 /** All clients move on to a new register once per think time, so they often compete for one. */
 function drawSharedTask(memory: ClientMemory, ctx: Ctx<object>): Task {
-  const { workloadEveryUs } = settingsOf(ctx)
+  const { workloadEveryUs } = ctx.settings
   if (workloadEveryUs > 0) memory.position += (ctx.now() - memory.positionUs) / workloadEveryUs
   memory.positionUs = ctx.now()
   const register = Math.floor(memory.position)
@@ -66,7 +64,7 @@ function drawOwnTask(memory: ClientMemory, ctx: Ctx<object>): Task {
 
 function drawTask(toWrite: number, toRead: number, ctx: Ctx<object>): Task {
   const value = kit.ownValue(ctx.randomInteger('workload value', 1, 30), ctx)
-  if (ctx.random('workload read') >= settingsOf(ctx).workloadReads)
+  if (ctx.random('workload read') >= ctx.settings.workloadReads)
     return { op: 'write', key: `r${toWrite}`, value }
   return { op: 'read', key: `r${toRead}`, value: 0 }
 }

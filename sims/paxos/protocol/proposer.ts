@@ -9,7 +9,6 @@
 // their writes to the owner of the highest ballot they know, and take over if it does not reply.
 
 import { majoritySize, type NodeId, proposalToAdopt } from '../../../src/kit/index.ts'
-import { settingsOf } from '../settings.ts'
 import {
   type Accepted,
   ALL_KEYS,
@@ -109,7 +108,7 @@ function addAttempt(memory: ProposerMemory, key: string, preferred: number): Att
 }
 
 function start(memory: ProposerMemory, attempt: Attempt, ctx: ProposerCtx, mayForward = true): void {
-  const { stableLeader, leaderTimeoutUs, resendUs } = settingsOf(ctx)
+  const { stableLeader, leaderTimeoutUs, resendUs } = ctx.settings
   if (!stableLeader) return prepare(memory, attempt, ctx)
   if (memory.term !== null) return propose(attempt, memory.term, ctx)
   const leader = leaderOf(memory, ctx.group('proposer'))
@@ -130,7 +129,7 @@ function prepare(memory: ProposerMemory, attempt: Attempt, ctx: ProposerCtx): vo
   memory.highestSeen = attempt.ballot
   ctx.write('ballot', attempt.ballot)
   ctx.sync()
-  enter(attempt, 'prepare', settingsOf(ctx).resendUs, ctx)
+  enter(attempt, 'prepare', ctx.settings.resendUs, ctx)
   if (attempt.key === ALL_KEYS) ctx.note('campaigns', attempt.ballot)
   else ctx.note('prepares', attempt.key, attempt.ballot)
   broadcast(attempt, ctx)
@@ -179,7 +178,7 @@ function propose(
   reported[key] = Object.freeze({ key, ballot, value })
   attempt.ballot = ballot
   attempt.value = value
-  enter(attempt, 'accept', settingsOf(ctx).resendUs, ctx)
+  enter(attempt, 'accept', ctx.settings.resendUs, ctx)
   broadcast(attempt, ctx)
 }
 
@@ -214,7 +213,7 @@ function onRejected(memory: ProposerMemory, from: NodeId, m: Rejected, ctx: Prop
 }
 
 function backOff(memory: ProposerMemory, attempt: Attempt, ctx: ProposerCtx): void {
-  const maxUs = settingsOf(ctx).backoffUs * (1 << Math.min(attempt.rejections++, MAX_BACKOFF_DOUBLINGS))
+  const maxUs = ctx.settings.backoffUs * (1 << Math.min(attempt.rejections++, MAX_BACKOFF_DOUBLINGS))
   if (maxUs === 0) return start(memory, attempt, ctx)
   const waitUs = ctx.randomInteger('backoff', 1, maxUs)
   ctx.note('backsOff', attempt.key, waitUs)
@@ -230,7 +229,7 @@ function onTimeout(memory: ProposerMemory, attempt: Attempt, ctx: ProposerCtx): 
   }
   if (phase === 'forwarded') ctx.note('leaderTimedOut', key)
   if (phase === 'forwarded' || phase === 'queued') return start(memory, attempt, ctx, false)
-  attempt.dueUs = ctx.now() + settingsOf(ctx).resendUs
+  attempt.dueUs = ctx.now() + ctx.settings.resendUs
   ctx.note('resends', attempt.ballot)
   broadcast(attempt, ctx)
 }
@@ -238,7 +237,7 @@ function onTimeout(memory: ProposerMemory, attempt: Attempt, ctx: ProposerCtx): 
 /** Bounds the work that piles up during an outage. A client's retry starts the attempt again. */
 function isAbandoned({ attempts }: ProposerMemory, { key, requestedUs }: Attempt, ctx: ProposerCtx): boolean {
   if (key === ALL_KEYS) return Object.keys(attempts).length === 1
-  return ctx.now() - requestedUs >= ABANDON_AFTER_TIMEOUTS * settingsOf(ctx).clientTimeoutUs
+  return ctx.now() - requestedUs >= ABANDON_AFTER_TIMEOUTS * ctx.settings.clientTimeoutUs
 }
 
 /** A register is empty if a majority has accepted nothing. */

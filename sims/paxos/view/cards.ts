@@ -13,10 +13,11 @@ import {
   type PictureView,
   type Proposal,
   type ProposerMemory,
+  type System,
 } from '../system.ts'
 
 type Node<P> = PictureView['nodes'][number] & { readonly process: P }
-type Cluster = Pick<kit.OwnPast, 'nodes' | 'settings' | 'broken'>
+type Cluster = Pick<kit.OwnPast<System>, 'nodes' | 'settings' | 'broken'>
 
 const MAX_PROMISE_LENGTH = 7
 const ACCEPTED_LINES = 2

@@ -7,7 +7,6 @@ import type { Answer, ClientMemory, Task } from '../protocol/client.ts'
 import type { Level } from '../protocol/messages.ts'
 import { needsOf, versionsAt } from '../protocol/state.ts'
 import { type Conflicts, covers, hasAll, textOf, type Version } from '../protocol/versions.ts'
-import { settingsIn } from '../settings.ts'
 import type { NodeView, Report, WorldView } from '../system.ts'
 import { checkLost } from './copies.ts'
 import { conflictsSince } from './knows.ts'
@@ -71,7 +70,7 @@ function putBy(truth: Truth, world: WorldView, memory: ClientMemory, task: Task,
   const { operation, asked } = memory
   const read =
     task.merges === null ? null : truth.shown.findLast((each) => each.operation === task.merges?.read)
-  const needs = needsOf(task.level, countReplicas(world), settingsIn(world.settings))
+  const needs = needsOf(task.level, countReplicas(world), world.settings)
   const byLevel = asked ?? { need: needs.r, copies: needs.copies, isSloppy: !needs.isStrict }
   return Object.freeze({
     operation,
@@ -91,8 +90,7 @@ function putBy(truth: Truth, world: WorldView, memory: ClientMemory, task: Task,
 function leastFor(world: WorldView, level: Level, copies: number): number {
   if (level === 'all') return copies
   if (level === 'quorum') return Math.floor(copies / 2) + 1
-  const isStrict =
-    level === 'one' || (level === 'default' && settingsIn(world.settings).whenCutOff === 'refuse')
+  const isStrict = level === 'one' || (level === 'default' && world.settings.whenCutOff === 'refuse')
   return isStrict ? 1 : 0
 }
 

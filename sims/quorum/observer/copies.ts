@@ -14,7 +14,6 @@ import {
   textOf,
   type Version,
 } from '../protocol/versions.ts'
-import { settingsIn } from '../settings.ts'
 import type { NodeView, Report, WorldView } from '../system.ts'
 import { conflictsSince } from './knows.ts'
 import { isBefore, type Put, putOf, type ReplicaMemo, type Truth } from './truth.ts'
@@ -46,7 +45,7 @@ function keysThatChanged(before: Disk['data'], after: Disk['data']): readonly st
 }
 
 function conflictsIn(world: WorldView): Conflicts {
-  return settingsIn(world.settings).conflicts
+  return world.settings.conflicts
 }
 
 /** A version leaves a copy only for one that replaces it. */

@@ -5,7 +5,7 @@ import { atFarthest, nodesRunning } from '../../../src/kit/index.ts'
 import { preferenceList } from '../protocol/ring.ts'
 import { versionsAt } from '../protocol/state.ts'
 import { textOf, type Version } from '../protocol/versions.ts'
-import { type QuorumSettings, settingsIn } from '../settings.ts'
+import type { QuorumSettings } from '../settings.ts'
 import type { NodeView, Report, WorldView } from '../system.ts'
 import { knowsVersion } from './knows.ts'
 import type { Duty, Truth } from './truth.ts'
@@ -38,7 +38,7 @@ export function oblige(
   versions: readonly Version[],
   sinceUs: number,
 ): void {
-  const settings = settingsIn(atFarthest(world).settings)
+  const { settings } = atFarthest(world)
   if (versions.length === 0 || settings.asks !== 'all' || !isKind(settings)) return
   truth.duties.push(Object.freeze({ key, versions, sinceUs, dueUs: world.nowUs + slackUs(settings) }))
 }
@@ -59,7 +59,7 @@ function checkDuty(world: WorldView, { key, versions }: Duty, report: Report): v
 }
 
 function checkAgreement({ live }: Truth, world: WorldView, report: Report): void {
-  const settings = settingsIn(atFarthest(world).settings)
+  const { settings } = atFarthest(world)
   const calmUs = world.nowUs - agreementUs(settings, nodesRunning(world.nodes, 'replica').length)
   if (settings.exchangeEveryUs === 0 || !isKind(settings) || world.disturbedUs > calmUs) return
   for (const { key, version, ackedUs } of live) {
@@ -72,7 +72,7 @@ function checkAgreement({ live }: Truth, world: WorldView, report: Report): void
 
 /** The first of the N nodes that keeps the key without these, or what replaces them; null if there is none. */
 function lacks(world: WorldView, key: string, versions: readonly Version[]): NodeView<'replica'> | null {
-  const { n, conflicts } = settingsIn(world.settings)
+  const { n, conflicts } = world.settings
   const replicas = nodesRunning(world.nodes, 'replica')
   const home = preferenceList(
     replicas.map(({ id }) => id),

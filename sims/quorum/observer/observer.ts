@@ -2,7 +2,6 @@
 // check is sound: it compares what happened with what was seen, never with what is likely.
 
 import { noIncidents } from '../../../src/kit/index.ts'
-import { settingsIn } from '../settings.ts'
 import type { Observer } from '../system.ts'
 import { watchClient } from './clients.ts'
 import { watchReplica } from './copies.ts'
@@ -29,7 +28,7 @@ export const observer: Observer = {
   }),
 
   after(truth, world, node, report) {
-    if (settingsIn(world.settings).conflicts === 'lww') truth.lastLwwRow = world.row
+    if (world.settings.conflicts === 'lww') truth.lastLwwRow = world.row
     const view = world.nodes[node]!
     const memo = truth.replicas[node]
     const clientMemo = truth.clients[node]

@@ -3,7 +3,6 @@
 import { markWrong, type Operation, recordIncident, type WrongAnswer } from '../../../src/kit/index.ts'
 import type { Answer } from '../protocol/client.ts'
 import { inStampOrder, shown, textOf, type Version } from '../protocol/versions.ts'
-import { settingsIn } from '../settings.ts'
 import type { Report, WorldView } from '../system.ts'
 import { conflictsSince, knows, knowsVersion } from './knows.ts'
 import { isBefore, type Put, putOf, type Shown, type Truth } from './truth.ts'
@@ -15,7 +14,7 @@ export function judgeRead(
   answer: Answer,
   report: Report,
 ): void {
-  const { conflicts } = settingsIn(world.settings)
+  const { conflicts } = world.settings
   const missed = missedBy(truth, operation, answer.versions)
   const passed = passedBy(truth, world, operation, answer.versions)
   for (const put of missed)

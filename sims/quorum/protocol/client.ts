@@ -13,7 +13,6 @@ import {
 } from '../../../src/kit/index.ts'
 import type { Ctx, Process } from '../system.ts'
 import { type Backing, type GetReply, LEVELS, type Level, type PutReply } from './messages.ts'
-import { settingsOf } from './state.ts'
 import {
   highestStamp,
   mergedValue,
@@ -155,9 +154,9 @@ function begin(state: State, task: Task, ctx: ClientCtx): void {
   memory.asked = null
   memory.version = null
   memory.operation = ctx.invoke({ f: op, key, value, ...(level === 'default' ? {} : { level }) })
-  if (settingsOf(ctx).anyCoordinator) drawCoordinator(state, ctx)
+  if (ctx.settings.anyCoordinator) drawCoordinator(state, ctx)
   ctx.note('invoked', op, key, textOf(value), memory.coordinator)
-  ctx.setTimer('answer', settingsOf(ctx).clientTimeoutUs)
+  ctx.setTimer('answer', ctx.settings.clientTimeoutUs)
   if (op === 'read') return get(state, 'reading', ctx)
   if (merges !== null) return put(state, merges.known, ctx)
   if (isByClock(ctx)) return put(state, NOTHING, ctx)
@@ -166,7 +165,7 @@ function begin(state: State, task: Task, ctx: ClientCtx): void {
 
 /** Where clocks are trusted, nobody is asked before a write. */
 function isByClock(ctx: ClientCtx): boolean {
-  return settingsOf(ctx).conflicts === 'lww' && ctx.broken.trustsClock === true
+  return ctx.settings.conflicts === 'lww' && ctx.broken.trustsClock === true
 }
 
 function drawCoordinator({ memory }: State, ctx: ClientCtx): void {
@@ -228,7 +227,7 @@ function onGetReply(state: State, from: NodeId, m: GetReply, ctx: ClientCtx): vo
     ctx.note('asked', m.key, m.shows, textOf(task!.value))
     return put(state, knownOf(memory, m.key), ctx)
   }
-  const result = resultOf(m.versions, settingsOf(ctx).conflicts)
+  const result = resultOf(m.versions, ctx.settings.conflicts)
   ctx.note(
     m.versions.length === 0 ? 'foundNothing' : 'readDone',
     m.key,
@@ -243,7 +242,7 @@ function onGetReply(state: State, from: NodeId, m: GetReply, ctx: ClientCtx): vo
     { backing: backingOf(m), versions: m.versions, stores: m.stores, asked: null },
     ctx,
   )
-  if (settingsOf(ctx).conflicts === 'client' && m.versions.length > 1)
+  if (ctx.settings.conflicts === 'client' && m.versions.length > 1)
     mergeThem(state, task!, m.versions, read, ctx)
 }
 
@@ -325,7 +324,7 @@ function onWorkloadTimer(state: State, ctx: ClientCtx): void {
 }
 
 function drawLevel(ctx: ClientCtx): Level {
-  if (settingsOf(ctx).workloadLevels === 'settings') return 'default'
+  if (ctx.settings.workloadLevels === 'settings') return 'default'
   return LEVELS[ctx.randomInteger('workload level', 0, LEVELS.length - 1)]!
 }
 

@@ -10,7 +10,7 @@ import type { Get, Put, ReadReply, WriteReply } from './messages.ts'
 import { repair } from './repair.ts'
 import { replyToGet, replyToPut } from './replies.ts'
 import { forget, remember } from './requests.ts'
-import { homeOf, type Needs, needsIn, type QuorumCtx, type Request, type State, settingsOf } from './state.ts'
+import { homeOf, type Needs, needsIn, type QuorumCtx, type Request, type State } from './state.ts'
 import { readLocally } from './store.ts'
 import { isEnough, isFull, readsNeeded, readsOf, writesOf } from './tally.ts'
 import { hasAll, merged, NO_VERSIONS, type Version } from './versions.ts'
@@ -37,7 +37,7 @@ export function onPut(state: State, client: NodeId, m: Put, ctx: QuorumCtx): voi
 
 /** Where clocks are trusted, the version is as new as this node's clock says. */
 function stamped(version: Version, ctx: QuorumCtx): Version {
-  const isByClock = settingsOf(ctx).conflicts === 'lww' && ctx.broken.trustsClock === true
+  const isByClock = ctx.settings.conflicts === 'lww' && ctx.broken.trustsClock === true
   return isByClock ? Object.freeze({ ...version, stamp: ctx.wallNow() }) : version
 }
 
@@ -53,7 +53,7 @@ function begin(state: State, client: NodeId, m: Asked, ctx: QuorumCtx): Request 
     level: m.level,
     isAsk: m.type === 'Get' && m.isAsk,
     home,
-    asked: settingsOf(ctx).asks === 'all' ? home : drawn(home, m.type === 'Get' ? needs.r : needs.w, ctx),
+    asked: ctx.settings.asks === 'all' ? home : drawn(home, m.type === 'Get' ? needs.r : needs.w, ctx),
     startedUs: ctx.now(),
     stage: 'reading',
     versions: NO_VERSIONS,
@@ -93,7 +93,7 @@ export function hear(
   versions: readonly Version[],
   ctx: QuorumCtx,
 ): void {
-  const { conflicts } = settingsOf(ctx)
+  const { conflicts } = ctx.settings
   request.heard[node] = versions
   request.newest = merged(request.newest, versions, conflicts)
   if (request.stage === 'reading') request.versions = request.newest
@@ -131,7 +131,7 @@ export function advance(state: State, request: Request, ctx: QuorumCtx): void {
 
 /** R have answered. An ask needs no more; a read makes sure that W have what it will tell. */
 function finishReading(state: State, request: Request, needs: Needs, ctx: QuorumCtx): void {
-  const { conflicts, writeBack } = settingsOf(ctx)
+  const { conflicts, writeBack } = ctx.settings
   // Whoever answers later, what the client is told comes from these.
   if (!isFull(readsOf(request), readsNeeded(needs, ctx), ctx)) request.isSloppy = true
   if (request.isAsk || !writeBack) return finish(request, needs, ctx)

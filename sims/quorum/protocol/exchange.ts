@@ -4,13 +4,13 @@
 import type { NodeId } from '../../../src/kit/index.ts'
 import { childrenOf, type Data, fingerprintOf, hashesUnder, isLeaf, keysUnder } from './merkle.ts'
 import type { Compare, Entry, Exchange } from './messages.ts'
-import { homeOf, persist, type QuorumCtx, type State, settingsOf, versionsAt } from './state.ts'
+import { homeOf, persist, type QuorumCtx, type State, versionsAt } from './state.ts'
 import { store } from './store.ts'
 import { hasAll } from './versions.ts'
 
 /** Sets the clock of anti-entropy going, if it stands. Nodes do not tick together. */
 export function windExchange({ memory }: State, ctx: QuorumCtx): void {
-  const { exchangeEveryUs } = settingsOf(ctx)
+  const { exchangeEveryUs } = ctx.settings
   if (exchangeEveryUs === 0 || memory.isExchanging) return
   memory.isExchanging = true
   ctx.setTimer('exchange', ctx.randomInteger('exchange', Math.ceil(exchangeEveryUs / 2), exchangeEveryUs))
@@ -72,7 +72,7 @@ export function onExchange(state: State, from: NodeId, m: Exchange, ctx: QuorumC
   if (m.isBack) return
   const theirs: Data = Object.fromEntries(m.entries.map(({ key, versions }) => [key, versions]))
   const data = sharedWith(state, from, ctx)
-  const { conflicts } = settingsOf(ctx)
+  const { conflicts } = ctx.settings
   const lacks = keysUnder(data, m.path).some(
     (key) => !hasAll(versionsAt({ data: theirs, hints: [] }, key), data[key]!, conflicts),
   )

@@ -1,7 +1,7 @@
 // What a coordinator tells its client, and how good the answer is: how many were waited for, and whether others stood in.
 
 import type { Backing } from './messages.ts'
-import { glimpse, type Needs, type QuorumCtx, type Request, settingsOf } from './state.ts'
+import { glimpse, type Needs, type QuorumCtx, type Request } from './state.ts'
 import { NO_VERSIONS } from './versions.ts'
 
 export function replyToGet(request: Request, needs: Needs, ctx: QuorumCtx): void {
@@ -14,7 +14,7 @@ export function replyToGet(request: Request, needs: Needs, ctx: QuorumCtx): void
     key,
     isAsk,
     ...backing(needs, needs.r, isSloppy),
-    stores: !isAsk && settingsOf(ctx).writeBack ? needs.w : 0,
+    stores: !isAsk && ctx.settings.writeBack ? needs.w : 0,
     ...glimpse(versions),
     versions,
   })

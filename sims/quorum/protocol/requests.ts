@@ -1,6 +1,6 @@
 // The requests that a node coordinates, and the one timer that tells it when somebody has been silent for too long.
 
-import { type QuorumCtx, type Request, type State, settingsOf } from './state.ts'
+import type { QuorumCtx, Request, State } from './state.ts'
 
 export function remember({ memory }: State, request: Request, ctx: QuorumCtx): void {
   memory.requests.push(request)
@@ -14,7 +14,7 @@ export function forget({ memory }: State, request: Request, ctx: QuorumCtx): voi
 
 /** When others stand in for those who are silent, and after that, when the coordinator gives up. */
 export function nextStepUs({ startedUs, hasStandIns }: Request, ctx: QuorumCtx): number {
-  const { handoffAfterUs, giveUpAfterUs } = settingsOf(ctx)
+  const { handoffAfterUs, giveUpAfterUs } = ctx.settings
   return startedUs + (hasStandIns ? giveUpAfterUs : Math.min(handoffAfterUs, giveUpAfterUs))
 }
 

@@ -5,15 +5,7 @@ import type { NodeId } from '../../../src/kit/index.ts'
 import { advance, finish, hear } from './coordinate.ts'
 import { refuse } from './replies.ts'
 import { armPatience, forget, nextStepUs } from './requests.ts'
-import {
-  needsIn,
-  persist,
-  type QuorumCtx,
-  type Request,
-  type State,
-  settingsOf,
-  standInsOf,
-} from './state.ts'
+import { needsIn, persist, type QuorumCtx, type Request, type State, standInsOf } from './state.ts'
 import { keepHint, readLocally } from './store.ts'
 import { readsOf, writesOf } from './tally.ts'
 import { sendHint, sendWrites } from './writes.ts'
@@ -29,7 +21,7 @@ export function onPatienceTimer(state: State, ctx: QuorumCtx): void {
 /** The next nodes on the ring take the place of those of the N that are silent. */
 function callStandIns(state: State, request: Request, ctx: QuorumCtx): void {
   request.hasStandIns = true
-  if (!settingsOf(ctx).hints) return
+  if (!ctx.settings.hints) return
   const { asked, heard, stored } = request
   const standIns = standInsOf(ctx, request.key)
   const answered = request.kind === 'put' ? stored : heard
@@ -70,7 +62,7 @@ function giveUp(state: State, request: Request, ctx: QuorumCtx): void {
 /** In the last resort this node itself says what it has, and keeps what nobody else took. */
 function doAlone(state: State, request: Request, ctx: QuorumCtx): void {
   const { kind, key, heard } = request
-  if (kind === 'put' && settingsOf(ctx).hints) keepTheRest(state, request, ctx)
+  if (kind === 'put' && ctx.settings.hints) keepTheRest(state, request, ctx)
   if (kind === 'get' && Object.keys(heard).length === 0)
     hear(state, request, ctx.id, readLocally(state, key, ctx), ctx)
 }

@@ -2,7 +2,7 @@
 // requests it coordinates. Any node coordinates any request: there is no leader.
 
 import type { NodeId, NodeState } from '../../../src/kit/index.ts'
-import { type QuorumSettings, settingsIn } from '../settings.ts'
+import type { QuorumSettings } from '../settings.ts'
 import type { Ctx } from '../system.ts'
 import type { Glimpse, Level } from './messages.ts'
 import { preferenceList, standInsFor } from './ring.ts'
@@ -66,10 +66,6 @@ export interface Memory {
 export type State = NodeState<Disk, Memory>
 export type QuorumCtx = Ctx<Disk>
 
-export function settingsOf(ctx: { readonly settings: QuorumCtx['settings'] }): QuorumSettings {
-  return settingsIn(ctx.settings)
-}
-
 /** What the node keeps under a key. */
 export function versionsAt({ data }: Disk, key: string): readonly Version[] {
   return Object.hasOwn(data, key) ? data[key]! : NO_VERSIONS
@@ -106,7 +102,7 @@ export function needsOf(level: Level, nodes: number, settings: QuorumSettings): 
 }
 
 export function needsIn(ctx: QuorumCtx, level: Level): Needs {
-  return needsOf(level, ringOf(ctx).length, settingsOf(ctx))
+  return needsOf(level, ringOf(ctx).length, ctx.settings)
 }
 
 export function ringOf(ctx: QuorumCtx): readonly NodeId[] {

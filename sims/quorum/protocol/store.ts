@@ -3,16 +3,7 @@
 
 import type { NodeId } from '../../../src/kit/index.ts'
 import type { Read, Why, Write, WriteReply } from './messages.ts'
-import {
-  glimpse,
-  type Hint,
-  homeOf,
-  persist,
-  type QuorumCtx,
-  type State,
-  settingsOf,
-  versionsAt,
-} from './state.ts'
+import { glimpse, type Hint, homeOf, persist, type QuorumCtx, type State, versionsAt } from './state.ts'
 import { hasAll, merged, NO_VERSIONS, toneOf, type Version } from './versions.ts'
 
 /** How often a node tries to bring hints home. */
@@ -27,7 +18,7 @@ export function onRead(state: State, from: NodeId, m: Read, ctx: QuorumCtx): voi
 
 /** A hint is its owner's copy, and leaves when the owner is back: one of the N never counts it as its own. */
 export function readLocally({ disk }: State, key: string, ctx: QuorumCtx): readonly Version[] {
-  const { conflicts } = settingsOf(ctx)
+  const { conflicts } = ctx.settings
   if (homeOf(ctx, key).includes(ctx.id)) return versionsAt(disk, key)
   return disk.hints
     .filter((hint) => hint.key === key)
@@ -53,7 +44,7 @@ export function store(
   ctx: QuorumCtx,
 ): void {
   const before = versionsAt(state.disk, key)
-  const { conflicts } = settingsOf(ctx)
+  const { conflicts } = ctx.settings
   const after = ctx.broken.lastArrivalWins === true ? versions : merged(before, versions, conflicts)
   if (after === before) {
     if (why !== 'exchange') ctx.note('hadIt', key, glimpse(versions).shows, glimpse(before).shows, from)
@@ -74,7 +65,7 @@ export function keepHint(
   ctx: QuorumCtx,
 ): void {
   const { hints } = state.disk
-  const { conflicts } = settingsOf(ctx)
+  const { conflicts } = ctx.settings
   const old = hints.find((hint) => hint.owner === owner && hint.key === key)
   if (old !== undefined && hasAll(old.versions, versions, conflicts)) return
   const kept = merged(old?.versions ?? NO_VERSIONS, versions, conflicts)

@@ -4,7 +4,6 @@ import { counted, type NodeId, type NodePart, type PartValue, queuePart } from '
 import { needsOf, type Request } from '../protocol/state.ts'
 import { readsOf, writesOf } from '../protocol/tally.ts'
 import { shown } from '../protocol/versions.ts'
-import { settingsIn } from '../settings.ts'
 import type { NodeView, PictureView } from '../system.ts'
 
 const MAX_VALUE_LENGTH = 4
@@ -44,7 +43,7 @@ export function describeRequest(
   request: Request,
   { settings, ring }: Pick<PictureView, 'settings'> & { readonly ring: readonly NodeId[] },
 ): string {
-  const { r, w, isStrict } = needsOf(request.level, ring.length, settingsIn(settings))
+  const { r, w, isStrict } = needsOf(request.level, ring.length, settings)
   const isWriting = isCountingWrites(request)
   const { home, standIns } = isWriting ? writesOf(request) : readsOf(request)
   const tally =

@@ -5,7 +5,6 @@ import type { CellPicture, Hue, KeyPicture, TablePicture } from '../../../src/ki
 import { preferenceList } from '../protocol/ring.ts'
 import { type Disk, glimpse, versionsAt } from '../protocol/state.ts'
 import { type Conflicts, hasAll, merged, NO_VERSIONS, nameOf, type Version } from '../protocol/versions.ts'
-import { settingsIn } from '../settings.ts'
 import type { NodeView, PictureView } from '../system.ts'
 
 type View = NodeView<'replica'>
@@ -19,7 +18,7 @@ export function tableOf(
 ): TablePicture {
   const shown = keys.slice(0, MAX_COLUMNS)
   const columns = shown.map(({ key }) => key)
-  const { conflicts, n } = settingsIn(view.settings)
+  const { conflicts, n } = view.settings
   const ring = replicas.map(({ id }) => id)
   const copies = shown.map((picture) => ({
     picture,

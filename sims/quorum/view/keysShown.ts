@@ -4,7 +4,6 @@ import { agreementOn, type Copy, type KeyPicture } from '../../../src/kit/index.
 import { preferenceList } from '../protocol/ring.ts'
 import { type Disk, glimpse, versionsAt } from '../protocol/state.ts'
 import { hasAll, nameOf, toneOf, type Version } from '../protocol/versions.ts'
-import { settingsIn } from '../settings.ts'
 import type { NodeView, PictureView } from '../system.ts'
 
 type View = NodeView<'replica'>
@@ -23,7 +22,7 @@ export function keysShown(
   replicas: readonly View[],
   keys: readonly string[],
 ): readonly KeyPicture[] {
-  const { conflicts, n } = settingsIn(settings)
+  const { conflicts, n } = settings
   const ring = replicas.map(({ id }) => id)
   return keys.map((key) => {
     const home = preferenceList(ring, key, Math.min(n, ring.length))

@@ -14,7 +14,6 @@ import type { Truth } from '../observer/truth.ts'
 import { preferenceList } from '../protocol/ring.ts'
 import { versionsAt } from '../protocol/state.ts'
 import { hasAll } from '../protocol/versions.ts'
-import { settingsIn } from '../settings.ts'
 import type { NodeView, PictureView } from '../system.ts'
 import { newestOf } from './copiesTable.ts'
 import { keysIn } from './keysShown.ts'
@@ -33,9 +32,7 @@ export function metrics(view: PictureView): readonly Metric[] {
       'pending hints',
       replicas.reduce((sum, { disk }) => sum + disk.hints.length, 0),
     ),
-    ...(settingsIn(view.settings).conflicts === 'lww'
-      ? []
-      : [count('max siblings per key', siblings(replicas))]),
+    ...(view.settings.conflicts === 'lww' ? [] : [count('max siblings per key', siblings(replicas))]),
     within('read p50', 0.5, reads),
     within('read p99', 0.99, reads),
     ...staleness(wrong),
@@ -68,7 +65,7 @@ function sides({ sides: { larger, smaller } }: Truth): readonly Metric[] {
 
 /** Keys of which the copies are not all the same. */
 function divergentKeys(view: PictureView, replicas: readonly NodeView<'replica'>[]): number {
-  const { n, conflicts } = settingsIn(view.settings)
+  const { n, conflicts } = view.settings
   const ring = replicas.map(({ id }) => id)
   return keysIn(replicas).filter((key) => {
     const all = newestOf(replicas, key, conflicts)

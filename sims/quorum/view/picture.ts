@@ -11,7 +11,6 @@ import {
 import { answer, label } from '../operations.ts'
 import { REFUSED } from '../protocol/client.ts'
 import { merged, NO_VERSIONS, textOf, type Version } from '../protocol/versions.ts'
-import { settingsIn } from '../settings.ts'
 import type { PictureView } from '../system.ts'
 import { wasAckedAfter } from './ackOrder.ts'
 import { tableOf } from './copiesTable.ts'
@@ -42,7 +41,7 @@ export function picture(view: PictureView) {
 
 function observeCluster(view: PictureView, replicas: readonly Replica[]): Cluster {
   const { settings, broken, nowUs, history } = view
-  const { conflicts } = settingsIn(settings)
+  const { conflicts } = settings
   const newest = new Map<string, readonly Version[]>()
   const add = (key: string, versions: readonly Version[]) =>
     newest.set(key, merged(newest.get(key) ?? NO_VERSIONS, versions, conflicts))

@@ -16,7 +16,6 @@ import { LEVELS, type Level } from '../protocol/messages.ts'
 import { preferenceList } from '../protocol/ring.ts'
 import { type Needs, needsOf, type Request, versionsAt } from '../protocol/state.ts'
 import { inStampOrder, shown } from '../protocol/versions.ts'
-import { settingsIn } from '../settings.ts'
 import type { NodeView, PictureView } from '../system.ts'
 import { wasAckedAfter } from './ackOrder.ts'
 import { isCountingWrites } from './coordinator.ts'
@@ -28,7 +27,7 @@ const RECENT_OPERATIONS = 16
 
 export function explainReplica(node: Replica, view: PictureView): string | null {
   const { id, memory, clock } = node
-  const settings = settingsIn(view.settings)
+  const { settings } = view
   const requests = memory?.requests ?? []
   const isOverdue = ({ startedUs }: Request) => clock.monotonicUs - startedUs >= settings.handoffAfterUs
   const request = requests.find(({ stage }) => stage !== 'done') ?? requests.findLast(isOverdue)
@@ -74,8 +73,7 @@ function explainAnswered(request: Request, { r, w, copies }: Needs): string | nu
 /** Each side of a partition numbers its own writes. The first replica with the losing value says so. */
 function explainVersionOrder({ id, disk }: Replica, view: PictureView): string | null {
   const key = view.history.at(-1)?.key
-  if (key === undefined || settingsIn(view.settings).conflicts !== 'lww' || view.broken.trustsClock)
-    return null
+  if (key === undefined || view.settings.conflicts !== 'lww' || view.broken.trustsClock) return null
   const [own] = versionsAt(disk, key)
   if (own === undefined) return null
   const replicas = nodesRunning(view.nodes, 'replica')
@@ -97,7 +95,7 @@ function explainVersionOrder({ id, disk }: Replica, view: PictureView): string |
 
 /** Beside a running node that could not help a request that was just refused. */
 function explainBystander(id: string, view: PictureView): string | null {
-  const { n, whenCutOff } = settingsIn(view.settings)
+  const { n, whenCutOff } = view.settings
   const refused = view.history
     .slice(-RECENT_OPERATIONS)
     .findLast((each) => each.level === undefined && isJustRefused(each, view))
@@ -138,7 +136,7 @@ export function explainClient({ id, memory }: NodeView<'client'>, view: PictureV
   if (memory === null) return null
   const { coordinator } = memory
   const isStranded = haltOf(view, coordinator) !== null || isApart(view, id, coordinator)
-  if (isStranded && !settingsIn(view.settings).anyCoordinator)
+  if (isStranded && !view.settings.anyCoordinator)
     return `${id} sends every request to ${coordinator}, and does not fail over to another coordinator`
   const reasons = [explainWrongAnswer(id, view) ?? explainRefusal(id, view), explainOwnLevel(id, view)]
   return reasons.filter((reason) => reason !== null).join('. ') || null
@@ -150,7 +148,7 @@ function explainRefusal(id: string, view: PictureView): string | null {
     .slice(-RECENT_OPERATIONS)
     .findLast((each) => each.client === id && isJustRefused(each, view))
   if (request === undefined) return null
-  const settings = settingsIn(view.settings)
+  const { settings } = view
   const level = LEVELS.find((each) => each === request.level) ?? 'default'
   const { r, w } = needsOf(level, nodesRunning(view.nodes, 'replica').length, settings)
   const { f, key, value, outcome, completedUs } = request
@@ -172,7 +170,7 @@ function describeNeed(setting: 'R' | 'W', count: number, level: Level): string {
 
 /** A request's own consistency level replaces R and W. */
 function explainOwnLevel(id: string, view: PictureView): string | null {
-  const settings = settingsIn(view.settings)
+  const { settings } = view
   const request = view.history
     .slice(-RECENT_OPERATIONS)
     .findLast(

@@ -15,7 +15,6 @@ import {
 import { preferenceList } from '../protocol/ring.ts'
 import { type Disk, type Request, versionsAt } from '../protocol/state.ts'
 import { replaces, shown, textOf, toneOf, type Version } from '../protocol/versions.ts'
-import { settingsIn } from '../settings.ts'
 import type { PictureView } from '../system.ts'
 import { describeRequest, drawReplies, shownRequest } from './coordinator.ts'
 
@@ -41,7 +40,7 @@ interface Copy {
 }
 
 export function drawReplica(node: Replica, cluster: Cluster): DrawnNode {
-  const { conflicts, hints } = settingsIn(cluster.settings)
+  const { conflicts, hints } = cluster.settings
   const copies = copiesAt(node, cluster)
   const items = copies.flatMap((copy) => drawCopy(copy, cluster))
   const request = shownRequest(node)
@@ -70,12 +69,12 @@ export function drawReplica(node: Replica, cluster: Cluster): DrawnNode {
 }
 
 function isHome(id: NodeId, key: string, { ring, settings }: Cluster): boolean {
-  return preferenceList(ring, key, settingsIn(settings).n).includes(id)
+  return preferenceList(ring, key, settings.n).includes(id)
 }
 
 /** Stale copies come first. */
 function copiesAt({ id, disk }: Replica, cluster: Cluster): Copy[] {
-  const { conflicts } = settingsIn(cluster.settings)
+  const { conflicts } = cluster.settings
   const owed = [...cluster.newest.keys()].filter((key) => isHome(id, key, cluster))
   const copies = [...new Set([...Object.keys(disk.data), ...owed])].sort().map((key): Copy => {
     const versions = versionsAt(disk, key)
@@ -88,7 +87,7 @@ function copiesAt({ id, disk }: Replica, cluster: Cluster): Copy[] {
 /** One item per sibling. A version that only lacks a concurrent one is not stale. */
 function drawCopy({ key, versions, missing }: Copy, { settings, broken, isOutranked }: Cluster): PartValue[] {
   if (versions.length === 0) return [{ text: `no ${key}`, state: 'stale' }]
-  const { conflicts } = settingsIn(settings)
+  const { conflicts } = settings
   const hasClockStamps = conflicts === 'lww' && broken.trustsClock === true
   return versions.map((version) => {
     const { value, stamp, writer } = version
@@ -110,7 +109,7 @@ function drawHints({ hints }: Disk): NodePart {
 function drawTimeout({ clock }: Replica, request: Request | null, { nowUs, settings }: Cluster): NodePart {
   if (request === null) return timerPart('timeout', null)
   const setUs = nowUs - clock.monotonicUs + request.startedUs
-  return timerPart('timeout', { setUs, dueUs: setUs + settingsIn(settings).giveUpAfterUs })
+  return timerPart('timeout', { setUs, dueUs: setUs + settings.giveUpAfterUs })
 }
 
 function describeStorage(

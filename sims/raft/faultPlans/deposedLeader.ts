@@ -2,17 +2,8 @@
 // as can be. What one client writes there, others soon after read from the old leader. It may answer only if a majority
 // has confirmed that it still leads, or if its lease keeps the others from voting.
 
-import {
-  alone,
-  between,
-  type Dice,
-  type FaultPlan,
-  mute,
-  type NodeId,
-  oneWay,
-  type Step,
-  type Target,
-} from '../../../src/kit/index.ts'
+import { alone, between, type Dice, mute, type NodeId, oneWay, type Step } from '../../../src/kit/index.ts'
+import type { FaultPlan, Target } from '../system.ts'
 import {
   forEachLeader,
   hasNoSpares,
@@ -20,7 +11,6 @@ import {
   QUIET,
   read,
   roundTripUs,
-  settingsOf,
   timeout,
   write,
 } from './leaders.ts'
@@ -39,7 +29,7 @@ export const deposedLeader: FaultPlan = {
   suits: hasNoSpares,
   steps: (dice, target) =>
     forEachLeader(dice, target, (leadership) => {
-      const { electionMinUs, electionMaxUs } = settingsOf(target)
+      const { electionMinUs, electionMaxUs } = target.settings
       const cutUs = leadership.fromUs + electionMaxUs + dice.integer(0, electionMaxUs)
       const healUs = cutUs + dice.integer(electionMinUs, 4 * electionMinUs) + 8 * roundTripUs(target)
       const outage = { ...leadership, cutUs, healUs }
@@ -56,13 +46,13 @@ function lostBefore(dice: Dice, target: Target, outage: Outage): readonly Step[]
     const name = `${leader} apart from ${followers.join(', ')}`
     return { atUs, do: { kind: 'cut', name, links: between([leader], followers) }, forUs: healUs - atUs }
   }
-  const latelyUs = cutUs - dice.integer(0, settingsOf(target).electionMinUs)
+  const latelyUs = cutUs - dice.integer(0, target.settings.electionMinUs)
   return dice.pick([[], [lost(latelyUs, others.slice(0, half))], [lost(fromUs, others.slice(-half))]])
 }
 
 /** What the leader hears is long past. */
 function slowAnswers(dice: Dice, target: Target, { leader, others, fromUs, healUs }: Outage): Step {
-  const { electionMinUs } = settingsOf(target)
+  const { electionMinUs } = target.settings
   const us = dice.integer(Math.floor(electionMinUs / 4), electionMinUs)
   const latency = { kind: 'constant', us } as const
   return {
@@ -82,7 +72,7 @@ function depose(
   const roundUs = roundTripUs(target)
   const cut = dice.pick([alone, mute])(leader, target.servers)
   // Servers that stay with a leader they hear elect nobody for a while.
-  const waitUs = dice.pick([0, dice.integer(0, settingsOf(target).electionMinUs)])
+  const waitUs = dice.pick([0, dice.integer(0, target.settings.electionMinUs)])
   const writtenUs = cutUs + waitUs + dice.integer(roundUs, 3 * roundUs)
   return [
     { atUs: cutUs, do: { kind: 'cut', ...cut }, forUs: healUs - cutUs },

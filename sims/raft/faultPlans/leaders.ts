@@ -1,8 +1,8 @@
 // What fault plans against leaders have in common: the servers lead in turn, each leader meets the faults of the plan, and
 // meanwhile one client writes and others read.
 
-import type { Dice, NodeId, Order, ScenarioNode, Step, Target } from '../../../src/kit/index.ts'
-import type { RaftSettings } from '../settings.ts'
+import type { Dice, NodeId, Order, ScenarioNode, Step } from '../../../src/kit/index.ts'
+import type { Target } from '../system.ts'
 
 /** A quick network, and few requests besides those of the plan: each makes a leader ask its followers. */
 export const QUIET = {
@@ -38,7 +38,7 @@ export function forEachLeader(
 ): readonly Step[] {
   const { servers, clients, untilUs } = target
   if (servers.length < 3 || clients.length < 2) return []
-  const { electionMinUs, heartbeatUs } = settingsOf(target)
+  const { electionMinUs, heartbeatUs } = target.settings
   const steps: Step[] = []
   for (let atUs = target.fromUs, value = FIRST_VALUE; ; value += 2) {
     const first = dice.integer(0, servers.length - 1)
@@ -76,10 +76,6 @@ function tell(atUs: number, node: NodeId, order: Order): Step {
 
 /** A message there and back, with a disk sync at each end. */
 export function roundTripUs(target: Target): number {
-  const { latencyMaxUs, diskSyncUs } = settingsOf(target)
+  const { latencyMaxUs, diskSyncUs } = target.settings
   return 2 * (latencyMaxUs + diskSyncUs)
-}
-
-export function settingsOf({ settings }: Target): RaftSettings {
-  return settings as unknown as RaftSettings
 }

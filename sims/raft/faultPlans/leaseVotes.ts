@@ -3,7 +3,8 @@
 // leader again, whose lease now counts on them. What they asked is answered only after that, from a higher term: it must
 // not free their votes.
 
-import { alone, type Dice, type FaultPlan, mute, type Step, type Target } from '../../../src/kit/index.ts'
+import { alone, type Dice, mute, type Step } from '../../../src/kit/index.ts'
+import type { FaultPlan, Target } from '../system.ts'
 import {
   forEachLeader,
   hasNoSpares,
@@ -11,7 +12,6 @@ import {
   QUIET,
   read,
   roundTripUs,
-  settingsOf,
   timeout,
   write,
 } from './leaders.ts'
@@ -26,7 +26,7 @@ function silence(dice: Dice, target: Target, { leader, others, fromUs, value }: 
   const { servers, clients } = target
   const [writer, reader] = clients
   const [first, ...rest] = others
-  const { electionMinUs } = settingsOf(target)
+  const { electionMinUs } = target.settings
   const silentUs = fromUs + electionMinUs
   const standsUs = silentUs + electionMinUs
   const roundUs = roundTripUs(target)

@@ -1,7 +1,8 @@
 // What operators do while chaos goes on: they add, remove and replace servers and move the leadership, without knowing who
 // leads or who is a member. Now and then a server crashes in the same moment, or its links are slow in one direction.
 
-import { type Dice, type Order, oneWay, type Step, type Target } from '../../../src/kit/index.ts'
+import { type Dice, type Order, oneWay, type Step } from '../../../src/kit/index.ts'
+import type { Target } from '../system.ts'
 import { roundTripUs } from './leaders.ts'
 
 export function operations(dice: Dice, target: Target): readonly Step[] {

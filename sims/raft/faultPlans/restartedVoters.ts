@@ -1,8 +1,9 @@
 // Two servers stand for election in the same term. One gets the votes, but nobody hears that it has won, and all who voted
 // restart. Then the other one reaches them at last, and asks for theirs: they must not have forgotten whom they gave it.
 
-import { alone, type Dice, type FaultPlan, mute, type Step, type Target } from '../../../src/kit/index.ts'
-import { hasNoSpares, QUIET, roundTripUs, settingsOf, timeout } from './leaders.ts'
+import { alone, type Dice, mute, type Step } from '../../../src/kit/index.ts'
+import type { FaultPlan, Target } from '../system.ts'
+import { hasNoSpares, QUIET, roundTripUs, timeout } from './leaders.ts'
 
 export const restartedVoters: FaultPlan = {
   settings: [{ ...QUIET, heartbeatUs: 20_000, reads: 'readIndex', preVote: false, checkQuorum: false }],
@@ -10,7 +11,7 @@ export const restartedVoters: FaultPlan = {
   steps(dice, target) {
     const { servers, fromUs, untilUs } = target
     if (servers.length < 3) return []
-    const { electionMaxUs, heartbeatUs } = settingsOf(target)
+    const { electionMaxUs, heartbeatUs } = target.settings
     const steps: Step[] = []
     // Between two elections all hear the same leader again, and are in the same term.
     const pauseUs = 2 * electionMaxUs + 4 * heartbeatUs
@@ -24,7 +25,7 @@ function election(dice: Dice, target: Target, atUs: number): readonly Step[] {
   const { servers } = target
   const first = dice.integer(0, servers.length - 1)
   const [winner, rival, ...voters] = [...servers.slice(first), ...servers.slice(0, first)]
-  const { diskSyncUs, latencyMaxUs, heartbeatUs } = settingsOf(target)
+  const { diskSyncUs, latencyMaxUs, heartbeatUs } = target.settings
   // By then its requests for votes are past the middle of their way, where a cut stops messages.
   const hasAskedUs = atUs + diskSyncUs + Math.ceil(latencyMaxUs / 2)
   const restartUs = atUs + 2 * roundTripUs(target)

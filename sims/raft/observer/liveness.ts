@@ -1,7 +1,7 @@
 // What must come about in the end, looked at now and then. While nothing is broken and a leader stays, servers that lack
 // committed entries get them. And with CheckQuorum a leader that no majority answers steps down, whatever is broken.
 
-import { atFarthest, type CommandKind, type Settings } from '../../../src/kit/index.ts'
+import { atFarthest, type CommandKind } from '../../../src/kit/index.ts'
 import { whyMayStall, whyMayStay } from '../guaranteeLimits.ts'
 import { isMember, reachedByQuorum } from '../protocol/configuration.ts'
 import { isRunning } from '../protocol/state.ts'
@@ -34,9 +34,8 @@ export function checkLiveness(state: Truth, world: WorldView, report: Report): v
 }
 
 /** Settings can change while a timer runs that was set by the old ones, so the longest patience so far counts. */
-function longer({ progressUs, quorumUs, electionUs }: Patience, settings: Settings): Patience {
-  const { electionMinUs, electionMaxUs, heartbeatUs, latencyMaxUs, diskSyncUs } =
-    settings as unknown as RaftSettings
+function longer({ progressUs, quorumUs, electionUs }: Patience, settings: RaftSettings): Patience {
+  const { electionMinUs, electionMaxUs, heartbeatUs, latencyMaxUs, diskSyncUs } = settings
   return {
     progressUs: Math.max(
       progressUs,

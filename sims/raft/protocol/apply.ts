@@ -13,7 +13,7 @@ import {
   sessionName,
 } from './machine.ts'
 import type { ClientReply } from './messages.ts'
-import { type Entry, type RaftCtx, type State, settingsOf } from './state.ts'
+import type { Entry, RaftCtx, State } from './state.ts'
 
 /** After a restart everything is applied again; more than this is told as one. */
 const MAX_TOLD = 4
@@ -36,7 +36,7 @@ export function applyCommitted(state: State, ctx: RaftCtx): void {
 
 /** In an event of its own, so that it can be seen, and a fault put before it. A full disk asks too: it applies nothing more. */
 export function compactIfDue({ disk, memory }: State, ctx: RaftCtx): void {
-  const { snapshotAfter } = settingsOf(ctx)
+  const { snapshotAfter } = ctx.settings
   if (snapshotAfter > 0 && memory.lastApplied - (disk.snapshot?.lastIndex ?? 0) >= snapshotAfter)
     ctx.setTimer('compact', 1)
 }

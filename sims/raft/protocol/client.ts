@@ -25,7 +25,6 @@ import {
   onOperatorTimer,
 } from './operator.ts'
 import { onRegisterOrder, onRegisterReply, onRegisterTimer, registerRequest } from './register.ts'
-import { settingsOf } from './state.ts'
 
 /** What it was told to do. */
 export interface Task {
@@ -126,7 +125,7 @@ function prefer(memory: ClientMemory, { op }: Task, server: NodeId): void {
 
 /** A command keeps its session through all retries, whatever becomes of the settings meanwhile. */
 function begin(memory: ClientMemory, task: Task, ctx: ClientCtx): Request {
-  const { reads, sessionTtlUs } = settingsOf(ctx)
+  const { reads, sessionTtlUs } = ctx.settings
   memory.isRegistering = false
   if (reads === 'follower') memory.server = task.op === 'read' ? memory.reader : memory.writer
   if (sessionTtlUs === 0) memory.session = memory.clientId

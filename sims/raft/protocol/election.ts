@@ -26,7 +26,7 @@ import { trackMembers, untrack } from './progress.ts'
 import { freshRounds } from './quorum.ts'
 import { appendToLog, broadcastAppendEntries } from './replication.ts'
 import { becomeFollower } from './roles.ts'
-import { NOOP, persist, type RaftCtx, resetElectionTimer, type State, settingsOf } from './state.ts'
+import { NOOP, persist, type RaftCtx, resetElectionTimer, type State } from './state.ts'
 
 /** §5.2: "if a follower receives no communication over a period of time called the election timeout …" */
 export function onElectionTimeout(state: State, ctx: RaftCtx, why: 'silence' | 'told'): void {
@@ -40,7 +40,7 @@ export function onElectionTimeout(state: State, ctx: RaftCtx, why: 'silence' | '
   const reason = why === 'told' || role === 'follower' ? why : 'noMajority'
   // While it led itself there was nobody to hear from.
   const silenceUs = Math.min(silence(state, ctx), ctx.now() - state.memory.ledUntilUs)
-  if (settingsOf(ctx).preVote) startPreVote(state, ctx, reason, silenceUs)
+  if (ctx.settings.preVote) startPreVote(state, ctx, reason, silenceUs)
   else startElection(state, ctx, reason, silenceUs)
 }
 
@@ -56,8 +56,7 @@ export function onTimeoutNow(state: State, from: NodeId, m: TimeoutNow, ctx: Raf
   if (m.term !== disk.currentTerm || memory.role === 'leader' || !mayStand(state, ctx))
     return ctx.note('timeoutNowIgnored', from, m.term)
   memory.transferRequest = m.$meta ?? null
-  if (ctx.broken.transferAsksFirst === true && settingsOf(ctx).preVote)
-    startPreVote(state, ctx, 'handedOver', 0)
+  if (ctx.broken.transferAsksFirst === true && ctx.settings.preVote) startPreVote(state, ctx, 'handedOver', 0)
   else startElection(state, ctx, 'handedOver', 0)
 }
 
@@ -112,7 +111,7 @@ function askForVotes(state: State, ctx: RaftCtx): void {
     ...(memory.isSuccessor && !isPreVote && { isTransfer: true }),
   }
   for (const peer of silentVoters(state, ctx)) ctx.send(peer, message)
-  ctx.setTimer('retry', settingsOf(ctx).heartbeatUs)
+  ctx.setTimer('retry', ctx.settings.heartbeatUs)
 }
 
 /** §5.2, §5.4.1: one vote a term, first come first served, and only for a log at least as up-to-date as ours. */
@@ -229,8 +228,8 @@ function becomeLeader(state: State, ctx: RaftCtx): void {
   memory.transferRequest = null
   ctx.note('noop', lastLogIndex(disk), disk.currentTerm)
   broadcastAppendEntries(state, ctx)
-  ctx.setTimer('heartbeat', settingsOf(ctx).heartbeatUs)
-  ctx.setTimer('quorum', settingsOf(ctx).electionMinUs)
+  ctx.setTimer('heartbeat', ctx.settings.heartbeatUs)
+  ctx.setTimer('quorum', ctx.settings.electionMinUs)
 }
 
 function dropTail(state: State, ctx: RaftCtx): void {
@@ -286,7 +285,7 @@ export function onRequestPreVoteReply(
  * counts as one that just heard, for it may have promised a leader to wait.
  */
 function hearsLeader(state: State, ctx: RaftCtx): boolean {
-  return state.memory.role === 'leader' || silence(state, ctx) < settingsOf(ctx).electionMinUs
+  return state.memory.role === 'leader' || silence(state, ctx) < ctx.settings.electionMinUs
 }
 
 /** A server that learned of a newer term knows no leader any more, like one that just started. */
@@ -336,7 +335,7 @@ function asksForMore({ disk }: State, m: RequestVote): boolean {
 function isLoyal({ memory }: State, ctx: RaftCtx): boolean {
   if (memory.lastChangeIndex > 0 || ctx.plan.founders !== undefined)
     return ctx.broken.removedDisturbs !== true
-  const { checkQuorum, reads } = settingsOf(ctx)
+  const { checkQuorum, reads } = ctx.settings
   return checkQuorum || reads === 'lease'
 }
 
@@ -345,12 +344,12 @@ function isLoyal({ memory }: State, ctx: RaftCtx): boolean {
  * timer never runs out so early; a person can make it, or tell the server to stand.
  */
 function mayHaveGivenLease(state: State, ctx: RaftCtx): boolean {
-  return settingsOf(ctx).reads === 'lease' && hearsLeader(state, ctx)
+  return ctx.settings.reads === 'lease' && hearsLeader(state, ctx)
 }
 
 function standLater(state: State, ctx: RaftCtx): void {
   const silenceUs = silence(state, ctx)
-  const waitUs = settingsOf(ctx).electionMinUs - silenceUs
+  const waitUs = ctx.settings.electionMinUs - silenceUs
   ctx.note('standsLater', silenceUs, waitUs)
   ctx.setTimer('election', waitUs)
 }

@@ -17,15 +17,7 @@ import type { AdminReply, AdminRequest } from './messages.ts'
 import { trackMembers, untrack } from './progress.ts'
 import { appendToLog, broadcastAppendEntries, hasCommittedInTerm } from './replication.ts'
 import { answerOperator, becomeFollower } from './roles.ts'
-import {
-  type Change,
-  type Members,
-  NOOP,
-  type Operator,
-  type RaftCtx,
-  type State,
-  settingsOf,
-} from './state.ts'
+import { type Change, type Members, NOOP, type Operator, type RaftCtx, type State } from './state.ts'
 
 /** §4.2.1: "a fixed number of rounds (such as 10)". */
 const MAX_ROUNDS = 10
@@ -154,7 +146,7 @@ function endChange(state: State, change: Change, status: AdminReply['status'], c
  */
 function haveCaughtUp(state: State, change: Change, newcomers: readonly NodeId[], ctx: RaftCtx): boolean {
   const { disk, memory } = state
-  const { electionMinUs } = settingsOf(ctx)
+  const { electionMinUs } = ctx.settings
   const nowUs = ctx.now()
   const position = newcomers.map((id) => positionOf(state, id)).join()
   const begun = (round: number) => ({
@@ -171,7 +163,7 @@ function haveCaughtUp(state: State, change: Change, newcomers: readonly NodeId[]
   const isQuick = isOver && nowUs - beganUs < electionMinUs
   if (isOver) ctx.note(isQuick ? 'caughtUp' : 'roundTooLong', newcomers.join(', '), round, nowUs - beganUs)
   if (isQuick) return true
-  if (isOver ? round >= MAX_ROUNDS : nowUs - movedUs >= settingsOf(ctx).electionMaxUs)
+  if (isOver ? round >= MAX_ROUNDS : nowUs - movedUs >= ctx.settings.electionMaxUs)
     endChange(state, change, 'TIMEOUT', ctx)
   else if (isOver) change.catchUp = begun(round + 1)
   return false

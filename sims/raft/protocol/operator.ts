@@ -8,7 +8,6 @@
 import type { ClientDisk, Json, NodeId, Order } from '../../../src/kit/index.ts'
 import type { Ctx } from '../system.ts'
 import type { AdminReply, AdminRequest } from './messages.ts'
-import { settingsOf } from './state.ts'
 
 type ClientCtx = Ctx<ClientDisk>
 
@@ -83,7 +82,7 @@ function send(operating: Operating, ctx: ClientCtx): void {
     servers,
     learners,
   })
-  ctx.setTimer('operator', settingsOf(ctx).clientTimeoutUs)
+  ctx.setTimer('operator', ctx.settings.clientTimeoutUs)
 }
 
 export function onAdminReply(operating: Operating, from: NodeId, m: AdminReply, ctx: ClientCtx): void {
@@ -99,7 +98,7 @@ export function onAdminReply(operating: Operating, from: NodeId, m: AdminReply, 
     operating.server = leaderHint
     return send(operating, ctx)
   }
-  const { clientTimeoutUs, heartbeatUs } = settingsOf(ctx)
+  const { clientTimeoutUs, heartbeatUs } = ctx.settings
   operating.stays = status !== 'NOT_LEADER'
   ctx.note('operatorWaits', from, status)
   ctx.setTimer('operator', status === 'PENDING' ? clientTimeoutUs : heartbeatUs)

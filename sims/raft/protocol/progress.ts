@@ -9,7 +9,7 @@ import { isMember } from './configuration.ts'
 import { compactedIndex, entriesFrom, lastLogIndex, NO_ENTRIES, termAt } from './log.ts'
 import type { AppendEntries, InstallSnapshotReply } from './messages.ts'
 import { snapshotOf } from './snapshots.ts'
-import { type Entry, type Progress, type RaftCtx, type State, settingsOf } from './state.ts'
+import type { Entry, Progress, RaftCtx, State } from './state.ts'
 
 type Installing = Extract<Progress, { mode: 'snapshot' }>
 
@@ -43,12 +43,12 @@ export function sendTo(state: State, to: NodeId, ctx: RaftCtx): void {
   const nextIndex = memory.nextIndex[to]!
   if (progress.mode === 'snapshot') return awaitInstall(state, to, progress, ctx)
   // Pipelining has been turned off meanwhile.
-  if (progress.mode === 'replicate' && settingsOf(ctx).pipelineDepth === 0)
+  if (progress.mode === 'replicate' && ctx.settings.pipelineDepth === 0)
     return probeFrom(state, to, memory.matchIndex[to]! + 1, ctx)
   if (nextIndex <= compactedIndex(disk)) return beginInstall(state, to, ctx)
   // With a full window the message is empty. If all before it are lost, its refusal says so.
   const isFull = progress.mode === 'replicate' && !hasRoom(progress, ctx)
-  const entries = isFull ? NO_ENTRIES : entriesFrom(disk, nextIndex, settingsOf(ctx).maxEntriesPerMessage)
+  const entries = isFull ? NO_ENTRIES : entriesFrom(disk, nextIndex, ctx.settings.maxEntriesPerMessage)
   const sentIndex = nextIndex - 1 + entries.length
   memory.sentIndex[to] = sentIndex
   sendEntries(state, to, nextIndex - 1, entries, ctx)
@@ -58,7 +58,7 @@ export function sendTo(state: State, to: NodeId, ctx: RaftCtx): void {
 }
 
 function hasRoom(progress: Progress, ctx: RaftCtx): boolean {
-  return progress.mode === 'replicate' && progress.inFlight.length < settingsOf(ctx).pipelineDepth
+  return progress.mode === 'replicate' && progress.inFlight.length < ctx.settings.pipelineDepth
 }
 
 function sendEntries(
@@ -85,7 +85,7 @@ function sendEntries(
 export function sendAfter(state: State, to: NodeId, matchIndex: number, ctx: RaftCtx): void {
   const { disk, memory } = state
   const progress = memory.progress[to]!
-  const isPipelined = settingsOf(ctx).pipelineDepth > 0
+  const isPipelined = ctx.settings.pipelineDepth > 0
   // A copy of an answer asks for nothing: each would bring two more, and a long way behind becomes a storm.
   const isNew = matchIndex >= memory.nextIndex[to]!
   if (
@@ -131,7 +131,7 @@ function sendChunk(
 ): void {
   const { values, ...others } = snapshot.machine
   const all = Object.entries(values)
-  const data = all.slice(offset, offset + (settingsOf(ctx).keysPerChunk ?? all.length))
+  const data = all.slice(offset, offset + (ctx.settings.keysPerChunk ?? all.length))
   const done = offset + data.length >= all.length
   memory.progress[to] = { mode: 'snapshot', snapshot, offset, sentUs: ctx.now() }
   ctx.send(to, {
@@ -150,7 +150,7 @@ function sendChunk(
 function awaitInstall(state: State, to: NodeId, progress: Installing, ctx: RaftCtx): void {
   sendEntries(state, to, 0, NO_ENTRIES, ctx)
   const waitedUs = ctx.now() - progress.sentUs
-  if (waitedUs < settingsOf(ctx).electionMinUs || ctx.broken.waitsForInstall === true) return
+  if (waitedUs < ctx.settings.electionMinUs || ctx.broken.waitsForInstall === true) return
   ctx.note('snapshotUnanswered', to, waitedUs)
   if (progress.offset === 0) beginInstall(state, to, ctx)
   else sendChunk(state, to, progress, ctx)

@@ -2,7 +2,7 @@
 // proves that no newer leader was elected before it was sent. Reads, leases and CheckQuorum stand on it.
 
 import { reachedByQuorum } from './configuration.ts'
-import { type RaftCtx, type State, settingsOf } from './state.ts'
+import type { RaftCtx, State } from './state.ts'
 
 /** A new leader has heard from nobody yet. */
 export function freshRounds(state: State): void {
@@ -18,7 +18,7 @@ export function freshRounds(state: State): void {
 export function beginRound(state: State, ctx: RaftCtx): void {
   const { memory } = state
   memory.round++
-  if (memory.leaseRound > 0 || settingsOf(ctx).reads !== 'lease') return
+  if (memory.leaseRound > 0 || ctx.settings.reads !== 'lease') return
   memory.leaseRound = memory.round
   memory.leaseSentUs = ctx.now()
 }
@@ -40,7 +40,7 @@ export function extendLease(state: State, ctx: RaftCtx): void {
 
 /** A tenth less than a follower waits before it votes for another, so clocks may drift apart by that much. */
 function leaseTermUs(ctx: RaftCtx): number {
-  const { electionMinUs } = settingsOf(ctx)
+  const { electionMinUs } = ctx.settings
   return electionMinUs - Math.floor(electionMinUs / 10)
 }
 

@@ -76,15 +76,7 @@ import {
 import { onClientRequest } from './requests.ts'
 import { adoptTerm, answerOperator } from './roles.ts'
 import { compact, loadSnapshot, onInstallSnapshot, saveSnapshotLate } from './snapshots.ts'
-import {
-  type Disk,
-  freshMemory,
-  type Memory,
-  type RaftCtx,
-  resetElectionTimer,
-  type State,
-  settingsOf,
-} from './state.ts'
+import { type Disk, freshMemory, type Memory, type RaftCtx, resetElectionTimer, type State } from './state.ts'
 import { advanceTransfer, onTransferRequest, onTransferTimer } from './transfer.ts'
 
 export const raft: Process<Disk, Memory> = {
@@ -188,7 +180,7 @@ function receive(state: State, from: NodeId, message: RaftMessage, ctx: RaftCtx)
 }
 
 function readsAsFollower({ memory }: State, ctx: RaftCtx): boolean {
-  return memory.role === 'follower' && memory.leader !== null && settingsOf(ctx).reads === 'follower'
+  return memory.role === 'follower' && memory.leader !== null && ctx.settings.reads === 'follower'
 }
 
 function onAdminRequest(state: State, client: NodeId, m: AdminRequest, ctx: RaftCtx): void {
@@ -268,9 +260,9 @@ function onRetryTimer(state: State, ctx: RaftCtx): void {
 function onQuorumTimer(state: State, ctx: RaftCtx): void {
   if (state.memory.role !== 'leader') return
   const isHeard = hearsMajority(state, ctx)
-  if (settingsOf(ctx).checkQuorum && !isHeard) return resign(state, ctx)
+  if (ctx.settings.checkQuorum && !isHeard) return resign(state, ctx)
   if (!isHeard) ctx.note('quorumMissed')
-  ctx.setTimer('quorum', settingsOf(ctx).electionMinUs)
+  ctx.setTimer('quorum', ctx.settings.electionMinUs)
 }
 
 function unreachable(value: never): never {

@@ -9,10 +9,10 @@ import type { ClientQuery, ReadIndex } from './messages.ts'
 import { hasLease, isAcked } from './quorum.ts'
 import { broadcastAppendEntries, hasCommittedInTerm } from './replication.ts'
 import { redirect, refuseRead } from './roles.ts'
-import { type PendingRead, type RaftCtx, type State, settingsOf } from './state.ts'
+import type { PendingRead, RaftCtx, State } from './state.ts'
 
 export function onClientQuery(state: State, from: NodeId, m: ClientQuery, ctx: RaftCtx): void {
-  const { reads } = settingsOf(ctx)
+  const { reads } = ctx.settings
   if (reads === 'local') return answerUnconfirmed(state, from, m, 'localRead', ctx)
   if (state.memory.role !== 'leader') return redirect(state, from, m.sequenceNum, ctx)
   if (reads === 'lease' && knowsCommits(state, ctx) && hasLease(state, ctx))
@@ -45,7 +45,7 @@ function beginRead(state: State, read: PendingRead, ctx: RaftCtx): void {
     return
   if (knowsCommits(state, ctx)) read.readIndex = memory.commitIndex
   read.round = memory.round + 1
-  const isBatched = settingsOf(ctx).batchReads === true && isConfirming(state)
+  const isBatched = ctx.settings.batchReads === true && isConfirming(state)
   const why = read.readIndex < 0 ? 'termUncommitted' : isBatched ? 'nextRound' : 'confirm'
   memory.reads.push(read)
   if (via === undefined) ctx.note('readWaits', client, key, why, Math.max(0, read.readIndex))

@@ -4,19 +4,18 @@
 import type { ClientDisk, NodeId, Requesting } from '../../../src/kit/index.ts'
 import type { Ctx } from '../system.ts'
 import type { ClientReply, ClientRequest } from './messages.ts'
-import { settingsOf } from './state.ts'
 
 type ClientCtx = Ctx<ClientDisk>
 type Registering = Requesting<unknown> & { session: string | null; isRegistering: boolean }
 
 export function registerRequest({ clientId, sequenceNum }: Registering, ctx: ClientCtx): ClientRequest {
-  const ttlUs = settingsOf(ctx).sessionTtlUs
+  const ttlUs = ctx.settings.sessionTtlUs
   return { type: 'ClientRequest', clientId, sequenceNum, op: 'register', key: '', value: ttlUs, expect: null }
 }
 
 /** A command under way keeps its session, or a retry would be executed again. */
 export function onRegisterOrder(memory: Registering, ctx: ClientCtx): void {
-  if (settingsOf(ctx).sessionTtlUs === 0) return ctx.note('registerNeedless', 'sessionsKept')
+  if (ctx.settings.sessionTtlUs === 0) return ctx.note('registerNeedless', 'sessionsKept')
   if (memory.task !== null) return ctx.note('registerNeedless', 'clientBusy')
   memory.isRegistering = true
   memory.session = null
@@ -26,7 +25,7 @@ export function onRegisterOrder(memory: Registering, ctx: ClientCtx): void {
 }
 
 function ask(memory: Registering, server: NodeId, ctx: ClientCtx): void {
-  const { clientRetries, clientTimeoutUs } = settingsOf(ctx)
+  const { clientRetries, clientTimeoutUs } = ctx.settings
   // One more than it may retry, for the redirect to the leader.
   if (memory.attempts > clientRetries + 1) {
     ctx.note('registerFailed', memory.attempts)

@@ -7,13 +7,13 @@ import { type Log, lastLogIndex, termAt } from './log.ts'
 import type { AppendEntriesReply, InstallSnapshotReply } from './messages.ts'
 import { onChunkStored, probeFrom, sendAfter, sendTo } from './progress.ts'
 import { beginRound, extendLease } from './quorum.ts'
-import { type Command, type Members, persist, type RaftCtx, type State, settingsOf } from './state.ts'
+import { type Command, type Members, persist, type RaftCtx, type State } from './state.ts'
 
 /** §5.3: "the leader appends the command to its log as a new entry". */
 export function appendToLog(state: State, command: Command, ctx: RaftCtx): void {
   const { disk, memory } = state
   // It stops running ahead of its disk only when that has caught up.
-  memory.isAheadOfDisk = settingsOf(ctx).parallelDisk === true || (memory.isAheadOfDisk && !ctx.isSynced)
+  memory.isAheadOfDisk = ctx.settings.parallelDisk === true || (memory.isAheadOfDisk && !ctx.isSynced)
   if (waitsForOwnDisk(state, ctx) && ctx.isSynced) {
     memory.syncedIndex = lastLogIndex(disk)
     memory.syncingIndex = memory.syncedIndex + 1
@@ -47,7 +47,7 @@ export function onHeartbeatTimer(state: State, ctx: RaftCtx): void {
   if (state.memory.role !== 'leader') return
   ctx.note('heartbeats', state.disk.currentTerm)
   broadcastAppendEntries(state, ctx)
-  ctx.setTimer('heartbeat', settingsOf(ctx).heartbeatUs)
+  ctx.setTimer('heartbeat', ctx.settings.heartbeatUs)
 }
 
 export function onAppendEntriesReply(state: State, from: NodeId, m: AppendEntriesReply, ctx: RaftCtx): void {

@@ -8,7 +8,7 @@ import { compactedIndex, discardThrough, lastLogIndex, termAt } from './log.ts'
 import { copyOfMachine } from './machine.ts'
 import type { InstallSnapshot } from './messages.ts'
 import { followLeader } from './roles.ts'
-import { persist, type RaftCtx, type Snapshot, type State, settingsOf } from './state.ts'
+import { persist, type RaftCtx, type Snapshot, type State } from './state.ts'
 
 /** Of all that is applied. */
 export function snapshotOf({ disk, memory }: State, ctx: RaftCtx): Snapshot {
@@ -28,7 +28,7 @@ export function compact(state: State, ctx: RaftCtx): void {
   const snapshot = snapshotOf(state, ctx)
   memory.unsavedSnapshot = ctx.broken.compactsInTwoSyncs === true ? snapshot : null
   if (memory.unsavedSnapshot === null) ctx.write('snapshot', snapshot)
-  const through = Math.max(compactedIndex(disk), lastApplied - (settingsOf(ctx).trailingEntries ?? 0))
+  const through = Math.max(compactedIndex(disk), lastApplied - (ctx.settings.trailingEntries ?? 0))
   ctx.note(
     memory.unsavedSnapshot === null ? 'compacted' : 'discardedFirst',
     lastApplied,

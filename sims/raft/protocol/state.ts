@@ -253,8 +253,8 @@ export function freshMemory(nowUs: number, configuration: Configuration): Memory
   }
 }
 
-export function settingsOf(ctx: Pick<RaftCtx, 'settings'>): RaftSettings {
-  return ctx.settings as unknown as RaftSettings
+export function settingsOf(from: { readonly settings: RaftSettings }): RaftSettings {
+  return from.settings
 }
 
 /**
@@ -267,7 +267,7 @@ export function persist(ctx: RaftCtx): void {
 
 /** §5.2: randomized, so that split votes are rare. */
 export function resetElectionTimer(ctx: RaftCtx): void {
-  const { electionMinUs, electionMaxUs } = settingsOf(ctx)
+  const { electionMinUs, electionMaxUs } = ctx.settings
   ctx.setTimer(
     'election',
     ctx.randomInteger('election', electionMinUs, Math.max(electionMinUs, electionMaxUs)),

@@ -8,7 +8,7 @@ import { wasMade } from './membership.ts'
 import type { AdminReply, AdminRequest } from './messages.ts'
 import { sendTo } from './progress.ts'
 import { answerOperator } from './roles.ts'
-import { type Operator, type RaftCtx, type State, settingsOf, type Transfer } from './state.ts'
+import type { Operator, RaftCtx, State, Transfer } from './state.ts'
 
 /** A healthy follower may still owe the reply to the latest heartbeat round. */
 const MAX_UNANSWERED_ROUNDS = 1
@@ -46,7 +46,7 @@ function beginTransfer(state: State, target: NodeId, operator: Operator | null, 
   const lacks = lastLogIndex(state.disk) - state.memory.matchIndex[target]!
   state.memory.transfer = { target, operator, isSent: false }
   ctx.note('transferBegins', target, lacks)
-  ctx.setTimer('transfer', settingsOf(ctx).electionMaxUs)
+  ctx.setTimer('transfer', ctx.settings.electionMaxUs)
   if (lacks > 0 && ctx.broken.transfersEarly !== true) sendTo(state, target, ctx)
 }
 

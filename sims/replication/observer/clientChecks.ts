@@ -7,7 +7,6 @@ import { whyNotDurable, whyNotFresh, whyNotOneHistory } from '../guaranteeLimits
 import type { ClientMemory } from '../protocol/client.ts'
 import { idOf } from '../protocol/log.ts'
 import { added, shown } from '../protocol/machine.ts'
-import { settingsOf } from '../settings.ts'
 import type { NodeView, Report, WorldView } from '../system.ts'
 import { markDropped } from './durability.ts'
 import { lose } from './logChecks.ts'
@@ -211,7 +210,7 @@ function checkPromises(
   if (memo.level === 'strong' && whyNotOneHistory(settings) === null)
     report.violate('freshReads', id, key, shown(result), version(memo.floor))
   // A read that asks for no more than whatever is there is bound to its client only by a token.
-  const isBound = memo.level === 'strong' || settingsOf({ settings }).session === 'token'
+  const isBound = memo.level === 'strong' || settings.session === 'token'
   if (!isBound || whyNotOneHistory(settings) !== null) return
   if (behind.own > 0) report.violate('readYourWrites', client, key, shown(result), version(memo.ownFloor))
   if (behind.seen > 0) report.violate('monotonicReads', client, key, shown(result), version(memo.seenFloor))

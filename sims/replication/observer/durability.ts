@@ -1,11 +1,11 @@
 // Losses and duplicates that clients suffer whether or not a guarantee covers them.
 
-import { ALL_COPIES_LOST, allowedBecause, markWrong, type Settings } from '../../../src/kit/index.ts'
+import { ALL_COPIES_LOST, allowedBecause, markWrong } from '../../../src/kit/index.ts'
 import { whyLogsMayPart, whyNotOnce } from '../guaranteeLimits.ts'
 import { type Entry, idOf } from '../protocol/log.ts'
 import { shown } from '../protocol/machine.ts'
 import type { Disk } from '../protocol/state.ts'
-import { settingsOf } from '../settings.ts'
+import type { ReplicationSettings } from '../settings.ts'
 import type { WorldView } from '../system.ts'
 import { know, settingsInEffect, type Truth } from './truth.ts'
 
@@ -47,8 +47,8 @@ export function markDropped(
   )
 }
 
-export function explainLoss(settings: Settings): string | null {
-  const { protocol, acks } = settingsOf({ settings })
+export function explainLoss(settings: ReplicationSettings): string | null {
+  const { protocol, acks } = settings
   if (protocol !== 'chain' && acks === 'none') return 'Async replication does not protect against this.'
   return allowedBecause(whyLogsMayPart(settings))
 }

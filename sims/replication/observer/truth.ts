@@ -1,9 +1,10 @@
 // What the observer knows: every write that ever took effect, in order; which of them clients were told of; and who was in
 // charge. From it each answer is judged: how many versions and how long it is behind. No replica can see any of it.
 
-import type { EventRef, Json, NodeId, Settings, WrongOperation } from '../../../src/kit/index.ts'
+import type { EventRef, Json, NodeId, WrongOperation } from '../../../src/kit/index.ts'
 import { shown } from '../protocol/machine.ts'
 import type { Level } from '../protocol/messages.ts'
+import type { ReplicationSettings } from '../settings.ts'
 import type { Report, WorldView } from '../system.ts'
 import type { GroupChanges } from './groupChanges.ts'
 
@@ -102,7 +103,7 @@ export interface Truth {
 }
 
 /** One write that asked for availability gives up the same guarantees as the setting that does so for all of them. */
-export function settingsInEffect({ hasWrittenAlone }: Truth, { settings }: WorldView): Settings {
+export function settingsInEffect({ hasWrittenAlone }: Truth, { settings }: WorldView): ReplicationSettings {
   return hasWrittenAlone && settings.whenCutOff !== 'answer'
     ? { ...settings, whenCutOff: 'answer' }
     : settings

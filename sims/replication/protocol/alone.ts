@@ -4,7 +4,6 @@
 // conflicts says. They are kept until the primary says that they are committed.
 
 import type { NodeId } from '../../../src/kit/index.ts'
-import { settingsOf } from '../settings.ts'
 import { seenAt } from './apply.ts'
 import { resolve, theirsIn } from './conflicts.ts'
 import { idOf } from './log.ts'
@@ -125,7 +124,7 @@ function integrateOne(state: State, from: NodeId, mine: HandedWrite, ctx: Replic
   const { disk } = state
   const clientId = sessionOf(from)
   const theirs = theirsIn(disk.log, valueInLog(state, mine.key), mine, (entry) => entry.clientId === clientId)
-  const { conflicts } = settingsOf(ctx)
+  const { conflicts } = ctx.settings
   const { value, drops } = resolve(conflicts, mine, theirs)
   ctx.append('log', {
     epoch: disk.epoch,

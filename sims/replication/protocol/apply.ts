@@ -2,7 +2,6 @@
 // a delay: what they have and do not show yet is their lag.
 
 import type { Json, NodeId } from '../../../src/kit/index.ts'
-import { settingsOf } from '../settings.ts'
 import { type Entry, entryAt, idOf } from './log.ts'
 import { added, cellOf, execute, isExecuted, shown } from './machine.ts'
 import { configurationOf, isFirst, isReader, mayAct, type ReplicaCtx, type State } from './state.ts'
@@ -17,7 +16,7 @@ export function commit(state: State, upTo: number, ctx: ReplicaCtx): void {
   if (index <= memory.commitIndex) return
   memory.commitIndex = index
   const isLate = !isFirst(state, ctx.id) && !isReader(state, ctx.id)
-  const delayUs = isLate ? settingsOf(ctx).applyDelayUs : 0
+  const delayUs = isLate ? ctx.settings.applyDelayUs : 0
   if (delayUs === 0 && memory.toApply.length === 0) return follow(state, index, ctx)
   memory.toApply.push({ index, atUs: ctx.now() + delayUs })
   if (memory.toApply.length === 1) ctx.setTimer('apply', delayUs)

@@ -14,7 +14,6 @@ import {
   type Requesting,
   think,
 } from '../../../src/kit/index.ts'
-import { settingsOf } from '../settings.ts'
 import type { Ctx, Process } from '../system.ts'
 import { shown } from './machine.ts'
 import type { Level, Op, ReplicationMessage, Reply } from './messages.ts'
@@ -123,7 +122,7 @@ function begin(memory: ClientMemory, task: Task, ctx: ClientCtx): Request {
 
 /** What the order says; otherwise what the settings make of it. */
 function levelOf({ op, level }: Task, ctx: ClientCtx): Level {
-  const { reads, whenCutOff } = settingsOf(ctx)
+  const { reads, whenCutOff } = ctx.settings
   if (level !== null && (level !== 'eventual' || op === 'read')) return level
   if (op === 'read' && reads === 'anywhere') return 'eventual'
   return whenCutOff === 'answer' ? 'available' : 'strong'
@@ -138,7 +137,7 @@ function guess(memory: ClientMemory, { op }: Task, ctx: ClientCtx): NodeId {
 
 function messageFor(memory: ClientMemory, { op, key, value }: Task, ctx: ClientCtx): ReplicationMessage {
   const { clientId, sequenceNum, level } = memory
-  const seen = settingsOf(ctx).session === 'token' ? memory.seen : 0
+  const seen = ctx.settings.session === 'token' ? memory.seen : 0
   return { type: 'Request', clientId, sequenceNum, op, key, value, level, seen }
 }
 

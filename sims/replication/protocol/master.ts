@@ -7,7 +7,7 @@
 // that enough of the others have everything; till then the old configuration is still the one whose members are asked.
 
 import type { NodeId, NodeState } from '../../../src/kit/index.ts'
-import { acksFor, settingsOf } from '../settings.ts'
+import { acksFor } from '../settings.ts'
 import type { Ctx, Process, Reason } from '../system.ts'
 import {
   answersNeeded,
@@ -118,13 +118,13 @@ export function currentOf({ base, pending }: MasterDisk): Configuration | null {
 function baseOf({ base }: MasterDisk, ctx: MasterCtx): Configuration {
   if (base !== null) return base
   const members = ctx.group('replica')
-  return { epoch: 0, members, shape: 'star', acks: members.length - 1, leaseUs: settingsOf(ctx).leaseUs }
+  return { epoch: 0, members, shape: 'star', acks: members.length - 1, leaseUs: ctx.settings.leaseUs }
 }
 
 // Watching.
 
 function onTick(state: State, ctx: MasterCtx): void {
-  ctx.setTimer('tick', settingsOf(ctx).heartbeatUs)
+  ctx.setTimer('tick', ctx.settings.heartbeatUs)
   if (state.memory.change !== null) {
     fenceOthers(state, ctx)
     decide(state, ctx)
@@ -180,17 +180,17 @@ function canDoWithout(state: State, silent: readonly NodeId[], ctx: MasterCtx): 
 }
 
 function acksOf(members: number, ctx: MasterCtx): number {
-  return acksFor(settingsOf(ctx), members, ctx.group('replica').length)
+  return acksFor(ctx.settings, members, ctx.group('replica').length)
 }
 
 /** A setting was changed that is part of the configuration. */
 function isOutdated({ shape, acks, leaseUs, members }: Configuration, ctx: MasterCtx): boolean {
-  const settings = settingsOf(ctx)
+  const { settings } = ctx
   return shape !== shapeOf(ctx) || acks !== acksOf(members.length, ctx) || leaseUs !== settings.leaseUs
 }
 
 function shapeOf(ctx: MasterCtx): Configuration['shape'] {
-  return settingsOf(ctx).protocol === 'chain' ? 'chain' : 'star'
+  return ctx.settings.protocol === 'chain' ? 'chain' : 'star'
 }
 
 /** Replicas outside that report, of this epoch, all that the primary reported. */
@@ -319,7 +319,7 @@ function decide(state: State, ctx: MasterCtx): void {
   const { disk, memory } = state
   const { change } = memory
   if (change === null) return
-  const settings = settingsOf(ctx)
+  const { settings } = ctx
   const base = baseOf(disk, ctx)
   const obstacle = obstacleTo(state, base, change, ctx)
   if (obstacle !== null) return ctx.note('waits', obstacle, Object.keys(change.fenced).length)
@@ -361,7 +361,7 @@ const GATHER_US = 100_000
 
 /** What stands in the way of a decision; null for nothing. */
 function obstacleTo(state: State, base: Configuration, change: Change, ctx: MasterCtx): Reason | null {
-  const { failover } = settingsOf(ctx)
+  const { failover } = ctx.settings
   const answered = countAnswers(base, change.fenced)
   if (state.disk.isRecovering && answered < base.members.length) return 'answers'
   const isHasty = failover === 'fastest' || ctx.broken.promotesTooFew === true

@@ -2,7 +2,6 @@
 // have it; here it is none, one, k or all of the backups. With a timeout it falls back to none when they do not answer,
 // and returns when they do, as MySQL's semisynchronous replication does (rpl_semi_sync_source_timeout).
 
-import { settingsOf } from '../settings.ts'
 import { commit } from './apply.ts'
 import {
   configurationOf,
@@ -60,7 +59,7 @@ export function beginPatience(state: State, ctx: ReplicaCtx): void {
 
 function patienceUs(ctx: ReplicaCtx): number {
   if (ctx.broken.fallsBackSilently === true) return IMPATIENCE_US
-  return settingsOf(ctx).semiSyncTimeoutUs
+  return ctx.settings.semiSyncTimeoutUs
 }
 
 /** Nobody acknowledged the oldest write in time: it is answered without. */

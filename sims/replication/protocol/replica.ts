@@ -27,7 +27,6 @@
 //   observer.ts       what was promised, checked        rules.ts   the rules that can be left out
 
 import type { NodeId } from '../../../src/kit/index.ts'
-import { settingsOf } from '../settings.ts'
 import type { Process } from '../system.ts'
 import { goAlone, handOver, onHandedOver, onHandover } from './alone.ts'
 import { commit, onApplyTimer } from './apply.ts'
@@ -53,7 +52,7 @@ export const replica: Process<Disk, Memory> = {
 
   /** Of what comes in, requests and copies take time; what only keeps the replicas in step does not. */
   serviceUs(message, settings) {
-    const { queryUs, updateUs, copyUs } = settingsOf({ settings })
+    const { queryUs, updateUs, copyUs } = settings
     if (message.type === 'Request') return message.op === 'read' ? queryUs : updateUs
     return message.type === 'Append' && message.entries.length > 0 ? copyUs : 0
   },
@@ -62,7 +61,7 @@ export const replica: Process<Disk, Memory> = {
 
   /** It knows its log, and that what it once knew to be committed still is. Its place it must be told. */
   boot(disk, ctx) {
-    const memory = freshMemory(disk.epoch, disk.log.length, ctx.now(), settingsOf(ctx).leaseUs)
+    const memory = freshMemory(disk.epoch, disk.log.length, ctx.now(), ctx.settings.leaseUs)
     if (disk.epoch > 0) ctx.note('restarted', disk.epoch, disk.log.length, disk.committed)
     commit({ disk, memory }, Math.min(disk.committed, disk.log.length), ctx)
     ctx.setTimer('tick', 0)

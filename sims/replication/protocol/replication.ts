@@ -7,7 +7,6 @@
 // only copy left of something acknowledged.
 
 import type { NodeId } from '../../../src/kit/index.ts'
-import { settingsOf } from '../settings.ts'
 import { commit, follow } from './apply.ts'
 import { onChainProgress, onTailWord, tellPredecessor } from './chain.ts'
 import { refuse, sendable, sendNews, sendTo, tryAfter } from './hops.ts'
@@ -34,7 +33,7 @@ export function shipNew(state: State, ctx: ReplicaCtx): void {
  * joins the batch nearest to its due time, which keeps the mean lag.
  */
 function scheduleShipment({ memory }: State, ctx: ReplicaCtx): number {
-  const { acks, shipDelayUs, batchIntervalUs = 0 } = settingsOf(ctx)
+  const { acks, shipDelayUs, batchIntervalUs = 0 } = ctx.settings
   const dueUs = ctx.now() + shipDelayUs
   // What an async primary holds back can be lost, so without lag it holds nothing back.
   const intervalUs = acks === 'none' ? Math.min(batchIntervalUs, shipDelayUs) : batchIntervalUs

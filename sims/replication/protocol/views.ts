@@ -3,7 +3,6 @@
 // else (Gray and Cheriton, "Leases", SOSP 1989). A fence ends an epoch: who has promised to obey a higher one accepts
 // nothing from a lower, so what an old primary still sends comes to nothing.
 
-import { settingsOf } from '../settings.ts'
 import { catchUp } from './apply.ts'
 import { onChainProgress } from './chain.ts'
 import { missing, sendAgain, sendNews } from './hops.ts'
@@ -61,7 +60,7 @@ function cannotLead(state: State, ctx: ReplicaCtx): boolean {
 export function onTick(state: State, ctx: ReplicaCtx): void {
   sendAgain(state, ctx)
   report(state, ctx)
-  ctx.setTimer('tick', settingsOf(ctx).heartbeatUs)
+  ctx.setTimer('tick', ctx.settings.heartbeatUs)
 }
 
 export function onFence(state: State, m: Fence, ctx: ReplicaCtx): void {

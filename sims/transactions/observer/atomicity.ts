@@ -2,7 +2,6 @@
 
 import { writersOf } from '../protocol/phases/transaction.ts'
 import type { Outcome, ParticipantRecord } from '../protocol/state.ts'
-import { settingsOf } from '../protocol/state.ts'
 import type { TransactionSettings } from '../settings.ts'
 import type { Report, SiteView, WorldView } from '../system.ts'
 import { checkChosen, onAcceptorRecord, watchPromises } from './instances.ts'
@@ -195,7 +194,7 @@ function checkNonTriviality(fate: Fate, world: WorldView, report: Report): void 
   // A second attempt may find that the first was committed after all.
   if (tx !== requestOf(tx)) return
   if (coordinator !== 'abort' || writers.length === 0 || !writers.every((site) => yes[site] === true)) return
-  const settings = settingsOf(world)
+  const { settings } = world
   const isCalm = world.faults.length === 0 && world.disturbedUs < sinceUs && settings.lossProbability === 0
   if (isCalm && decidedUs - sinceUs < patienceUs(settings)) report.violate('ac4', tx)
 }

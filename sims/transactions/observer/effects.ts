@@ -10,7 +10,7 @@ import {
 } from '../../../src/kit/index.ts'
 import type { Part } from '../protocol/messages.ts'
 import { partsOf } from '../protocol/requests.ts'
-import { type ParticipantRecord, type StepRecord, settingsOf } from '../protocol/state.ts'
+import type { ParticipantRecord, StepRecord } from '../protocol/state.ts'
 import type { LogChange } from './ledger.ts'
 import { requestOf, type Truth } from './truth.ts'
 
@@ -49,7 +49,7 @@ export function auditRequests(
   view: OutcomeView<Truth>,
 ): Record<'lost' | 'duplicated' | 'abortedButApplied' | 'overwrites', Incidents> {
   const index = indexOf(view.truth.ledger.changes)
-  const explanation = settingsOf(view).recognises === 'check' ? UNCHECKED : null
+  const explanation = view.settings.recognises === 'check' ? UNCHECKED : null
   const [lost, duplicated, aborted]: [EventRef[], EventRef[], EventRef[]] = [[], [], []]
   // A client that crashes before its sync reuses the name of a request that it never sent.
   const operations = new Map(view.history.map((each) => [view.truth.ledger.requests[each.id]!.request, each]))

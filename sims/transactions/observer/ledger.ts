@@ -4,7 +4,7 @@ import type { EventRef, NodeId } from '../../../src/kit/index.ts'
 import type { ClientMemory } from '../protocol/client.ts'
 import type { Standing } from '../protocol/messages.ts'
 import type { Wish } from '../protocol/requests.ts'
-import { type LogRecord, settingsOf } from '../protocol/state.ts'
+import type { LogRecord } from '../protocol/state.ts'
 import type { TransactionSettings } from '../settings.ts'
 import type { NodeView, WorldView } from '../system.ts'
 import { oversold, type Truth } from './truth.ts'
@@ -61,7 +61,7 @@ export function updateLedger(truth: Truth, world: WorldView, node: NodeView): vo
   const { row, nowUs: atUs } = world
   if (node.process === 'participant') recordChanges(ledger, world, node)
   else if (node.process === 'client' && node.memory !== null) recordRequest(ledger, world, node.memory)
-  if (node.process === 'participant' && settingsOf(world).protocol === 'threePhase')
+  if (node.process === 'participant' && world.settings.protocol === 'threePhase')
     recordTakeover(ledger, atUs, node)
   if (truth.parted > 0) ledger.first.parted ??= { row, atUs }
   if (truth.doubleCharges > 0) ledger.first.doubleCharge ??= { row, atUs }
@@ -73,7 +73,7 @@ function recordRequest(
   world: WorldView,
   { wish, request, operation }: ClientMemory,
 ): void {
-  const { protocol, seat } = settingsOf(world)
+  const { protocol, seat } = world.settings
   if (wish !== null) requests[operation] ??= Object.freeze({ request, wish: { ...wish }, protocol, seat })
 }
 

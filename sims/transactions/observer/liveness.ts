@@ -3,7 +3,7 @@
 
 import { atFarthest } from '../../../src/kit/index.ts'
 import type { Memory } from '../protocol/state.ts'
-import { isSagaIn, isSite, settingsOf } from '../protocol/state.ts'
+import { isSagaIn, isSite } from '../protocol/state.ts'
 import type { TransactionSettings } from '../settings.ts'
 import type { NodeView, Report, WorldView } from '../system.ts'
 import { checkStuck, isMoney, totalMoney } from './sagas.ts'
@@ -27,7 +27,7 @@ export function calmUs(settings: TransactionSettings, hasProvider = false): numb
 export function checkLiveness(truth: Truth, world: WorldView, report: Report): void {
   if (world.nowUs < truth.nextLookUs) return
   truth.nextLookUs = world.nowUs + LOOK_EVERY_US
-  const settings = settingsOf(atFarthest(world))
+  const { settings } = atFarthest(world)
   const sinceUs = world.nowUs - calmUs(settings, truth.hasProvider)
   if (world.faults.length > 0 || world.disturbedUs > sinceUs || settings.lossProbability > 0) return
   for (const node of world.nodes) checkNode(truth, node, sinceUs, report)

@@ -2,7 +2,7 @@
 
 import type { Operation } from '../../../src/kit/index.ts'
 import { accountName, ITEM } from '../protocol/requests.ts'
-import { isProvider, isSagaIn, isSite, settingsOf } from '../protocol/state.ts'
+import { isProvider, isSagaIn, isSite } from '../protocol/state.ts'
 import type { NodeView, Observer, Report, SiteView, WorldView } from '../system.ts'
 import { watchLog, watchTransactions } from './atomicity.ts'
 import { checkPromises, watchAcceptor } from './instances.ts'
@@ -116,11 +116,11 @@ function onSold(truth: Truth, client: string, report: Report): void {
 }
 
 function checkTotal(truth: Truth, world: WorldView, operation: Operation, report: Report): void {
-  const { workloadKeys } = settingsOf(world)
+  const { workloadKeys } = world.settings
   const names = Array.from({ length: workloadKeys }, (_, i) => accountName(i))
   const total = names.reduce((sum, name) => sum + (truth.initial[name] ?? 0), 0)
   if (operation.result === total) return
   truth.wrong.push({ operation: operation.id, word: 'wrong total', truth: `${total} in all` })
-  if (isSagaIn(settingsOf(world))) return
+  if (isSagaIn(world.settings)) return
   report.violate('oneTotal', operation.client, Number(operation.result), total)
 }

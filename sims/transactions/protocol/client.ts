@@ -2,7 +2,6 @@
 // how many names it has given, so that none is given twice.
 
 import { type NodeId, type NodeState, type Order as Told, think } from '../../../src/kit/index.ts'
-import type { TransactionSettings } from '../settings.ts'
 import type { Ctx, Process } from '../system.ts'
 import type { Answer } from './messages.ts'
 import { accountName, amountOf, keyOf, partsOf, total, type Wish } from './requests.ts'
@@ -52,13 +51,9 @@ export const client: Process<ClientDisk, ClientMemory> = {
   },
 }
 
-function settingsOf(ctx: ClientCtx): TransactionSettings {
-  return ctx.settings as unknown as TransactionSettings
-}
-
 function wishOf(order: Told, ctx: ClientCtx): Wish | null {
   if (order.name === 'order') return { f: 'order' }
-  if (order.name === 'audit') return { f: 'audit', accounts: settingsOf(ctx).workloadKeys }
+  if (order.name === 'audit') return { f: 'audit', accounts: ctx.settings.workloadKeys }
   if (order.name !== 'transfer' && order.name !== 'deposit') return null
   return { f: order.name, from: String(order.from), to: String(order.to), amount: Number(order.amount) }
 }
@@ -85,7 +80,7 @@ function begin(state: State, wish: Wish, ctx: ClientCtx): void {
 
 /** Clients share the coordinators there are. Retries go where the first try went. */
 function coordinatorFor(wish: Wish, ctx: ClientCtx): NodeId {
-  const settings = settingsOf(ctx)
+  const { settings } = ctx
   const { protocol, place } = settings
   const sites = ctx.group('participant')
   if (protocol === 'choreographed') return partsOf(wish, ctx.id, sites, settings)[0]!.site
@@ -100,18 +95,18 @@ function ask(memory: ClientMemory, wish: Wish, ctx: ClientCtx): void {
     wish,
     ctx.id,
     ctx.group('participant'),
-    settingsOf(ctx),
+    ctx.settings,
     ctx.group('provider').length > 0,
   )
   memory.attempts++
   ctx.send(memory.coordinator, { type: 'Order', request: memory.request, parts })
-  ctx.setTimer('retry', settingsOf(ctx).clientTimeoutUs)
+  ctx.setTimer('retry', ctx.settings.clientTimeoutUs)
 }
 
 function onRetry(state: State, ctx: ClientCtx): void {
   const { memory } = state
   if (memory.wish === null) return
-  if (memory.attempts > settingsOf(ctx).clientRetries) {
+  if (memory.attempts > ctx.settings.clientRetries) {
     ctx.note('gaveUp', memory.request, memory.attempts)
     return end(state, memory.wish.f === 'audit' ? 'fail' : 'unknown', null, ctx)
   }
@@ -155,7 +150,7 @@ function end(
 
 /** The same draws whatever they come to. */
 function onWorkload(state: State, ctx: ClientCtx): void {
-  const { workload, workloadReads, workloadKeys } = settingsOf(ctx)
+  const { workload, workloadReads, workloadKeys } = ctx.settings
   const isAudit = ctx.random('workload read') < workloadReads
   const from = ctx.randomInteger('workload key', 0, workloadKeys - 1)
   const step = ctx.randomInteger('workload step', 1, Math.max(1, workloadKeys - 1))

@@ -63,7 +63,7 @@ import { onChargeTold, onSilence } from './saga/settlement.ts'
 import { onStep, onStepLogged, onUndo, refuse, wake } from './saga/steps.ts'
 import { actual, appointAll, nextUs, takeDue } from './site/deadlines.ts'
 import { nextOwn, onForced, wakeAt } from './site/siteLog.ts'
-import { type Disk, type Memory, type PendingStep, type SiteCtx, type State, settingsOf } from './state.ts'
+import type { Disk, Memory, PendingStep, SiteCtx, State } from './state.ts'
 
 /** Participants and coordinators run the same code: a coordinator may stand beside a participant. */
 export function siteNamed(name: 'participant' | 'coordinator'): Process<Disk, Memory> {
@@ -215,7 +215,7 @@ function receive(state: State, from: NodeId, message: TransactionMessage, ctx: S
 }
 
 function begin(state: State, from: NodeId, message: Order, ctx: SiteCtx): void {
-  const { protocol } = settingsOf(ctx)
+  const { protocol } = ctx.settings
   if (protocol === 'choreographed') onOrderHere(state, from, message, ctx)
   else if (protocol === 'orchestrated') onSagaOrder(state, from, message, ctx)
   else onOrder(state, from, message, ctx)

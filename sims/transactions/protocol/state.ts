@@ -346,8 +346,8 @@ export function isSagaIn({ protocol }: Pick<TransactionSettings, 'protocol'>): b
   return protocol === 'orchestrated' || protocol === 'choreographed'
 }
 
-export function settingsOf(ctx: { readonly settings: SiteCtx['settings'] }): TransactionSettings {
-  return ctx.settings as unknown as TransactionSettings
+export function settingsOf(from: { readonly settings: TransactionSettings }): TransactionSettings {
+  return from.settings
 }
 
 export function freshMemory(rows: Record<string, Row>): Memory {

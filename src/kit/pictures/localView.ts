@@ -3,8 +3,8 @@
 
 import type { Scalar } from '../../engine/json.ts'
 import type { Operation } from '../../engine/observer.ts'
-import type { Message, NodeId, Settings } from '../../engine/process.ts'
-import type { AnySystem, SystemTypes } from '../../engine/systemTypes.ts'
+import type { Message, NodeId } from '../../engine/process.ts'
+import type { AnySystem, SettingsOf, SystemTypes } from '../../engine/systemTypes.ts'
 import type { PictureView } from '../system/sim.ts'
 import type { Glyph, Hue, LanePicture, NodePicture, OperationPicture } from './picture.ts'
 import type { TablePicture } from './tablePicture.ts'
@@ -37,7 +37,7 @@ export interface OwnPast<S extends SystemTypes = AnySystem> {
   readonly self: PictureView<S>['nodes'][number]
   /** Whom it knows by name, itself among them: its configuration. */
   readonly nodes: readonly { readonly id: NodeId; readonly process: string }[]
-  readonly settings: Settings
+  readonly settings: SettingsOf<S>
   readonly broken: PictureView<S>['broken']
   /** When it last started. */
   readonly startedUs: number

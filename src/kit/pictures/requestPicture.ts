@@ -1,5 +1,6 @@
 // One request on its way through a system under load, and where requests spend their time. Both are read from what happened.
 
+import type { AnySystem, SystemTypes } from '../../engine/systemTypes.ts'
 import type { Trace } from '../../engine/trace.ts'
 import type { WhyNotQuestion } from '../explain/question.ts'
 import type { PictureView } from '../system/sim.ts'
@@ -58,15 +59,15 @@ export interface RequestReport {
 }
 
 /** A run up to the moment on show. */
-export interface RequestLook {
+export interface RequestLook<S extends SystemTypes = AnySystem> {
   /** It may go on behind `row`, which is not to be known. */
   readonly trace: Trace
   readonly row: number
-  readonly view: PictureView
+  readonly view: PictureView<S>
 }
 
-export interface Requests {
-  readonly report: (look: RequestLook, which: WhichRequest) => RequestReport
+export interface Requests<S extends SystemTypes = AnySystem> {
+  readonly report: (look: RequestLook<S>, which: WhichRequest) => RequestReport
   /** Why the slowest took so long; null if none did. */
-  readonly whySlow: (look: RequestLook) => WhyNotQuestion | null
+  readonly whySlow: (look: RequestLook<S>) => WhyNotQuestion | null
 }

@@ -2,26 +2,29 @@
 
 import type { Command } from '../../engine/intervention.ts'
 import type { Settings } from '../../engine/process.ts'
-import type { AnySystem, SystemTypes } from '../../engine/systemTypes.ts'
+import type { AnySystem, SettingsOf, SystemTypes } from '../../engine/systemTypes.ts'
 import type { ScenarioNode, StoryNote } from '../story/scenario.ts'
 import type { TradeoffSide } from '../story/tradeoff.ts'
 
 export interface Sandbox<S extends SystemTypes = AnySystem> {
   /** What the system is meant to guarantee under these settings, in one short sentence. */
-  readonly guarantee?: string | ((settings: Settings, nodes: readonly ScenarioNode[]) => string)
+  readonly guarantee?: string | ((settings: SettingsOf<S>, nodes: readonly ScenarioNode[]) => string)
   /**
    * The two or three settings that define the trade-off. Faults are replayed against the far end of the first. The text of
    * the design or cluster counts as the setting `line`, so an option can replace it.
    */
-  controls?(settings: Settings, nodes: readonly ScenarioNode[]): readonly SettingControl[]
+  controls?(
+    settings: SettingsOf<S> & { readonly line?: Settings[string] },
+    nodes: readonly ScenarioNode[],
+  ): readonly SettingControl[]
   /** Default: the actions with the keys W and Q, as Write and Read. */
-  readonly requests?: BySettings<readonly RequestTool[]>
+  readonly requests?: BySettings<S, readonly RequestTool[]>
   readonly triggers?: readonly Trigger<S>[]
   /** Fields of the outcome or of its details, shown next to availability. Default: lost writes and stale reads. */
-  readonly figures?: BySettings<readonly OutcomeFigure[]>
+  readonly figures?: BySettings<S, readonly OutcomeFigure[]>
 }
 
-type BySettings<T> = T | ((settings: Settings) => T)
+type BySettings<S extends SystemTypes, T> = T | ((settings: SettingsOf<S>) => T)
 
 export interface SettingControl {
   readonly title: string
@@ -57,7 +60,7 @@ export interface Trigger<S extends SystemTypes = AnySystem> {
   /** It is stored in links, so it must not change. */
   readonly id: string
   /** "Crash the coordinator after the votes" */
-  title(settings: Settings): string
+  title(settings: SettingsOf<S>): string
   /** Default: it is always offered. */
   appliesTo?(nodes: readonly ScenarioNode[]): boolean
   /** null if this is not the moment. */

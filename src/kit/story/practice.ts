@@ -46,7 +46,7 @@ export interface Practice<S extends SystemTypes = AnySystem> {
 }
 
 /** The run breaks a promise of the system; told in the words of that promise. */
-export function broken<G extends InvariantSpec>(
+export function broken<G extends InvariantSpec<never>>(
   promises: readonly G[],
   id: G['id'],
   missing: string,

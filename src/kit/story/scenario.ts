@@ -12,6 +12,8 @@ import type {
   NoteCode,
   ProcessName,
   RuleId,
+  SettingsOf,
+  SomeSettings,
   SystemTypes,
 } from '../../engine/systemTypes.ts'
 import type { BoardPlace, ClusterNode } from '../cluster/cluster.ts'
@@ -62,7 +64,7 @@ type Where<S extends SystemTypes, Code extends NoteCode<S>> = NoInfer<(note: Sto
 export interface Story<S extends SystemTypes = AnySystem> {
   readonly nodes: readonly NodeOf<S>[]
   /** As they were at the end. */
-  readonly settings: Settings
+  readonly settings: SettingsOf<S>
   /** Was this rule in force from the first event to the last? */
   follows(rule: RuleId<S>): boolean
   readonly history: readonly Operation[]
@@ -178,7 +180,7 @@ export interface Scenario<S extends SystemTypes = AnySystem> {
   /** People put their own line in the place of it. */
   readonly isOwn?: true
   readonly design?: Design
-  readonly settings: Settings
+  readonly settings: SomeSettings<S>
   readonly rules: readonly RuleId<S>[]
   readonly interventions: readonly Intervention[]
   /** How much is run at first; playing on past it runs more. */

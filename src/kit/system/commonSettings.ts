@@ -2,10 +2,9 @@
 // that a setting means the same everywhere. A system that needs another default or another sentence says only that.
 
 import type { Distribution } from '../../engine/distribution.ts'
-import type { WorldView } from '../../engine/observer.ts'
 import type { Settings } from '../../engine/process.ts'
 import { MS } from '../util/time.ts'
-import type { SettingSpec } from './sim.ts'
+import type { NumberSpec } from './settings.ts'
 
 const COMMON = {
   latencyMinUs: {
@@ -97,8 +96,12 @@ interface Differing {
 }
 
 /** A setting that other systems have too, with what is different here. */
-export function common(key: keyof typeof COMMON, differing: Differing = {}): SettingSpec {
-  return { key, ...COMMON[key], ...differing }
+export function common<Key extends keyof typeof COMMON>(
+  key: Key,
+  differing: Differing = {},
+): NumberSpec<Key> {
+  const spec: (typeof COMMON)[keyof typeof COMMON] = COMMON[key]
+  return { key, ...spec, ...differing }
 }
 
 /** Latencies drawn evenly between the two settings; what is no setting here never happens. */
@@ -125,9 +128,13 @@ function numbersOf(settings: Settings): Readonly<Record<string, number>> {
 }
 
 /** For whoever judges how long things may take: the settings, with the latency between the nodes that are farthest apart. */
-export function atFarthest({ settings, farthestUs = 0 }: Pick<WorldView, 'settings' | 'farthestUs'>): {
-  readonly settings: Settings
-} {
+export function atFarthest<Values extends Settings>({
+  settings,
+  farthestUs = 0,
+}: {
+  readonly settings: Values
+  readonly farthestUs?: number
+}): { readonly settings: Values } {
   if (farthestUs === 0) return { settings }
   const { latencyMinUs, latencyMaxUs } = numbersOf(settings)
   return { settings: { ...settings, latencyMaxUs: Math.max(latencyMinUs!, latencyMaxUs!) + farthestUs } }

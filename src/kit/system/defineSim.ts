@@ -42,7 +42,7 @@ type WithDefaults<Group> = Omit<Group, keyof typeof DEFAULTS> & Partial<Group>
 export interface SimDefinition<S extends SystemTypes> extends SimInfo {
   readonly protocol: WithDefaults<SimProtocol<S>>
   readonly checks: WithDefaults<SimChecks<S>>
-  readonly chaos?: WithDefaults<SimChaos>
+  readonly chaos?: WithDefaults<SimChaos<S>>
   readonly controls?: WithDefaults<SimControls<S>>
   readonly messages: WithDefaults<SimMessages>
   readonly view: WithDefaults<SimView<S>>

@@ -8,10 +8,13 @@ import type { Message, NodeId, Order, Process, Settings } from '../../engine/pro
 import type {
   AnySystem,
   GuaranteeId,
+  IfTyped,
   KeyedBy,
   NoteCode,
   ProcessName,
   RuleId,
+  SettingsOf,
+  SomeSettings,
   SystemTypes,
   TimerName,
 } from '../../engine/systemTypes.ts'
@@ -49,6 +52,7 @@ import type { Practice } from '../story/practice.ts'
 import type { Scenario, ScenarioNode } from '../story/scenario.ts'
 import type { Grammar } from '../topology/grammar.ts'
 import type { NodesReading } from '../topology/topology.ts'
+import type { Swarm } from './settings.ts'
 import type {
   ActionSpec,
   Electorate,
@@ -98,23 +102,23 @@ export interface SimProtocol<S extends SystemTypes = AnySystem> {
   }
   /** Names of the processes that are the system; the others are its clients. */
   readonly servers: readonly ProcessName<S>[]
-  readonly settings: readonly SettingSpec[]
+  readonly settings: readonly SettingSpec<keyof SettingsOf<S> & string>[]
   readonly rules: readonly RuleSwitch<RuleId<S>, GuaranteeId<S>>[]
   /** The network and the disks as the settings describe them. */
-  readonly network: (settings: Settings) => {
+  readonly network: (settings: SettingsOf<S>) => {
     readonly latency: Distribution
     readonly loss: number
     readonly duplicate: number
   }
-  readonly disk: (settings: Settings) => { readonly sync: Distribution }
+  readonly disk: (settings: SettingsOf<S>) => { readonly sync: Distribution }
 }
 
 /** How a run is judged. */
 export interface SimChecks<S extends SystemTypes = AnySystem> {
-  readonly invariants: readonly InvariantSpec[]
+  readonly invariants: readonly InvariantSpec<SettingsOf<S>>[]
   readonly observer: Observer<S['truth'], S>
   /** Left out: nobody says by when service must be back. */
-  readonly comeback?: (settings: Settings) => Comeback
+  readonly comeback?: (settings: SettingsOf<S>) => Comeback
   /** What clients experienced beyond the history: lost writes, stale reads and the system's own figures. */
   outcome?(view: OutcomeView<S['truth'], S>): Findings
   /** What checkers of histories must know besides what the clients did. */
@@ -134,29 +138,29 @@ export interface SimChecks<S extends SystemTypes = AnySystem> {
 }
 
 /** What sweeps and random runs draw from. */
-export interface SimChaos {
+export interface SimChaos<S extends SystemTypes = AnySystem> {
   /** What `sweep --any-cluster` draws for a system that has `nodesOf` but no `kit`. */
   readonly randomDesigns?: RandomDesigns
   /** Settings under which the clients send operations by themselves: sweeps run with them. */
-  readonly traffic: Settings
+  readonly traffic: SomeSettings<S>
   /** Values that a run of chaos draws its settings from: every corner should be visited. */
-  readonly swarm: Readonly<Record<string, readonly (number | boolean | string)[]>>
+  readonly swarm: IfTyped<S, Swarm<S['settings']>, Readonly<Record<string, readonly Settings[string][]>>>
   /** Settings that only make sense together, such as short timeouts on a quick network: chaos draws one of these over what it drew singly. */
-  readonly corners?: readonly Settings[]
+  readonly corners?: readonly SomeSettings<S>[]
   /**
    * Who takes part in a run of chaos: one of these, or for null those of the first scenario. Without it, always those.
    */
   readonly chaosTopologies?: readonly (Scenario['topology'] | null)[]
   /** Nodes that a random run has besides, for the settings that it drew. None when left out. */
-  readonly chaosNodes?: (settings: Settings) => readonly ScenarioNode[]
+  readonly chaosNodes?: (settings: SettingsOf<S>) => readonly ScenarioNode[]
   /** Orders with which chaos stirs servers up at the worst moment. */
   readonly chaosOrders: readonly Order[]
   /** What else chaos does now and then, as an operator would: other settings, orders to those in charge. */
   readonly chaosCommands?: readonly Command[]
   /** Faults at the worst moments: a third of the runs of chaos have one of these plans, and no other faults. */
-  readonly faultPlans?: readonly FaultPlan[]
+  readonly faultPlans?: readonly FaultPlan<S>[]
   /** What operators do in the other runs, where that depends on who is there. */
-  readonly chaosOperations?: FaultPlan['steps']
+  readonly chaosOperations?: FaultPlan<S>['steps']
   /** For the search target "blocked transaction": the nodes that hold locks and cannot decide, and since when. */
   blocked?(truth: unknown): readonly { readonly node: NodeId; readonly sinceUs: number }[]
 }
@@ -231,7 +235,7 @@ export interface SimView<S extends SystemTypes = AnySystem> {
     readonly flow?: FlowPicture | null
   }
   /** Requests one by one, where they can be followed. Fetched when somebody first asks. */
-  readonly requests?: () => Promise<Requests>
+  readonly requests?: () => Promise<Requests<S>>
   /** What a note does to a node's lane, or null. */
   readonly lane: (code: string, params: readonly Scalar[]) => Pick<LanePicture, 'style' | 'hue'> | null
   /** The logical clocks that a note shows on the sequence diagram, or null. It sees only `keptNotes`. */
@@ -314,7 +318,7 @@ export interface SimMeasurement<S extends SystemTypes = AnySystem> {
   readonly timeCharts?: (
     samples: Samples,
     nodes: readonly NodeOf<S>[],
-    settings: Settings,
+    settings: SettingsOf<S>,
   ) => readonly TimeChart[]
   /** What else is worth a chart and can be read off any moment. It is asked for only when somebody looks at charts. */
   readonly levels?: Levels

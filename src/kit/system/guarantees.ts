@@ -3,15 +3,20 @@
 import { compileSentence, type SignatureOf } from './notes.ts'
 import type { InvariantSpec, RuleSwitch } from './sim.ts'
 
-type Guarantee<Id, Names> = Omit<InvariantSpec, 'id' | 'fields'> & { readonly id: Id; readonly fields: Names }
-type Guarantees = readonly Guarantee<string, readonly string[]>[]
+type Guarantee<Id, Names, Values> = Omit<InvariantSpec<Values>, 'id' | 'fields'> & {
+  readonly id: Id
+  readonly fields: Names
+}
+type Guarantees = readonly Guarantee<string, readonly string[], never>[]
 
 /** The types of what violations report. As in notes, a field is a number unless `Fields` lists it. */
 export type GuaranteesOf<List extends Guarantees, Fields> = {
   readonly [G in List[number] as G['id']]: SignatureOf<G['fields'], Fields>
 }
 
-type Compiled<G> = G extends Guarantees[number] ? Guarantee<G['id'], G['fields']> : never
+/** The settings that a guarantee's `unless` reads. */
+type SettingsRead<G> = G extends { readonly unless: (settings: infer Values) => unknown } ? Values : unknown
+type Compiled<G> = G extends Guarantees[number] ? Guarantee<G['id'], G['fields'], SettingsRead<G>> : never
 
 /** The sentence `broken` refers to `fields` by name. */
 export function defineGuarantees<const List extends Guarantees>(

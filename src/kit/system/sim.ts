@@ -5,7 +5,14 @@ import type { ActiveFault, Command } from '../../engine/intervention.ts'
 import type { Json, Scalar } from '../../engine/json.ts'
 import type { NodeOf, Operation } from '../../engine/observer.ts'
 import type { Message, NodeId, Order, Plan, Settings } from '../../engine/process.ts'
-import type { AnySystem, KeyedBy, RuleId, SystemTypes, TimerName } from '../../engine/systemTypes.ts'
+import type {
+  AnySystem,
+  KeyedBy,
+  RuleId,
+  SettingsOf,
+  SystemTypes,
+  TimerName,
+} from '../../engine/systemTypes.ts'
 import type { WhyNotQuestion } from '../explain/question.ts'
 import type {
   SimChaos,
@@ -19,8 +26,8 @@ import type {
   SimView,
 } from './groups.ts'
 
-export type SettingSpec = {
-  readonly key: string
+export type SettingSpec<Key extends string = string> = {
+  readonly key: Key
   readonly title: string
   readonly help: string
   /** For a count: the system uses no more than the nodes that run `process` (less `minus`), or than another `setting`. */
@@ -48,7 +55,7 @@ export interface RuleSwitch<Id extends string = string, Breaks extends string = 
   readonly paper: string
 }
 
-export interface InvariantSpec {
+export interface InvariantSpec<Values = Settings> {
   readonly id: string
   /** The promise in plain words: "One leader per term". */
   readonly title: string
@@ -59,7 +66,7 @@ export interface InvariantSpec {
   /** Sentence of a violation, a template over its parameters. */
   readonly broken: string
   /** Under some settings nothing of the kind is promised: why, in a few words; null where it is. Left out: it always is. */
-  readonly unless?: (settings: Settings) => string | null
+  readonly unless?: (settings: Values) => string | null
 }
 
 /** Something a person can tell a node to do. */
@@ -131,7 +138,7 @@ export interface PictureView<S extends SystemTypes = AnySystem> {
   /** The observer's state. */
   readonly truth: S['truth']
   readonly history: readonly Operation[]
-  readonly settings: Settings
+  readonly settings: SettingsOf<S>
   /** Rules left out now. */
   readonly broken: KeyedBy<RuleId<S>, boolean>
   readonly faults: readonly ActiveFault[]
@@ -156,7 +163,7 @@ export interface Sim<S extends SystemTypes = AnySystem>
   extends SimInfo,
     SimProtocol<S>,
     SimChecks<S>,
-    SimChaos,
+    SimChaos<S>,
     SimControls<S>,
     SimMessages,
     SimView<S>,

@@ -17,7 +17,6 @@ import type { ClientMemory } from '../../protocol/client.ts'
 import type { QuorumMessage, ReadReply } from '../../protocol/messages.ts'
 import { needsOf, type Request } from '../../protocol/state.ts'
 import { readsOf, writesOf } from '../../protocol/tally.ts'
-import { settingsIn } from '../../settings.ts'
 import { obstacle, type Replica, type Scene } from './scene.ts'
 
 export function answerQuestions(scene: Scene): readonly WhyNotQuestion[] {
@@ -73,7 +72,7 @@ function onTheWay(scene: Scene, coordinator: Replica, client: string, memory: Cl
 /** The node that coordinates has not heard enough yet. */
 function waiting(scene: Scene, { id }: Replica, request: Request): { say: string; facts: readonly Fact[] } {
   const { view, replicas } = scene
-  const settings = settingsIn(view.settings)
+  const { settings } = view
   const needs = needsOf(request.level, replicas.length, settings)
   const isReading = request.stage === 'reading'
   const has = isReading ? readsOf(request).home : writesOf(request).home

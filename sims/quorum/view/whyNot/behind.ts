@@ -5,14 +5,13 @@ import { type Fact, haltOf, isOnTheWay, timerIn, type WhyNotQuestion } from '../
 import type { Write } from '../../protocol/messages.ts'
 import { glimpse, versionsAt } from '../../protocol/state.ts'
 import { hasAll, type Version } from '../../protocol/versions.ts'
-import { settingsIn } from '../../settings.ts'
 import { newestOf } from '../copiesTable.ts'
 import { keysIn } from '../keysShown.ts'
 import { homeIn, obstacle, type Replica, type Scene } from './scene.ts'
 
 export function behindQuestions(scene: Scene): readonly WhyNotQuestion[] {
   const nodes = scene.view.nodes.filter((node) => node.process === 'replica')
-  const { conflicts } = settingsIn(scene.view.settings)
+  const { conflicts } = scene.view.settings
   return keysIn(nodes).flatMap((key) => {
     const newest = newestOf(nodes, key, conflicts)
     return scene.replicas
@@ -37,7 +36,7 @@ function answerOf(
 ): WhyNotQuestion['answer'] {
   const { view } = scene
   const { id, disk } = replica
-  const { conflicts } = settingsIn(view.settings)
+  const { conflicts } = view.settings
   const own = versionsAt(disk, key)
   const has = own.length === 0 ? 'nothing' : glimpse(own).shows
   const halt = haltOf(view, id)
@@ -73,7 +72,7 @@ function isComing({ view, replicas }: Scene, { id }: Replica, key: string): bool
 
 /** What will bring it. */
 function waysOf({ view, replicas }: Scene, { id }: Replica, key: string): readonly Fact[] {
-  const { exchangeEveryUs, hints } = settingsIn(view.settings)
+  const { exchangeEveryUs, hints } = view.settings
   const keepers = replicas.filter(({ disk }) =>
     disk.hints.some((hint) => hint.owner === id && hint.key === key),
   )

@@ -3,7 +3,6 @@
 import { haltOf, isApart, type NodeId } from '../../../../src/kit/index.ts'
 import { preferenceList } from '../../protocol/ring.ts'
 import type { Disk, Memory } from '../../protocol/state.ts'
-import { settingsIn } from '../../settings.ts'
 import type { PictureView } from '../../system.ts'
 
 export interface Replica {
@@ -27,7 +26,7 @@ export function sceneOf(view: PictureView): Scene {
 
 /** The nodes that keep the key. */
 export function homeIn({ view, replicas }: Scene, key: string): readonly NodeId[] {
-  const { n } = settingsIn(view.settings)
+  const { n } = view.settings
   return preferenceList(
     replicas.map(({ id }) => id),
     key,

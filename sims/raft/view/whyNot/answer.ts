@@ -17,7 +17,6 @@ import { isSameEntry } from '../../observer/truth.ts'
 import type { ClientMemory } from '../../protocol/client.ts'
 import { compactedIndex, entryAt } from '../../protocol/log.ts'
 import type { ClientQuery, ClientReply, ClientRequest } from '../../protocol/messages.ts'
-import type { RaftSettings } from '../../settings.ts'
 import {
   hasEntry,
   type Leader,
@@ -90,7 +89,7 @@ function askedFact({ view, leader }: Scene, { id, memory }: Server, isRead: bool
 
 function whenAgain({ view }: Scene, client: string, memory: ClientMemory): readonly Fact[] {
   const due = timerIn(view, client, 'retry')
-  const { clientRetries } = view.settings as unknown as RaftSettings
+  const { clientRetries } = view.settings
   if (due === null) return []
   const isLast = memory.attempts > clientRetries
   return [

@@ -5,13 +5,13 @@ import { ask, lookUp, settle } from '../payment/hold.ts'
 import type { Hold } from '../payment/paymentState.ts'
 import type { Told } from '../payment/providerMessages.ts'
 import { touch } from '../site/siteLog.ts'
-import { type SiteCtx, type State, settingsOf } from '../state.ts'
+import type { SiteCtx, State } from '../state.ts'
 import { castVote, voteNo } from './participant.ts'
 
 /** No answer: before the vote nobody knows whether the money is held; after the end it is only asked for again. */
 export function onHoldDue(state: State, hold: Hold, ctx: SiteCtx): void {
   if (hold.wants !== 'hold') return ask(state, hold, ctx)
-  const { unknownBy } = settingsOf(ctx)
+  const { unknownBy } = ctx.settings
   hold.isUnknown = true
   ctx.note('holdUnknown', hold.key, hold.card, hold.asks)
   if (unknownBy === 'again') return ask(state, hold, ctx)

@@ -12,7 +12,7 @@ import { freshTransaction, isLastVoter, recordOf, writersOf } from '../phases/tr
 import { forget, prepare, tellFirst, tellNext } from '../phases/twoPhases.ts'
 import { freshName, isRepeated } from '../site/repeats.ts'
 import { log, post, touch, watch } from '../site/siteLog.ts'
-import { type Outcome, type SiteCtx, type State, settingsOf, type Transaction } from '../state.ts'
+import type { Outcome, SiteCtx, State, Transaction } from '../state.ts'
 import { cancel, decideAbort, decideCommit } from './decision.ts'
 import { proposeAbort } from './replicated.ts'
 import { askSites, goAhead, preCommit } from './thirdPhase.ts'
@@ -22,8 +22,8 @@ import { askSites, goAhead, preCommit } from './thirdPhase.ts'
 export function onOrder(state: State, from: NodeId, m: Order, ctx: SiteCtx): void {
   const { memory } = state
   if (isRepeated(state, from, m, ctx)) return
-  const { voteTimeoutUs } = settingsOf(ctx)
-  const presumption = isThreePhase(ctx) || isPaxosCommit(ctx) ? 'nothing' : settingsOf(ctx).presumption
+  const { voteTimeoutUs } = ctx.settings
+  const presumption = isThreePhase(ctx) || isPaxosCommit(ctx) ? 'nothing' : ctx.settings.presumption
   const tx = freshName(state, m.request)
   const sinceUs = ctx.now()
   const council = acceptorGroupFor(m.parts, ctx)
@@ -38,7 +38,7 @@ export function onOrder(state: State, from: NodeId, m: Order, ctx: SiteCtx): voi
   touch(state, tx)
   ctx.note('begins', tx, m.parts.length, from)
   if (council !== undefined && writersOf(m.parts).length > 0) noteBeginning(state, transaction, ctx)
-  const isInOrder = settingsOf(ctx).workOrder === 'inOrder'
+  const isInOrder = ctx.settings.workOrder === 'inOrder'
   for (const part of isInOrder ? m.parts.slice(0, 1) : m.parts) sendWork(state, transaction, part, ctx)
 }
 
@@ -69,7 +69,7 @@ export function onWorked(state: State, from: NodeId, m: Worked, ctx: SiteCtx): v
   const left = transaction.parts.filter(({ site }) => transaction.worked[site] === undefined)
   if (left.length === 0) return prepare(state, transaction, ctx)
   ctx.note('workLeft', m.tx, from, left.length)
-  if (settingsOf(ctx).workOrder === 'inOrder') sendWork(state, transaction, left[0]!, ctx)
+  if (ctx.settings.workOrder === 'inOrder') sendWork(state, transaction, left[0]!, ctx)
 }
 
 // Phase one.

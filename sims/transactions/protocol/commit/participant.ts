@@ -13,7 +13,7 @@ import { conflictOf, isOptimistic, lockValidated, mayLeaveAtVote, versionsOf } f
 import { acquire, holderOf, missingOf } from '../site/locks.ts'
 import { effectsOf, keysOf, letGo, modeOf, shortOf, valueIn } from '../site/rows.ts'
 import { log, post, touch, watch } from '../site/siteLog.ts'
-import { type SiteCtx, type State, settingsOf, type Task } from '../state.ts'
+import type { SiteCtx, State, Task } from '../state.ts'
 import { sendProbes } from './probes.ts'
 import { leadAfterUs } from './threePhase.ts'
 
@@ -29,7 +29,7 @@ export function onWork(state: State, from: NodeId, m: Work, ctx: SiteCtx): void 
   }
   const { tx, presumption, ops, writers, isLast, council } = m
   const sinceUs = ctx.now()
-  const dueUs = watch(state, 'tasks', tx, sinceUs + settingsOf(ctx).lockTimeoutUs, ctx)
+  const dueUs = watch(state, 'tasks', tx, sinceUs + ctx.settings.lockTimeoutUs, ctx)
   const task: Task = {
     tx,
     presumption,
@@ -77,7 +77,7 @@ function finishWork(state: State, task: Task, ctx: SiteCtx): void {
   task.effects = effectsOf(state, task.ops, task.tx, 1)
   task.values = read.map(({ key }) => ({ key, value: valueIn(state, key) }))
   task.phase = 'worked'
-  task.dueUs = watch(state, 'tasks', task.tx, ctx.now() + settingsOf(ctx).idleUs, ctx)
+  task.dueUs = watch(state, 'tasks', task.tx, ctx.now() + ctx.settings.idleUs, ctx)
   touch(state, task.tx)
   ctx.note(task.versions === undefined ? 'worked' : 'workedFreely', task.tx, keysOf(task.ops).length)
   if (task.isLast) return castVote(state, task, ctx)
@@ -137,7 +137,7 @@ function promise(state: State, task: Task, ctx: SiteCtx): void {
   lockValidated(state, task, ctx)
   task.phase = 'prepared'
   task.doubtUs = ctx.now()
-  const patienceUs = isThreePhase(ctx) ? leadAfterUs(task, ctx) : settingsOf(ctx).inquireUs
+  const patienceUs = isThreePhase(ctx) ? leadAfterUs(task, ctx) : ctx.settings.inquireUs
   task.dueUs = watch(state, 'tasks', task.tx, task.doubtUs + patienceUs, ctx)
   ctx.note('votesYes', task.tx)
   if (ctx.broken.votesBeforeForce === true) assent(state, task, 'yes', ctx)

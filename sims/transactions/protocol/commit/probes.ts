@@ -14,7 +14,7 @@ import { drop } from '../phases/task.ts'
 import { blockersOf } from '../site/locks.ts'
 import { keysOf } from '../site/rows.ts'
 import { post } from '../site/siteLog.ts'
-import { type SiteCtx, type State, settingsOf, type Task, type Transaction } from '../state.ts'
+import type { SiteCtx, State, Task, Transaction } from '../state.ts'
 
 /** One that waits, where, and since when. */
 type Wait = Pick<Probe, 'last' | 'lastAt' | 'lastUs'>
@@ -23,7 +23,7 @@ type Wait = Pick<Probe, 'last' | 'lastAt' | 'lastUs'>
 
 /** Its wait begins here. */
 export function sendProbes(state: State, task: Task, ctx: SiteCtx): void {
-  if (settingsOf(ctx).deadlocks !== 'detected') return
+  if (ctx.settings.deadlocks !== 'detected') return
   const wait = waitOf(task, ctx)
   for (const blocker of blockers(state, task)) {
     ctx.note('probes', task.tx, blocker.tx, blocker.coordinator)
@@ -86,7 +86,7 @@ export function onProbe(state: State, from: NodeId, m: Probe, ctx: SiteCtx): voi
 /** Where its work is not done: there it may wait. */
 function sitesAtWork({ parts, worked }: Transaction, ctx: SiteCtx): readonly NodeId[] {
   const left = parts.map(({ site }) => site).filter((site) => worked[site] === undefined)
-  return settingsOf(ctx).workOrder === 'inOrder' ? left.slice(0, 1) : left
+  return ctx.settings.workOrder === 'inOrder' ? left.slice(0, 1) : left
 }
 
 /** A circle, if the wait that it set out from is not over. */

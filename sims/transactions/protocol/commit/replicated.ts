@@ -11,14 +11,7 @@ import { settle, writersOf } from '../phases/transaction.ts'
 import { tellFirst } from '../phases/twoPhases.ts'
 import { answer } from '../site/repeats.ts'
 import { touch, watch } from '../site/siteLog.ts'
-import {
-  type Outcome,
-  type Proposal,
-  type SiteCtx,
-  type State,
-  settingsOf,
-  type Transaction,
-} from '../state.ts'
+import type { Outcome, Proposal, SiteCtx, State, Transaction } from '../state.ts'
 
 const ABORT = 'abort'
 /** Proposals of one life of a coordinator; those of the next are numbered from above. */
@@ -81,7 +74,7 @@ function propose(state: State, draft: Draft, ctx: SiteCtx): void {
 
 function send(state: State, proposal: Proposal, ctx: SiteCtx): void {
   const { n, tx, expect, value, server } = proposal
-  proposal.dueUs = watch(state, 'proposals', `q${n}`, ctx.now() + settingsOf(ctx).resendUs, ctx)
+  proposal.dueUs = watch(state, 'proposals', `q${n}`, ctx.now() + ctx.settings.resendUs, ctx)
   const clientId = `${ctx.id}:${n}`
   const request = {
     type: 'ClientRequest',

@@ -9,7 +9,7 @@ import { tellOutcome } from '../phases/outcome.ts'
 import { isReplicated, isThreePhase } from '../phases/protocol.ts'
 import { abortUnknown, conclude, drop, recordOf } from '../phases/task.ts'
 import { log, post, watch } from '../site/siteLog.ts'
-import { type SiteCtx, type State, settingsOf, type Task } from '../state.ts'
+import type { SiteCtx, State, Task } from '../state.ts'
 import { onSilence } from './threePhase.ts'
 
 export function onImpatient(state: State, task: Task, ctx: SiteCtx): void {
@@ -33,8 +33,8 @@ function onDoubt(state: State, task: Task, ctx: SiteCtx): void {
     return conclude(state, task, 'abort', ctx)
   }
   if (isThreePhase(ctx) && !task.isRecovered) return onSilence(state, task, ctx)
-  const { inquireUs } = settingsOf(ctx)
-  const cooperative = settingsOf(ctx).cooperative || isThreePhase(ctx)
+  const { inquireUs } = ctx.settings
+  const cooperative = ctx.settings.cooperative || isThreePhase(ctx)
   task.dueUs = watch(state, 'tasks', task.tx, ctx.now() + inquireUs, ctx)
   if (ctx.broken.neverAsks === true) return ctx.note('waitsOn', task.tx)
   const coordinator = coordinatorToAsk(task, ctx)

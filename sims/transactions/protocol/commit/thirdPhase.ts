@@ -5,14 +5,14 @@ import type { NodeId } from '../../../../src/kit/index.ts'
 import type { PreAck } from '../messages.ts'
 import { isAcknowledged, recordOf, settle } from '../phases/transaction.ts'
 import { log, post, touch, watch } from '../site/siteLog.ts'
-import { type Outcome, type SiteCtx, type State, settingsOf, type Transaction } from '../state.ts'
+import type { Outcome, SiteCtx, State, Transaction } from '../state.ts'
 import { decideCommit } from './decision.ts'
 
 export function preCommit(state: State, transaction: Transaction, ctx: SiteCtx): void {
   const sites = transaction.parts.map(({ site }) => site).filter((site) => transaction.votes[site] === 'yes')
   if (sites.length === 0) return decideCommit(state, transaction, ctx)
   transaction.phase = 'precommits'
-  transaction.dueUs = watch(state, 'deals', transaction.tx, ctx.now() + settingsOf(ctx).voteTimeoutUs, ctx)
+  transaction.dueUs = watch(state, 'deals', transaction.tx, ctx.now() + ctx.settings.voteTimeoutUs, ctx)
   ctx.note('tellsItWillCommit', transaction.tx, sites.length)
   for (const site of sites) post(state, site, { type: 'PreCommit', tx: transaction.tx }, ctx)
 }
@@ -73,7 +73,7 @@ export function onRecovered(state: State, from: NodeId, tx: string, ctx: SiteCtx
 
 export function askSites(state: State, transaction: Transaction, ctx: SiteCtx): void {
   const { tx, presumption, tell: sites } = transaction
-  transaction.dueUs = watch(state, 'deals', transaction.tx, ctx.now() + settingsOf(ctx).resendUs, ctx)
+  transaction.dueUs = watch(state, 'deals', transaction.tx, ctx.now() + ctx.settings.resendUs, ctx)
   ctx.note('asksSites', tx, sites.length)
   for (const site of sites) post(state, site, { type: 'Inquiry', tx, presumption, asks: 'peer' }, ctx)
 }

@@ -9,17 +9,17 @@ import type { PreCommit, Standing, StateAsk, StateTell } from '../messages.ts'
 import { tellOutcome } from '../phases/outcome.ts'
 import { abortUnknown, conclude, recordOf } from '../phases/task.ts'
 import { log, post, watch } from '../site/siteLog.ts'
-import { type Outcome, type SiteCtx, type State, settingsOf, type Task } from '../state.ts'
+import type { Outcome, SiteCtx, State, Task } from '../state.ts'
 
 /** A message there and one back, and what both wait for. */
 function roundUs(ctx: SiteCtx): number {
-  const { latencyMinUs, latencyMaxUs, diskSyncUs } = settingsOf(ctx)
+  const { latencyMinUs, latencyMaxUs, diskSyncUs } = ctx.settings
   return 2 * (Math.max(latencyMinUs, latencyMaxUs) + ctx.farthestUs) + 2 * diskSyncUs + 1_000
 }
 
 /** Later ones wait longer, so that the first that is left takes the lead alone. */
 export function leadAfterUs({ writers }: Task, ctx: SiteCtx): number {
-  return settingsOf(ctx).inquireUs + 4 * writers.indexOf(ctx.id) * roundUs(ctx)
+  return ctx.settings.inquireUs + 4 * writers.indexOf(ctx.id) * roundUs(ctx)
 }
 
 export function onPreCommit(state: State, from: NodeId, { tx }: PreCommit, ctx: SiteCtx): void {

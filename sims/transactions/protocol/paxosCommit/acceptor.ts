@@ -5,7 +5,7 @@ import type { NodeId } from '../../../../src/kit/index.ts'
 import type { Accepted, AcceptorGroup, Claim, Kept, Propose } from '../messages.ts'
 import { copyOfAcceptorGroup } from '../requests.ts'
 import { log, post, touch } from '../site/siteLog.ts'
-import { type Acceptance, type AcceptorRecord, type SiteCtx, type State, settingsOf } from '../state.ts'
+import type { Acceptance, AcceptorRecord, SiteCtx, State } from '../state.ts'
 import { onEarlyVote } from './earlyVotes.ts'
 
 function acceptanceOf({ memory }: State, tx: string, council: AcceptorGroup): Acceptance {
@@ -59,7 +59,7 @@ function onVoteProposed(state: State, from: NodeId, vote: Kept, acceptance: Acce
 
 /** The leader; in faster Paxos Commit the participants themselves, except those who are done. */
 function whoListens({ council, kept }: Acceptance, ctx: SiteCtx): readonly NodeId[] {
-  if (!settingsOf(ctx).faster) return council.acceptors.slice(0, 1)
+  if (!ctx.settings.faster) return council.acceptors.slice(0, 1)
   return council.members.filter((site) => kept[site]?.vote === 'yes')
 }
 

@@ -25,17 +25,17 @@ import { majoritySize, type NodeId } from '../../../../src/kit/index.ts'
 import type { AcceptorGroup, Part } from '../messages.ts'
 import { isPaxosCommit } from '../phases/protocol.ts'
 import { writersOf } from '../phases/transaction.ts'
-import { type Lead, type SiteCtx, settingsOf } from '../state.ts'
+import type { Lead, SiteCtx } from '../state.ts'
 
 /** Who votes and who keeps the votes; undefined where the protocol is another, or where all only read and may leave. */
 export function acceptorGroupFor(parts: readonly Part[], ctx: SiteCtx): AcceptorGroup | undefined {
-  if (!isPaxosCommit(ctx) || (settingsOf(ctx).readOnly && writersOf(parts).length === 0)) return undefined
+  if (!isPaxosCommit(ctx) || (ctx.settings.readOnly && writersOf(parts).length === 0)) return undefined
   return { members: parts.map(({ site }) => site), acceptors: acceptorsFor(ctx) }
 }
 
 /** 2F+1 of them, an odd number, beginning with the one that is asked. */
 function acceptorsFor(ctx: SiteCtx): readonly NodeId[] {
-  const { place, survives } = settingsOf(ctx)
+  const { place, survives } = ctx.settings
   const all = ctx.group(place === 'beside' ? 'participant' : 'coordinator')
   const most = Math.min(all.length, 2 * survives + 1)
   const from = all.indexOf(ctx.id)

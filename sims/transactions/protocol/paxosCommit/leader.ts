@@ -9,7 +9,7 @@ import { tellOutcome } from '../phases/outcome.ts'
 import { freshTransaction, recordOf, settle, writersOf } from '../phases/transaction.ts'
 import { tellFirst } from '../phases/twoPhases.ts'
 import { log, post, touch, watch } from '../site/siteLog.ts'
-import { type Outcome, type SiteCtx, type State, settingsOf, type Transaction } from '../state.ts'
+import type { Outcome, SiteCtx, State, Transaction } from '../state.ts'
 import { onClaim } from './acceptor.ts'
 import { ballotAbove, freshLead, majorityOf } from './acceptorGroup.ts'
 import { type Open, openTransaction } from './earlyVotes.ts'
@@ -116,7 +116,7 @@ const GROWTH = [1, 2, 4]
 
 /** Each place has a time of its own, and it grows. */
 function patienceUs(tries: number, { acceptors }: AcceptorGroup, ctx: SiteCtx): number {
-  const base = settingsOf(ctx).resendUs * GROWTH[Math.min(tries, GROWTH.length - 1)]!
+  const base = ctx.settings.resendUs * GROWTH[Math.min(tries, GROWTH.length - 1)]!
   return base + Math.floor((base * acceptors.indexOf(ctx.id)) / acceptors.length)
 }
 
@@ -180,7 +180,7 @@ function decide(state: State, transaction: Open, outcome: Outcome, why: string, 
   const { tx, council, votes, lead } = transaction
   touch(state, tx)
   transaction.tell = council.members.filter((site) => (votes[site] ?? 'yes') === 'yes')
-  const isToldAlready = settingsOf(ctx).faster && outcome === 'commit' && lead.ballot === 0
+  const isToldAlready = ctx.settings.faster && outcome === 'commit' && lead.ballot === 0
   transaction.queue = isToldAlready ? [] : [...transaction.tell]
   settle(state, transaction, outcome, why)
   const acceptance = state.memory.acceptances[tx]

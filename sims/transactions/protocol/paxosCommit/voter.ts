@@ -5,7 +5,7 @@ import type { NodeId } from '../../../../src/kit/index.ts'
 import type { Accepted, AcceptorGroup, Choice } from '../messages.ts'
 import { conclude, recordOf } from '../phases/task.ts'
 import { log, post } from '../site/siteLog.ts'
-import { type SiteCtx, type State, settingsOf } from '../state.ts'
+import type { SiteCtx, State } from '../state.ts'
 import { majorityOf } from './acceptorGroup.ts'
 
 /** Only what its disk will hold it to. */
@@ -24,7 +24,7 @@ export function proposeOwn(
 /** Nobody decides for it: what a majority has accepted is so. The leader learns it from the acknowledgement. */
 export function onAcceptedHere(state: State, from: NodeId, { tx, ballot }: Accepted, ctx: SiteCtx): void {
   const task = state.memory.tasks[tx]
-  if (task?.phase !== 'prepared' || ballot > 0 || !settingsOf(ctx).faster) return
+  if (task?.phase !== 'prepared' || ballot > 0 || !ctx.settings.faster) return
   task.heard = { ...task.heard, [from]: true }
   const left = majorityOf(task.council!) - Object.keys(task.heard).length
   if (left > 0) return ctx.note('heardAccepted', from, tx, left)

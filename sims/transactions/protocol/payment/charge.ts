@@ -10,7 +10,7 @@ import type { Event, Op, Undo } from '../messages.ts'
 import { letGo } from '../site/rows.ts'
 import { log, touch, watch } from '../site/siteLog.ts'
 import { opsOf, stepName, undoName } from '../site/step.ts'
-import { type PendingStep, type SiteCtx, type State, settingsOf } from '../state.ts'
+import type { PendingStep, SiteCtx, State } from '../state.ts'
 import type { Payment, PaymentRecord } from './paymentState.ts'
 
 /** What is to be taken from a card outside; null if nothing is. */
@@ -88,13 +88,7 @@ function send(
   message: Parameters<SiteCtx['send']>[1],
   ctx: SiteCtx,
 ): void {
-  pendingStep.dueUs = watch(
-    state,
-    'errands',
-    pendingStep.id,
-    ctx.now() + settingsOf(ctx).providerTimeoutUs,
-    ctx,
-  )
+  pendingStep.dueUs = watch(state, 'errands', pendingStep.id, ctx.now() + ctx.settings.providerTimeoutUs, ctx)
   ctx.send(ctx.group('provider')[0]!, message)
 }
 

@@ -4,7 +4,7 @@
 // done its part. While the hold is unknown, the site has not voted, and its rows stay locked.
 
 import { log, touch, watch } from '../site/siteLog.ts'
-import { type Outcome, type SiteCtx, type State, settingsOf, type Task } from '../state.ts'
+import type { Outcome, SiteCtx, State, Task } from '../state.ts'
 import { chargeIn } from './charge.ts'
 import type { Hold, PaymentRecord } from './paymentState.ts'
 
@@ -57,7 +57,7 @@ export function lookUp(state: State, hold: Hold, ctx: SiteCtx): void {
 
 function send(state: State, hold: Hold, message: Parameters<SiteCtx['send']>[1], ctx: SiteCtx): void {
   touch(state, hold.tx)
-  hold.dueUs = watch(state, 'holds', hold.tx, ctx.now() + settingsOf(ctx).providerTimeoutUs, ctx)
+  hold.dueUs = watch(state, 'holds', hold.tx, ctx.now() + ctx.settings.providerTimeoutUs, ctx)
   ctx.send(ctx.group('provider')[0]!, message)
 }
 

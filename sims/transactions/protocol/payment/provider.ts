@@ -3,7 +3,6 @@
 // is one charge. All it can say to others may be lost on the way, and then only it knows what it did.
 
 import type { NodeId, NodeState } from '../../../../src/kit/index.ts'
-import type { TransactionSettings } from '../../settings.ts'
 import type { Ctx, Process } from '../../system.ts'
 import type { Capture, Charge, Lookup, Refund, Standing, Told } from './providerMessages.ts'
 
@@ -66,7 +65,7 @@ function onCharge(state: State, from: NodeId, { key, card, amount, isHold }: Cha
     ctx.note('keyKnown', from, key, known.standing)
     return tell(from, key, 'charge', known.standing, ctx)
   }
-  const { declines } = ctx.settings as unknown as TransactionSettings
+  const { declines } = ctx.settings
   const isDeclined = declines > 0 && ctx.random('declines') < declines
   const standing = isDeclined ? 'declined' : isHold === true ? 'onHold' : 'captured'
   ctx.note(NOTE_OF[standing], key, amount, card)

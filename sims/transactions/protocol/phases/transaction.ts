@@ -3,14 +3,7 @@
 import type { NodeId } from '../../../../src/kit/index.ts'
 import type { Part } from '../messages.ts'
 import { copyOfAcceptorGroup } from '../requests.ts'
-import {
-  type CoordinatorRecord,
-  type Outcome,
-  type SiteCtx,
-  type State,
-  settingsOf,
-  type Transaction,
-} from '../state.ts'
+import type { CoordinatorRecord, Outcome, SiteCtx, State, Transaction } from '../state.ts'
 
 /** Of which nothing has been done yet. In one piece, for every transaction begins with it. */
 export function freshTransaction(
@@ -52,7 +45,7 @@ export function writersOf(parts: readonly Part[]): readonly NodeId[] {
  * first that there is something to vote on.
  */
 export function isLastVoter({ presumption, parts }: Transaction, site: NodeId, ctx: SiteCtx): boolean {
-  const { workOrder, lastVotes } = settingsOf(ctx)
+  const { workOrder, lastVotes } = ctx.settings
   if (!lastVotes || workOrder === 'together' || presumption === 'commit') return false
   const last = parts[parts.length - 1]!
   return last.site === site && parts.length > 1 && last.ops.every(({ kind }) => kind === 'add')

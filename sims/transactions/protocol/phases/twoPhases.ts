@@ -5,7 +5,7 @@
 import type { NodeId } from '../../../../src/kit/index.ts'
 import { answer } from '../site/repeats.ts'
 import { log, post, touch, watch } from '../site/siteLog.ts'
-import { type SiteCtx, type State, settingsOf, type Transaction } from '../state.ts'
+import type { SiteCtx, State, Transaction } from '../state.ts'
 import { tellOutcome } from './outcome.ts'
 import { isReplicated, isThreePhase } from './protocol.ts'
 import { isAcknowledged, recordOf, writersOf } from './transaction.ts'
@@ -21,7 +21,7 @@ export function prepare(state: State, transaction: Transaction, ctx: SiteCtx): v
   const isLeft = isThreePhase(ctx) && readersLeave(writers, isOptimistic(ctx), ctx)
   const sites = isLeft ? writers : parts.map(({ site }) => site)
   transaction.phase = 'votes'
-  transaction.dueUs = watch(state, 'deals', transaction.tx, ctx.now() + settingsOf(ctx).voteTimeoutUs, ctx)
+  transaction.dueUs = watch(state, 'deals', transaction.tx, ctx.now() + ctx.settings.voteTimeoutUs, ctx)
   ctx.note('asksToPrepare', tx, parts.length - Object.keys(transaction.votes).length)
   if ((presumption === 'commit' && !isReplicated(ctx)) || isThreePhase(ctx))
     log(state, recordOf(transaction, 'begin', true, sites), ctx)
@@ -32,7 +32,7 @@ export function prepare(state: State, transaction: Transaction, ctx: SiteCtx): v
 // Phase two.
 
 export function tellFirst(state: State, transaction: Transaction, ctx: SiteCtx): void {
-  const { sendGapUs } = settingsOf(ctx)
+  const { sendGapUs } = ctx.settings
   transaction.phase = 'tells'
   reply(state, transaction, ctx)
   if (sendGapUs === 0) tellNext(state, transaction, ctx)
@@ -45,7 +45,7 @@ export function reply(state: State, transaction: Transaction, ctx: SiteCtx): voi
 
 /** To all at once, or one after the other where sending takes time. */
 export function tellNext(state: State, transaction: Transaction, ctx: SiteCtx): void {
-  const { sendGapUs, resendUs } = settingsOf(ctx)
+  const { sendGapUs, resendUs } = ctx.settings
   for (const site of transaction.queue.splice(0, sendGapUs === 0 ? transaction.queue.length : 1))
     tell(state, transaction, site, ctx)
   const isAll = transaction.queue.length === 0

@@ -8,10 +8,10 @@ import type { NodeId } from '../../../../src/kit/index.ts'
 import type { Op } from '../messages.ts'
 import { acquire, holderOf, isOpen } from '../site/locks.ts'
 import { keysOf, modeOf } from '../site/rows.ts'
-import { type Memory, type SiteCtx, type State, settingsOf, type Task } from '../state.ts'
+import type { Memory, SiteCtx, State, Task } from '../state.ts'
 
 export function isOptimistic(ctx: Pick<SiteCtx, 'settings'>): boolean {
-  return settingsOf(ctx).concurrency === 'validation'
+  return ctx.settings.concurrency === 'validation'
 }
 
 /** By row: who wrote what stands there now. No transaction writes a row twice, so that names a version. */
@@ -56,7 +56,7 @@ export function mayLeaveAtVote({ effects, writers, versions }: Task, ctx: SiteCt
 
 /** Have those that only read nothing to do with how it ends? */
 export function readersLeave(writers: readonly NodeId[], isFree: boolean, ctx: SiteCtx): boolean {
-  return settingsOf(ctx).readOnly && (!isFree || writers.length === 0)
+  return ctx.settings.readOnly && (!isFree || writers.length === 0)
 }
 
 /** Rows that were only read and must be locked again after a crash; undefined where reads were locked from the start. */

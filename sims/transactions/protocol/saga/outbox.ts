@@ -6,7 +6,7 @@ import type { Event, Got, Order, Seen } from '../messages.ts'
 import { copyOf, copyOfSeen } from '../requests.ts'
 import { answer, isRepeated } from '../site/repeats.ts'
 import { log, post, touch, watch } from '../site/siteLog.ts'
-import { type Outgoing, type SagaRecord, type SiteCtx, type State, settingsOf } from '../state.ts'
+import type { Outgoing, SagaRecord, SiteCtx, State } from '../state.ts'
 
 /** What follows a step, done or refused, and what follows its compensation. */
 export function eventAfter(
@@ -39,7 +39,7 @@ export function sendOut(state: State, event: Event, ctx: SiteCtx): void {
 
 /** Again, for it was not taken up. */
 export function emit(state: State, outgoing: Outgoing, ctx: SiteCtx): void {
-  outgoing.dueUs = watch(state, 'outbox', outName(outgoing.event), ctx.now() + settingsOf(ctx).resendUs, ctx)
+  outgoing.dueUs = watch(state, 'outbox', outName(outgoing.event), ctx.now() + ctx.settings.resendUs, ctx)
   ctx.note('emits', outName(outgoing.event), outgoing.to)
   post(state, outgoing.to, outgoing.event, ctx)
 }

@@ -11,7 +11,7 @@ import { copyOf, copyOfSeen } from '../requests.ts'
 import { freshName, isRepeated } from '../site/repeats.ts'
 import { log, post, touch, watch } from '../site/siteLog.ts'
 import { resolved } from '../site/step.ts'
-import { type Outcome, type Saga, type SagaRecord, type SiteCtx, type State, settingsOf } from '../state.ts'
+import type { Outcome, Saga, SagaRecord, SiteCtx, State } from '../state.ts'
 
 /** Pauses between tries grow up to this many times the first. */
 const LONGEST_BACKOFF = 8
@@ -46,7 +46,7 @@ export function onSagaOrder(state: State, from: NodeId, m: Order, ctx: SiteCtx):
 
 /** What follows the pivot cannot refuse. */
 function partsFor(parts: readonly Part[], ctx: SiteCtx): readonly Part[] {
-  if (settingsOf(ctx).pivot === 'none') return parts
+  if (ctx.settings.pivot === 'none') return parts
   return parts.map((part, i) =>
     i <= PIVOT ? part : { ...part, ops: part.ops.map((op) => ({ ...op, least: null })) },
   )
@@ -61,7 +61,7 @@ function ask(state: State, saga: Saga, ctx: SiteCtx): void {
   const { tx, step, direction, parts } = saga
   const { site, ops } = parts[step]!
   saga.attempts++
-  saga.dueUs = watch(state, 'sagas', saga.tx, ctx.now() + retryAfterUs(saga.attempts, settingsOf(ctx)), ctx)
+  saga.dueUs = watch(state, 'sagas', saga.tx, ctx.now() + retryAfterUs(saga.attempts, ctx.settings), ctx)
   ctx.note(direction === 'forward' ? 'asksStep' : 'asksUndo', tx, site, step + 1, saga.attempts)
   const type = direction === 'forward' ? 'Step' : 'Undo'
   post(state, site, { type, tx, step, ops: resolved(ops, saga.values) }, ctx)
@@ -91,7 +91,7 @@ export function onStepped(state: State, from: NodeId, m: Stepped, ctx: SiteCtx):
 }
 
 function isPastPivot({ step, parts }: Saga, ctx: SiteCtx): boolean {
-  return settingsOf(ctx).pivot === 'card' && step > PIVOT && parts.length > PIVOT
+  return ctx.settings.pivot === 'card' && step > PIVOT && parts.length > PIVOT
 }
 
 function onDone(state: State, saga: Saga, m: Stepped, ctx: SiteCtx): void {
@@ -105,13 +105,13 @@ function onDone(state: State, saga: Saga, m: Stepped, ctx: SiteCtx): void {
 
 /** Not now, which is not never; but not for ever either. */
 function tryLater(state: State, saga: Saga, ctx: SiteCtx): void {
-  if (saga.attempts <= settingsOf(ctx).stepRetries || isPastPivot(saga, ctx)) return pause(state, saga, ctx)
+  if (saga.attempts <= ctx.settings.stepRetries || isPastPivot(saga, ctx)) return pause(state, saga, ctx)
   turn(state, saga, saga.step, 'lockTimeout', ctx)
 }
 
 /** Tries the same again a little later. */
 function pause(state: State, saga: Saga, ctx: SiteCtx): void {
-  const waitUs = backoffUs(saga.attempts, settingsOf(ctx))
+  const waitUs = backoffUs(saga.attempts, ctx.settings)
   ctx.note('triesLater', saga.tx, saga.step + 1, waitUs)
   saga.dueUs = watch(state, 'sagas', saga.tx, ctx.now() + waitUs, ctx)
 }
@@ -147,7 +147,7 @@ function undoNextForward(state: State, saga: Saga, ctx: SiteCtx): void {
 
 /** Nobody answered. A step that may have been done is undone with the others; a compensation is tried until it is done. */
 export function onSagaDue(state: State, saga: Saga, ctx: SiteCtx): void {
-  const { stepRetries } = settingsOf(ctx)
+  const { stepRetries } = ctx.settings
   if (saga.direction === 'forward' && saga.attempts > stepRetries && !isPastPivot(saga, ctx)) {
     ctx.note('noAnswer', saga.tx, saga.step + 1, saga.attempts)
     return turn(state, saga, saga.step, 'noStep', ctx)

@@ -5,7 +5,7 @@ import { ask, lookUp } from '../payment/charge.ts'
 import type { Told } from '../payment/providerMessages.ts'
 import { touch } from '../site/siteLog.ts'
 import { stepName, undoName } from '../site/step.ts'
-import { type PendingStep, type SiteCtx, type State, settingsOf } from '../state.ts'
+import type { PendingStep, SiteCtx, State } from '../state.ts'
 import { book, conclude, refuse } from './steps.ts'
 
 /** No answer. A refund is simply asked for again; a charge is neither done nor failed. */
@@ -15,7 +15,7 @@ export function onSilence(state: State, pendingStep: PendingStep, ctx: SiteCtx):
   payment.isUnknown = true
   touch(state, pendingStep.id)
   ctx.note('outcomeUnknown', pendingStep.id, payment.card, payment.asks)
-  const { unknownBy } = settingsOf(ctx)
+  const { unknownBy } = ctx.settings
   if (unknownBy === 'again') return ask(state, pendingStep, ctx)
   if (unknownBy === 'failed') return giveUp(state, pendingStep, 'takesForFailed', ctx)
   lookUp(state, pendingStep, ctx)

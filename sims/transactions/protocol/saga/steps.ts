@@ -11,14 +11,7 @@ import { acquire, holderOf, missingOf } from '../site/locks.ts'
 import { apply, effectsOf, heldIn, keysOf, letGo, modeOf, shortOf, valueIn } from '../site/rows.ts'
 import { log, post, touch, watch } from '../site/siteLog.ts'
 import { type Asked, isUndo, opsOf, stepName, undoName } from '../site/step.ts'
-import {
-  type Effect,
-  type PendingStep,
-  type SiteCtx,
-  type State,
-  type StepRecord,
-  settingsOf,
-} from '../state.ts'
+import type { Effect, PendingStep, SiteCtx, State, StepRecord } from '../state.ts'
 import { acceptEvent, eventAfter, putOut, sendOut } from './outbox.ts'
 
 function readIn(state: State, ops: readonly Op[]): readonly Seen[] {
@@ -44,9 +37,7 @@ export function onStep(state: State, from: NodeId, m: Step | Event, ctx: SiteCtx
 function begin(state: State, id: string, from: NodeId, message: Asked, ctx: SiteCtx): void {
   const { memory } = state
   const sinceUs = ctx.now()
-  const dueUs = isUndo(message)
-    ? -1
-    : watch(state, 'errands', id, sinceUs + settingsOf(ctx).lockTimeoutUs, ctx)
+  const dueUs = isUndo(message) ? -1 : watch(state, 'errands', id, sinceUs + ctx.settings.lockTimeoutUs, ctx)
   const pendingStep: PendingStep = { id, from, message, phase: 'waits', values: [], sinceUs, dueUs }
   memory.errands[id] = pendingStep
   lock(state, pendingStep, ctx)
@@ -114,8 +105,8 @@ function yieldTo(state: State, pendingStep: PendingStep, ctx: SiteCtx): void {
 
 /** What follows a pivot cannot refuse: nothing limits its rows. */
 function refusesByChance(ops: readonly Op[], ctx: SiteCtx): boolean {
-  const { stepFails } = settingsOf(ctx)
-  const isRetriable = settingsOf(ctx).pivot !== 'none' && ops.every(({ least }) => least === null)
+  const { stepFails } = ctx.settings
+  const isRetriable = ctx.settings.pivot !== 'none' && ops.every(({ least }) => least === null)
   if (stepFails === 0 || isRetriable) return false
   // The first numbers that two sites drew were not independent: only every second one was used.
   if (ctx.dice === 1) ctx.random('step fails')
@@ -196,7 +187,7 @@ export function onUndo(state: State, from: NodeId, m: Undo | Event, ctx: SiteCtx
     ctx.note('stepAgain', from, name, 'undone')
     return answerFor(state, from, m, '', [], ctx)
   }
-  if (ctx.random('undo fails') < settingsOf(ctx).undoFails) {
+  if (ctx.random('undo fails') < ctx.settings.undoFails) {
     ctx.note('undoFails', name)
     return m.type === 'Undo' ? answerFor(state, from, m, 'undoFailed', [], ctx) : undefined
   }

@@ -5,7 +5,7 @@
 
 import type { NodeId } from '../../../../src/kit/index.ts'
 import type { Order } from '../messages.ts'
-import { type SiteCtx, type State, settingsOf } from '../state.ts'
+import type { SiteCtx, State } from '../state.ts'
 import { post } from './siteLog.ts'
 
 /** Has this been asked before, so that nothing is to begin? Whoever asks is answered, if there is an answer. */
@@ -13,7 +13,7 @@ export function isRepeated(state: State, from: NodeId, { request }: Order, ctx: 
   const known = state.memory.requests[request]
   if (known === undefined || ctx.broken.noRequestKey === true) return false
   const { outcome } = known
-  const { recognises } = settingsOf(ctx)
+  const { recognises } = ctx.settings
   if (recognises === 'check' && outcome === null) {
     ctx.note('findsNothing', from, request)
     return false

@@ -1,0 +1,11 @@
+// SKELETON: what a user can configure. The type of `ctx.settings` is derived from this list.
+
+import * as kit from '../../src/kit/index.ts'
+
+export const settings = kit.defineSettings([
+  kit.common('latencyMinUs', { default: 1_000 }),
+  kit.common('latencyMaxUs', { default: 3_000 }),
+  kit.common('diskSyncUs', { default: 10_000 }),
+  kit.common('clientTimeoutUs', { default: 50_000, help: 'A client retries after this long.' }),
+  kit.common('workloadEveryUs'),
+])
