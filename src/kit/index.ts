@@ -209,7 +209,6 @@ export {
   crash,
   cut,
   heal,
-  MS,
   numberedNodes,
   read,
   restart,
@@ -241,6 +240,13 @@ export { describeMessages } from './system/messages.ts'
 export { asProcess, nodesRunning } from './system/nodes.ts'
 export { type CodeOf, defineWords, type NotesOf, noteReader } from './system/notes.ts'
 export { checkOrders, type FieldCheck } from './system/orders.ts'
+export {
+  defaultsOf,
+  defineSettings,
+  type NumberSpec,
+  type SettingsFrom,
+  type Swarm,
+} from './system/settings.ts'
 export type {
   ActionSpec,
   Before,
@@ -266,3 +272,4 @@ export { power } from './util/power.ts'
 export { quoted, type Result } from './util/result.ts'
 export { isSameJson } from './util/sameJson.ts'
 export { nearest } from './util/suggestions.ts'
+export { MS, S } from './util/time.ts'

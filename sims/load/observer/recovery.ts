@@ -2,7 +2,7 @@
 // have been healed for a while it is measured again, and must be at least half of that. If more people come than before, or
 // the system is another, nothing of the kind is promised.
 
-import { settingsOf } from '../settings.ts'
+import { S } from '../../../src/kit/index.ts'
 import type { NodeView, WorldView } from '../system.ts'
 import { burstUsed, type Level } from './levels.ts'
 
@@ -47,7 +47,6 @@ export interface Failure {
   readonly wanted: number
 }
 
-const S = 1_000_000
 const MEASURED_US = 3 * S
 /** At low rates the measurement runs longer, or a few requests in flight would look like an outage. */
 const MIN_EXPECTED_SUCCESSES = 10
@@ -80,7 +79,7 @@ export function recoveryAfter(
   const { nowUs, disturbedUs, faults, settings } = world
   if (disturbedUs !== recovery.disturbedUs) disturb(recovery, world, users, burstUsed(levels))
   if (recovery.stage === 'calm' || faults.length > 0) return null
-  const { recoveryUs } = settingsOf({ settings })
+  const { recoveryUs } = settings
   if (nowUs < disturbedUs + recoveryUs) return null
   if (recovery.stage === 'disturbed') {
     recovery.stage = 'measured'

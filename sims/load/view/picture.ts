@@ -8,13 +8,13 @@ import {
   type FlowPicture,
   type Glyph,
   PLAIN,
+  S,
   type WirePicture,
 } from '../../../src/kit/index.ts'
 import { lengthOf } from '../parts/fifo.ts'
 import { isReplicated } from '../parts/roles.ts'
 import type { Call } from '../protocol/call/known.ts'
 import type { ServiceMemory } from '../protocol/components/service.ts'
-import { settingsOf } from '../settings.ts'
 import type { PictureNode, PictureView } from '../system.ts'
 import { listEntries, type ShownEntry } from './cacheEntries.ts'
 import { drawCard } from './cards.ts'
@@ -25,7 +25,6 @@ import { queueBox } from './queueBox.ts'
 import { findReasons, MIN_FAILING_SHARE } from './reasons.ts'
 import { isOff, powerSays, scalerBox } from './scalerBox.ts'
 
-const S = 1_000_000
 /** Queued requests that are drawn individually. */
 const MAX_CELLS = 20
 const MAX_ENTRIES = 3
@@ -109,7 +108,7 @@ export function flowOf(view: PictureView): FlowPicture {
   const { values: before = now.map(() => 0), overUs = Math.max(1, view.nowUs) } = view.lately ?? {}
   const lately = { before, now, seconds: Math.max(overUs, 1) / S }
   const places = placesOf(view.nodes)
-  const { latencyMinUs, latencyMaxUs } = settingsOf(view)
+  const { latencyMinUs, latencyMaxUs } = view.settings
   const at = new Map(
     [...places.users, ...places.boxes, ...places.scalers].map((place) => [place.node, place.at]),
   )

@@ -5,6 +5,7 @@ import type { CrashRecord, EventRef, Json, NodeId, Settings, WrongOperation } fr
 import type { Entry } from '../protocol/log.ts'
 import { shown } from '../protocol/machine.ts'
 import type { Level } from '../protocol/messages.ts'
+import type { ReplicationSettings } from '../settings.ts'
 import type { Report, WorldView } from '../system.ts'
 import type { GroupChanges } from './groupChanges.ts'
 
@@ -116,7 +117,7 @@ export interface Truth {
 }
 
 /** One write that asked for availability gives up the same guarantees as the setting that does so for all of them. */
-export function settingsInEffect({ hasWrittenAlone }: Truth, { settings }: WorldView): Settings {
+export function settingsInEffect({ hasWrittenAlone }: Truth, { settings }: WorldView): ReplicationSettings {
   return hasWrittenAlone && settings.whenCutOff !== 'answer'
     ? { ...settings, whenCutOff: 'answer' }
     : settings

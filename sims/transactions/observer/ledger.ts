@@ -64,7 +64,7 @@ export function updateLedger(truth: Truth, world: WorldView, node: NodeView): vo
   const { row, nowUs: atUs } = world
   if (node.process === 'participant') recordChanges(ledger, world, node)
   else if (node.process === 'client' && node.memory !== null) recordRequest(ledger, world, node.memory)
-  if (node.process === 'participant' && settingsOf(world).protocol === 'threePhase')
+  if (node.process === 'participant' && world.settings.protocol === 'threePhase')
     recordTakeover(ledger, atUs, node)
   if (isSite(node)) watchSetbacks(ledger.setbacks, node, world)
   if (truth.parted > 0) ledger.first.parted ??= { row, atUs }
@@ -77,7 +77,7 @@ function recordRequest(
   world: WorldView,
   { wish, request, operation }: ClientMemory,
 ): void {
-  const { protocol, seat } = settingsOf(world)
+  const { protocol, seat } = world.settings
   if (wish !== null) requests[operation] ??= Object.freeze({ request, wish: { ...wish }, protocol, seat })
 }
 

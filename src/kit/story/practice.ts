@@ -3,7 +3,7 @@
 
 import type { AnySystem, SystemTypes } from '../../engine/systemTypes.ts'
 import type { InvariantSpec } from '../system/sim.ts'
-import { MS } from './interventions.ts'
+import { MS } from '../util/time.ts'
 import type { Change, Row, Story, ToldMoment } from './scenario.ts'
 
 /** What a goal asks of the run. Most goals ask for one thing only. */
@@ -46,7 +46,7 @@ export interface Practice<S extends SystemTypes = AnySystem> {
 }
 
 /** The run breaks a promise of the system; told in the words of that promise. */
-export function broken<G extends InvariantSpec>(
+export function broken<G extends InvariantSpec<never>>(
   promises: readonly G[],
   id: G['id'],
   missing: string,
