@@ -2,10 +2,6 @@
 
 import { common, defineSettings, MS, type SettingsFrom, type Swarm } from '../../src/kit/index.ts'
 
-export function settingsOf(from: { readonly settings: PaxosSettings }): PaxosSettings {
-  return from.settings
-}
-
 export const settings = defineSettings([
   {
     key: 'stableLeader',

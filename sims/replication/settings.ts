@@ -3,10 +3,6 @@
 
 import { common, defineSettings, MS, type SettingsFrom } from '../../src/kit/index.ts'
 
-export function settingsOf(from: { readonly settings: ReplicationSettings }): ReplicationSettings {
-  return from.settings
-}
-
 /** Replicas besides the one that took it that must have a write on disk before its client is told. */
 export function acksFor(
   { protocol, acks, acksNeeded, semiSyncTimeoutUs }: ReplicationSettings,

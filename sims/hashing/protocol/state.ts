@@ -1,7 +1,6 @@
 // What a node of the store keeps, on disk and in memory, and what of the settings it goes by.
 
 import type { NodeId, NodeState } from '../../../src/kit/index.ts'
-import type { StoreSettings } from '../settings.ts'
 import type { Ctx } from '../system.ts'
 import type { View } from './layout.ts'
 import type { Get, Item, Put, StoreMessage } from './messages.ts'
@@ -109,10 +108,6 @@ export function freshMemory(nowUs: number): Memory {
 export function countServed(memory: Pick<Memory, 'served' | 'servedPace'>, nowUs: number): void {
   memory.served++
   memory.servedPace = counted(memory.servedPace, nowUs)
-}
-
-export function settingsOf(from: { readonly settings: StoreSettings }): StoreSettings {
-  return from.settings
 }
 
 export const NOTHING: Rec = Object.freeze({ version: 0, tag: '', value: 0 })

@@ -19,7 +19,6 @@ import {
 import { namedKeys } from '../protocol/keys.ts'
 import { copiesIn, hashOf, type Layout, ownersOf, placedText, type View } from '../protocol/layout.ts'
 import { partOf } from '../protocol/placement/bounded.ts'
-import { settingsOf } from '../protocol/state.ts'
 import type { StoreSettings } from '../settings.ts'
 import type { NodeView, PictureView } from '../system.ts'
 import { latestMap, verdictsOf } from './copies.ts'
@@ -57,7 +56,7 @@ export function isKeeper<N extends { readonly process: string }>(
 /** Only named keys are few and short enough to list. With replicas, one node may hold all of them. */
 export function countKeyLines(names: readonly string[] | undefined, settings: StoreSettings): number {
   if (names === undefined) return 0
-  return settingsOf({ settings }).copies > 1 ? 4 : 3
+  return settings.copies > 1 ? 4 : 3
 }
 
 function drawNodes(view: PictureView): DrawnNode[] {

@@ -10,7 +10,6 @@ import {
   nodesRunning,
 } from '../../../src/kit/index.ts'
 import { copiesIn, fence, isMember, type View } from '../protocol/layout.ts'
-import { settingsOf } from '../protocol/state.ts'
 import { listEntryNodes } from '../reach.ts'
 import type { NodeView, PictureView } from '../system.ts'
 import { quorumOf } from './availability.ts'
@@ -63,7 +62,7 @@ function explainTimeout({ id, memory }: NodeView<'client'>, view: PictureView): 
   if (memory === null || !view.faults.some(({ command }) => DELAYS.includes(command.kind))) return undefined
   const lastOutcome = view.history[memory.finished?.operation ?? -1]?.outcome ?? 'ok'
   if (lastOutcome === 'ok' && !memory.task?.attempts) return undefined
-  const { clientTimeoutUs, clientRetries } = settingsOf(view)
+  const { clientTimeoutUs, clientRetries } = view.settings
   return `${id} waits ${milliseconds(clientTimeoutUs)} ms for each reply, and gives up after ${counted(clientRetries + 1, 'timeout')}`
 }
 
@@ -92,7 +91,7 @@ function describeDeparture({ now, was }: View, view: PictureView): string | unde
   const [id, { atUs, hasAsked }] = latest
   const time = `${(atUs / 1_000_000).toFixed(1)} s`
   if (hasAsked) return `${id} asked to leave, and was taken off the map at ${time}`
-  return settingsOf(view).removeAfterUs === 0
+  return view.settings.removeAfterUs === 0
     ? `${id} was removed by hand at ${time}`
     : `${id} was removed at ${time} without asking to leave`
 }
@@ -173,7 +172,7 @@ function explainFaults(view: PictureView, map: View): Map<NodeId, string> {
 
 function explainAbsence(absent: NodeId[], entries: NodeId[], view: PictureView, { now, was }: View): string {
   const [copies, quorum, names] = [copiesIn(now), quorumOf(now), listNodes(absent)]
-  const removal = settingsOf(view).removeAfterUs === 0 ? 'it is removed by hand' : 'its pings time out'
+  const removal = view.settings.removeAfterUs === 0 ? 'it is removed by hand' : 'its pings time out'
   const isStore = nodesRunning(view.nodes, 'store').length > 0
   if (copies === 1 && was === null && isStore)
     return `Keys have no replicas, so only ${absent[0]} can serve its keys. Even removing it would have to copy them from ${absent[0]}`

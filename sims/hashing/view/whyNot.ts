@@ -17,7 +17,6 @@ import {
 import type { ClientMemory, Task } from '../protocol/clientState.ts'
 import { allOwners, isMember, needed, type View } from '../protocol/layout.ts'
 import type { StoreMessage } from '../protocol/messages.ts'
-import { settingsOf } from '../protocol/state.ts'
 import { slack } from '../protocol/transfer.ts'
 import type { PictureView } from '../system.ts'
 import { isKeeper, viewIn } from './picture.ts'
@@ -99,7 +98,7 @@ function isAbout(message: Message, key: string): boolean {
 function retryFact(view: PictureView, client: NodeId, { attempts }: Task): readonly Fact[] {
   const due = timerIn(view, client, 'retry')
   if (due === null) return []
-  const isLast = attempts >= settingsOf(view).clientRetries
+  const isLast = attempts >= view.settings.clientRetries
   return [{ holds: true, text: isLast ? `It gives up ${due}` : `It retries ${due}` }]
 }
 

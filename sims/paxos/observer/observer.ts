@@ -2,7 +2,6 @@
 // no proposer finds out, and also once a proposer believes that it is chosen.
 
 import * as kit from '../../../src/kit/index.ts'
-import { settingsOf } from '../settings.ts'
 import { ALL_KEYS, type LogRecord, type ProposerMemory, type System } from '../system.ts'
 
 type World = kit.WorldView<System>
@@ -141,7 +140,7 @@ function noteTrouble(truth: Truth, world: World, { attempts }: ProposerMemory): 
   for (const { key, ballot, rejections, phase, dueUs, requestedUs } of Object.values(attempts)) {
     const votes = Object.keys(truth.registers[key]?.votes ?? {})
     const isAdoption = votes.some((proposal) => Number.parseInt(proposal, 10) < ballot)
-    const isResent = phase !== 'forwarded' && dueUs - requestedUs >= 2 * settingsOf(world).resendUs
+    const isResent = phase !== 'forwarded' && dueUs - requestedUs >= 2 * world.settings.resendUs
     if (key === ALL_KEYS || !(isAdoption || rejections > 0 || isResent)) continue
     const others = truth.troubled.filter((each) => each.key !== key)
     truth.troubled = [{ key, atUs: world.nowUs, isAdoption }, ...others].slice(0, MAX_TROUBLED)

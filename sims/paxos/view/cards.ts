@@ -4,7 +4,6 @@ import * as kit from '../../../src/kit/index.ts'
 import type { Truth } from '../observer/observer.ts'
 import { promisedFor, replay } from '../protocol/acceptor.ts'
 import { quorumSize } from '../protocol/proposer.ts'
-import { settingsOf } from '../settings.ts'
 import {
   type AcceptorMemory,
   ALL_KEYS,
@@ -145,7 +144,7 @@ export function proposerCard(
   // A campaign holds up every write, so it comes first.
   const attempt = memory?.attempts[ALL_KEYS] ?? attempts.at(-1)
   const write = attempts.findLast(({ key }) => key !== ALL_KEYS)
-  const isLeader = memory?.term != null && settingsOf(cluster).stableLeader
+  const isLeader = memory?.term != null && cluster.settings.stableLeader
   const title = isLeader ? 'leader' : 'proposer'
   const phase = attempt ? PHASES[attempt.phase] : { role: title, replies: 'replies', timer: 'resend' }
   const hue =
@@ -177,7 +176,7 @@ export function proposerCard(
 
 /** A lesson has one register, and needs the room. */
 function hasManyRegisters(cluster: Cluster): boolean {
-  return settingsOf(cluster).workloadEveryUs > 0
+  return cluster.settings.workloadEveryUs > 0
 }
 
 /** The registers that the rest of the card leaves out: those still open, then pinned ones that it has learned. */
@@ -209,7 +208,7 @@ function deadlineOf({ memory, timers }: Node<'proposer'>, { phase, dueUs }: Atte
   const timer = timers.attempt
   if (timer === undefined) return null
   const untilUs = dueUs + timer.dueUs - memory!.timerUs!
-  const { resendUs, leaderTimeoutUs } = settingsOf(cluster)
+  const { resendUs, leaderTimeoutUs } = cluster.settings
   const setUs =
     phase === 'backoff' ? timer.setUs : untilUs - (phase === 'forwarded' ? leaderTimeoutUs : resendUs)
   return { setUs, dueUs: untilUs }

@@ -2,7 +2,6 @@
 
 import * as kit from '../../../src/kit/index.ts'
 import { quorumSize } from '../protocol/proposer.ts'
-import { settingsOf } from '../settings.ts'
 import { ALL_KEYS, type Attempt, type PictureView, type System } from '../system.ts'
 
 export function explainAcceptor(
@@ -35,7 +34,7 @@ export function explainProposer(
   )
   if (adopted !== undefined && memory.term === null)
     return `${id} wanted ${adopted.preferred}, but a promise in phase 1 reported that an acceptor already has ${adopted.key}=${adopted.value}`
-  if (settingsOf(view).backoffUs === 0 && attempts.some(({ rejections }) => rejections > 1))
+  if (view.settings.backoffUs === 0 && attempts.some(({ rejections }) => rejections > 1))
     return `Without backoff, ${id} retries at once with a higher ballot, which preempts its rival in turn`
   return (
     explainConflict(memory.lastChosenKey, view) ??

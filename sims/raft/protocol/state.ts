@@ -1,7 +1,6 @@
 // A server's state as in Figure 2: persistent on disk, volatile in memory, and what only candidates and leaders use.
 
 import type { Json, NodeId, NodeState } from '../../../src/kit/index.ts'
-import type { RaftSettings } from '../settings.ts'
 import type { Ctx, NodeView, RunningServer } from '../system.ts'
 import { freshMachine, type Machine, type TransferIds } from './machine.ts'
 import type { InstallSnapshot } from './messages.ts'
@@ -251,10 +250,6 @@ export function freshMemory(nowUs: number, configuration: Configuration): Memory
     syncedIndex: 0,
     syncingIndex: 0,
   }
-}
-
-export function settingsOf(from: { readonly settings: RaftSettings }): RaftSettings {
-  return from.settings
 }
 
 /**

@@ -3,7 +3,7 @@
 import { listNodes, milliseconds } from '../../../src/kit/index.ts'
 import { compactedIndex, entryAt, type Log, lastLogIndex } from '../protocol/log.ts'
 import { isWrite } from '../protocol/machine.ts'
-import { type Entry, settingsOf } from '../protocol/state.ts'
+import type { Entry } from '../protocol/state.ts'
 import type { NodeView, PictureView, RunningServer, ServerView } from '../system.ts'
 import { entryText, isSameRequest, label } from './entryText.ts'
 import { serversIn } from './members.ts'
@@ -85,5 +85,5 @@ export function explainUnreceivedWrite({ id, memory }: NodeView<'client'>, view:
   const request = view.history[operation]!
   if (crashedUs === null || request.invokedUs < crashedUs) return null
   if (server !== view.truth.leaders[`t${view.truth.ledTerm}`]) return null
-  return `${server} was already down and never received ${label(request)}. ${id} waits out a ${milliseconds(settingsOf(view).clientTimeoutUs)} ms timeout`
+  return `${server} was already down and never received ${label(request)}. ${id} waits out a ${milliseconds(view.settings.clientTimeoutUs)} ms timeout`
 }

@@ -2,7 +2,7 @@
 
 import { haltOf, isApart, isCut, listNodes } from '../../../src/kit/index.ts'
 import { isQuorum, isVoter, majorityOf } from '../protocol/configuration.ts'
-import { isRunning, settingsOf } from '../protocol/state.ts'
+import { isRunning } from '../protocol/state.ts'
 import type { PictureView, RunningServer, ServerView } from '../system.ts'
 import { serversIn } from './members.ts'
 import { isResponding } from './status.ts'
@@ -30,7 +30,7 @@ export function explainFollower(node: RunningServer, view: PictureView): string 
   if (leader === null) return null
   const isMute = isCut(view, node.id, leader) && !isCut(view, leader, node.id)
   const isLate = ({ memory, clock }: Active) =>
-    clock.monotonicUs - memory.leaderHeardUs > LATE_HEARTBEATS * settingsOf(view).heartbeatUs
+    clock.monotonicUs - memory.leaderHeardUs > LATE_HEARTBEATS * view.settings.heartbeatUs
   const servers = activeServers(view)
   const isOverdue = servers.some((each) => each.id === node.id && isLate(each))
   const peers = servers.filter(

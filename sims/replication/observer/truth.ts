@@ -1,7 +1,7 @@
 // What the observer knows: every write that ever took effect, in order; which of them clients were told of; and who was in
 // charge. From it each answer is judged: how many versions and how long it is behind. No replica can see any of it.
 
-import type { CrashRecord, EventRef, Json, NodeId, Settings, WrongOperation } from '../../../src/kit/index.ts'
+import type { CrashRecord, EventRef, Json, NodeId, WrongOperation } from '../../../src/kit/index.ts'
 import type { Entry } from '../protocol/log.ts'
 import { shown } from '../protocol/machine.ts'
 import type { Level } from '../protocol/messages.ts'

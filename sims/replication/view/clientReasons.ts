@@ -11,7 +11,6 @@ import {
 } from '../../../src/kit/index.ts'
 import { REFUSED } from '../protocol/client.ts'
 import { replicasIn } from '../replicas.ts'
-import { settingsOf } from '../settings.ts'
 import type { NodeView, PictureView } from '../system.ts'
 import { label } from './operationText.ts'
 import { describeTime } from './triggers.ts'
@@ -41,7 +40,7 @@ function nameRequest(request: Operation): string {
 }
 
 function describeTimeout(view: PictureView): string {
-  return `${milliseconds(settingsOf(view).clientTimeoutUs)} ms timeout`
+  return `${milliseconds(view.settings.clientTimeoutUs)} ms timeout`
 }
 
 /** For a write to a crashed primary that has no successor yet. */
@@ -74,7 +73,7 @@ function explainFailure(id: string, view: PictureView): string | null {
   const end = `${id} gave up on the ${nameRequest(failed)} ${describeTime({ atUs: failed.completedUs! })}`
   if (failed.result === REFUSED) return `${end}: a node without a lease refused it, and no other served it`
   return failed.level === 'eventual'
-    ? `${end}: ${counted(settingsOf(view).clientRetries + 1, 'attempt')} timed out`
+    ? `${end}: ${counted(view.settings.clientRetries + 1, 'attempt')} timed out`
     : null
 }
 
@@ -91,7 +90,7 @@ function explainUnresponsiveReplica({ id, memory }: Client, view: PictureView): 
 }
 
 function explainWrongServer({ id, memory }: Client, view: PictureView): string | null {
-  if (!memory?.task || memory.level !== 'strong' || settingsOf(view).protocol === 'chain') return null
+  if (!memory?.task || memory.level !== 'strong' || view.settings.protocol === 'chain') return null
   const { chief, promotedUs } = view.truth
   if (chief !== '' && isApart(view, id, chief))
     return `Only the primary can serve this request, and ${id} is cut off from ${chief}`

@@ -13,7 +13,6 @@ import {
 import { answersNeeded, canKeepPrimary, countAnswers } from '../protocol/failover.ts'
 import { type Change, cautious, currentOf, type MasterMemory } from '../protocol/master.ts'
 import type { Configuration } from '../protocol/messages.ts'
-import { settingsOf } from '../settings.ts'
 import type { PictureView } from '../system.ts'
 
 export type Manager = PictureView['nodes'][number] & { readonly process: 'master' }
@@ -27,7 +26,7 @@ export function drawManager(node: Manager, view: Settings): DrawnNode {
   const { disk, memory } = node
   // A fence counts answers from the last active configuration, not from one that was only announced.
   const current = (memory?.change && disk.base) || currentOf(disk)
-  const isChain = settingsOf(view).protocol === 'chain'
+  const isChain = view.settings.protocol === 'chain'
   const live = memory === null ? null : (node as LiveManager)
   const silent = live === null || current === null ? [] : silentIn(live, cautious(current.leaseUs))
   const toItems = (ids: readonly NodeId[]) => ids.map((text) => ({ text }))
@@ -55,7 +54,7 @@ export function silentIn({ memory, clock }: LiveManager, forUs: number): NodeId[
 }
 
 export function lateAfterUs(view: Settings): number {
-  return LATE_HEARTBEATS * settingsOf(view).heartbeatUs
+  return LATE_HEARTBEATS * view.settings.heartbeatUs
 }
 
 /** The timeout of the first member whose heartbeat is late, or else of the primary. The manager acts at its next check. */
@@ -88,7 +87,7 @@ function describeChange(node: LiveManager, { fenced, why }: Change, view: Settin
   const unfenced = Object.keys(memory.heardUs).filter((id) => fenced[id] === undefined)
   if (base === null)
     return unfenced.length > 0 ? `waits for ${nameSome(unfenced)} to answer` : 'chooses a primary'
-  const { failover } = settingsOf(view)
+  const { failover } = view.settings
   const [answered, needed] = [countAnswers(base, fenced), failover === 'fastest' ? 1 : answersNeeded(base)]
   if (answered < needed && !canKeepPrimary(base, fenced))
     return `fence: ${answered} of ${base.members.length} replied, needs ${needed}`
@@ -96,7 +95,7 @@ function describeChange(node: LiveManager, { fenced, why }: Change, view: Settin
   if (leased.length > 0) return `waits out the lease of ${nameSome(leased)}`
   const primary = base.members[0]!
   if (failover === 'byHand' && unfenced.includes(primary)) return 'waits for a manual promotion'
-  if (Object.keys(fenced).length <= base.acks && settingsOf(view).acks !== 'all' && base.shape === 'star')
+  if (Object.keys(fenced).length <= base.acks && view.settings.acks !== 'all' && base.shape === 'star')
     return `too few replicas: waits for ${nameSome(unfenced)}`
   return why === 'primarySilent' ? `choosing a successor to ${primary}` : 'choosing the new members'
 }

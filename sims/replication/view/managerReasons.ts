@@ -6,7 +6,6 @@ import { answersNeeded, countAnswers, fencedMembers } from '../protocol/failover
 import { type Change, cautious, currentOf } from '../protocol/master.ts'
 import type { Configuration } from '../protocol/messages.ts'
 import { isLeaseExpired, replicasIn } from '../replicas.ts'
-import { settingsOf } from '../settings.ts'
 import type { PictureView } from '../system.ts'
 import { type LiveManager, lateAfterUs, type Manager, silentIn } from './managerCard.ts'
 import { hasRecentStaleRead } from './reasons.ts'
@@ -36,7 +35,7 @@ export function explainManager(node: Manager, view: PictureView): string | null 
 function explainBlocked(node: LiveManager, { fenced, sinceUs }: Change, view: PictureView): string | null {
   const { id, disk, memory, clock } = node
   const { base } = disk
-  const { failover, heartbeatUs, acks } = settingsOf(view)
+  const { failover, heartbeatUs, acks } = view.settings
   if (clock.monotonicUs - sinceUs < 2 * heartbeatUs) return null
   const diskLoss = explainBlockedFailover(view.nodes)
   if (diskLoss !== null || base === null) return diskLoss
@@ -123,7 +122,7 @@ function explainPromotion(id: string, view: PictureView): string | null {
   const { truth, nowUs, broken } = view
   if (truth.promotedUs < 0 || nowUs - truth.promotedUs > PROMOTION_SHOWN_US) return null
   const promotion = `${id} promoted ${truth.chief}${describeFailoverTrigger(view)}`
-  const { failover } = settingsOf(view)
+  const { failover } = view.settings
   if (failover === 'byHand') return `${promotion}, at your request`
   if (failover === 'fastest' || broken.promotesTooFew)
     return `${promotion}: with these settings it need not look for the most up-to-date log`

@@ -12,7 +12,6 @@ import { idOf } from '../protocol/log.ts'
 import type { Configuration } from '../protocol/messages.ts'
 import { configurationOf, isFirst, membersAfter } from '../protocol/state.ts'
 import { hasSlowLink, isLeaseExpired, type LiveReplica, type Replica, replicasIn } from '../replicas.ts'
-import { settingsOf } from '../settings.ts'
 import type { PictureView } from '../system.ts'
 import { shortEntryText } from './logTable.ts'
 import { lateAfterUs } from './managerCard.ts'
@@ -79,7 +78,7 @@ function explainRetriedWrite({ id, disk }: Replica, view: PictureView): string |
 }
 
 function explainSpare(id: string, view: PictureView): string {
-  const reads = settingsOf(view).reads === 'anywhere' ? ', but still serves any-replica reads' : ''
+  const reads = view.settings.reads === 'anywhere' ? ', but still serves any-replica reads' : ''
   return `${describeRemoval(id, view)}. It must catch up to rejoin${reads}`
 }
 
@@ -172,7 +171,7 @@ function explainNetwork(primary: string, view: PictureView): string | null {
 }
 
 function isAsync(view: PictureView): boolean {
-  const { protocol, acks } = settingsOf(view)
+  const { protocol, acks } = view.settings
   return protocol !== 'chain' && acks === 'none'
 }
 
@@ -184,7 +183,7 @@ function explainSoleCopies(node: Replica, view: PictureView): string | null {
 
 function explainExpiredLease(node: LiveReplica, view: PictureView): string | null {
   const { id, disk, memory } = node
-  const { whenCutOff, reads } = settingsOf(view)
+  const { whenCutOff, reads } = view.settings
   if (view.broken.ignoresLease) return null
   if (whenCutOff === 'answer') return explainLocalWrites(node, view)
   const refused = reads === 'anywhere' ? 'writes. Local reads need no lease' : 'requests'

@@ -19,7 +19,6 @@ import { entryAt, idOf } from '../protocol/log.ts'
 import { configurationOf } from '../protocol/state.ts'
 import { type Place, placeIn } from '../protocol/views.ts'
 import { isLeaseExpired, type LiveReplica, type Replica, replicasIn } from '../replicas.ts'
-import { settingsOf } from '../settings.ts'
 import type { PictureView } from '../system.ts'
 import { valueText } from './keysShown.ts'
 import { assignEpochHues, choosePinned, findCrash } from './logMarks.ts'
@@ -41,7 +40,7 @@ const LETTERS: Readonly<Record<Place, string>> = {
 
 /** `observed` is null when the card may show only what the replica itself knows. */
 export function drawReplica(node: Replica, rules: Rules, observed: PictureView | null): DrawnNode {
-  const { reads, applyDelayUs, whenCutOff } = settingsOf(rules)
+  const { reads, applyDelayUs, whenCutOff } = rules.settings
   const hueFor = observed === null ? hueOf : assignEpochHues(observed)
   const [log, data] = [drawLog(node, observed, hueFor), dataItems(node, observed)]
   // Compact cards show only the first part. Where replicas serve reads, what they return matters more than their log.

@@ -6,7 +6,6 @@ import { isSiblings } from '../protocol/machine.ts'
 import type { Configuration } from '../protocol/messages.ts'
 import { configurationOf, isFirst, membersAfter, readerOf } from '../protocol/state.ts'
 import { isLeaseExpired, type LiveReplica, type Replica } from '../replicas.ts'
-import { settingsOf } from '../settings.ts'
 import type { PictureView } from '../system.ts'
 import { findCrash } from './logMarks.ts'
 import { shortEntryText } from './logTable.ts'
@@ -71,7 +70,7 @@ function describeLease(node: LiveReplica, rules: Rules, observed: PictureView | 
   if (!isLeaseExpired(node)) return local ? `merging ${counted(disk.alone.length, 'local write')}` : null
   if (rules.broken.ignoresLease && isPrimary) return `${label}: keeps serving anyway`
   if (local !== undefined) return `${label}: accepted ${shortEntryText(local)} locally`
-  const { whenCutOff, reads } = settingsOf(rules)
+  const { whenCutOff, reads } = rules.settings
   if (observed !== null && isOutOfClientReach(node.id, observed)) return `${label}: no client reaches it`
   if (whenCutOff === 'answer') return `${label}: may serve its copy`
   // A single request can ask for a local read, whatever the setting.

@@ -1,7 +1,7 @@
 // A coordinator forgets an aborted transaction at once. The stage still has to say whom it was waiting for.
 
 import type { NodeId } from '../../../src/kit/index.ts'
-import { type Memory, settingsOf, type Transaction } from '../protocol/state.ts'
+import type { Memory, Transaction } from '../protocol/state.ts'
 import type { SiteView, WorldView } from '../system.ts'
 
 const MAX_SETBACKS = 12
@@ -56,7 +56,7 @@ export function watchSetbacks({ waits, latest, outages }: Setbacks, node: SiteVi
     const open = memory.deals[tx]
     if (open === undefined || !isWaiting(open)) continue
     const { request, phase, dueUs } = open
-    const sentUs = settingsOf(world).workOrder === 'inOrder' ? atUs : (own[tx]?.sentUs ?? atUs)
+    const sentUs = world.settings.workOrder === 'inOrder' ? atUs : (own[tx]?.sentUs ?? atUs)
     own[tx] = Object.freeze({ tx, request, phase, dueUs, sentUs, silent: listSilent(open) })
   }
 }

@@ -346,10 +346,6 @@ export function isSagaIn({ protocol }: Pick<TransactionSettings, 'protocol'>): b
   return protocol === 'orchestrated' || protocol === 'choreographed'
 }
 
-export function settingsOf(from: { readonly settings: TransactionSettings }): TransactionSettings {
-  return from.settings
-}
-
 export function freshMemory(rows: Record<string, Row>): Memory {
   return {
     rows,

@@ -3,7 +3,6 @@
 import { CLIENT, type Knowing, type KnownNode, type OwnPast } from '../../../src/kit/index.ts'
 import type { TransactionMessage } from '../protocol/messages.ts'
 import { isAccount } from '../protocol/requests.ts'
-import { settingsOf } from '../protocol/state.ts'
 import type { TransactionsSystem } from '../system.ts'
 import { serverCard } from './cards.ts'
 import { answer, label, MAX_RECENT_REQUESTS } from './picture.ts'
@@ -16,7 +15,7 @@ function self(past: OwnPast<TransactionsSystem>): KnownNode {
     const last = operations.at(-1)
     return { ...CLIENT, caption: last === undefined ? 'client' : `${label(last)}: ${answer(last)}` }
   }
-  const settings = settingsOf(past)
+  const settings = past.settings
   const heard = past.heard.map(({ message }) => message as TransactionMessage).reverse()
   const named = heard.flatMap((m) => (m.type === 'Order' ? m.request : m.type === 'Propose' ? m.tx : []))
   const key =

@@ -4,7 +4,6 @@ import type { NodeId } from '../../../src/kit/index.ts'
 import { listSilent } from '../observer/setbacks.ts'
 import { openSpans } from '../observer/truth.ts'
 import type { Transaction } from '../protocol/state.ts'
-import { settingsOf } from '../protocol/state.ts'
 import type { PictureView } from '../system.ts'
 import { nodeName, type Site } from './siteState.ts'
 
@@ -32,7 +31,7 @@ export function isRequestLost(tx: string, id: NodeId, view: PictureView): boolea
   const wait =
     Object.values(waits).find((own) => tx in own)?.[tx] ?? latest.findLast((each) => each.tx === tx)
   if (outage === undefined || wait?.phase !== 'works') return false
-  const { latencyMaxUs, workOrder } = settingsOf(view)
+  const { latencyMaxUs, workOrder } = view.settings
   const { silent, sentUs } = wait
   // With work in order, only the first silent participant has been sent its request.
   if (!(workOrder === 'inOrder' ? silent[0] === id : silent.includes(id))) return false

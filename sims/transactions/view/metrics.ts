@@ -8,13 +8,13 @@ import { longestHalf } from '../observer/sagas.ts'
 import { longestOf, spentUs } from '../observer/spans.ts'
 import { openSpans, oversold } from '../observer/truth.ts'
 import { isAnswered } from '../protocol/requests.ts'
-import { isProvider, isSagaIn, settingsOf } from '../protocol/state.ts'
+import { isProvider, isSagaIn } from '../protocol/state.ts'
 import type { PictureView } from '../system.ts'
 
 export function metrics(view: PictureView): readonly Metric[] {
   const { truth, nowUs, history, settings } = view
   const { committed, aborted, begun, parted, conflicts, forced } = truth
-  const isSaga = isSagaIn(settingsOf({ settings }))
+  const isSaga = isSagaIn(settings)
   const audits = history.filter(({ f, outcome }) => f === 'audit' && outcome === 'ok')
   const orders = answersTo(
     history.filter(({ f }) => f !== 'audit'),

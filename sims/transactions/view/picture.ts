@@ -9,7 +9,7 @@ import {
   waiting,
 } from '../../../src/kit/index.ts'
 import { isParted } from '../observer/truth.ts'
-import { isProvider, isSagaIn, isSite, type LogRecord, type Memory, settingsOf } from '../protocol/state.ts'
+import { isProvider, isSagaIn, isSite, type LogRecord, type Memory } from '../protocol/state.ts'
 import type { PictureView } from '../system.ts'
 import { explainAbort } from './aborts.ts'
 import { serverCard } from './cards.ts'
@@ -78,7 +78,7 @@ function drawNodes(view: PictureView): DrawnNode[] {
 
 function contextOf(view: PictureView): Context {
   const { broken, nodes, history, truth } = view
-  const settings = settingsOf(view)
+  const settings = view.settings
   const latest = history.at(-1)
   return {
     settings,

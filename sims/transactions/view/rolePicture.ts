@@ -2,7 +2,7 @@
 
 import type { ChartPicture } from '../../../src/kit/index.ts'
 import { stepName } from '../protocol/site/step.ts'
-import { isProvider, isSite, type Memory, settingsOf } from '../protocol/state.ts'
+import { isProvider, isSite, type Memory } from '../protocol/state.ts'
 import type { PictureView, SiteView } from '../system.ts'
 import { CHARTS, CHARTS_OF, type ChartName, RARE, roleOf } from './roleChart.ts'
 
@@ -19,7 +19,7 @@ interface Party {
 
 export function chartsOf(view: PictureView): readonly ChartPicture[] {
   const tx = latest(view)
-  return tx === null ? [] : CHARTS_OF[settingsOf(view).protocol].map((chart) => chartOf(view, chart, tx))
+  return tx === null ? [] : CHARTS_OF[view.settings.protocol].map((chart) => chartOf(view, chart, tx))
 }
 
 function latest({ nodes, before, truth }: PictureView): string | null {
@@ -34,7 +34,7 @@ function chartOf(view: PictureView, chart: ChartName, tx: string): ChartPicture 
   const parties = chart === 'step' ? stepsOf(view, tx) : sitesOf(view, chart, tx)
   const at = parties.map(({ node, name }) => ({ id: node.id, role: roleOf(chart, node, name) }))
   const isKnown = (id: string) =>
-    (WITH_THIRD.includes(id) && settingsOf(view).protocol === 'threePhase') ||
+    (WITH_THIRD.includes(id) && view.settings.protocol === 'threePhase') ||
     (WITH_PROVIDER.includes(id) && view.nodes.some(isProvider))
   const isLit = (id: string) => at.some(({ role }) => role === id)
   const shown = Object.keys(roles).filter((id) => !RARE.includes(id) || isKnown(id) || isLit(id))

@@ -5,7 +5,7 @@ import type { StepPicture, StepsPicture } from '../../../src/kit/index.ts'
 import type { SagaFate } from '../observer/truth.ts'
 import type { Part } from '../protocol/messages.ts'
 import { stepName } from '../protocol/site/step.ts'
-import { isSite, settingsOf } from '../protocol/state.ts'
+import { isSite } from '../protocol/state.ts'
 import type { PictureView } from '../system.ts'
 import { hueOfName } from './hue.ts'
 import { opText } from './names.ts'
@@ -28,7 +28,7 @@ function isTold({ parts }: SagaFate): boolean {
 
 function pictureOf(saga: SagaFate, view: PictureView): StepsPicture {
   const current = currentStep(saga, view)
-  const hasPivot = settingsOf(view).pivot === 'card' && saga.parts.length > 2
+  const hasPivot = view.settings.pivot === 'card' && saga.parts.length > 2
   return {
     ...{ of: saga.tx, hue: hueOfName(saga.tx), says: saysOf(saga) },
     steps: saga.parts.map((part, i) => ({

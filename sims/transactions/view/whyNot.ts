@@ -16,7 +16,7 @@ import {
 import { requestOf } from '../observer/truth.ts'
 import type { AcceptorGroup } from '../protocol/messages.ts'
 import { waitsIn } from '../protocol/site/locks.ts'
-import { memoryOf, settingsOf, type Task, type Transaction } from '../protocol/state.ts'
+import { memoryOf, type Task, type Transaction } from '../protocol/state.ts'
 import type { PictureView } from '../system.ts'
 import { doubtUnderPaxos, openAtLeader } from './whyNotPaxos.ts'
 import { sagaAnswer } from './whyNotSaga.ts'
@@ -55,7 +55,7 @@ function doubtOf(view: PictureView, id: NodeId, task: Task): Answer {
   else facts.push(coordinatorFact(coordinator, tx, transaction))
   const again = timerIn(view, id, 'tick')
   if (again !== null) facts.push({ holds: true, text: `${id} asks again ${again}` })
-  if (settingsOf(view).place === 'replicated')
+  if (view.settings.place === 'replicated')
     return {
       say: `${id} has voted yes. The Raft cluster has the decision, and any coordinator can ask it`,
       facts,
@@ -106,7 +106,7 @@ function noAnswer(view: PictureView, { id, client }: Operation): Answer {
 }
 
 function transactionAnswer(view: PictureView, coordinator: NodeId, transaction: Transaction): Answer {
-  if (transaction.phase === 'decides' && settingsOf(view).place === 'replicated')
+  if (transaction.phase === 'decides' && view.settings.place === 'replicated')
     return one(`${coordinator} waits until the Raft cluster has decided`, true)
   if (transaction.phase === 'decides')
     return one(`${coordinator} has decided, and answers when its disk has it`, true)

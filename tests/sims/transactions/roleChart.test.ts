@@ -2,7 +2,7 @@
 // scenarios bring about, and nothing in them is made up: each of their arrows is taken.
 
 import { expect, test } from 'vitest'
-import { isSite, type Memory, settingsOf } from '../../../sims/transactions/protocol/state.ts'
+import { isSite, type Memory } from '../../../sims/transactions/protocol/state.ts'
 import { sim } from '../../../sims/transactions/sim.ts'
 import { CHARTS, CHARTS_OF, type ChartName, roleOf } from '../../../sims/transactions/view/roleChart.ts'
 import type { NodeView } from '../../../src/engine/observer.ts'
@@ -62,7 +62,7 @@ function movedAt({ memory }: NodeView, known: readonly string[], isOther: boolea
 /** Runs it event by event and keeps the moves of every party at every site. */
 function watch(name: string, spec: WorldSpec, endUs: number): void {
   const world: World = createWorld(spec)
-  const charts = CHARTS_OF[settingsOf(spec as never).protocol]
+  const charts = CHARTS_OF[spec.settings.protocol as keyof typeof CHARTS_OF]
   const sites = world.nodes.filter(isSite)
   const roles = sites.map(() => new Map<string, Partial<Record<ChartName, string>>>())
   let isUp = sites.map(({ up }) => up)

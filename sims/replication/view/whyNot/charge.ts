@@ -6,7 +6,6 @@ import { explainBlockedFailover } from '../../diskLoss.ts'
 import { answersNeeded, candidates, canKeepPrimary, fencedMembers } from '../../protocol/failover.ts'
 import type { Configuration } from '../../protocol/messages.ts'
 import { isCutOffAt } from '../../replicas.ts'
-import { settingsOf } from '../../settings.ts'
 import type { Scene } from './scene.ts'
 
 type Answer = WhyNotQuestion['answer']
@@ -100,7 +99,7 @@ function changing({ master, view, replicas }: Scene, base: Configuration | null)
       rule: RULE,
     }
   const eligible = base === null ? Object.keys(fenced) : candidates(base, fenced)
-  if (settingsOf(view).failover === 'byHand' && !eligible.includes(members[0]!))
+  if (view.settings.failover === 'byHand' && !eligible.includes(members[0]!))
     return { say: `${begun} and waits for you to promote a replica`, facts, rule: null }
   const isShort = base !== null && base.shape === 'star' && answered + dropped.length <= base.acks
   if (isShort)

@@ -4,7 +4,6 @@
 import { type Fact, haltOf, isApart, type WhyNotQuestion } from '../../../../src/kit/index.ts'
 import { configurationOf, membersAfter } from '../../protocol/state.ts'
 import { type LiveReplica, lagOf } from '../../replicas.ts'
-import { settingsOf } from '../../settings.ts'
 import { entryText } from '../logTable.ts'
 import type { Scene } from './scene.ts'
 
@@ -76,7 +75,7 @@ export function shownQuestions(scene: Scene): readonly WhyNotQuestion[] {
     const index = memory.machine.applied + 1
     const has = disk.log.length >= index
     const knows = memory.commitIndex >= index
-    const delayMs = settingsOf(scene.view).applyDelayUs / 1000
+    const delayMs = scene.view.settings.applyDelayUs / 1000
     const say = !has
       ? `${id} does not have entry ${index} yet`
       : knows
