@@ -53,6 +53,42 @@ test.each(['#/load/own?line=users-db(raft)', '#/raft/own?line=eu[n1%2Bn2(spare)]
   },
 )
 
+describe.each([
+  'users->api',
+  'users -> api -> db(raft)',
+  'users=>api<->db',
+  'graph LR;A["Shoppers"]-->|reads|B[API]-.->C{Router}',
+])('a link with the unencoded design %s', (line) => {
+  const typed = `https://example.org/#/load/own?grammar=2&line=${line}`
+
+  test.each([
+    'LINK',
+    '<LINK>',
+    '<LINK|this run>',
+    '[this run](LINK)',
+    '"LINK"',
+    '“LINK”',
+    '`LINK`',
+    'See LINK.',
+  ])('keeps its text in %s', async (form) => {
+    for (const whole of [typed, `${typed}&t=1s&v=6`]) {
+      const { document, problem } = await readRun(form.replace('LINK', whole), SIMS)
+      expect(problem).toBeNull()
+      expect(document.line).toBe(line)
+    }
+  })
+})
+
+test('an arrow that was escaped for HTML is restored', () => {
+  expect(asWritten('#/load/own?line=users-&gt;api&lt;-&gt;db&amp;v=4')).toBe(
+    '#/load/own?line=users->api<->db&v=4',
+  )
+})
+
+test('a closing angle bracket after another parameter is not an arrow', () => {
+  expect(asWritten('<#/load/own?line=users->api&seed=a->')).toBe('<#/load/own?line=users->api&seed=a-')
+})
+
 test('the system and what is on show are found in it too', async () => {
   const pasted = '<https://example.org/#/Raft/Two-Leaders?see=tab:feed&amp;see=layout:debugging&amp;v=2>.'
   expect(seenIn(pasted)).toEqual(['tab:feed', 'layout:debugging'])

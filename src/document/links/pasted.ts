@@ -6,7 +6,7 @@ export function asWritten(text: string): string {
   const trimmed = text.replace(/^\uFEFF/, '').trim()
   if (trimmed.startsWith('{') || !/[#?]|%23/.test(trimmed)) return trimmed
   const line = onOneLine(fromMail(trimmed)).replace(/&(?:amp;|#38;)+/g, '&')
-  return withoutTraces(decoded(alone(line)))
+  return withoutTraces(decoded(alone(line.replaceAll('&gt;', '>').replaceAll('&lt;', '<'))))
 }
 
 /** Mail that is "quoted-printable" breaks lines behind a "=", and writes every other "=" as "=3D". */
@@ -35,12 +35,28 @@ function isWhole(link: string): boolean {
 /** Without the signs that a sentence, a letter or a page sets around an address. */
 function alone(line: string): string {
   const at = line.indexOf('#') + 1
-  const link = line.slice(at).replace(/["<>“”`|].*$/, '')
+  const link = cutAtDelimiter(line.slice(at))
   const bare = link.replace(/[.,;:!?)\]}'’»*]+$/, '')
   return line.slice(0, at) + withClosingBrackets(bare, link.slice(bare.length))
 }
 
-const OPENING: Readonly<Record<string, string>> = { ')': '(', ']': '[' }
+const DELIMITER = /["<>“”`|]/
+const LINE_PARAMETER = /([?&]line=)([^&]*)/
+/** Design syntax that contains delimiters: arrows, Mermaid edge labels and quoted Mermaid node labels. */
+const DESIGN_SYNTAX = /[-=]>(?: ?\|[^|]*\|)?|<[-=]+>?|[[({]["“][^"“”]*["”]/g
+
+/** Cuts at the first delimiter, unless it belongs to an unencoded design such as `line=users->api`. */
+function cutAtDelimiter(fragment: string): string {
+  const masked = fragment.replace(
+    LINE_PARAMETER,
+    (_, key: string, design: string) =>
+      key + design.replace(DESIGN_SYNTAX, (syntax) => '_'.repeat(syntax.length)),
+  )
+  const end = masked.search(DELIMITER)
+  return end < 0 ? fragment : fragment.slice(0, end)
+}
+
+const OPENING: Readonly<Record<string, string>> = { ')': '(', ']': '[', '}': '{' }
 
 /** A link that was typed by hand can end in a bracket of its own: "line=users -> db(raft)". */
 function withClosingBrackets(link: string, rest: string): string {
