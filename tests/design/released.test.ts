@@ -1,0 +1,37 @@
+// Grammars 1 and 2 must read every design as the release did. The test data was recorded by running commit 506bdada and
+// must never be regenerated: a difference means that released links or commands have changed their meaning.
+
+import { describe, expect, test } from 'vitest'
+import { sim } from '../../sims/load/sim.ts'
+import { netsplit } from '../cli/netsplit.ts'
+import { IS_LONG } from '../effort.ts'
+import { digestOf, replayLink, stableFieldsOf } from './released.ts'
+import COMMANDS from './testdata/released-commands.json' with { type: 'json' }
+import DESIGNS from './testdata/released-designs.json' with { type: 'json' }
+
+function sample<T>(all: readonly T[], stride: number): readonly T[] {
+  return all.filter((_, i) => IS_LONG || i % stride === 0)
+}
+
+describe.each([1, 2] as const)('grammar %i', (grammar) => {
+  // A design that was refused, or that failed to run, has no link.
+  const designs = DESIGNS.designs.map((design) => {
+    const [digest, link] = design[`grammar${grammar}`]
+    return { text: design.text, digest, link }
+  })
+
+  test('compiles or refuses each text as released', () => {
+    for (const { text, digest } of sample(designs, 4))
+      expect.soft(digestOf(sim.nodesOf!(text, grammar)), text).toBe(digest)
+  })
+
+  test('replays each released link to the same fingerprint and link', async () => {
+    const runnable = designs.filter(({ link }) => link !== undefined)
+    for (const { text, link } of sample(runnable, 40)) expect.soft(await replayLink(link!), text).toBe(link)
+  })
+})
+
+test.each(sample(COMMANDS.commands, 4))('command %# gives its released result: $args', async (released) => {
+  const { status, out } = await netsplit(released.args)
+  expect({ args: released.args, status, json: stableFieldsOf(out) }).toEqual(released)
+})
