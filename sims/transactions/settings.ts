@@ -126,7 +126,7 @@ export const settings = defineSettings([
       { value: 'timeout', title: 'timeout: abort whoever has waited too long for a lock' },
       {
         value: 'detected',
-        title: 'detection: probes find the deadlock, and the youngest transaction aborts',
+        title: 'detection: probes find the deadlock, and the last transaction to wait aborts',
       },
     ],
     help: 'Probes follow the waits from participant to participant. If one is lost, the timeout still ends the deadlock.',

@@ -37,7 +37,7 @@ export const notes = {
   'probeAgain(from, initiator, tx)':
     '{node} has already seen a probe of {initiator} for {tx}, so this one ends here',
   'findsCircle(initiator, victim, site)':
-    '{initiator}’s probe has come back: a deadlock. {victim}, the youngest transaction in it, must abort at {site}',
+    '{initiator}’s probe has come back: a deadlock. {victim}, the last to start waiting, must abort at {site}',
   'endsCircle(tx)': '{node} aborts {tx} to end a deadlock',
   'cancelled(tx)': 'The coordinator’s abort of {tx} reaches {node}, which rolls back and releases its locks',
 
@@ -262,7 +262,7 @@ export const reasons = {
   locked: 'another transaction has locked a row',
   stillWaits: 'it is still waiting for a lock',
   lockTimeout: 'a row was locked for too long',
-  deadlock: 'it was the youngest transaction in a deadlock',
+  deadlock: 'it was the last to wait in a deadlock',
   tooSlow: 'the coordinator’s timeout expired',
   pre: 'it has the pre-commit',
   uncertain: 'it is in doubt',
