@@ -5,6 +5,7 @@
 
 import type { Json, Scalar } from '../../engine/json.ts'
 import type { Ctx, Message, NodeId, Outcome, Request } from '../../engine/process.ts'
+import { RetryLoop } from './retryLoop.ts'
 import { drawOperation, ownValue, think } from './workload.ts'
 
 /** A client keeps nothing: one that restarts is a new client with a new name. */
@@ -81,27 +82,37 @@ export function freshRequesting(server: NodeId, ctx: Pick<Ctx, 'id' | 'now'>): R
 
 export class Requester<Task extends AnyTask, Memory extends Requesting<Task>, M extends Message> {
   private readonly spec: RequesterSpec<Task, Memory, M>
+  private readonly loop: RetryLoop<Memory, Task, Ctx<ClientDisk, M>>
 
   constructor(spec: RequesterSpec<Task, Memory, M>) {
     this.spec = spec
+    this.loop = new RetryLoop({
+      memoryOf: (memory) => memory,
+      invoke: (memory, task, ctx) => this.invoke(memory, task, ctx),
+      send: (memory, task, ctx) => {
+        memory[spec.redirects[0]] = 0
+        memory.isBackingOff = false
+        ctx.send(memory.server, spec.message(memory, task, ctx))
+      },
+      beforeRetry: (memory, _task, ctx) => this.rotateServer(memory, ctx),
+      giveUp: spec.giveUp,
+      onQueued: ({ queue }, { op, key, value }, ctx) =>
+        ctx.note('queued', op, key, spec.shown(value), queue.length),
+      onCompleted: (memory) => {
+        memory.finished = memory.operation
+        memory.finishedNum = memory.sequenceNum
+        memory.operation = -1
+      },
+    })
   }
 
   /** One at a time: the next begins when this one has ended. */
   accept(memory: Memory, task: Task, ctx: Ctx<ClientDisk, M>): void {
-    if (memory.task === null) return this.begin(memory, task, ctx)
-    memory.queue.push(task)
-    ctx.note('queued', task.op, task.key, this.spec.shown(task.value), memory.queue.length)
+    this.loop.accept(memory, task, ctx)
   }
 
   end(memory: Memory, outcome: Outcome, result: Json, ctx: Ctx<ClientDisk, M>): void {
-    ctx.complete(memory.operation, outcome, result)
-    ctx.clearTimer('retry')
-    memory.finished = memory.operation
-    memory.finishedNum = memory.sequenceNum
-    memory.operation = -1
-    memory.task = null
-    const next = memory.queue.shift()
-    if (next !== undefined) this.begin(memory, next, ctx)
+    this.loop.complete(memory, outcome, result, ctx)
   }
 
   /** Not in time any more, if it answers another operation than the one under way. */
@@ -132,19 +143,14 @@ export class Requester<Task extends AnyTask, Memory extends Requesting<Task>, M 
     memory[field] = followed + 1
     memory.server = hint
     ctx.note(note, from, hint)
-    this.send(memory, ctx)
+    ctx.send(hint, this.spec.message(memory, memory.task!, ctx))
+    this.loop.restartTimeout(ctx)
     return false
   }
 
   /** The timer `retry`: no answer, or the pause is over. The next server, with the same serial number. */
   onRetry(memory: Memory, ctx: Ctx<ClientDisk, M>): void {
-    const { task, server, attempts } = memory
-    if (task === null) return
-    if (attempts > settingsOf(ctx).clientRetries) return this.spec.giveUp(memory, task, ctx)
-    const servers = ctx.group(this.spec.servers)
-    memory.server = servers[(servers.indexOf(server) + 1) % servers.length]!
-    ctx.note('retries', server, memory.server, memory.isBackingOff ? 'refused' : 'noAnswer', attempts)
-    this.ask(memory, ctx)
+    this.loop.onTimeout(memory, ctx)
   }
 
   /** The timer `workload`: operations it sends by itself. Every write of every client writes another value. */
@@ -156,36 +162,29 @@ export class Requester<Task extends AnyTask, Memory extends Requesting<Task>, M 
     think(ctx)
   }
 
-  private begin(memory: Memory, task: Task, ctx: Ctx<ClientDisk, M>): void {
-    memory.task = task
-    memory.sequenceNum++
-    memory.attempts = 0
-    memory.operation = ctx.invoke(this.spec.begin(memory, task, ctx))
-    ctx.note('invoked', task.op, task.key, this.spec.shown(task.value), memory.server)
-    this.ask(memory, ctx)
-  }
-
   /** One more attempt at the operation under way. */
   ask(memory: Memory, ctx: Ctx<ClientDisk, M>): void {
-    memory.attempts++
-    memory[this.spec.redirects[0]] = 0
-    memory.isBackingOff = false
-    this.send(memory, ctx)
+    this.loop.attempt(memory, ctx)
   }
 
-  private send(memory: Memory, ctx: Ctx<ClientDisk, M>): void {
-    ctx.send(memory.server, this.spec.message(memory, memory.task!, ctx))
-    ctx.setTimer('retry', settingsOf(ctx).clientTimeoutUs)
+  private invoke(memory: Memory, task: Task, ctx: Ctx<ClientDisk, M>): number {
+    memory.sequenceNum++
+    const operation = ctx.invoke(this.spec.begin(memory, task, ctx))
+    ctx.note('invoked', task.op, task.key, this.spec.shown(task.value), memory.server)
+    return operation
+  }
+
+  private rotateServer(memory: Memory, ctx: Ctx<ClientDisk, M>): void {
+    const { server, attempts, isBackingOff } = memory
+    const servers = ctx.group(this.spec.servers)
+    memory.server = servers[(servers.indexOf(server) + 1) % servers.length]!
+    ctx.note('retries', server, memory.server, isBackingOff ? 'refused' : 'noAnswer', attempts)
   }
 
   private backOff(memory: Memory, from: NodeId, ctx: Ctx<ClientDisk, M>, why?: string): void {
-    const waitUs = Math.min(BACKOFF_US * memory.attempts, settingsOf(ctx).clientTimeoutUs)
+    const waitUs = Math.min(BACKOFF_US * memory.attempts, Number(ctx.settings.clientTimeoutUs))
     memory.isBackingOff = true
     ctx.note('backsOff', from, waitUs, why)
     ctx.setTimer('retry', waitUs)
   }
-}
-
-function settingsOf({ settings }: Pick<Ctx, 'settings'>) {
-  return settings as { readonly clientTimeoutUs: number; readonly clientRetries: number }
 }

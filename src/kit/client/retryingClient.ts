@@ -4,16 +4,10 @@
 import type { Json } from '../../engine/json.ts'
 import type { Ctx, NodeId, NodeState, Order, Outcome, Process, Request } from '../../engine/process.ts'
 import type { SystemTypes } from '../../engine/systemTypes.ts'
+import { type RetryingMemory, RetryLoop } from './retryLoop.ts'
 import { think } from './workload.ts'
 
-export interface RetryingMemory<Task> {
-  /** The operation in progress, or null. */
-  task: Task | null
-  /** Its id in the history. */
-  operation: number
-  attempts: number
-  queue: Task[]
-}
+export type { RetryingMemory }
 
 export type ClientTimer = 'retry' | 'workload'
 
@@ -58,39 +52,19 @@ export function retryingClient<S extends SystemTypes, Task>(
   type State = NodeState<DiskOf<S>, MemoryOf<S, Task>>
   type ClientCtx = Ctx<DiskOf<S>, S['message']>
 
-  function begin(state: State, task: Task, ctx: ClientCtx): void {
-    state.memory.task = task
-    state.memory.attempts = 0
-    state.memory.operation = ctx.invoke(spec.begin(state, task, ctx))
-    attempt(state, task, ctx)
-  }
-
-  function attempt(state: State, task: Task, ctx: ClientCtx): void {
-    state.memory.attempts++
-    spec.send(state, task, ctx)
-    ctx.setTimer('retry', Number(ctx.settings.clientTimeoutUs))
-  }
-
-  function complete(state: State, { outcome, result }: Completion, ctx: ClientCtx): void {
-    ctx.complete(state.memory.operation, outcome, result)
-    ctx.clearTimer('retry')
-    state.memory.task = null
-    const next = state.memory.queue.shift()
-    if (next !== undefined) begin(state, next, ctx)
-  }
-
-  function onRetry(state: State, ctx: ClientCtx): void {
-    const { task, attempts } = state.memory
-    if (task === null) return
-    if (attempts > Number(ctx.settings.clientRetries ?? Number.POSITIVE_INFINITY))
-      return complete(state, { outcome: spec.giveUp?.(state, task, ctx) ?? 'unknown', result: null }, ctx)
-    spec.beforeRetry(state, task, ctx)
-    attempt(state, task, ctx)
-  }
+  const loop: RetryLoop<State, Task, ClientCtx> = new RetryLoop({
+    memoryOf: ({ memory }) => memory,
+    invoke: (state, task, ctx) => ctx.invoke(spec.begin(state, task, ctx)),
+    send: spec.send,
+    beforeRetry: spec.beforeRetry,
+    giveUp: (state, task, ctx) =>
+      loop.complete(state, spec.giveUp?.(state, task, ctx) ?? 'unknown', null, ctx),
+    onQueued: ({ memory }, _task, ctx) => ctx.note('queued', memory.queue.length),
+  })
 
   function onWorkload(state: State, ctx: ClientCtx): void {
     const task = spec.drawTask(state, ctx)
-    if (state.memory.task === null) begin(state, task, ctx)
+    if (state.memory.task === null) loop.accept(state, task, ctx)
     else ctx.note('stillBusy')
     think(ctx)
   }
@@ -104,15 +78,13 @@ export function retryingClient<S extends SystemTypes, Task>(
     },
     onMessage(state, from, message, ctx) {
       const completion = spec.onReply(state, from, message, ctx)
-      if (completion) complete(state, completion, ctx)
+      if (completion) loop.complete(state, completion.outcome, completion.result, ctx)
     },
-    onTimer: (state, timer, ctx) => (timer === 'retry' ? onRetry(state, ctx) : onWorkload(state, ctx)),
+    onTimer: (state, timer, ctx) => (timer === 'retry' ? loop.onTimeout(state, ctx) : onWorkload(state, ctx)),
     onOrder(state, order, ctx) {
       const task = spec.parseOrder(order, ctx)
       if (task === null) return ctx.note('orderUnknown', order.name)
-      if (state.memory.task === null) return begin(state, task, ctx)
-      state.memory.queue.push(task)
-      ctx.note('queued', state.memory.queue.length)
+      loop.accept(state, task, ctx)
     },
   }
 }

@@ -1,0 +1,84 @@
+// The loop that clients share: run one operation at a time, queue the rest, retry after `clientTimeoutUs`, and give up
+// after `clientRetries` retries. It owns the `retry` timer.
+
+import type { Json } from '../../engine/json.ts'
+import type { Ctx, Outcome } from '../../engine/process.ts'
+
+export interface RetryingMemory<Task> {
+  /** The operation in progress, or null. */
+  task: Task | null
+  /** Its id in the history. */
+  operation: number
+  attempts: number
+  queue: Task[]
+}
+
+type LoopCtx = Pick<Ctx, 'settings' | 'complete' | 'setTimer' | 'clearTimer'>
+
+/** `Client` is whatever the hooks need of the node's state. */
+interface RetryHooks<Client, Task, C> {
+  memoryOf(client: Client): RetryingMemory<Task>
+  /** Records the operation in the history and returns its id. */
+  invoke(client: Client, task: Task, ctx: C): number
+  /** Sends one attempt. */
+  send(client: Client, task: Task, ctx: C): void
+  beforeRetry(client: Client, task: Task, ctx: C): void
+  /** Must complete the operation. */
+  giveUp(client: Client, task: Task, ctx: C): void
+  onQueued(client: Client, task: Task, ctx: C): void
+  /** Called before the next queued operation begins. */
+  onCompleted?(client: Client): void
+}
+
+export class RetryLoop<Client, Task, C extends LoopCtx> {
+  private readonly hooks: RetryHooks<Client, Task, C>
+
+  constructor(hooks: RetryHooks<Client, Task, C>) {
+    this.hooks = hooks
+  }
+
+  accept(client: Client, task: Task, ctx: C): void {
+    const memory = this.hooks.memoryOf(client)
+    if (memory.task === null) return this.begin(client, task, ctx)
+    memory.queue.push(task)
+    this.hooks.onQueued(client, task, ctx)
+  }
+
+  attempt(client: Client, ctx: C): void {
+    const memory = this.hooks.memoryOf(client)
+    memory.attempts++
+    this.hooks.send(client, memory.task!, ctx)
+    this.restartTimeout(ctx)
+  }
+
+  restartTimeout(ctx: C): void {
+    ctx.setTimer('retry', Number(ctx.settings.clientTimeoutUs))
+  }
+
+  onTimeout(client: Client, ctx: C): void {
+    const { task, attempts } = this.hooks.memoryOf(client)
+    if (task === null) return
+    if (attempts > Number(ctx.settings.clientRetries ?? Number.POSITIVE_INFINITY))
+      return this.hooks.giveUp(client, task, ctx)
+    this.hooks.beforeRetry(client, task, ctx)
+    this.attempt(client, ctx)
+  }
+
+  complete(client: Client, outcome: Outcome, result: Json, ctx: C): void {
+    const memory = this.hooks.memoryOf(client)
+    ctx.complete(memory.operation, outcome, result)
+    ctx.clearTimer('retry')
+    this.hooks.onCompleted?.(client)
+    memory.task = null
+    const next = memory.queue.shift()
+    if (next !== undefined) this.begin(client, next, ctx)
+  }
+
+  private begin(client: Client, task: Task, ctx: C): void {
+    const memory = this.hooks.memoryOf(client)
+    memory.task = task
+    memory.attempts = 0
+    memory.operation = this.hooks.invoke(client, task, ctx)
+    this.attempt(client, ctx)
+  }
+}
