@@ -77,8 +77,6 @@ export {
   type Answers,
   answered,
   answersTo,
-  type IsAnswer,
-  isDone,
   longestWait,
   within,
 } from './metrics/responses.ts'
@@ -103,6 +101,7 @@ export {
   type OutcomeView,
   recordIncident,
 } from './outcome/findings.ts'
+export { type IsAnswer, isDone } from './outcome/requests.ts'
 export { MIN_SILENCE_US, type Silence } from './outcome/stalls.ts'
 export { completionOf, type Traffic } from './outcome/traffic.ts'
 export {

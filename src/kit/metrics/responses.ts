@@ -2,12 +2,8 @@
 // never answered is slower than all who were.
 
 import type { Operation } from '../../engine/observer.ts'
+import { errorFraction, groupByStatus, type IsAnswer } from '../outcome/requests.ts'
 import { count, duration, type Metric, share } from './metric.ts'
-
-/** Whether an operation that is over was answered. Being told no can be an answer; being told "not now" is none. */
-export type IsAnswer = (operation: Operation) => boolean
-
-export const isDone: IsAnswer = ({ outcome }) => outcome === 'ok'
 
 /** What became of some operations; times in µs, shortest first. */
 export interface Answers {
@@ -17,22 +13,15 @@ export interface Answers {
   readonly failedUs: readonly number[]
 }
 
-export function answersTo(
-  operations: readonly Operation[],
-  nowUs: number,
-  isAnswer: IsAnswer = isDone,
-): Answers {
-  const tookUs: number[] = []
-  const waitingUs: number[] = []
-  const failedUs: number[] = []
-  for (const operation of operations) {
-    const us = (operation.completedUs ?? nowUs) - operation.invokedUs
-    if (operation.outcome === 'pending') waitingUs.push(us)
-    else if (isAnswer(operation)) tookUs.push(us)
-    else failedUs.push(us)
+export function answersTo(operations: readonly Operation[], nowUs: number, isAnswer?: IsAnswer): Answers {
+  const groups = groupByStatus(operations, isAnswer)
+  const sortedWaitsUs = (group: readonly Operation[]) =>
+    group.map(({ invokedUs, completedUs }) => (completedUs ?? nowUs) - invokedUs).sort((a, b) => a - b)
+  return {
+    tookUs: sortedWaitsUs(groups.answered),
+    waitingUs: sortedWaitsUs(groups.pending),
+    failedUs: sortedWaitsUs(groups.failed),
   }
-  for (const times of [tookUs, waitingUs, failedUs]) times.sort((a, b) => a - b)
-  return { tookUs, waitingUs, failedUs }
 }
 
 export function answered(title: string, { tookUs, waitingUs, failedUs }: Answers): Metric {
@@ -41,8 +30,7 @@ export function answered(title: string, { tookUs, waitingUs, failedUs }: Answers
 
 /** Of those that are over. */
 export function errorRate({ tookUs, failedUs }: Answers): Metric {
-  const over = tookUs.length + failedUs.length
-  return share('error rate', over === 0 ? null : failedUs.length / over)
+  return share('error rate', errorFraction(tookUs.length, failedUs.length))
 }
 
 /** The longest that anybody waited, or has waited so far, answered or not. */

@@ -1,11 +1,11 @@
 // Combines the client history with a system's findings into the outcome of a run, up to the world's current moment.
 
 import type { World } from '../../engine/world.ts'
-import { isDone } from '../metrics/responses.ts'
 import type { Sim } from '../system/sim.ts'
 import { counted, grouped, milliseconds } from '../system/words.ts'
 import { type Detail, type Findings, type Incidents, incidentsAt, type OutcomeView } from './findings.ts'
 import type { Harm, RunOutcome } from './outcome.ts'
+import { errorFraction } from './requests.ts'
 import { findStalls, longestUs, type Silence } from './stalls.ts'
 import { measureTraffic, type Traffic } from './traffic.ts'
 
@@ -28,8 +28,7 @@ export function measureOutcome(
 ): MeasuredOutcome {
   const findings = sim.outcome?.(view) ?? {}
   const timeoutUs = findings.timeoutUs ?? clientTimeoutUs(view.settings)
-  const traffic =
-    findings.traffic ?? measureTraffic(view.history, view.nowUs, timeoutUs, sim.isAnswer ?? isDone)
+  const traffic = findings.traffic ?? measureTraffic(view.history, view.nowUs, timeoutUs, sim.isAnswer)
   const stalls = findStalls(traffic.silences, view.interventions)
   return { outcome: combine(traffic, findings, stalls), details: (findings.details ?? []).map(withoutEvents) }
 }
@@ -52,7 +51,7 @@ function combine(traffic: Traffic, findings: Findings, stalls: readonly Silence[
     pending,
     declined,
     availability: finished === 0 ? null : (succeeded + declined) / (finished + overdue.count),
-    errorRate: finished === 0 ? null : errors.count / finished,
+    errorRate: errorFraction(succeeded + declined, errors.count),
     longestOutageMs: requests === 0 ? null : toMs(Math.max(traffic.longestOutageUs, longestUs(stalls))),
     p50Ms: toMs(traffic.p50Us),
     p99Ms: toMs(traffic.p99Us),

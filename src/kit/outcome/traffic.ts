@@ -2,8 +2,8 @@
 
 import type { Operation } from '../../engine/observer.ts'
 import { percentile } from '../metrics/metric.ts'
-import type { IsAnswer } from '../metrics/responses.ts'
 import { type EventRef, type Incidents, incidentsAt } from './findings.ts'
+import { groupByStatus, type IsAnswer } from './requests.ts'
 import { MIN_SILENCE_US, type Silence, type Span } from './stalls.ts'
 
 export interface Traffic {
@@ -25,14 +25,12 @@ export function measureTraffic(
   history: readonly Operation[],
   nowUs: number,
   timeoutUs: number,
-  isAnswer: IsAnswer,
+  isAnswer?: IsAnswer,
 ): Traffic {
   const endUs = ({ completedUs, abandonedUs }: Operation) => completedUs ?? abandonedUs ?? nowUs
   const waitUs = (operation: Operation) => endUs(operation) - operation.invokedUs
   const isLate = (operation: Operation) => waitUs(operation) > timeoutUs
-  const pending = history.filter(({ outcome }) => outcome === 'pending')
-  const answered = history.filter(isAnswer)
-  const errors = history.filter((operation) => operation.outcome !== 'pending' && !isAnswer(operation))
+  const { pending, answered, failed: errors } = groupByStatus(history, isAnswer)
   const latenciesUs = answered.filter(({ outcome }) => outcome === 'ok').map(waitUs)
   const [overdue, slow] = [pending.filter(isLate), answered.filter(isLate)]
   const waits = [...errors, ...overdue, ...slow].map((each) => ({

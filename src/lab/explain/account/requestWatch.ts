@@ -3,8 +3,8 @@
 import type { World } from '../../../engine/world.ts'
 import type { AccountWords } from '../../../kit/account/words.ts'
 import type { Operation } from '../../../kit/engineTypes.ts'
-import { isDone } from '../../../kit/metrics/responses.ts'
 import { clientTimeoutUs } from '../../../kit/outcome/measure.ts'
+import { requestStatus } from '../../../kit/outcome/requests.ts'
 import { STALL_MARGIN_US } from '../../../kit/outcome/stalls.ts'
 import type { Sim } from '../../../kit/system/sim.ts'
 import type { FindingLog, RequestHarm } from './findings.ts'
@@ -115,7 +115,7 @@ export class RequestWatch {
   }
 
   private isAnswered(operation: Operation): boolean {
-    return operation.outcome !== 'pending' && (this.system.sim.isAnswer ?? isDone)(operation)
+    return requestStatus(operation, this.system.sim.isAnswer) === 'answered'
   }
 
   private report(kind: RequestHarm, { id, client, invokedRow }: Operation): void {

@@ -1,7 +1,7 @@
 // Every operation up to the playhead: what was asked and when, what came back, and what was true.
 
 import type { World } from '../../../engine/world.ts'
-import { isDone } from '../../../kit/metrics/responses.ts'
+import { requestStatus } from '../../../kit/outcome/requests.ts'
 import type { OperationPicture } from '../../../kit/pictures/picture.ts'
 import type { Sim } from '../../../kit/system/sim.ts'
 
@@ -16,12 +16,15 @@ export interface LedgerLine extends OperationPicture {
 }
 
 export function ledgerOf(sim: Sim, world: World): readonly LedgerLine[] {
-  const isAnswer = sim.isAnswer ?? isDone
   const wrong = sim.wrong(world.truth, world.violations)
   return world.history.map((operation) => {
     const { id, client, f, key, invokedUs, invokedRow, completedUs, completedRow, outcome } = operation
     const broken = wrong[id] ?? null
     const common = { id, client, f, key, invokedUs, invokedRow, completedUs, completedRow, outcome, broken }
-    return { ...common, isAnswered: isAnswer(operation), ...sim.operation(operation) }
+    return {
+      ...common,
+      isAnswered: requestStatus(operation, sim.isAnswer) === 'answered',
+      ...sim.operation(operation),
+    }
   })
 }

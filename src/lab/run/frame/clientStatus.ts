@@ -3,7 +3,7 @@
 
 import type { World } from '../../../engine/world.ts'
 import type { Operation } from '../../../kit/engineTypes.ts'
-import { isDone } from '../../../kit/metrics/responses.ts'
+import { requestStatus } from '../../../kit/outcome/requests.ts'
 import type { NodePicture } from '../../../kit/pictures/picture.ts'
 import type { Sim } from '../../../kit/system/sim.ts'
 
@@ -21,13 +21,13 @@ const MAX_SCANNED_OPERATIONS = 4_000
 type Wrong = ReturnType<Sim['wrong']>
 
 export function clientStatusOf(
-  { isAnswer = isDone }: Pick<Sim, 'isAnswer'>,
+  { isAnswer }: Pick<Sim, 'isAnswer'>,
   { history, nowUs }: Pick<World, 'history' | 'nowUs'>,
   nodes: readonly NodePicture[],
   wrong: Wrong,
 ): ClientStatus[] {
   const recent = history.slice(-MAX_SCANNED_OPERATIONS)
-  const isAnswered = (operation: Operation) => operation.outcome !== 'pending' && isAnswer(operation)
+  const isAnswered = (operation: Operation) => requestStatus(operation, isAnswer) === 'answered'
   return nodes
     .filter(({ glyph }) => glyph === 'client')
     .map(({ id, label = id }) => {
