@@ -1,18 +1,19 @@
 // A system joins the courses and the glossary from its own folder, without pulling its code into the page.
 
 import { expect, test } from 'vitest'
+import { listLessons } from '../dev/thumbnails/generate.ts'
 import { catalog as skeleton } from '../sims/skeleton/catalog.ts'
 import { SIMS } from '../src/app/registry.ts'
+import { THUMBNAILS as CORE } from '../src/catalog/coreThumbnails.generated.ts'
 import { CATALOGS, COURSES } from '../src/catalog/index.ts'
 import { mergeCourses, mergeGlossary } from '../src/catalog/merge.ts'
-import type { Catalog } from '../src/kit/catalog/catalog.ts'
+import { THUMBNAILS as MORE } from '../src/catalog/moreThumbnails.generated.ts'
 
 const SOURCES = import.meta.glob<string>(['../sims/*/catalog.ts', '../sims/*/catalog/*.ts'], {
   query: '?raw',
   import: 'default',
   eager: true,
 })
-const BY_PATH = import.meta.glob<Catalog>('../sims/*/catalog.ts', { import: 'catalog', eager: true })
 
 test('a new system appends its story to an existing course and term', () => {
   const catalogs = [...CATALOGS, skeleton]
@@ -35,10 +36,12 @@ test('the course ids in released links and stored progress exist once each, in o
   expect(COURSES.map(({ id }) => id).filter((id) => released.includes(id))).toEqual(released)
 })
 
-test.each(SIMS)('every thumbnail of $id belongs to one of its stories', ({ id, scenarios }) => {
-  const known = ['default', ...scenarios.map((scenario) => scenario.id.split('/')[1])]
-  const { thumbnails = {} } = BY_PATH[`../sims/${id}/catalog.ts`]!
-  expect(Object.keys(thumbnails).filter((name) => !known.includes(name))).toEqual([])
+test('every lesson has a thumbnail; `npm run rewrite` generates them', () => {
+  expect(Object.keys({ ...CORE, ...MORE }).sort()).toEqual(
+    listLessons(SIMS)
+      .map(({ id }) => id)
+      .sort(),
+  )
 })
 
 test('catalogs import no simulation code', () => {
@@ -46,5 +49,5 @@ test('catalogs import no simulation code', () => {
     (text) => text.match(/^import (?!type )[^']*'[^']+'/gm) ?? [],
   )
   expect(imports.length).toBeGreaterThan(SIMS.length)
-  expect(imports.filter((line) => !/\/(catalog(\/\w+)?|thumbnailParts)\.ts'$/.test(line))).toEqual([])
+  expect(imports.filter((line) => !/\/catalog(\/\w+)?\.ts'$/.test(line))).toEqual([])
 })

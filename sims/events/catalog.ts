@@ -2,7 +2,6 @@
 
 import { type Catalog, part } from '../../src/kit/catalog/index.ts'
 import { glossary } from './catalog/glossary.ts'
-import { thumbnails } from './catalog/thumbnails.ts'
 
 export const catalog: Catalog = {
   topic: {
@@ -18,7 +17,6 @@ export const catalog: Catalog = {
       'events/rebuild',
     ],
   },
-  thumbnails,
   glossary,
   courses: [
     {

@@ -1,8 +1,6 @@
 // This system's entries in the gallery, the courses and the glossary.
 
-import { alive, type Catalog, diesAt, END, part, said, sent, still } from '../../src/kit/catalog/index.ts'
-
-const lostPing = (to: number, at: number) => ({ ...sent(0, to, at, 35, 'request', 1), lost: 0.7 })
+import { type Catalog, part } from '../../src/kit/catalog/index.ts'
 
 export const catalog: Catalog = {
   topic: {
@@ -63,46 +61,4 @@ export const catalog: Catalog = {
     },
   ],
   termStories: { 'failure-detection': ['gossip/slow-or-dead', 'gossip/broken-link'] },
-  thumbnails: {
-    intro: still(
-      [alive('a'), alive('b'), diesAt('c', 30)],
-      [],
-      [lostPing(2, 30), sent(0, 1, 130, 30, 'request', 2), sent(1, 0, 170, 30, 'reply', 2)],
-      [said(0, 120, 'c is dead', 2)],
-    ),
-    'broken-link': still(
-      [alive('a'), alive('b'), alive('c')],
-      [],
-      [
-        lostPing(2, 20),
-        sent(0, 1, 90, 30, 'request', 1),
-        sent(1, 2, 125, 30, 'request', 1),
-        sent(2, 1, 160, 30, 'reply', 1),
-        sent(1, 0, 195, 30, 'reply', 1),
-      ],
-      [said(0, 90, 'ping-req', 1)],
-    ),
-    'slow-or-dead': still(
-      [
-        alive('a'),
-        {
-          name: 'b',
-          lanes: [
-            { from: 0, to: 30, style: 'follows', hue: null },
-            { from: 30, to: 170, style: 'paused', hue: null },
-            { from: 170, to: END, style: 'follows', hue: null },
-          ],
-        },
-      ],
-      [],
-      [sent(0, 1, 30, 30, 'request', 1), sent(1, 0, 180, 30, 'reply', 1)],
-      [said(0, 100, 'suspect', 4), said(0, 205, 'alive', 1)],
-    ),
-    'stale-registry': still(
-      [alive('c'), diesAt('a', 90)],
-      [],
-      [sent(0, 1, 10, 25, 'request', 1), sent(1, 0, 40, 25, 'reply', 1), lostPing(1, 110), lostPing(1, 180)],
-      [said(0, 110, 'cached list', 1)],
-    ),
-  },
 }

@@ -2,7 +2,6 @@
 
 import { type Catalog, part } from '../../src/kit/catalog/index.ts'
 import { glossary } from './catalog/glossary.ts'
-import { thumbnails } from './catalog/thumbnails.ts'
 
 export const catalog: Catalog = {
   topic: {
@@ -19,7 +18,6 @@ export const catalog: Catalog = {
       'hashing/partition-key',
     ],
   },
-  thumbnails,
   glossary,
   courses: [
     {

@@ -1,16 +1,6 @@
 // This system's entries in the gallery, the courses and the glossary.
 
-import { alive, type Catalog, diesAt, held, part, said, sent, still } from '../../src/kit/catalog/index.ts'
-
-/** Two overlapping transactions, each with one label. */
-function overlapping(first: string, second: string): ReturnType<typeof still> {
-  return still(
-    [alive('a'), alive('d'), alive('b')],
-    [held(0, 20, 170, 1), held(2, 70, 235, 2)],
-    [sent(0, 1, 120, 16, 'request', 1), sent(2, 1, 185, 16, 'request', 2)],
-    [said(0, 22, first, 1), said(2, 72, second, 2)],
-  )
-}
+import { type Catalog, part } from '../../src/kit/catalog/index.ts'
 
 export const catalog: Catalog = {
   topic: {
@@ -24,17 +14,6 @@ export const catalog: Catalog = {
       'isolation/write-skew',
       'isolation/crash-recovery',
     ],
-  },
-  thumbnails: {
-    default: overlapping('10 + 1', '10 + 1'),
-    'read-skew': overlapping('500 + 400', 'move 100'),
-    'write-skew': overlapping('book 10:00', 'book 10:30'),
-    'crash-recovery': still(
-      [alive('a'), diesAt('d', 130, 185)],
-      [held(0, 20, 105, 1)],
-      [sent(0, 1, 55, 16, 'request', 1), sent(1, 0, 89, 16, 'reply', 1)],
-      [said(0, 22, 'COMMIT', 1), said(1, 192, 'replay')],
-    ),
   },
   courses: [
     {

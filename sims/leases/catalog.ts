@@ -2,7 +2,6 @@
 
 import { type Catalog, part } from '../../src/kit/catalog/index.ts'
 import { glossary } from './catalog/glossary.ts'
-import { thumbnails } from './catalog/thumbnails.ts'
 
 export const catalog: Catalog = {
   topic: {
@@ -11,7 +10,6 @@ export const catalog: Catalog = {
     order: 80,
     core: ['leases/two-holders', 'leases/fencing-token', 'leases/holder-dies', 'leases/clock-is-set'],
   },
-  thumbnails,
   glossary,
   courseParts: {
     messaging: [

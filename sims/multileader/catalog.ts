@@ -1,16 +1,6 @@
 // This system's entries in the gallery, the courses and the glossary.
 
-import { alive, type Catalog, part, said, sent, still } from '../../src/kit/catalog/index.ts'
-
-/** Two regions whose writes cross, with what each wrote and what both end up with. */
-function crossing(eu: string, us: string, result: string) {
-  return still(
-    [alive('EU'), alive('US')],
-    [],
-    [sent(0, 1, 80, 70, 'request', 1), sent(1, 0, 80, 70, 'request', 2)],
-    [said(0, 16, eu, 1), said(1, 16, us, 2), said(0, 170, result), said(1, 170, result)],
-  )
-}
+import { type Catalog, part } from '../../src/kit/catalog/index.ts'
 
 export const catalog: Catalog = {
   topic: {
@@ -18,12 +8,6 @@ export const catalog: Catalog = {
     question: 'What if two regions write at once?',
     order: 35,
     core: ['multileader/intro', 'multileader/concurrent', 'multileader/cart', 'multileader/balance'],
-  },
-  thumbnails: {
-    default: crossing('x=2', 'x=3', 'x=2'),
-    concurrent: crossing('[2,1]', '[1,2]', 'both'),
-    cart: crossing('−tea', '+jam', 'tea?'),
-    balance: crossing('−$50', '−$60', '−$40'),
   },
   courseParts: {
     replication: [part('Multi-leader replication and CRDTs', 'multileader', 'intro concurrent cart balance')],

@@ -1,6 +1,6 @@
 // This system's entries in the gallery, the courses and the glossary.
 
-import { alive, type Catalog, diesAt, part, said, sent, still } from '../../src/kit/catalog/index.ts'
+import { type Catalog, part } from '../../src/kit/catalog/index.ts'
 
 export const catalog: Catalog = {
   topic: {
@@ -46,44 +46,4 @@ export const catalog: Catalog = {
     },
   ],
   termStories: { consensus: ['paxos/intro', 'paxos/adopt'] },
-  thumbnails: {
-    intro: still(
-      [alive('p'), alive('a'), alive('a')],
-      [],
-      [1, 2].flatMap((row) => [
-        sent(0, row, 20, 40, 'vote', 1),
-        sent(row, 0, 70, 40, 'granted', 1),
-        sent(0, row, 130, 40, 'request', 1),
-        sent(row, 0, 180, 40, 'reply', 1),
-      ]),
-      [said(0, 20, 'prepare', 1), said(0, 130, 'accept', 1)],
-    ),
-    adopt: still(
-      [diesAt('p', 90), alive('a'), alive('p')],
-      [],
-      [
-        sent(0, 1, 20, 35, 'request', 1),
-        sent(2, 1, 100, 30, 'vote', 2),
-        sent(1, 2, 140, 30, 'granted', 2),
-        sent(2, 1, 190, 30, 'request', 2),
-      ],
-      [said(0, 20, 'x=1', 1), said(2, 205, 'x=1', 2)],
-    ),
-    'dueling-proposers': still(
-      [alive('p'), alive('a'), alive('p')],
-      [],
-      [20, 140].flatMap((at) => [
-        sent(0, 1, at, 25, 'vote', 1),
-        sent(2, 1, at + 30, 25, 'vote', 2),
-        sent(1, 0, at + 70, 25, 'refusal', 1),
-      ]),
-      [said(0, 20, '#1', 1), said(2, 66, '#2', 2), said(0, 140, '#3', 1), said(2, 186, '#4', 2)],
-    ),
-    'power-failure': still(
-      [alive('p'), diesAt('a', 100, 170), diesAt('a', 100, 170)],
-      [],
-      [sent(0, 1, 20, 35, 'request', 1), sent(0, 2, 20, 35, 'request', 1)],
-      [said(1, 185, 'x=1', 1), said(2, 185, 'x=1', 1)],
-    ),
-  },
 }

@@ -2,7 +2,6 @@
 
 import { type Catalog, part } from '../../src/kit/catalog/index.ts'
 import { glossary } from './catalog/glossary.ts'
-import { thumbnails } from './catalog/thumbnails.ts'
 
 export const catalog: Catalog = {
   topic: {
@@ -20,7 +19,6 @@ export const catalog: Catalog = {
       'raft/diverged-logs',
     ],
   },
-  thumbnails,
   glossary,
   courses: [
     {

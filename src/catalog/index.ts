@@ -1,8 +1,6 @@
 // The catalogs of all systems, discovered at build time. Import this only from lazily loaded parts of the page.
 
 import type { Catalog } from '../kit/catalog/catalog.ts'
-import type { Still } from '../kit/catalog/thumbnail.ts'
-import { healthy } from '../kit/catalog/thumbnailParts.ts'
 import { crossSystem } from './crossSystem.ts'
 import { mergeCourses, mergeGlossary } from './merge.ts'
 
@@ -26,9 +24,3 @@ export const SANDBOXES = LESSON_TOPICS.map(({ system, title, sandbox = title, sa
   system,
   title: sandbox,
 }))
-
-export function findThumbnail(scenarioId: string): Still {
-  const [sim, name = ''] = scenarioId.split('/')
-  const thumbnails = BY_PATH[`../../sims/${sim}/catalog.ts`]?.thumbnails
-  return thumbnails?.[name] ?? thumbnails?.default ?? healthy
-}

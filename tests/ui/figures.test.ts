@@ -1,7 +1,6 @@
-// Smaller figures: the log table's words, the role chart's layout, and the stills of the gallery.
+// Smaller figures: the log table's words and the role chart's layout.
 
 import { describe, expect, test } from 'vitest'
-import { findThumbnail } from '../../src/catalog/index.ts'
 import { keyOf, rowViews } from '../../src/ui/figures/logTable/logTable.ts'
 import { chartGeometry } from '../../src/ui/figures/roleChart/roleChart.ts'
 import { overlap } from '../../src/ui/figures/shared/geometry.ts'
@@ -62,10 +61,4 @@ describe.each([
       arrows.length,
     )
   })
-})
-
-test('a scenario without a still of its own gets a healthy cluster', () => {
-  expect(findThumbnail('raft/nobody-drew-this').kind).toBe('cluster')
-  expect(findThumbnail('raft/figure-8').kind).toBe('logs')
-  expect(findThumbnail('load/nobody-drew-this').kind).toBe('flow')
 })

@@ -1,11 +1,8 @@
 // What a system contributes to the gallery, the courses and the glossary. The page loads it without the system's code.
 
-import type { Still } from './thumbnail.ts'
-
 export interface Catalog {
   /** Its section of the lesson catalog. Default: the system's title and its first six stories. */
   readonly topic?: LessonTopic
-  readonly thumbnails?: Thumbnails
   readonly courses?: readonly Course[]
   /** Parts appended to other systems' courses, by course id. */
   readonly courseParts?: Readonly<Record<string, readonly CoursePart[]>>
@@ -28,9 +25,6 @@ export interface LessonTopic {
   /** It is shown on the home page. */
   readonly isFeatured?: true
 }
-
-/** Keyed by story name, without the system id. `default` covers the remaining stories. */
-export type Thumbnails = Readonly<Record<string, Still>>
 
 export interface Course {
   /** Appears in links and stored progress, so it must not change. */

@@ -1,26 +1,21 @@
 // A still of a system under load, drawn as on the stage, at half its size.
 
-import type { FlowStill as Still } from '../../../kit/catalog/thumbnail.ts'
+import { FLOW_SIZES as SIZES, type FlowStill as Still } from '../../../catalog/thumbnail.ts'
 import { buildPolyline } from '../flow/polyline.ts'
 import { StreamMark } from '../flow/StreamMark.tsx'
 import { useHatch } from '../glyphs/Hatch.tsx'
 import { triangle } from '../glyphs/paths.ts'
+import { Note } from './Note.tsx'
 
 type StillBox = Still['boxes'][number]
 type StillStream = Still['streams'][number]
 
-const SIZES = {
-  users: { w: 30, h: 30 },
-  balancer: { w: 8, h: 56 },
-  service: { w: 48, h: 30 },
-  store: { w: 48, h: 30 },
-} as const
 const CELL = { pitch: 4, w: 2.7, h: 16 }
-const SLOT = 8
+const SLOT = 7
 const RIGHT = { x: 1, y: 0 }
 
 /** Boxes stand with their left edge at their place, and with their middle at its height. */
-export function FlowStill({ still: { boxes, streams } }: { readonly still: Still }) {
+export function FlowStill({ still: { boxes, streams, notes } }: { readonly still: Still }) {
   return (
     <>
       {streams.map((stream) => (
@@ -28,6 +23,9 @@ export function FlowStill({ still: { boxes, streams } }: { readonly still: Still
       ))}
       {boxes.map((box) => (
         <Box key={`${box.x} ${box.y}`} box={box} />
+      ))}
+      {notes.map((note, i) => (
+        <Note key={i} {...note} />
       ))}
     </>
   )
@@ -93,7 +91,7 @@ function Box({ box }: { readonly box: StillBox }) {
         <rect
           key={i}
           className={one === 'b' ? 'flow-slot on' : 'flow-slot'}
-          x={x + w / 2 + (i - workers.length / 2) * (SLOT + 3) + 1.5}
+          x={x + w / 2 + (i - workers.length / 2) * (SLOT + 2) + 1}
           y={y - SLOT / 2}
           width={SLOT}
           height={SLOT}

@@ -1,7 +1,7 @@
 // A still of a ring and of what each node has.
 
 import { arc as arcShape } from 'd3-shape'
-import type { RingStill as Still } from '../../../kit/catalog/thumbnail.ts'
+import type { RingStill as Still } from '../../../catalog/thumbnail.ts'
 import { useHatch } from '../glyphs/Hatch.tsx'
 import { Wall } from '../glyphs/Wall.tsx'
 import { px } from '../shared/geometry.ts'
@@ -10,7 +10,7 @@ const CENTRE = { x: 76, y: 66 }
 const OUTER = 56
 const INNER = 45
 const KEYS = 35
-const BARS = { x: 176, y: 26, width: 104, pitch: 27, height: 12 }
+const BARS = { x: 176, width: 104, pitch: 21, height: 12 }
 const TURN = 2 * Math.PI
 
 export function RingStill({ still: { arcs, keys, bars } }: { readonly still: Still }) {
@@ -18,28 +18,31 @@ export function RingStill({ still: { arcs, keys, bars } }: { readonly still: Sti
   return (
     <>
       <g transform={`translate(${CENTRE.x} ${CENTRE.y})`}>
-        {arcs.map(({ until, hue, isDead }, i) => (
+        {arcs.map(([until, hue, isDead], i) => (
           <path
             key={until}
-            d={shapeOf(arcs[i - 1]?.until ?? 0, until)}
+            d={shapeOf(arcs[i - 1]?.[0] ?? 0, until)}
             data-hue={hue ?? undefined}
             className={isDead ? 'dead' : 'entry'}
             fill={isDead ? hatch : undefined}
           />
         ))}
-        {keys.map(({ at, hue, isHot }) => (
+        {keys.map(([at, hue], i) => (
           <circle
-            key={at}
+            key={i}
             cx={px(KEYS * Math.sin(at * TURN))}
             cy={px(-KEYS * Math.cos(at * TURN))}
-            r={isHot ? 6 : 2.4}
+            r={2.4}
             data-hue={hue ?? undefined}
             className="disc"
           />
         ))}
       </g>
       {bars.map(({ name, share, hue, isDead }, i) => (
-        <g key={name} transform={`translate(${BARS.x} ${BARS.y + i * BARS.pitch})`}>
+        <g
+          key={name}
+          transform={`translate(${BARS.x} ${CENTRE.y + (i - (bars.length - 1) / 2) * BARS.pitch})`}
+        >
           <text x={-8} dy=".35em" className="f1 soft end">
             {name}
           </text>

@@ -1,6 +1,8 @@
 // A still figure: the thumbnail of a scenario. Decoration beside a title that says it in words.
 
-import { findThumbnail } from '../../../catalog/index.ts'
+import { THUMBNAILS } from '../../../catalog/coreThumbnails.generated.ts'
+import { type Still, THUMB } from '../../../catalog/thumbnail.ts'
+import { lazyValue } from '../../base/lazy.ts'
 import { Hatched } from '../glyphs/Hatch.tsx'
 import { ClusterStill } from './ClusterStill.tsx'
 import { FlowStill } from './FlowStill.tsx'
@@ -8,10 +10,22 @@ import { LanesStill } from './LanesStill.tsx'
 import { LogsStill } from './LogsStill.tsx'
 import { RingStill } from './RingStill.tsx'
 
-export const THUMB = { width: 300, height: 132 } as const
+/** Only search results show the lessons outside a topic's core, so their thumbnails are a separate download. */
+const useMoreThumbnails = lazyValue(
+  async () => (await import('../../../catalog/moreThumbnails.generated.ts')).THUMBNAILS,
+)
 
 export function Thumb({ scenario }: { readonly scenario: string }) {
-  const still = findThumbnail(scenario)
+  const still = THUMBNAILS[scenario]
+  return still === undefined ? <LazyThumb scenario={scenario} /> : <Drawing still={still} />
+}
+
+function LazyThumb({ scenario }: { readonly scenario: string }) {
+  return <Drawing still={useMoreThumbnails()?.[scenario]} />
+}
+
+/** Without a still it is an empty frame, so that the layout does not shift. */
+function Drawing({ still }: { readonly still: Still | undefined }) {
   return (
     <svg
       className="fig still"
@@ -21,15 +35,11 @@ export function Thumb({ scenario }: { readonly scenario: string }) {
       aria-hidden="true"
     >
       <Hatched>
-        {still.kind === 'cluster' && <ClusterStill still={still} height={THUMB.height} />}
-        {still.kind === 'logs' && <LogsStill still={still} />}
-        {still.kind === 'ring' && <RingStill still={still} />}
-        {still.kind === 'flow' && <FlowStill still={still} />}
-        {still.kind === 'lanes' && (
-          <g transform="translate(26 22)">
-            <LanesStill still={still} pitch={40} />
-          </g>
-        )}
+        {still?.kind === 'cluster' && <ClusterStill still={still} />}
+        {still?.kind === 'logs' && <LogsStill still={still} />}
+        {still?.kind === 'ring' && <RingStill still={still} />}
+        {still?.kind === 'flow' && <FlowStill still={still} />}
+        {still?.kind === 'lanes' && <LanesStill still={still} />}
       </Hatched>
     </svg>
   )
