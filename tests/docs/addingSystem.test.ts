@@ -1,4 +1,4 @@
-// Follows docs/adding-a-system.md in a copy of the repository, with the commands taken from the guide itself.
+// Follows "Add a system" in docs/extending.md in a copy of the repository, with the guide's own commands.
 // LONG=1 also runs the tests that every system must pass on the new one.
 
 import { spawnSync } from 'node:child_process'
@@ -31,7 +31,7 @@ function runShell(cwd: string, script: string): string {
 
 // The guide's commands need a POSIX shell.
 test.skipIf(process.platform === 'win32')('the guide adds a system that runs and passes the tests', () => {
-  const guide = readFileSync('docs/adding-a-system.md', 'utf8')
+  const guide = readFileSync('docs/extending.md', 'utf8').split('\n## Add a system\n')[1]!
   const [copy, entry, commands, output] = [...guide.matchAll(/```\w*\n(.*?)```/gs)].map((match) => match[1]!)
   const root = copyRepository()
   runShell(root, copy!)

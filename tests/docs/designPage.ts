@@ -1,17 +1,16 @@
-// Writes docs/own-system.md: the syntax of designs, then every kind and option with the default that the parser uses.
+// Generates the tables of docs/designs.md: every kind and option, with the default that the parser uses.
 
-import { readFileSync } from 'node:fs'
 import { readDesign } from '../../sims/load/design/model.ts'
 import { KINDS, type Kind, nounOf } from '../../src/design/kinds.ts'
 import type { OptionField } from '../../src/design/model.ts'
 import { COMPONENT_GROUPS, CONNECTION_GROUPS } from '../../src/design/options/catalog.ts'
 import type { OptionSpec } from '../../src/design/options/spec.ts'
 import { need } from '../design/designs.ts'
-import { page, section } from './pages.ts'
+import { section, withGenerated } from './pages.ts'
 
 const code = (text: string) => `\`${text}\``
 
-export function ownSystemPage(): string {
+export function designsPage(): string {
   const kinds = KINDS.map(
     ({ kind, title, words, products }) =>
       `| ${title} | ${code(kind)} | ${[...words, ...products].join(', ')} |`,
@@ -23,7 +22,7 @@ export function ownSystemPage(): string {
       ...options.flatMap(rowsOf),
     ]),
   )
-  return page('Design a system', readFileSync('tests/docs/own-system.intro.md', 'utf8').trim(), [
+  return withGenerated('docs/designs.md', [
     section('Kinds and their names', [
       '| kind | id | names, also in the plural |',
       '|---|---|---|',

@@ -9,12 +9,13 @@ import { TABLES } from '../../src/app/systems.ts'
 import { CONSISTENCIES } from '../../src/check/judge.ts'
 import { MODEL_NAMES } from '../../src/check/models/models.ts'
 import { FORMATS } from '../../src/lab/explain/export/format.ts'
-import { ownSystemPage } from './designPage.ts'
+import { designsPage } from './designPage.ts'
 import { scenariosPage, systemsPage, withCode } from './pages.ts'
 
 const PAGES = [
   'README.md',
   'ARCHITECTURE.md',
+  'CONTRIBUTING.md',
   ...readdirSync('docs')
     .filter((name) => name.endsWith('.md'))
     .map((name) => `docs/${name}`),
@@ -30,13 +31,12 @@ test('docs/systems.md says of every system what its model is', async () => {
   await expect(systemsPage(SIMS)).toMatchFileSnapshot('../../docs/systems.md')
 })
 
-test('docs/own-system.md lists every kind and option of a design', async () => {
-  await expect(ownSystemPage()).toMatchFileSnapshot('../../docs/own-system.md')
+test('docs/designs.md lists every kind and option of a design', async () => {
+  await expect(designsPage()).toMatchFileSnapshot('../../docs/designs.md')
 })
 
-test.each(['docs/adding-a-system.md', 'docs/extending.md'])('%s shows the code as it is', async (page) => {
-  const text = withCode(textOf(page))
-  await expect(text).toMatchFileSnapshot(`../../${page}`)
+test('docs/extending.md quotes the current code', async () => {
+  await expect(withCode(textOf('docs/extending.md'))).toMatchFileSnapshot('../../docs/extending.md')
 })
 
 test.each([
@@ -76,11 +76,18 @@ function headingsOf(page: string, link: string): readonly string[] {
   )
 }
 
-test('docs/adding-a-system.md names only fields that a system can have', () => {
-  const contract = readFileSync('src/kit/system/groups.ts', 'utf8')
-  const fields = found('docs/adding-a-system.md', /^\| `(\w+)` \|/gm)
+test('docs/extending.md puts each optional field of a system in its group', () => {
+  const interfaces = textOf('src/kit/system/groups.ts').split('export interface Sim')
+  const declares = (group: string, field: string): boolean => {
+    const body = interfaces.find((each) => each.toLowerCase().startsWith(group)) ?? ''
+    return new RegExp(`^ +(readonly )?${field}\\??[:(]`, 'm').test(body)
+  }
+  const rows = textOf('docs/extending.md').split('| field | group |')[1]!.split('\n\n')[0]!
+  const fields = [...rows.matchAll(/^\| (`.+?`) \| (\w+) \|/gm)].flatMap(([, names, group]) =>
+    names!.match(/\w+/g)!.map((field) => ({ field, group: group! })),
+  )
+  const pictureFields = textOf('docs/extending.md').split('| field | draws |')[1]!.split('\n\n')[0]!
+  for (const [field] of pictureFields.matchAll(/(?<=^\| `)\w+/gm)) fields.push({ field, group: 'view' })
   expect(fields.length).toBeGreaterThan(10)
-  expect(
-    fields.filter((field) => !new RegExp(`^ +(readonly )?${field}\\??[:(]`, 'm').test(contract)),
-  ).toEqual([])
+  expect(fields.filter(({ field, group }) => !declares(group, field))).toEqual([])
 })

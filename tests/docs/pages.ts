@@ -1,9 +1,12 @@
-// Writes the pages of docs/ that list what there is, and the code that other pages show.
+// Generates the marked sections of the pages in docs/, and the code samples that they quote.
 
 import { readFileSync } from 'node:fs'
 import { switchLink } from '../../src/document/links/stockLink.ts'
 import type { Sim } from '../../src/kit/system/sim.ts'
 import { switchesOf } from '../../src/lab/session/cards.ts'
+
+const BEGIN = '<!-- BEGIN GENERATED -->'
+const END = '<!-- END GENERATED -->'
 
 export function scenariosPage(sims: readonly Sim[]): string {
   const sections = sims.map(({ title, id, scenarios }) => {
@@ -16,11 +19,7 @@ export function scenariosPage(sims: readonly Sim[]): string {
       ...rows,
     ])
   })
-  return page(
-    'Scenarios',
-    'Open one in the page, or run it: `npm run -s netsplit -- run raft/leader-dies`. What a scenario says of its run is tested, on its own seed and on others.',
-    sections,
-  )
+  return withGenerated('docs/scenarios.md', sections)
 }
 
 export function systemsPage(sims: readonly Sim[]): string {
@@ -38,11 +37,7 @@ export function systemsPage(sims: readonly Sim[]): string {
       ...part('Not modelled', sheet.absent),
     ])
   })
-  return page(
-    'Systems',
-    'What each model simulates, what it simplifies, and what it leaves out. The page has the same under **Rules**, “What this model is”.',
-    sections,
-  )
+  return withGenerated('docs/systems.md', sections)
 }
 
 export function ruleSwitchesPage(sims: readonly Sim[]): string {
@@ -58,11 +53,7 @@ export function ruleSwitchesPage(sims: readonly Sim[]): string {
     ]
     return section(`${sim.title} (\`${sim.id}\`)`, [...head, ...rows])
   })
-  return page(
-    'Rule switches',
-    'Each switch leaves one rule of a protocol out, and breaks the guarantee that stands on it. With every rule in force, sweeps such as `npm run -s netsplit -- sweep raft --seeds 1..1000 --chaos` break none. To watch the harm that a switch does, press **See it break** beside it under **Rules**, or put the link of the last column after the address of the page.',
-    sections,
-  )
+  return withGenerated('docs/rule-switches.md', sections)
 }
 
 function runOf({ scenarios }: Sim, rule: string): string {
@@ -108,6 +99,10 @@ export function section(title: string, lines: readonly string[]): string {
   return [`## ${title}`, '', ...lines].join('\n')
 }
 
-export function page(title: string, intro: string, sections: readonly string[]): string {
-  return `${[`# ${title}`, intro, ...sections].join('\n\n')}\n`
+/** Returns the page with `sections` between its markers. The prose outside them is edited in the page itself. */
+export function withGenerated(path: string, sections: readonly string[]): string {
+  const text = readFileSync(path, 'utf8')
+  const [begin, end] = [text.indexOf(BEGIN), text.indexOf(END)]
+  if (begin < 0 || end < begin) throw new Error(`${path} needs the markers ${BEGIN} and ${END}`)
+  return [text.slice(0, begin + BEGIN.length), ...sections, text.slice(end)].join('\n\n')
 }

@@ -17,7 +17,7 @@ export interface OptionSpec {
   /** What it must lie between. */
   readonly min: number
   readonly max: number
-  /** The description in docs/own-system.md. */
+  /** The description in docs/designs.md. */
   readonly help: string
 }
 
