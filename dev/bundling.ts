@@ -63,8 +63,8 @@ function importedBy(file: Bundle[string]): readonly string[] {
 }
 
 /**
- * Few large chunks, because each request costs a round trip and small files compress poorly. A group also takes those
- * of its dependencies that no earlier group has.
+ * Chunk groups for the page. There are few large chunks, because each request costs a round trip and small files
+ * compress poorly. A group also includes any dependencies that no earlier group has claimed.
  */
 export const pageChunks = {
   groups: [
@@ -107,7 +107,7 @@ function workerChunkName(id: string, graph: Rolldown.ChunkingContext): string | 
   if (system === HOME_SYSTEM && !paths.some((path) => path.endsWith('/sim.ts'))) return `extras-${system}`
   if (/^sims\/load\/(grade\/|challenges\/(?!index))/.test(paths[0]!)) return 'challenges'
   if (system !== undefined) return `system-${system}`
-  // Only systems under load have designs.
+  // Only the load system uses designs.
   if (paths[0]!.startsWith('src/design/')) return 'system-load'
   if (isNeededBy('sims/')) return 'start'
   return isNeededBy('src/lab/') ? 'tools' : null

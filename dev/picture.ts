@@ -7,7 +7,7 @@ import { onBuiltPage } from '../tests/bench/builtPage.ts'
 
 const SIZE = { width: 1200, height: 760 }
 const FRAME_MS = 200
-/** How long the first and the last picture stay. */
+/** How long the first and the last frame are shown. */
 const HOLD_MS = { first: 1600, last: 3000 }
 const MAX_STORY_MS = 40_000
 

@@ -1,4 +1,4 @@
-// The event log's words for "What happened".
+// The event log's text for the "What happened" panel.
 
 import {
   type AccountView,
@@ -21,7 +21,7 @@ import { lagOf } from './view/lag.ts'
 
 type View = AccountView<EventsSystem>
 
-/** A read model is always a little behind. */
+/** A read model always lags a little. Lag up to this value is not reported. */
 const NORMAL_LAG_US = 400_000
 
 const ORDERS: Readonly<Record<string, (order: Order, node: NodeId) => string>> = {
@@ -93,7 +93,7 @@ function conditions(view: View): readonly Condition[] {
       ? [stuck('writer', `${waitFor(writing)} ${describeAbsent(view, [writer.id], 'the writer')}`)]
       : []),
     ...(running.length === 0 ? [stuck('models', 'No read model [is|was] running')] : []),
-    // One that has just started or is rebuilding is expected to be behind.
+    // A read model that has just started or is rebuilding is expected to lag.
     ...behind
       .filter(({ disk, memory }) => !disk.isRebuilding && !memory!.isFirst)
       .map(({ id }): Condition => ({ topic: `lag ${id}`, tone: 'event', text: `${id} fell behind the log` })),

@@ -1,4 +1,4 @@
-// What a person can tell a node: a client to write or read, a projector to drop its model or to go on.
+// User actions on nodes: client writes and reads, and stopping, rebuilding or resuming a projector.
 
 import { asProcess, forClients } from '../../src/kit/index.ts'
 import type { ProjectorDisk } from './protocol/state.ts'

@@ -1,4 +1,4 @@
-// What people build an event log with its read models from.
+// The node kinds and presets for a custom event log cluster.
 
 import { CLIENT_KIND, nodeKind, type OwnCluster } from '../../src/kit/index.ts'
 

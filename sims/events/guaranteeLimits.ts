@@ -1,4 +1,4 @@
-// What is not promised under some settings, and why.
+// The settings under which a guarantee does not apply, and why.
 
 import type { EventsSettings } from './settings.ts'
 

@@ -1,4 +1,4 @@
-// The promises, in words; the observer checks them after every event.
+// The guarantees and their descriptions. The observer checks them after every event.
 
 import { defineGuarantees } from '../../src/kit/index.ts'
 import { whyMayDouble, whyMayLose, whyMayStall } from './guaranteeLimits.ts'

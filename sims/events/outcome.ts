@@ -1,4 +1,4 @@
-// What clients experienced: the fate of their commands in the log, and what the read models made of it.
+// The outcome for clients: what happened to their commands in the log, and how the read models processed the events.
 
 import {
   completionOf,
@@ -54,7 +54,9 @@ function badReads({ truth, history }: View, kind: 'stale' | 'wrong', explanation
   return incidentsAt(reads.map(({ operation }) => ({ ...completionOf(history[operation]!), explanation })))
 }
 
-/** Of the models as they are now: a rebuild repairs them, while the wrong reads it came too late for stay counted. */
+/**
+ * Counts flaws in the current read models only. A rebuild clears these counts, but earlier wrong reads stay counted.
+ */
 function modelFlaws({ models, ledger }: Truth): readonly Detail[] {
   const memos = Object.values(models)
   const skipped = {

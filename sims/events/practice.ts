@@ -1,11 +1,11 @@
-// Tasks on the runs of the stories about event sourcing and CQRS.
+// Practice tasks for the event sourcing and CQRS stories.
 
 import { broken, type Row } from '../../src/kit/index.ts'
 import { invariants } from './guarantees.ts'
 import { logOf, MS, operation } from './scenarios/cluster.ts'
 import type { Practice, Story } from './system.ts'
 
-/** When the nth request of a client was answered with this. */
+/** The row at which the client's nth operation succeeded with a result that satisfies `isIt`, or null. */
 function answered(story: Story, client: string, nth: number, isIt: (result: number) => boolean): Row | null {
   const one = operation(story, client, nth)
   return one?.outcome === 'ok' && isIt(Number(one.result)) ? one.completedRow : null

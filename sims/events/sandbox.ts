@@ -57,7 +57,7 @@ export const sandbox: Sandbox<EventsSystem> = {
     {
       id: 'midBatch',
       title: () => 'Crash a read model in the middle of an event',
-      // The window lies between the two writes: of the model, and of the offset.
+      // The crash window is between the two writes: the model and the offset.
       fire: (note) =>
         crashIf(
           (note.code === 'applies' && note.fields.why !== 'offsetAfter') ||

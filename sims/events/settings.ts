@@ -1,12 +1,14 @@
-// What a person can change: when a projector commits its offset, how fast it works, what reads ask for, the network and
-// the clients.
+// The settings: offset commit mode, projector speed, read consistency level, network and clients.
 
 import { common, defineSettings, MS, type SettingsFrom, type Swarm } from '../../src/kit/index.ts'
 
-/** When the offset is committed: before the events are applied, after it, or in one record with what they made. */
+/**
+ * When the offset is committed: before the events are applied, after they are applied, or atomically with the read
+ * model.
+ */
 export type Commit = 'before' | 'after' | 'together'
 
-/** Whatever the read model has; at least what the reader wrote; or the writer itself. */
+/** The consistency level of a read: any read model, a read model that has the client's own writes, or the writer. */
 export type Level = 'model' | 'own' | 'writer'
 
 const projecting = defineSettings([

@@ -1,4 +1,4 @@
-// The log and its read models as the lab knows them: everything of this folder, put together.
+// Assembles the event sourcing and CQRS system from its parts.
 
 import { defineSim, soleLeader, withOwn } from '../../src/kit/index.ts'
 import { actions } from './actions.ts'

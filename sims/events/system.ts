@@ -20,7 +20,9 @@ interface Fields extends Record<'client' | 'model' | 'server' | 'previous', kit.
   op: Task['f']
   commit: ProjectorMemory['commit']
   why: keyof typeof reasons
-  /** A client names the sender of an ignored answer, a projector its first offset. */
+  /**
+   * In a client's note, the sender of the ignored reply. In a projector's note, the first offset of the ignored batch.
+   */
   source: kit.NodeId | number
 }
 

@@ -1,4 +1,4 @@
-// SWIM's words for "What happened".
+// SWIM's text for the "What happened" panel.
 
 import {
   type AccountEvent,
@@ -62,7 +62,10 @@ function membersIn({ nodes }: View): readonly NodeId[] {
   return nodesRunning(nodes, 'member').map(({ id }) => id)
 }
 
-/** Such a member accuses everyone beyond the partition, which is worth only one line. */
+/**
+ * A member on the smaller side of a partition accuses every member on the other side, so its accusations are merged
+ * into one line.
+ */
 function isOnSmallerSide(view: View, node: NodeId, accused: NodeId): boolean {
   const countReached = (from: NodeId) => membersIn(view).filter((id) => canTalk(view, from, id)).length
   return !canTalk(view, node, accused) && countReached(node) < countReached(accused)

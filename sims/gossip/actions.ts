@@ -1,9 +1,9 @@
-// What a user can tell clients and members to do.
+// User actions on clients and members.
 
 import * as kit from '../../src/kit/index.ts'
 import type { System } from './system.ts'
 
-/** They take the keys that write and read have in other systems. */
+/** These use the same keyboard shortcuts as write and read in other systems. */
 export const actions = kit.forClients<System>([
   { ...kit.WRITE, id: 'request', title: 'Send a request', order: () => ({ name: 'request' }) },
   { ...kit.READ, id: 'lookup', title: 'Refresh the list of instances', order: () => ({ name: 'lookup' }) },

@@ -1,4 +1,4 @@
-// The gossip sandbox: how long to suspect, whom to ask, and how long clients cache.
+// The gossip sandbox: suspicion timeout, indirect probes and client cache TTL.
 
 import { MS, type Sandbox, type SettingControl } from '../../src/kit/index.ts'
 import type { System } from './system.ts'

@@ -1,4 +1,4 @@
-// What can be configured, and the values that random runs draw from.
+// The settings, and the values that random runs draw from.
 
 import {
   common,

@@ -1,4 +1,4 @@
-// SWIM membership and service discovery as the lab runs them.
+// Assembles the SWIM membership and service discovery system.
 
 import * as kit from '../../src/kit/index.ts'
 import { actions, describeOrder, listProbes, orderProblem } from './actions.ts'

@@ -7,21 +7,21 @@ import type { GossipSettings } from './settings.ts'
 import type { notes } from './view/words.ts'
 
 export type Status = 'alive' | 'suspect' | 'dead'
-/** What is believed about a member. Only the member itself raises its incarnation number. */
+/** An entry of a membership list. Only the member itself raises its incarnation number. */
 export type Entry = { readonly member: kit.NodeId; readonly status: Status; readonly incarnation: number }
 
-/** What every probe message carries. `origin` is the member that started the probe, and `seq` its protocol period. */
+/** The fields of every probe message. `origin` is the member that started the probe, and `seq` its protocol period. */
 export type ProbeFields = {
   origin: kit.NodeId
   target: kit.NodeId
   seq: number
-  /** For display: it belongs to an indirect or all-to-all probe, or to one that a user asked for. */
+  /** For display: whether the message belongs to an indirect, all-to-all or user-requested probe. */
   isNotable: boolean
 }
 export type Probe = ProbeFields & {
   type: 'Ping' | 'PingReq' | 'Ack'
   updates: readonly Entry[]
-  /** For display, because the trace keeps no lists: the first update, such as "n4 dead". */
+  /** For display, because the trace does not store lists: the first update, such as "n4 dead". */
   news: string | null
 }
 export type Sync = { type: 'Sync' | 'SyncReply'; entries: readonly Entry[] }
@@ -34,12 +34,12 @@ export type Message =
 export interface MemberMemory {
   /** The membership list, including the member itself. */
   members: Record<kit.NodeId, Entry>
-  /** By member: how often its entry has been piggybacked, while it is still news. */
+  /** By member: how many times its entry has been piggybacked. Removed at the retransmit limit. */
   transmissions: Record<kit.NodeId, number>
   seq: number
   /** The targets of this period that have not been acknowledged. */
   awaited: kit.NodeId[]
-  /** A user started this period. */
+  /** Whether the user started this period by ordering a probe. */
   isOrdered: boolean
   /** Round robin: the targets left in this pass. */
   upcoming: kit.NodeId[]
@@ -53,7 +53,7 @@ export interface MemberMemory {
 export type Task = 'request' | 'lookup'
 export type ClientMemory = kit.RetryingMemory<Task> & {
   n: number
-  /** The member that it asks for the list of instances. */
+  /** The member that the client queries for the list of instances. */
   registry: kit.NodeId
   instances: readonly kit.NodeId[]
   fetchedUs: number | null

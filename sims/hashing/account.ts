@@ -1,4 +1,4 @@
-// The sharded store's words for "What happened".
+// The sharded store's text for the "What happened" panel.
 
 import {
   type AccountEvent,
@@ -86,7 +86,7 @@ function hasCaches({ nodes }: View): boolean {
   return nodes.some(({ process }) => process === 'cache')
 }
 
-/** As in the outcome, a key has moved if its first replica is another node. */
+/** Describes the latest rebalancing. As in the outcome, a key counts as moved if its primary replica changed. */
 function describeMove(view: View): AccountEvent | null {
   const { before, layout } = view.truth
   if (before === null || layout === null) return null
@@ -120,7 +120,7 @@ function conditions(view: View): readonly Condition[] {
   const map = directory.disk.view
   if (map === null || view.faults.length === 0) return []
   if (map.was !== null) {
-    // With one copy of each key, the nodes that give keys away are needed too.
+    // With one replica per key, rebalancing also needs the previous owners.
     const members = [...map.now.members, ...(copiesIn(map.was) === 1 ? map.was.members : [])]
     const absent = [...new Set(members.map(({ id }) => id))].filter((id) => !canTalk(view, directory.id, id))
     const awaited = haltedAs(view, directory.id) === null ? absent : [directory.id]
@@ -150,7 +150,9 @@ function conditions(view: View): readonly Condition[] {
     : [safe('Clients routed requests by their own copy of the cluster map')]
 }
 
-/** Looking at every key is costly, and the answer changes only with the faults or the layout. */
+/**
+ * Caches the result, because checking every key is costly and the result changes only with the faults or the layout.
+ */
 const known = new WeakMap<View['faults'], { readonly layout: Layout; readonly found: readonly Condition[] }>()
 
 function keyConditions(view: View, layout: Layout): readonly Condition[] {

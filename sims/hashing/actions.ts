@@ -1,5 +1,5 @@
-// What a person can tell nodes and clients to do. Who is a member, what a node weighs and who has which part is for the
-// directory to decide, so that is told there, from the menu of the node it is about.
+// User actions on nodes and clients. The directory decides membership, weights and partition ownership, so those
+// actions appear in the affected node's menu but are sent to the directory.
 
 import { forClients } from '../../src/kit/index.ts'
 import { namedKeys, postName } from './protocol/keys.ts'
@@ -15,7 +15,7 @@ const isIn = ({ id, disk }: NodeView<'store'>) => {
 const MAX_WEIGHT = 10
 const MIN_WEIGHT = 0.25
 
-/** The layout that a member of the store goes by; null for anybody else. */
+/** The current layout in this node's view, or null if the node is not a member of the store. */
 function layoutOf(node: NodeView): Layout | null {
   return node.process === 'store' && isIn(node) ? node.disk.view!.now : null
 }
@@ -24,7 +24,10 @@ function weightOf(node: NodeView): number {
   return layoutOf(node)?.members.find(({ id }) => id === node.id)?.weight ?? 0
 }
 
-/** In the middle of the range with the most posts that another node has: the text there; null if none can be cut. */
+/**
+ * The split point for this node: the median partition key of the largest range that another node owns. Null if no range
+ * can be split.
+ */
 function middleOfLargest(node: NodeView): string | null {
   const layout = layoutOf(node)
   const { owners = [], starts } = layout?.deal ?? {}
@@ -40,7 +43,7 @@ function middleOfLargest(node: NodeView): string | null {
   return largest.sort()[largest.length >> 1] ?? null
 }
 
-/** Of the other nodes, the one that has the most parts for its weight: its last part; -1 if nobody else has one. */
+/** The last partition of the other node that has the most partitions for its weight, or -1 if no other node has any. */
 function partOfFullest(node: NodeView): number {
   const layout = layoutOf(node)
   const owners = layout?.deal?.owners ?? []
@@ -70,7 +73,7 @@ const ofMembers: readonly ActionSpec[] = [
   {
     id: 'remove',
     title: 'Remove from the cluster',
-    // The one thing to do about a node that is down.
+    // Also offered for a node that is down, where it is the only useful action.
     appliesTo: (node) => node.process === 'cache' || layoutOf(node) !== null,
     to: 'directory',
     order: ({ id }) => ({ name: 'remove', node: id }),
@@ -124,7 +127,7 @@ const ofClients = forClients<HashingSystem>([
     id: 'write',
     title: 'Write a new value',
     key: 'W',
-    // Counting the operations so far gives every write a value, and one after the other all keys.
+    // Deriving both from the operation count gives each write a unique value, and cycles through the keys.
     order: (node, history) => ({
       name: 'write',
       key: keyAt(node.plan, ((7 * history.length) % 100) % postsKnownTo(node)),

@@ -1,4 +1,4 @@
-// What people build a sharded store, or caches before a database, from.
+// The node kinds and presets for a custom sharded store or cache tier.
 
 import {
   CLIENT_KIND,
@@ -59,7 +59,7 @@ export const own: OwnCluster = {
   },
 }
 
-/** Shards and caches override the setting `copies`. */
+/** The replication factor that overrides the `copies` setting: the shard size, or 1 for caches. Null otherwise. */
 function fixedCopies(nodes: readonly ClusterNode[]): number | null {
   const shard = optionOf(keepersOf(nodes)[0]!, 'shard')
   if (shard !== null) return replicasOf(shard, nodes)
@@ -70,7 +70,7 @@ function keepersOf(nodes: readonly ClusterNode[]): readonly ClusterNode[] {
   return [...ofKind(nodes, 'store'), ...ofKind(nodes, 'cache')]
 }
 
-/** Its region is its zone. */
+/** The directory's record of a node. The node's region serves as its zone. */
 function seatOf(node: ClusterNode): Seat {
   const { id, region } = node
   const domain = [region, optionOf(node, 'rack'), optionOf(node, 'host')]
@@ -118,7 +118,7 @@ function weightProblem(nodes: readonly ClusterNode[]): Objection | null {
   }
 }
 
-/** Quorums are of one size for all keys, so shards are too. */
+/** All keys use the same quorum sizes, so all shards must have the same number of replicas. */
 function shardProblem(nodes: readonly ClusterNode[]): Objection | null {
   const [first] = nodes.flatMap((node) => optionOf(node, 'shard') ?? [])
   if (first === undefined) return null

@@ -1,10 +1,10 @@
-// Which promises the settings make: some schemes promise nothing of the kind, and some settings ask for less.
+// The settings and schemes under which a guarantee does not apply, and why.
 
 import { needed } from './protocol/layout.ts'
 import { schemeOf } from './protocol/placement/schemes.ts'
 import type { StoreSettings } from './settings.ts'
 
-/** With so many points a share of twice what is fair is eight standard deviations off. */
+/** With this many tokens per node, twice the fair share is eight standard deviations from the mean. */
 export const FAIR_TOKENS = 64
 
 type Unless = (settings: StoreSettings) => string | null

@@ -1,4 +1,4 @@
-// The promises of the store, in words; the observer checks them after every event.
+// The store's guarantees and their descriptions. The observer checks them after every event.
 
 import { defineGuarantees } from '../../src/kit/index.ts'
 import { whyNoLid, whyNotApart, whyNotFair, whyNotFresh, whyNotLeast } from './guaranteeLimits.ts'

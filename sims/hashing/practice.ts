@@ -1,4 +1,4 @@
-// Tasks on the runs of the stories about sharding.
+// Practice tasks for the sharding stories.
 
 import { MS, nodeNamed, until } from '../../src/kit/index.ts'
 import type { DirectoryDisk } from './protocol/directory.ts'
@@ -9,19 +9,21 @@ import { latencies, shareOf } from './scenarios/cluster.ts'
 import type { Practice, Story } from './system.ts'
 import { evennessOf } from './view/balanceMetrics.ts'
 
-/** By which keys are placed; null if the directory has lost its disk. */
+/** The directory's current view, or null if it has lost its disk. */
 function viewOf(story: Story): DirectoryDisk['view'] {
   return nodeNamed(story, 'dir', 'directory').disk.view
 }
 
-/** Of the reads that caches saw in a stretch of time, the share that they had to ask the database for. */
+/** The cache miss rate over a time range. */
 function missShare(story: Story, fromMs: number, untilMs: number): number {
   const isThen = ({ atUs }: { readonly atUs: number }) => atUs > fromMs * MS && atUs <= untilMs * MS
   const misses = story.count('miss', isThen)
   return misses / (misses + story.count('hit', isThen))
 }
 
-/** The fullest node's share over its fair share: of the ring, or of the keys where there is none. */
+/**
+ * The fullest node's share divided by its fair share. Measured on the ring's arcs, or on key counts for other schemes.
+ */
 function fullest(story: Story): number {
   const now = viewOf(story)?.now
   if (now === undefined) return Number.POSITIVE_INFINITY

@@ -5,7 +5,7 @@ import type { PictureView } from './system.ts'
 
 type Faults = Pick<PictureView, 'faults'>
 
-/** The servers that at least one running client can talk to. Without such a client, all that are running. */
+/** The servers that at least one running client can reach. If no client is running, all running servers. */
 export function listEntryNodes(
   view: Faults,
   clients: readonly NodeId[],
@@ -17,7 +17,7 @@ export function listEntryNodes(
   )
 }
 
-/** How many of the owners answer the node that coordinates a request. */
+/** The number of `owners` that the coordinator of a request can reach. */
 export function countReached(view: Faults, coordinator: NodeId, owners: readonly NodeId[]): number {
   return owners.filter((id) => canTalk(view, coordinator, id)).length
 }

@@ -1,4 +1,4 @@
-// The rules that can be left out, each with the promise that breaks without it.
+// The rules that can be disabled, each with the guarantee that breaks without it.
 
 import { defineRules } from '../../src/kit/index.ts'
 

@@ -40,7 +40,7 @@ export const sandbox: Sandbox<HashingSystem> = {
   controls: ({ scheme }, nodes) => [
     PLACEMENT,
     ...(scheme === 'ring' ? [VIRTUAL_NODES] : []),
-    // Caches and explicit shards fix the number of copies.
+    // Caches and explicit shards have a fixed replication factor.
     ...(nodes.some(({ plan }) => plan?.copies !== undefined)
       ? []
       : [countControl('Replicas', 'Replicas', 'copies', 3)]),

@@ -1,5 +1,5 @@
-// What a person can change about the store: how keys are placed, what copies are for, what moving costs, the network,
-// and what its clients do. How keys are placed, the directory takes up within a moment and announces.
+// The store's settings: placement, replication, rebalancing cost, network and clients. The directory applies changed
+// placement settings at its next tick and announces a new view.
 
 import { common, defineSettings, MS, type SettingsFrom } from '../../src/kit/index.ts'
 import { SCHEMES } from './protocol/placement/schemes.ts'
@@ -277,10 +277,10 @@ export const settings = defineSettings([...placing, ...moving, ...machines, ...c
 
 export type StoreSettings = SettingsFrom<typeof settings>
 
-/** Under these the clients are busy by themselves; sweeps run with them. */
+/** Settings that turn on the automatic client workload. Used by sweeps. */
 export const traffic: Partial<StoreSettings> = { workloadEveryUs: 60 * MS, clientTimeoutUs: 100 * MS }
 
-/** Values that random runs draw from, so that every corner is visited. */
+/** Values that random runs draw from, chosen to cover edge cases. */
 export const swarm = {
   scheme: ['ring', 'ring', 'ring', ...SCHEMES.map(({ id }) => id)],
   tokens: [1, 8, 64, 64],

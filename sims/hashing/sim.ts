@@ -1,4 +1,4 @@
-// The store as the lab knows it: everything of this folder, put together.
+// Assembles the sharded store from its parts.
 
 import { defineSim, soleLeader, withOwn } from '../../src/kit/index.ts'
 import { actions } from './actions.ts'

@@ -1,4 +1,5 @@
-// The database's words for "What happened". Aborts and lock waits are routine, so only a user's own statements tell of them.
+// The database's text for the "What happened" panel. Aborts and lock waits are routine, so they are reported only for
+// the user's own statements.
 
 import {
   type AccountView,

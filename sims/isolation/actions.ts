@@ -9,7 +9,10 @@ import type { NodeView, System } from './system.ts'
 
 const MAX_OFFERED_KEYS = 6
 
-/** Also counts a BEGIN or COMMIT that has been sent or queued, so that several statements can be given at one moment. */
+/**
+ * Also counts a BEGIN or COMMIT that has been sent or queued, so that the user can issue several statements at the same
+ * moment.
+ */
 function isInTransaction({ memory }: NodeView<'client'>): boolean {
   const verbs = [memory?.query?.verb, ...(memory?.queue ?? []).map(({ statement }) => statement.verb)]
   const last = verbs.findLast((verb) => verb === 'begin' || verb === 'commit' || verb === 'rollback')

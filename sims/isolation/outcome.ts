@@ -1,4 +1,5 @@
-// What clients experienced. An anomaly is a harm even where the level allows it. An abort is one only if it is not retried.
+// The outcome for clients. An anomaly counts as harm even if the isolation level allows it. An abort counts only if it
+// is not retried.
 
 import {
   completionOf,
@@ -37,7 +38,7 @@ export function replyOf({ result }: Operation): Reply | null {
   return result as Reply | null
 }
 
-/** An SQL error is a correct answer. A lost connection is not. */
+/** An SQL error counts as a valid reply. A lost connection or a timeout does not. */
 export function isAnswer(operation: Operation): boolean {
   const error = replyOf(operation)?.error
   return error !== undefined && error !== 'connectionLost' && error !== 'timeout'
@@ -64,7 +65,9 @@ function measureLockWaitUs({ truth, nowUs }: View): number {
   )
 }
 
-/** The acknowledgment can arrive after the crash. */
+/**
+ * Acknowledged commits that a crash lost. Each is dated at the crash, or at the acknowledgment if that arrived later.
+ */
 function findLostCommits({ truth, history }: View): NonNullable<Findings['lostWrites']> {
   const losses = truth.lost
     .filter(({ operation }) => history[operation]!.outcome === 'ok')

@@ -3,7 +3,7 @@
 import { common, defineSettings, MS, type Plan, type SettingsFrom, type Swarm } from '../../src/kit/index.ts'
 import type { Row } from './protocol/sql.ts'
 
-/** What a node knows about the table. A lesson puts its own into every node's plan. */
+/** The table's description. A lesson passes its own schema in every node's plan. */
 export type Schema = {
   readonly columns: readonly [key: string, value: string]
   /** The rows that exist at the start. */

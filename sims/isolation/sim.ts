@@ -1,4 +1,4 @@
-// Transaction isolation in a single database: the parts of this folder, put together.
+// Assembles the transaction isolation system, a single database, from its parts.
 
 import {
   CLIENT_KIND,

@@ -1,4 +1,4 @@
-// The distributed lock's words for "What happened".
+// The distributed lock's text for the "What happened" panel.
 
 import {
   type AccountEvent,

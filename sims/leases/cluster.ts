@@ -1,4 +1,4 @@
-// What people build a distributed lock from.
+// The node kinds and presets for a custom distributed lock cluster.
 
 import { CLIENT_KIND, nodeKind, type OwnCluster } from '../../src/kit/index.ts'
 

@@ -1,5 +1,5 @@
-// What is promised. That only one believes that it has the lock is not among the
-// promises: no clock can keep it. It is counted instead, in metrics.ts.
+// The guarantees of the distributed lock. "Only one worker believes that it holds the lock" is not among them, because
+// no clock can enforce it. The metrics count double holders instead.
 
 import { defineGuarantees } from '../../src/kit/index.ts'
 import type { LeaseSettings } from './settings.ts'

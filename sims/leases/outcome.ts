@@ -1,4 +1,4 @@
-// What clients experienced: each increment of an acknowledged job should be part of the file's value exactly once.
+// The outcome for clients: each increment of an acknowledged job should be part of the file's value exactly once.
 
 import {
   completionOf,
@@ -86,7 +86,10 @@ function lossOf(
   return { row, atUs, explanation: crash ? UNREPLICATED : overwrite ? UNFENCED : null }
 }
 
-/** The lock has no queue, so a healthy wait has no upper bound. A client that gives up is still an error. */
+/**
+ * The latency above which a job counts as late. Infinite in a healthy run, because the lock has no queue and so waits
+ * are unbounded. A client that gives up is still an error.
+ */
 function lateAfterUs({ truth, settings }: OutcomeView<Truth, LeasesSystem>): number {
   const isDisrupted = truth.ledger.isDisrupted || truth.grants.some(({ end }) => end === 'ranOut')
   return isDisrupted ? settings.clientTimeoutUs : Number.POSITIVE_INFINITY

@@ -1,4 +1,4 @@
-// Tasks on the runs of the stories about a distributed lock.
+// Practice tasks based on the distributed lock lessons.
 
 import { broken } from '../../src/kit/index.ts'
 import { invariants } from './guarantees.ts'

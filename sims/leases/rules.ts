@@ -1,4 +1,4 @@
-// The rules that can be left out, each with the promise that it breaks.
+// The protocol rules that can be disabled, each with the guarantee that disabling it breaks.
 
 import { defineRules } from '../../src/kit/index.ts'
 

@@ -1,9 +1,9 @@
-// What a person can change about the lock, the work done under it, the storage, the clocks, the network and the clients.
+// Settings for the lock, the workers, the storage, the clocks, the network and the clients.
 
 import { common, defineSettings, MS, type SettingsFrom, type Swarm } from '../../src/kit/index.ts'
 import type { Ctx } from './system.ts'
 
-/** What a node takes for the time when it counts a lease. */
+/** The node's current time on the clock that is used for leases: wall or monotonic, depending on the setting. */
 export function clockUs(ctx: Pick<Ctx<object>, 'settings' | 'now' | 'wallNow'>): number {
   return ctx.settings.clock === 'wall' ? ctx.wallNow() : ctx.now()
 }
@@ -115,12 +115,12 @@ export const settings = defineSettings([
 
 export type LeaseSettings = SettingsFrom<typeof settings>
 
-/** Under these the clients are busy by themselves; sweeps run with them. */
+/** Settings that make the clients generate requests automatically. Sweeps use them. */
 export const traffic: Partial<LeaseSettings> = { workloadEveryUs: 120 * MS }
 
 /**
- * Values that random runs draw from. Storage that compares nothing is not among them: it promises nothing. And a lease
- * is longer than a read and a write take: where it is not, and nobody renews it, nobody is ever done.
+ * The values that random runs draw their settings from. Storage that checks nothing is excluded, because it guarantees
+ * nothing. Every TTL is longer than a read plus a write: with a shorter one and no renewal, no job would ever finish.
  */
 export const swarm = {
   ttlUs: [400 * MS, 700 * MS, 1_200 * MS],

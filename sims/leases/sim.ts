@@ -1,4 +1,4 @@
-// A lock with a TTL as the lab knows it: everything of this folder, put together.
+// The system definition of the distributed lock with a TTL.
 
 import {
   type DecisionBasis,
@@ -42,7 +42,7 @@ const actions = forClients([
   },
 ])
 
-/** A lock that is given every few milliseconds, on a network and disks that allow it. */
+/** Settings under which the lock is granted every few milliseconds, with a network and disks fast enough for that. */
 const QUICK = {
   ttlUs: 60_000,
   workUs: 4_000,

@@ -1,4 +1,4 @@
-// The words of load and resilience for "What happened".
+// Text for the "What happened" account of the load system.
 
 import { boxPlan } from '../../src/design/plan.ts'
 import {
@@ -19,7 +19,7 @@ import type { LoadSystem, NodeView } from './system.ts'
 
 type View = AccountView<LoadSystem>
 
-/** Shorter queues come and go in a healthy system. */
+/** Shorter queues are normal in a healthy system. */
 const LONG_QUEUE = 10
 
 const REJECTIONS: Readonly<Record<string, string>> = {
@@ -117,7 +117,10 @@ export const account: AccountWords<LoadSystem> = {
   requestFields: { note: 'request', message: 'n' },
 }
 
-/** A timeout passes up the whole call chain. Those that only wait for the next component are not named. */
+/**
+ * True if `server` itself caused the timeout. A timeout propagates up the whole call chain, and components that only
+ * wait for the next one are not blamed.
+ */
 function isAtFault(view: View, caller: string, server: string): boolean {
   const node = view.nodes.find(({ id }) => id === server)!
   const { calls, hangs } = boxPlan(node)
@@ -145,9 +148,9 @@ function findOutages(view: View): readonly Condition[] {
     for (const [box, { to, cache, groups }] of Object.entries(boxPlan(caller).calls)) {
       const reached = to.filter((id) => canTalk(view, caller.id, id)).length
       if (reached === to.length || found.get(box)?.tone === 'stuck') continue
-      // Callers go around a cache that is down.
+      // Callers bypass a cache that is down.
       if (reached === 0 && cache !== undefined) continue
-      // Which of a group's servers are left matters more than how many.
+      // With replica groups, a count of reachable servers says little: it matters which ones are reachable.
       if (reached > 0 && groups !== undefined) continue
       const outage = isQueue(caller)
         ? `No ${box} server [can|could] consume from ${caller.id}`

@@ -1,12 +1,12 @@
-// Who takes part in random runs, and how boxes go wrong in them. All of these systems have capacity to spare, so that service must
-// come back when every fault is healed.
+// The topologies and fault plans of random runs. Every topology has spare capacity, so it must recover once all faults
+// are healed.
 
 import { boxes } from '../../src/design/legacy/grammar1/nodes.ts'
 import type { Command, Dice, FaultPlan, NodeId, Plan, ScenarioNode, Step } from '../../src/kit/index.ts'
 
 export const chaosTopologies: readonly (readonly ScenarioNode[])[] = [
   'users(90/s, 3 tries, 300ms timeout) -> db(2 workers, 10ms, 40 places)',
-  // Little to spare and a long queue: whoever works for those who have given up is busy with that for very long.
+  // Little spare capacity and a long queue: a server that processes abandoned requests takes very long to recover.
   'users(100/s, 400ms timeout) -> db(1 worker, 120/s, 100000 places)',
   'users(60/s, 2 tries, 400ms timeout) -> lb(two choices, checks every 300ms) -> api*3(2 workers, 15ms, 20 places, hedge after 40ms)',
   'users(80/s, 500ms timeout) -> gate:balancer(at most 60/s, bursts of 8) -> api*2(2 workers, 10ms)',
@@ -15,7 +15,7 @@ export const chaosTopologies: readonly (readonly ScenarioNode[])[] = [
   `users(70/s, 400ms timeout) -> lb(least busy, out after 5 errors, out for 500ms) -> api*4(1 worker, 15ms, newest first)
     -> db(4 workers, 5ms, 2 tries, 100ms timeout, backoff 20ms)`,
   'users(90/s, 4 keys, 40% writes, 500ms timeout) -> cache(2s) -> db(4 workers, 5ms)',
-  // Without the cache there is twice as much to do as the store can.
+  // Without the cache, the load is twice the store's capacity.
   'users(100/s, 300 keys, 300ms timeout) -> cache(60s, 300ms timeout) -> db(50/s, 1 worker, 100000 places, tells no deadline)',
   `users(90/s, 500ms timeout) -> lb -> gate*3(at most 60/s, bursts of 8, 1ms)
     -> counter:store(counts for all, 1ms, 50ms timeout); gate -> api(4 workers, 5ms)`,
@@ -27,7 +27,7 @@ export const chaosTopologies: readonly (readonly ScenarioNode[])[] = [
     -> api*6(2 workers, 25ms, scales from 2, target 50%, starts in 300ms, looks every 500ms, window of 3s)`,
 ].map(boxes)
 
-/** What can be wrong with a box, besides being down. */
+/** Ways in which a component can be degraded without being down. */
 const AILMENTS: readonly { readonly name: string; readonly plan: Plan }[] = [
   { name: 'five times slower', plan: { slower: 5 } },
   { name: 'fifty times slower', plan: { slower: 50 } },
@@ -35,7 +35,7 @@ const AILMENTS: readonly { readonly name: string; readonly plan: Plan }[] = [
   { name: 'failing all requests', plan: { errors: 1 } },
 ]
 
-/** One after the other, some boxes are slow or fail for a while. */
+/** A series of faults, each of which makes a random server slow or faulty for a while. */
 const ailing: FaultPlan = {
   settings: [{}],
   steps(dice, { servers, fromUs, untilUs }) {
@@ -52,7 +52,7 @@ function ailment(dice: Dice, servers: readonly NodeId[]): Command {
   return { kind: 'degrade', node: dice.pick(servers), ...dice.pick(AILMENTS) }
 }
 
-/** Everything stands still for as long as it takes until everybody has tried again. */
+/** Pauses all servers long enough for their callers to retry. */
 const outage: FaultPlan = {
   settings: [{}],
   steps(dice, { servers, fromUs }) {
@@ -62,7 +62,7 @@ const outage: FaultPlan = {
   },
 }
 
-/** All boxes restart, and are slow at first. What they had in memory is gone. */
+/** All servers crash and restart with empty memory, and are slow at first. */
 const restart: FaultPlan = {
   settings: [{}],
   steps(dice, { servers, fromUs }) {

@@ -1,5 +1,5 @@
-// What is promised, and the rules that can be left out. All of it is exact, so that it can be checked after every event: averages
-// and percentiles are goals, and are drawn as lines.
+// The guarantees, and the rules that can be disabled. Every guarantee is exact, so that it can be checked after every
+// event. Averages and percentiles are goals instead, and are drawn as lines in the charts.
 
 import { defineGuarantees, defineRules } from '../../src/kit/index.ts'
 

@@ -15,7 +15,10 @@ import type { LoadSystem, NodeView } from './system.ts'
 
 type View = OutcomeView<Truth, LoadSystem>
 
-/** A job is stalled once it is older than this, and than so many service times of the slowest component behind it. */
+/**
+ * A job is stalled once it is older than both `STALLED_US` and `STALLED_SERVICE_TIMES` service times of the slowest
+ * downstream component.
+ */
 const STALLED_US = 5_000_000
 const STALLED_SERVICE_TIMES = 10
 
@@ -49,7 +52,7 @@ function hasKeys(node: NodeView): boolean {
   return node.process === 'users' && usersPlan(node).keys > 0
 }
 
-/** Without keys or jobs, nothing tells a write from a read. */
+/** Without keys or jobs, writes cannot be distinguished from reads. */
 function measuresWrites({ nodes }: View): boolean {
   return (
     nodes.some(isQueue) ||
@@ -124,7 +127,10 @@ function queuedRequests(nodes: readonly NodeView[]): Detail {
   }
 }
 
-/** Not a harm: the goal has a default, which a design that is slow on purpose never agreed to. */
+/**
+ * Reported as a detail and not as a harm, because the p99 target has a default that a deliberately slow design never
+ * chose.
+ */
 function p99OverGoal({ settings }: View, p99Us: number | null): Detail {
   return {
     id: 'p99OverGoalMs',

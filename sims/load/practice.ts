@@ -1,4 +1,4 @@
-// Tasks on the runs of the stories about load.
+// Practice tasks based on the load lessons.
 
 import { broken, nodeNamed, until } from '../../src/kit/index.ts'
 import { invariants } from './guarantees.ts'
@@ -6,7 +6,10 @@ import { queueDisk, runs } from './scenarios/jobs/queued.ts'
 import { answers, degrade, doing, heal, inForce } from './scenarios/measure.ts'
 import type { Practice, Story } from './system.ts'
 
-/** As many users come as before, and that share of them is answered in time. */
+/**
+ * True if, between `fromS` and `toS`, at least `least` requests per second completed and at least `share` of them
+ * succeeded.
+ */
 function answered(story: Story, fromS: number, toS: number, share: number, least: number): boolean {
   const users = answers(story, fromS, toS)
   return users !== null && users.share >= share && users.inTime + users.failed >= least * (toS - fromS)
@@ -34,7 +37,7 @@ export const practice: readonly Practice[] = [
         35_000,
         'db has crashed.',
         'db stayed up throughout.',
-        // It counts from the start of its process.
+        // A crash resets this counter, so a high count shows that db stayed up.
         (story) => (doing(story, 'db', 11, 35)?.served ?? 0) > 1_000,
       ),
     ],

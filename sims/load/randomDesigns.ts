@@ -67,7 +67,7 @@ function users(dice: Dice, name: string): string {
   ])
 }
 
-/** Its rate limit can be below the offered load. */
+/** The balancer's rate limit can be below the offered load. */
 function balancer(dice: Dice): string {
   const limit = maybe(dice, 0.4, limiter(dice, [2.5, 8, 40]))
   return component('lb', dice.pick([1, 1, 2]), [dice.pick(ROUTING), ...healthChecks(dice), ...limit])
@@ -149,7 +149,7 @@ function work(dice: Dice): string[] {
   ]
 }
 
-/** How a caller protects itself from the component. */
+/** Options with which a caller protects itself from the component. */
 function resilience(dice: Dice): string[] {
   const breaker = `breaker at 50%, breaker of ${dice.pick([4, 20])}, tries again after 1s, ${dice.integer(2, 5)} probes`
   return someOf(dice, [

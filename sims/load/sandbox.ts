@@ -58,7 +58,10 @@ function listQuorums(symbol: string, n: number): readonly Choice[] {
   }))
 }
 
-/** For the first replicated database. A control keeps the nodes, so that the user's faults still apply. */
+/**
+ * The controls for the first replicated database. They never change the set of nodes, so that the user's faults still
+ * apply.
+ */
 function listControls(line: string): readonly SettingControl[] {
   const compiled = compile(line)
   if (!compiled.ok) return []
@@ -115,7 +118,7 @@ function crashAfterWrite(id: string, process: ProcessName, role: string): Trigge
 
 export const sandbox: Sandbox<LoadSystem> = {
   guarantee: (_, nodes) => describeGuarantee(nodes),
-  // A text in grammar 1 has no replicated database, but might be read as one.
+  // A grammar 1 design has no replicated database, but grammar 2 might parse its text as having one.
   controls: ({ line }, nodes) => (nodes.some(({ plan }) => plan?.shard) ? listControls(String(line)) : []),
   requests: [
     { action: 'more', title: '10× load', icon: 'more' },

@@ -1,4 +1,4 @@
-// What holds for the whole system. Everything else is said at its boxes.
+// System-wide settings. All other options are set per component.
 
 import { common, defineSettings, MS, type SettingsFrom } from '../../src/kit/index.ts'
 

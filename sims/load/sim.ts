@@ -1,6 +1,7 @@
-// Load and resilience as the lab knows it: everything of this folder, put together.
+// The system definition of load and resilience.
 //
-// Where to begin: boxes/service.ts, what happens to a request inside a box; call/call.ts, how a box asks others.
+// To read the code, start with `defineService`, which handles a request inside a component, and `advanceJob`, which
+// makes a component's outgoing calls.
 
 import { nodesOf } from '../../src/design/legacy/grammar1/nodes.ts'
 import type { DesignSupport } from '../../src/design/support.ts'

@@ -34,7 +34,7 @@ export interface Fields
   state: Breaker['state']
 }
 
-/** Those notes of hosted protocols that this system reads. */
+/** The notes of hosted protocols that this system reads. */
 type ProtocolNotes = Record<
   'replication promotes(primary, epoch, members, previous)' | 'replication dropped',
   string
@@ -44,7 +44,7 @@ type ProtocolNotes = Record<
 type ComponentTimer =
   `${'timeout' | 'probe' | 'check' | 'sweep' | 'extend' | 'commit' | 'heartbeat'} ${string}`
 
-/** Its disk is that of its protocol. */
+/** A database node's disk belongs to its hosted protocol. */
 type DatabaseNode = { disk: Versions; memory: DatabaseMemory }
 
 export interface LoadSystem {

@@ -1,4 +1,4 @@
-// Exact figures for a stretch of a run, such as the time around a failure drill: the difference between two marks.
+// Exact figures for an interval of a run, such as a failure drill, computed as the difference between two marks.
 
 import { boxPlan } from '../../src/design/plan.ts'
 import type { OutcomeView } from '../../src/kit/index.ts'
@@ -32,10 +32,10 @@ interface Totals {
 /** A request counts in the window in which it ends, and a write in the one in which it is lost or duplicated. */
 export interface Window extends Counts {
   readonly errorRate: number | null
-  /** Of successful requests, within 2%. */
+  /** Latency percentiles of successful requests, accurate to within 2%. */
   readonly p50Ms: number | null
   readonly p99Ms: number | null
-  /** Those with workers, the one with the busiest server first. */
+  /** The components that have workers, ordered by the utilization of their busiest server, highest first. */
   readonly components: readonly ComponentUsage[]
 }
 
@@ -48,7 +48,7 @@ export interface ComponentUsage {
   readonly busiest: string
 }
 
-/** A world will do as the view. */
+/** Takes a snapshot of the run's totals. A `World` can be passed as the view. */
 export function mark({
   nowUs,
   nodes,
@@ -77,7 +77,7 @@ export function mark({
 }
 
 export function measureBetween(from: Mark, to: Mark): Window {
-  // A lost write can turn up again after a later failover.
+  // A count can decrease, because a later failover can restore a lost write.
   const grown = (key: keyof Counts) => [key, Math.max(0, to.counts[key] - from.counts[key])]
   const counts: Counts = Object.fromEntries((Object.keys(to.counts) as (keyof Counts)[]).map(grown))
   const latencies = to.latencies.map((count, i) => count - (from.latencies[i] ?? 0))

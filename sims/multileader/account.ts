@@ -1,4 +1,4 @@
-// The words of multi-leader replication for "What happened".
+// Text for the "What happened" account of multi-leader replication.
 
 import {
   type AccountView,
@@ -60,7 +60,10 @@ export const account: AccountWords<System> = {
   },
 }
 
-/** An overdraft or a returning item has no single request, so the latest update stands for it. */
+/**
+ * The operation that a harm is attributed to. An overdraft or a resurrected item has no single cause, so the latest
+ * update is used.
+ */
 function findHarmed(row: number, { truth, history }: View): Operation | undefined {
   const wrong = truth.wrong.findLast(({ incident }) => incident.row === row)
   if (wrong !== undefined) return history[wrong.operation]
@@ -138,7 +141,7 @@ function reply({ id, f, client, key, outcome, result }: Operation, { truth }: Vi
   return `${verb} while only ${listNodes(holders)} had it`
 }
 
-/** `value` is formatted: "jam+tea". */
+/** `value` is a formatted cart, such as "jam+tea". */
 function describeCart(value: string): string {
   return value === 'empty' ? 'an empty cart' : `a cart containing ${listed(value.split('+'))}`
 }

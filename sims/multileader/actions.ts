@@ -1,4 +1,4 @@
-// The commands that a client takes, their validation, and the menu entries that give them.
+// Client commands, their validation, and the menu entries that issue them.
 
 import * as kit from '../../src/kit/index.ts'
 import { formatTask } from './protocol/text.ts'
@@ -10,7 +10,7 @@ const CLOCK_SKEW_S = 2
 const MAX_AMOUNT = 1_000_000
 const NAME_RULE = 'a name of up to 16 letters and digits that starts with a letter'
 
-/** The key of the operations that have only one. */
+/** The fixed key of each operation, or null if the operation accepts any key. */
 const KEYS: ReadonlyMap<string, string | null> = new Map([
   ['read', null],
   ['write', null],

@@ -1,4 +1,4 @@
-// Multi-leader replication: all parts of this folder, put together.
+// Defines the multi-leader replication system.
 
 import * as kit from '../../src/kit/index.ts'
 import { actions, describeOrder, nodeActions, orderProblem } from './actions.ts'
@@ -65,7 +65,8 @@ export const sim = kit.defineSim<System>({
     observer,
     outcome,
     isAnswer: ({ outcome }) => outcome === 'ok' || outcome === 'fail',
-    // The checkers give no verdict on a history with cart or balance updates, but would misjudge reads of those keys alone.
+    // The checkers give no verdict on a history with cart or balance updates, but would misjudge one that only reads
+    // those keys. Those reads are therefore excluded.
     judged: {
       meant: (history) => history.filter(({ f, key }) => f !== 'read' || (key !== CART && key !== BALANCE)),
     },

@@ -1,4 +1,4 @@
-// This system's messages, notes and state, and the kit's types bound to them.
+// Message, note and state types of multi-leader replication, and the kit types specialized for them.
 
 import type * as kit from '../../src/kit/index.ts'
 import { CLIENT_NOTES } from '../../src/kit/index.ts'
@@ -19,7 +19,7 @@ export type Reply = {
   vector: Vector
   text: string
 }
-/** A trace keeps only the scalars of a message, so `text` and `hue` are what the page draws it from. */
+/** The trace stores only a message's scalar fields, so the UI draws this message from `text` and `hue`. */
 export type Replicate = { type: 'Replicate' | 'Repair'; writes: readonly Write[]; text: string; hue: kit.Hue }
 export type Digest = { type: 'Digest'; vector: Vector }
 export type Message = Request | Reply | Replicate | Digest
@@ -66,11 +66,14 @@ type Fields = Record<'client' | 'from' | 'home' | 'peer' | 'region' | 'actor', k
   >
 
 export interface RegionDisk {
-  /** Every write that the region has applied, in the order in which it did. */
+  /** Every write that the region has applied, in the order applied. */
   log: Write[]
   /** The last update request of each client, and whether it was approved. */
   executed: Readonly<Record<kit.NodeId, { readonly id: number; readonly isOk: boolean }>>
-  /** Null on the region's first disk, where the actor is the region. Empty on a replacement until the region boots. */
+  /**
+   * The name under which the region counts its writes. Null on the original disk, where the region id is used. Empty on
+   * a replacement disk until the region boots.
+   */
   actor: string | null
 }
 

@@ -1,4 +1,4 @@
-// The words of Paxos for "What happened".
+// Paxos-specific text for "What happened".
 
 import {
   type AccountView,

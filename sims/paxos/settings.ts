@@ -1,4 +1,4 @@
-// What can be configured, and the values that random runs draw from.
+// Paxos settings, and the values that chaos testing picks from.
 
 import { common, defineSettings, MS, type SettingsFrom, type Swarm } from '../../src/kit/index.ts'
 

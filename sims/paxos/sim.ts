@@ -1,4 +1,4 @@
-// Single-decree Paxos as the lab runs it.
+// Defines the single-decree Paxos system.
 
 import * as kit from '../../src/kit/index.ts'
 import { invariants, rules } from './guarantees.ts'

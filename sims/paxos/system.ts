@@ -1,4 +1,4 @@
-// The messages and state of Paxos, and the kit's types bound to them.
+// Message and state types of Paxos, and the kit types specialized for them.
 
 import type * as kit from '../../src/kit/index.ts'
 import type { invariants, rules } from './guarantees.ts'
@@ -6,7 +6,7 @@ import type { Truth } from './observer/observer.ts'
 import type { PaxosSettings } from './settings.ts'
 import type { notes } from './view/words.ts'
 
-/** In place of a register's key: a leader prepares all registers at once. */
+/** Wildcard register key, with which a leader prepares all registers at once. */
 export const ALL_KEYS = '*'
 
 export type Proposal = { readonly key: string; readonly ballot: number; readonly value: number }
@@ -23,7 +23,7 @@ export type Result = {
   status: 'written' | 'taken' | 'read'
 }
 export type Prepare = { type: 'Prepare'; key: string; ballot: number }
-/** `value` repeats the accepted value of a single register for display, because the trace keeps no lists. */
+/** `value` repeats the accepted value of a single register for display, because the trace does not store arrays. */
 export type Promised = {
   type: 'Promised'
   key: string
@@ -61,10 +61,10 @@ export interface AcceptorMemory {
 /** A request that waits for a register's value. `value` is null for a read. */
 export type Waiter = { n: number; value: number | null }
 
-/** A proposer's work on one register, or its election as the leader of `ALL_KEYS`. */
+/** A proposer's attempt to get a value chosen for one register or, if `key` is `ALL_KEYS`, to become the leader. */
 export interface Attempt {
   readonly key: string
-  /** What it proposes if it is free to choose. */
+  /** The value to propose if no promise reports an accepted one. */
   readonly preferred: number
   phase: 'prepare' | 'accept' | 'backoff' | 'forwarded' | 'queued'
   ballot: number
@@ -79,12 +79,12 @@ export interface Attempt {
   dueUs: number
 }
 
-/** The highest ballot that it has used. */
+/** `ballot` is the highest ballot that the proposer has used. */
 export type ProposerDisk = { ballot: number }
 export interface ProposerMemory {
   highestSeen: number
   attempts: Record<string, Attempt>
-  /** Set while it is the leader: its phase 1, which covers all registers. */
+  /** The result of the leader's phase 1, which covers all registers. Null unless this proposer is the leader. */
   term: Pick<Attempt, 'ballot' | 'reported'> | null
   /** By client: the read in progress, and the acceptors that have reported an empty register. */
   reads: Record<kit.NodeId, { n: number; replies: kit.NodeId[] }>
@@ -100,7 +100,10 @@ export type ClientMemory = kit.RetryingMemory<Task> & {
   proposer: kit.NodeId
   /** The id of the last operation that got a reply, or -1. */
   finished: number
-  /** The register that automatic operations use, as a fraction that grows with time. */
+  /**
+   * Selects the register for automatic operations, after rounding down. Grows with time if clients compete, otherwise
+   * with each write.
+   */
   position: number
   positionUs: number
 }

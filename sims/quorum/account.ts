@@ -1,4 +1,4 @@
-// The quorum store's words for "What happened".
+// Quorum-specific text for "What happened".
 
 import {
   type AccountView,
@@ -64,7 +64,10 @@ function ringIn({ nodes }: View): readonly NodeId[] {
   return nodesRunning(nodes, 'replica').map(({ id }) => id)
 }
 
-/** Looks at the client and the key with the fewest replicas within reach of one coordinator. */
+/**
+ * Reports availability for the worst case: the client and key with the fewest replicas reachable through any one
+ * coordinator.
+ */
 function conditions(view: View): readonly Condition[] {
   const ring = ringIn(view)
   const { copies, r, w, isStrict } = needsOf('default', ring.length, view.settings)

@@ -1,4 +1,4 @@
-// What people build a leaderless store from.
+// Node kinds, presets and defaults for building a custom leaderless store.
 
 import { CLIENT_KIND, nodeKind, type OwnCluster } from '../../src/kit/index.ts'
 

@@ -1,5 +1,5 @@
-// The promises. Each is made to operations answered by full quorums of the N; what a person chooses to do without is
-// named, so that nobody takes a tick for a promise that was never made.
+// The guarantees of the quorum store. Each applies to operations served by full quorums of the N home replicas.
+// `unless` names the setting that waives a guarantee, so that the UI does not show it as holding.
 
 import { defineGuarantees } from '../../src/kit/index.ts'
 import type { QuorumSettings } from './settings.ts'

@@ -1,5 +1,5 @@
-// Leaderless replication behind a database of a design: strict quorums, last write wins, and read repair. A write first
-// reads the key, as this system's client does, and its value is also its stamp.
+// Leaderless replication as the protocol of a database component in a design: strict quorums, last write wins and read
+// repair. A write first reads the key, as this system's own client does. The written value doubles as its timestamp.
 
 import type { HostedProtocol } from '../../src/kit/index.ts'
 import type { Get, GetReply, Put, PutReply, QuorumMessage } from './protocol/messages.ts'

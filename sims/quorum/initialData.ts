@@ -1,4 +1,4 @@
-// What the copies hold before the first client asks. A node that lacks a key says nothing of it.
+// The values that the replicas hold before the first request. A node that lacks a key is ignored for that key.
 
 import type { Before, Json } from '../../src/kit/index.ts'
 import type { Disk } from './protocol/state.ts'

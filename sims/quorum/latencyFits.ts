@@ -1,12 +1,13 @@
-// Latencies as they were measured in production and fitted by Bailis and others ("Probabilistically Bounded Staleness for
-// Practical Partial Quorums", VLDB 2012, table 3): one way, for writes (W), acknowledgements (A), reads (R) and answers (S).
+// Latency distributions fitted to production measurements by Bailis et al. ("Probabilistically Bounded Staleness for
+// Practical Partial Quorums", VLDB 2012, table 3). They are one-way latencies for writes (W), acknowledgements (A),
+// reads (R) and read responses (S).
 
 import type { Distribution } from '../../src/kit/index.ts'
 import type { QuorumMessage } from './protocol/messages.ts'
 
 export type Fit = 'ssd' | 'disk' | 'ymmr'
 
-/** A Pareto body and an exponential tail of this rate (per ms), both `plusUs` later. */
+/** A mixture of a Pareto body and an exponential tail. `rate` is the tail's rate per ms. */
 interface Shape {
   readonly paretoShare: number
   readonly minMs: number
@@ -36,7 +37,10 @@ function latency({ paretoShare, minMs, shape, rate }: Shape, plusUs: number): Di
 
 const NONE: Distribution = { kind: 'constant', us: 0 }
 
-/** By message type, on a link that adds `plusUs`. Clients stand beside the node they ask, as the paper's do. */
+/**
+ * The latency of each message type on a link that adds `plusUs`. As in the paper, there is no latency between a client
+ * and its coordinator.
+ */
 export function legsOf(fit: Fit, plusUs = 0): Readonly<Record<QuorumMessage['type'], Distribution>> {
   const write = latency(FITS[fit].write, plusUs)
   const other = latency(FITS[fit].other, plusUs)

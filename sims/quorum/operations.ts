@@ -1,4 +1,4 @@
-// How an operation reads: what was asked, at which level, and what came back.
+// Display text for an operation: the request, its consistency level and its result.
 
 import type { Operation } from '../../src/kit/index.ts'
 import { REFUSED } from './protocol/client.ts'

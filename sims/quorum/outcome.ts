@@ -1,4 +1,5 @@
-// What leaderless replication adds to the outcome of a run. Duplicates are not measured: a retry carries the same version.
+// Outcome findings specific to leaderless replication. Duplicates are not measured, because a retry carries the same
+// version.
 
 import { countWrongAnswers, type Findings, type OutcomeView } from '../../src/kit/index.ts'
 import type { Truth } from './observer/truth.ts'

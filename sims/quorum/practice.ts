@@ -1,10 +1,10 @@
-// Tasks on the runs of the stories about leaderless replication.
+// Practice tasks based on the leaderless replication lessons.
 
 import { MS, operation, until } from '../../src/kit/index.ts'
 import { noted } from './scenarios/store.ts'
 import type { Practice, Story, StoryNote } from './system.ts'
 
-/** A client is told this value by a read. */
+/** The first note in which this client's read returns `value`, from `fromUs` on. Null if there is none. */
 function readOf(story: Story, client: string, value: number, fromUs = 0): StoryNote<'readDone'> | null {
   return noted(story, 'readDone', client, fromUs, ({ fields }) => fields.value === String(value))
 }

@@ -7,7 +7,7 @@ import type { QuorumSystem } from './system.ts'
 /** More buttons would not fit in a row. Inspect has the full range. */
 const MAX_COPIES = 5
 
-/** A read that waits for its write-back needs W replicas, so R = 1 goes without it. */
+/** Turns write-back off for R = 1 and on otherwise, because a read that writes back needs W replicas. */
 function withReadRepair({ title, options }: SettingControl): SettingControl {
   return {
     title,

@@ -1,4 +1,4 @@
-// What a person can change about the store, its network, its disks and its clients.
+// Settings for the quorum store, its network, its disks and its clients.
 
 import {
   common,
@@ -171,7 +171,7 @@ export function network(settings: QuorumSettings): NetworkOptions {
   return latencies === 'uniform' ? even : { ...even, legs: () => legsOf(latencies) }
 }
 
-/** What a run of chaos draws from. Every value of these keeps every promise that it makes. */
+/** The values that chaos testing picks from. No combination should violate a guarantee that applies to it. */
 export const swarm = {
   workloadEveryUs: [20 * MS, 60 * MS, 250 * MS],
   asks: ['all', 'all', 'enough'],

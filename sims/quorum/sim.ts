@@ -1,4 +1,4 @@
-// The quorum store as the lab knows it: everything of this folder, put together.
+// Defines the leaderless quorum store system.
 
 import {
   defineSim,
@@ -81,7 +81,8 @@ export const sim = defineSim<QuorumSystem>({
   checks: { invariants, observer, outcome, judged: { before } },
   chaos: {
     swarm,
-    // Where all nodes keep all keys there are no stand-ins; among many, most keep nothing of a key.
+    // Covers both extremes: small clusters have no fallback nodes, and in a large one most nodes are not replicas of a
+    // given key.
     chaosTopologies: [null, null, null, topology(2, 2), topology(3, 2), topology(3, 2), topology(9, 4)],
   },
   controls: { sandbox: () => import('./sandbox.ts').then(({ sandbox }) => sandbox), actions },

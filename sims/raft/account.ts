@@ -1,4 +1,4 @@
-// Raft's words for "What happened".
+// Raft-specific text for "What happened".
 
 import {
   type AccountView,
@@ -90,7 +90,7 @@ export const account: AccountWords<RaftSystem> = {
   reply,
 }
 
-/** The highest term first. */
+/** The running servers that consider themselves the leader, highest term first. */
 function leadersIn({ nodes }: View): readonly ServerView[] {
   const leaders = nodes.filter(isRunning).filter(({ memory }) => memory.role === 'leader')
   return leaders.sort((a, b) => b.disk.currentTerm - a.disk.currentTerm)
@@ -151,7 +151,7 @@ function reply(operation: Operation, view: View): string | null {
   return `Committed on ${voters.length - lacking.length} of ${counted(voters.length, 'node')}`
 }
 
-/** After a timeout, the answer may come from another server than the one that the user asked. */
+/** After a timeout, the reply may come from a different server than the one that the user chose. */
 function describeRetriedRead(read: Operation, { nodes, settings }: View): string | null {
   const { client, key, result, invokedUs, completedUs } = read
   const memory = nodes.find((node) => node.process === 'client' && node.id === client)?.memory

@@ -1,4 +1,4 @@
-// What people build a Raft cluster from.
+// Node kinds, presets and defaults for building a custom Raft cluster.
 
 import {
   CLIENT_KIND,

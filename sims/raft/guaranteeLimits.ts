@@ -1,4 +1,4 @@
-// What is not promised under some settings, and why.
+// Explains why certain settings waive a liveness guarantee.
 
 import type { RaftSettings } from './settings.ts'
 
@@ -10,7 +10,7 @@ export function whyMayStay({ checkQuorum }: RaftSettings): string | null {
   return checkQuorum === true ? null : 'CheckQuorum is off'
 }
 
-/** §5.6: votes must come back well within an election timeout, and well within the range from which that is drawn. */
+/** §5.6: the round trip of a vote must be well below both the election timeout and the width of its random range. */
 export function whyMayNotElect(settings: RaftSettings): string | null {
   const { electionMinUs, electionMaxUs, latencyMaxUs, diskSyncUs } = settings
   const isTimely = Math.min(electionMinUs, electionMaxUs - electionMinUs) >= 4 * (latencyMaxUs + diskSyncUs)

@@ -1,5 +1,5 @@
-// The promises: the five properties of Figure 3 under their names, what clients see, and what must come about in the
-// end. Here in words; the observer checks them after every event.
+// Descriptions of Raft's guarantees: the five properties of Figure 3, client-visible guarantees, and liveness. The
+// observer checks them after every event.
 
 import { defineGuarantees } from '../../src/kit/index.ts'
 import { whyMayNotElect, whyMayStall, whyMayStay } from './guaranteeLimits.ts'

@@ -1,4 +1,4 @@
-// Raft behind a database of a design, with the options that production systems such as TiKV use.
+// Raft as the protocol of a database component in a design, with the options that production systems such as TiKV use.
 
 import type { HostedProtocol } from '../../src/kit/index.ts'
 import { valueAtKey } from './protocol/machine.ts'
@@ -15,14 +15,14 @@ const server: typeof raft = {
   boot(disk, ctx) {
     const memory = raft.boot(disk, ctx)
     if (disk.currentTerm > 0 || disk.isReplacement) return memory
-    // It has never had a leader to stay loyal to.
+    // A new server has never had a leader, so leader stickiness must not delay the first election.
     memory.leaderHeardUs -= ctx.settings.electionMinUs
     if (ctx.group('server')[0] === ctx.id) ctx.setTimer('election', 0)
     return memory
   },
 }
 
-/** Snapshots are off, so an entry's index is its place in the log. */
+/** Snapshots are off, so an entry's index is its 1-based position in the log array. */
 export const hosted: HostedProtocol<Disk, Memory> = {
   id: 'raft',
   server,

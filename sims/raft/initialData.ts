@@ -1,5 +1,5 @@
-// What clients of before have left in the logs. What all servers have is agreed on; of the rest nobody can say whether it
-// will ever be committed.
+// The initial state implied by preloaded logs. Entries that all servers have count as applied. The others may or may
+// not ever be committed.
 
 import type { Before, Json } from '../../src/kit/index.ts'
 import { execute, freshMachine, isWrite } from './protocol/machine.ts'
@@ -18,7 +18,7 @@ export function before(disks: readonly Json[]): Before {
   return { held: machine.values, unsettled: distinct(logs, agreed) }
 }
 
-/** Entries of the same index and term are the same entry. */
+/** The distinct writes from position `from` on. Entries with the same index and term are identical. */
 function distinct(logs: readonly (readonly Entry[])[], from: number): Before['unsettled'] {
   const entries = new Map<string, Entry>()
   for (const log of logs)

@@ -1,4 +1,5 @@
-// Rules of snapshots, members, hand-over and sessions that can be left out: mistakes that are easily made beyond Figure 2.
+// Bugs that can be enabled in snapshots, membership changes, leadership transfer and sessions: common mistakes beyond
+// Figure 2.
 
 import { defineRules } from '../../src/kit/index.ts'
 

@@ -1,4 +1,4 @@
-// What Raft adds to the outcome of a run.
+// Outcome findings specific to Raft.
 
 import { countWrongAnswers, type Findings, incidentsAt, type OutcomeView } from '../../src/kit/index.ts'
 import type { Truth } from './observer/truth.ts'

@@ -1,4 +1,4 @@
-// Tasks on the runs of Raft's stories.
+// Practice tasks based on the Raft lessons.
 
 import { broken, MS, until } from '../../src/kit/index.ts'
 import { invariants } from './guarantees.ts'
@@ -6,7 +6,7 @@ import { isServer, leads, termsOf } from './scenarios/cluster.ts'
 import { operationPractice } from './scenarios/operations/practice.ts'
 import type { Practice, Story, StoryNote } from './system.ts'
 
-/** A server is elected while another one still leads. */
+/** The first election won while another server still considers itself the leader. */
 function secondLeader(story: Story): StoryNote<'elected'> | null {
   const servers = story.nodes.filter(isServer).map(({ id }) => id)
   const isSecond = ({ node, row }: StoryNote) =>
@@ -14,7 +14,7 @@ function secondLeader(story: Story): StoryNote<'elected'> | null {
   return story.first('elected', isSecond)
 }
 
-/** A term had candidates and no leader: the first candidate of a later term shows it. */
+/** Detects a split vote: the first candidacy that follows a term with several candidates and no leader. */
 function lostTerm(story: Story, fromUs: number): StoryNote<'candidate'> | null {
   return story.first(
     'candidate',

@@ -1,8 +1,8 @@
-// What a person can change about a Raft cluster, its network, its disks and its clients.
+// Settings for a Raft cluster, its network, its disks and its clients.
 
 import { common, defaultsOf, defineSettings, MS, type SettingsFrom } from '../../src/kit/index.ts'
 
-/** An entry of a log changes at most this far from the end in one event; observers rely on it. */
+/** One event changes at most this many entries at the end of a log. The observer relies on this bound. */
 export const MAX_ENTRIES_PER_MESSAGE = 64
 
 export const settings = defineSettings([

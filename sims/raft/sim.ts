@@ -1,4 +1,4 @@
-// Raft as the lab knows it: everything of this folder, put together.
+// Defines the Raft system.
 
 import { defineSim, type Electorate, forClients, hueOf, READ, WRITE, withOwn } from '../../src/kit/index.ts'
 import { own } from './cluster.ts'
@@ -26,7 +26,7 @@ import { nodeActions } from './view/nodeActions.ts'
 import { answer, picture } from './view/picture.ts'
 import { matchNotes, readNote, words } from './view/words.ts'
 
-/** All servers in one rack, and a new leader within a few hundredths of a second. */
+/** Settings for a single rack, where a failover takes tens of milliseconds. */
 const quickFailover = {
   latencyMinUs: 100,
   latencyMaxUs: 1_000,

@@ -1,4 +1,4 @@
-// This system's names and types, and the kit's types bound to them.
+// Raft's system type, and the kit types specialized for it.
 
 import type * as kit from '../../src/kit/index.ts'
 import type { invariants } from './guarantees.ts'
@@ -27,7 +27,7 @@ export interface Fields
   otherValue: kit.Scalar
   votedFor: kit.NodeId | null
   session: string | null
-  /** What a refusal compared: a term, an index, or the server that already has the vote. */
+  /** The value that caused a refusal: a term, an index, or the server that already has the vote. */
   theirs: number | kit.NodeId
   part: 'values' | 'sessions'
 }

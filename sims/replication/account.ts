@@ -1,4 +1,4 @@
-// Replication's words for "What happened".
+// Replication-specific text for "What happened".
 
 import {
   type AccountView,

@@ -1,4 +1,4 @@
-// What a person can tell replicas and clients to do.
+// The actions that the user can trigger on replicas and clients.
 
 import { forClients, nextValue, nodesRunning, type Operation, WRITE } from '../../src/kit/index.ts'
 import { configurationOf } from './protocol/state.ts'
@@ -68,7 +68,10 @@ function believesItLeads({ disk, memory, id }: NodeView<'replica'>): boolean {
   return memory?.isActive === true && configurationOf({ disk, memory })?.members[0] === id
 }
 
-/** The one in charge; of several that believe it, the one of the highest epoch. */
+/**
+ * The current primary, or null. If several replicas consider themselves primary, returns the one with the highest
+ * epoch.
+ */
 export function inCharge(nodes: readonly NodeView[]): string | null {
   const leaders = nodesRunning(nodes, 'replica').filter(believesItLeads)
   leaders.sort((a, b) => b.memory!.configuration!.epoch - a.memory!.configuration!.epoch)

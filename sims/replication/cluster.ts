@@ -1,4 +1,4 @@
-// What people build a primary with its backups, or a chain, from.
+// Node kinds, presets and settings for user-built primary-backup and chain clusters.
 
 import { CLIENT_KIND, nodeKind, type OwnCluster } from '../../src/kit/index.ts'
 

@@ -3,7 +3,7 @@
 import { answersNeeded, canKeepPrimary, countAnswers, fencedMembers } from './protocol/failover.ts'
 import type { NodeView } from './system.ts'
 
-/** Null unless the master is waiting for more answers because of a disk loss. */
+/** Null unless the master is waiting for more replies because of a disk loss. */
 export function explainBlockedFailover(nodes: readonly NodeView[]): string | null {
   const master = nodes.find((node) => node.process === 'master')
   const fenced = master?.memory?.change?.fenced

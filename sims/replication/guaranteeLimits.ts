@@ -1,9 +1,12 @@
-// What the settings promise. Acknowledgement after none promises nothing about a failover; reads anywhere promise nothing
-// about their age. Each answer says why not, or null: it is promised.
+// The settings under which each guarantee applies. For example, async replication gives no durability across a
+// failover, and replica reads give no freshness. Each function returns the reason why its guarantee does not apply, or
+// null if it does.
 
 import type { ReplicationSettings } from './settings.ts'
 
-/** An acknowledged write survives any crash that leaves the disks. */
+/**
+ * Why an acknowledged write might not survive a crash that leaves the disks intact. null if durability is guaranteed.
+ */
 export function whyNotDurable(settings: ReplicationSettings): string | null {
   const { whenCutOff, conflicts } = settings
   if (whenCutOff === 'answer' && conflicts === 'lastWriter')
@@ -11,7 +14,7 @@ export function whyNotDurable(settings: ReplicationSettings): string | null {
   return whyLogsMayPart(settings)
 }
 
-/** What one replica knows to be committed is what all come to hold. */
+/** Why replicas might commit different entries at the same index. null if their logs cannot diverge. */
 export function whyLogsMayPart(settings: ReplicationSettings): string | null {
   const { protocol, acks, semiSyncTimeoutUs, failover } = settings
   if (protocol === 'chain') return null
@@ -23,14 +26,14 @@ export function whyLogsMayPart(settings: ReplicationSettings): string | null {
     : 'manual failover can promote a replica that lacks writes'
 }
 
-/** There is one history that everybody sees. */
+/** Why clients might not all observe a single history. null if they must. */
 export function whyNotOneHistory(settings: ReplicationSettings): string | null {
   const { whenCutOff } = settings
   if (whenCutOff === 'answer') return 'a replica that is cut off still answers'
   return whyNotDurable(settings)
 }
 
-/** Also of reads that ask for no more than the settings say. */
+/** Why a read at the default consistency level might be stale. null if it cannot be. */
 export function whyNotFresh(settings: ReplicationSettings): string | null {
   const { reads } = settings
   return reads === 'anywhere'

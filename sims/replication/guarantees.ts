@@ -1,5 +1,5 @@
-// The promises: what a client may rely on, and what the replicas owe each other so that it may. In words here; the
-// observer checks them after every event. Some are made only under some settings.
+// The guarantees of replication: what clients can rely on, and the replica invariants behind it. The observer checks
+// them after every event. Some apply only under certain settings.
 
 import { defineGuarantees } from '../../src/kit/index.ts'
 import { whyLogsMayPart, whyNoSession, whyNotDurable, whyNotFresh, whyNotOnce } from './guaranteeLimits.ts'

@@ -1,4 +1,4 @@
-// Primary-replica replication behind a database of a design.
+// Adapts primary-replica replication to run inside a design's database component.
 
 import type { HostedProtocol, NodeState } from '../../src/kit/index.ts'
 import { defaultsOf } from '../../src/kit/index.ts'
@@ -15,7 +15,10 @@ import { settings } from './settings.ts'
 import { arrival, describe, look } from './view/describe.ts'
 import { words } from './view/words.ts'
 
-/** The host spends the service time. A new primary reports as soon as a replica answers, not at its next heartbeat. */
+/**
+ * The replica without its service time, which the host models. A new primary reports as soon as a replica replies, not
+ * at its next heartbeat.
+ */
 const { serviceUs: _, ...untimed } = replica
 const server: typeof replica = {
   ...untimed,
@@ -26,7 +29,10 @@ const server: typeof replica = {
   onSynced: (state, ctx) => announceCommits(state, ctx, () => replica.onSynced!(state, ctx)),
 }
 
-/** Otherwise a synchronous replica would hide a write that it has from its readers until the next write or heartbeat. */
+/**
+ * Handles an event, then sends any new commit index immediately. Otherwise a synchronous replica would hide a stored
+ * write from its readers until the next write or heartbeat.
+ */
 function announceCommits(state: State, ctx: ReplicaCtx, handleEvent: () => void): void {
   const { acks, reads } = ctx.settings
   if (acks === 'none' || reads !== 'anywhere') return handleEvent()

@@ -1,4 +1,4 @@
-// Tasks on the runs of the stories about replication and failover.
+// Practice tasks based on the replication and failover lessons.
 
 import { isWaiting, MS, operation } from '../../src/kit/index.ts'
 import { told } from './scenarios/cluster.ts'
@@ -10,7 +10,7 @@ const writeLost: GoalPart = {
   say: 'The write {write} was acknowledged and is lost: {primary}, the new primary, does not have it.',
 }
 
-/** A client is told this value within a stretch of time. */
+/** A goal that is met when the client receives this value before `untilMs`. */
 function toldIn(
   client: string,
   value: number | string,

@@ -1,4 +1,4 @@
-// What pictures, numbers and answers to "why not?" ask of all replicas at one moment: who acts, who lags.
+// Cluster-wide queries for pictures, metrics and explanations: the current primary, lease state and replication lag.
 
 import { configurationOf, isFirst, type Memory } from './protocol/state.ts'
 import type { PictureView } from './system.ts'
@@ -11,7 +11,10 @@ export function replicasIn(view: PictureView): readonly Replica[] {
   return view.nodes.filter((node) => node.process === 'replica')
 }
 
-/** The one in charge: of those that believe it, the one of the highest epoch. */
+/**
+ * The current primary: of the replicas that consider themselves the active primary, the one with the highest epoch.
+ * null if there is none.
+ */
 export function chiefOf(replicas: readonly Replica[]): LiveReplica | null {
   const able = replicas.filter(
     (each): each is LiveReplica => each.memory?.isActive === true && isFirst(each as LiveReplica, each.id),
@@ -26,24 +29,24 @@ function epochOf(replica: LiveReplica): number {
   return configurationOf(replica)?.epoch ?? 0
 }
 
-/** By its own clock, its lease has expired, or it got none in time after it started. */
+/** Whether, by the replica's own clock, its lease has expired or it got none in time after starting. */
 export function isLeaseExpired({ memory, clock }: Replica): boolean {
   return memory !== null && clock.monotonicUs >= memory.cutOffFromUs
 }
 
-/** It has also noticed the expiry, which a paused replica has not. */
+/** Whether the lease has expired and the replica has handled the expiry, which a paused replica has not. */
 export function isCutOffAt(replica: Replica): boolean {
   return replica.timers.lease === undefined && isLeaseExpired(replica)
 }
 
-/** Entries that the one in charge takes for done and this one does not show. */
+/** The number of entries that the primary has committed and this replica has not applied. */
 export function lagOf(replica: Replica, replicas: readonly Replica[]): number {
   const chief = chiefOf(replicas)
   if (chief === null || replica.memory === null) return 0
   return Math.max(0, chief.memory.commitIndex - replica.memory.machine.applied)
 }
 
-/** A latency fault on this link in particular, not on the whole network. */
+/** Whether a latency fault targets this link specifically, rather than the whole network. */
 export function hasSlowLink({ faults }: Pick<PictureView, 'faults'>, from: string, to: string): boolean {
   return faults.some(
     ({ command }) =>

@@ -1,4 +1,4 @@
-// The rules that can be left out, each with the promise that breaks without it.
+// The protocol rules that can be deliberately broken, each with the guarantee that then fails.
 
 import { defineRules } from '../../src/kit/index.ts'
 

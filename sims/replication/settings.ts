@@ -1,9 +1,8 @@
-// What a person can change about the replicas, their master, the network, the disks and the clients, and from that what
-// a write has to wait for.
+// The settings for replicas, master, network, disks and clients, and the number of acks that a write needs under them.
 
 import { common, defineSettings, MS, type SettingsFrom } from '../../src/kit/index.ts'
 
-/** Replicas besides the one that took it that must have a write on disk before its client is told. */
+/** How many replicas besides the primary must have a write on disk before it is acknowledged to the client. */
 export function acksFor(
   { protocol, acks, acksNeeded, semiSyncTimeoutUs }: ReplicationSettings,
   members: number,
@@ -11,7 +10,7 @@ export function acksFor(
 ): number {
   if (protocol === 'chain' || acks === 'all') return members - 1
   const wanted = acks === 'none' ? 0 : acks === 'one' ? 1 : acksNeeded
-  // Who falls back when nobody answers need not wait for replicas that are not there.
+  // With a semi-sync timeout, the required acks are capped by the current members rather than by all replicas.
   return Math.min(wanted, (semiSyncTimeoutUs > 0 ? members : replicas) - 1)
 }
 
@@ -200,6 +199,6 @@ export const settings = defineSettings([
 ])
 
 export type ReplicationSettings = SettingsFrom<typeof settings> & {
-  /** The minimum time between two batches of entries. Only hosted.ts sets it. */
+  /** The minimum time between two batches of entries. Set only when the protocol runs inside a design's database. */
   readonly batchIntervalUs?: number
 }

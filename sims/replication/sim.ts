@@ -1,4 +1,4 @@
-// Replication as the lab knows it: everything of this folder, put together.
+// Assembles the replication sim from its processes, checks, views and scenarios.
 
 import {
   type DecisionBasis,
@@ -27,7 +27,10 @@ import { label } from './view/operationText.ts'
 import { answer, picture } from './view/picture.ts'
 import { words } from './view/words.ts'
 
-/** A failover within a few messages, on a network and disks that allow it. */
+/**
+ * Chaos corner case: a fast network and fast disks, with leases so short that a failover takes only a few message
+ * delays.
+ */
 const QUICK = {
   leaseUs: 15_000,
   heartbeatUs: 4_000,
@@ -36,7 +39,7 @@ const QUICK = {
   diskSyncUs: 200,
 }
 
-/** Leases so long that clocks run apart meanwhile, and a failover that is over before they meet again. */
+/** Chaos corner case: leases so long that the clock drift during one exceeds the duration of a failover. */
 const LONG = { ...QUICK, leaseUs: 1_000_000, heartbeatUs: 20_000 }
 
 const { matchNotes } = noteReader<ReplicationSystem['notes']>(words)

@@ -1,4 +1,4 @@
-// SKELETON: a story. A beat is told only in runs where `at` finds its moment, and every claim is a test.
+// SKELETON: a lesson. A step appears only in runs where its `at` finds an event, and every claim is run as a test.
 
 import * as kit from '../../src/kit/index.ts'
 import type { System } from './system.ts'

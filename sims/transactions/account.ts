@@ -1,4 +1,4 @@
-// The words of distributed transactions for "What happened".
+// Wording of the "What happened" panel for distributed transactions.
 
 import {
   type AccountEvent,
@@ -23,9 +23,9 @@ import { rowName } from './view/names.ts'
 
 type View = AccountView<TransactionsSystem>
 
-/** Every transaction is in doubt for a moment, and its decision may still be in flight. */
+/** Waits shorter than this are not reported: every transaction is briefly in doubt while its decision is in flight. */
 const NORMAL_DOUBT_US = 200_000
-/** Unfinished sagas are looked for among this many records at the end of a log. */
+/** How many records at the end of a log are searched for unfinished sagas. */
 const RECENT_RECORDS = 50
 const MAX_NAMED = 3
 
@@ -54,7 +54,7 @@ const were = (count: number) => (count === 1 ? 'was' : 'were')
 const because = (why: unknown) => (String(why) in ABORT_REASONS ? `: ${ABORT_REASONS[String(why)]}` : '')
 const past = (outcome: string | null) => (outcome === 'commit' ? 'committed' : 'aborted')
 
-/** Of the Raft cluster that stores replicated decisions. */
+/** Events of the Raft cluster that stores replicated decisions. */
 const RAFT_EVENTS = {
   elected: (_: unknown, node: NodeId): AccountEvent => ({ text: `The Raft cluster elected ${node}` }),
 }
@@ -127,7 +127,7 @@ export const account: AccountWords<TransactionsSystem> = {
   },
 }
 
-/** Empty if there are too many to name. */
+/** A suffix that lists the node's unfinished transactions. Empty if there are none or too many to name. */
 function nameUnfinished({ nodes }: View, node: NodeId): string {
   const { tasks, deals, sagas } = nodes.filter(isSite).find(({ id }) => id === node)?.memory ?? {}
   const names = Object.keys({ ...tasks, ...deals, ...sagas })
@@ -196,7 +196,7 @@ function findWaitingClients(view: View): readonly Condition[] {
   )
   if (waiting.length === 0) return []
   const { server } = waiting[0]!
-  // Participants in doubt are the more important news.
+  // Participants in doubt are more important, so report them instead.
   const tasks = nodesRunning(view.nodes, 'participant').flatMap(({ memory }) =>
     Object.values(memory?.tasks ?? {}),
   )

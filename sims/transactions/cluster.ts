@@ -1,4 +1,4 @@
-// What people build a shop on several databases from.
+// Node kinds, presets and settings for user-built clusters: a shop on several databases.
 
 import {
   CLIENT_KIND,
@@ -62,7 +62,7 @@ export const own: OwnCluster = {
       workloadReads: 0.2,
       workloadEveryUs: 1_500_000,
       clientRetries: 1,
-      // A saga gives up on a crashed service, and compensates, before the user loses patience.
+      // Few retries, so that a saga gives up on a crashed service and compensates while the user is still watching.
       stepRetries: 2,
     },
   },
@@ -75,7 +75,10 @@ function objection(nodes: readonly ClusterNode[]): Objection | null {
     : { error: `${node.id} is the name of a row: give the client another name`, node }
 }
 
-/** As an order uses them: the second keeps the cards, the third the slots, all others items. Accounts go round. */
+/**
+ * A participant's initial rows, laid out as orders expect: the second holds the cards, the third the delivery slots,
+ * and all others items. Accounts are assigned round robin.
+ */
 function rowsOf(node: ClusterNode, nodes: readonly ClusterNode[]): Rows {
   const sites = ofKind(nodes, 'participant')
   const place = sites.indexOf(node)

@@ -1,4 +1,5 @@
-// The promises. AC1 to AC5 are atomic commitment as Bernstein, Hadzilacos and Goodman define it, under their names.
+// The guarantees of distributed transactions. AC1 to AC5 are the atomic commitment properties, as defined and named by
+// Bernstein, Hadzilacos and Goodman.
 
 import { defineGuarantees } from '../../src/kit/index.ts'
 import { isSagaIn } from './protocol/state.ts'

@@ -1,4 +1,5 @@
-// What clients experienced: whether each request took effect once and as answered, and what audits and cards saw.
+// The client-visible outcome of a run: whether each request took effect once and as reported, whether audits saw
+// correct totals, and whether cards were charged correctly.
 
 import {
   completionOf,
@@ -73,7 +74,7 @@ function doubleCharges(
   )
 }
 
-/** Orders whose client was told that they failed, while the provider still has the money. */
+/** Counts orders that were reported as failed but whose charge was never refunded. */
 function chargedButAborted({ truth, nodes, history }: View): Detail {
   const log = nodes.find(isProvider)?.disk.log ?? []
   const standings = [...new Map(log.map(({ key, standing }) => [key, standing]))]

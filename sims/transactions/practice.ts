@@ -1,4 +1,4 @@
-// Tasks on the runs of the stories about distributed transactions.
+// Practice tasks based on the distributed transaction lessons.
 
 import { broken, MS, operation, type Row } from '../../src/kit/index.ts'
 import { invariants } from './guarantees.ts'
@@ -7,13 +7,13 @@ import type { GoalPart, Practice, Story } from './system.ts'
 
 const FIRST = 'c1.1'
 
-/** When the nth request of a client was answered with this outcome; null if it was not. */
+/** The row at which the client's nth request completed with this outcome, or null if it did not. */
 function ended(story: Story, client: string, outcome: 'ok' | 'fail' = 'ok', nth = 0): Row | null {
   const one = operation(story, client, nth)
   return one?.outcome === outcome ? one.completedRow : null
 }
 
-/** All these clients have been told OK; the moment is that of the last. */
+/** A goal that is met when the last of these clients gets an OK for its first request. */
 function allOk(clients: readonly string[], missing: string, say: string): GoalPart {
   const at = (story: Story) => {
     const rows = clients.map((client) => ended(story, client))
@@ -22,7 +22,7 @@ function allOk(clients: readonly string[], missing: string, say: string): GoalPa
   return { missing, at, say }
 }
 
-/** Half a second after all three have voted yes nobody has told them the outcome. */
+/** The row 500 ms after the third yes vote, if no participant has learned the outcome by then. */
 function stillInDoubt(story: Story): Row | null {
   const last = lastOf(story, 'votesYes', FIRST, 3)
   if (last === null) return null

@@ -1,4 +1,4 @@
-// The Raft servers of sims/raft, as they are: the one door to them. Decisions of coordinators may be kept there.
+// The only place where this sim imports the Raft sim, whose unchanged servers can store coordinators' decisions.
 
 export type { ClientReply, RaftMessage } from '../raft/protocol/messages.ts'
 export { raft } from '../raft/protocol/raft.ts'

@@ -1,4 +1,4 @@
-// What a person can change about the transactions, their coordinator, the network, the disks and the clients.
+// The settings for transactions, coordinators, the network, disks and clients.
 
 import { common, defineSettings, MS, type SettingsFrom } from '../../src/kit/index.ts'
 import { settings as raftSettings } from './raft.ts'
@@ -337,7 +337,7 @@ export const settings = defineSettings([
     help: 'The fraction of automatic operations that are audits: they add up all accounts.',
   }),
   common('workloadKeys', { help: 'The number of accounts, spread over the participants.' }),
-  // Of the Raft servers, where there are any.
+  // Raft settings, used only if the topology has Raft servers.
   ...raftSettings.filter(isOffered),
 ])
 

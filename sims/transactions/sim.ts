@@ -1,4 +1,4 @@
-// Transactions as the lab knows them: everything of this folder, put together.
+// Assembles the transactions sim from its processes, checks, views and scenarios.
 
 import { defineSim, forClients, type ScenarioNode, soleLeader, withOwn } from '../../src/kit/index.ts'
 import { own } from './cluster.ts'
@@ -44,7 +44,7 @@ const actions = forClients([
   },
 ])
 
-/** With three, one may be away: of coordinators that accept votes, and of servers that keep what was decided. */
+/** Extra nodes for chaos runs, so that there are three acceptors or three Raft servers and one may fail. */
 function chaosNodes({ protocol, place }: TransactionSettings): readonly ScenarioNode[] {
   if (protocol === 'paxosCommit' && place !== 'beside') return [{ id: 'k3', process: 'coordinator' }]
   if (protocol === 'twoPhase' && place === 'replicated')
@@ -129,7 +129,7 @@ export const sim = defineSim<TransactionsSystem>({
       sendGapUs: [0, 0, 5_000],
       lockTimeoutUs: [60_000, 200_000],
       voteTimeoutUs: [150_000, 400_000],
-      // Also sooner than an answer can be there.
+      // Includes a timeout shorter than a round trip.
       inquireUs: [10_000, 60_000, 300_000],
       workloadEveryUs: [15_000, 60_000, 250_000],
       workloadKeys: [2, 3, 5],

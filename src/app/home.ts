@@ -1,3 +1,4 @@
-// What opens when the address names nothing. Apart from the registry, so that the page need not load the systems.
+// The default scenario, opened when the URL names none. It is separate from the registry so that the page need not load
+// the systems.
 
 export const HOME = 'raft/leader-dies'

@@ -1,4 +1,4 @@
-// In place of `newWorker.ts` where the lab is one file: the workers' script is a text inside the page.
+// Creates workers in the single-file build, where the worker script is embedded in the page.
 
 import InlineWorker from './worker.ts?worker&inline'
 

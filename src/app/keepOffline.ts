@@ -1,11 +1,12 @@
-// Has the browser keep the lab, once the first picture is there and nothing else waits for the line.
+// Registers the service worker for offline use. It waits until the first run is ready, so that it does not compete for
+// bandwidth.
 
 import type { Lab } from '../lab/remote/lab.ts'
 
 const AT_REST_MS = 3000
 
 export function keepOffline(lab: Lab): void {
-  // Neither while it is developed, nor where the lab is one file.
+  // Skip this in development and in the single-file build.
   if (import.meta.env.MODE !== 'production') return
   const stop = lab.subscribe(() => {
     if (lab.getState().status !== 'ready') return
@@ -14,7 +15,7 @@ export function keepOffline(lab: Lab): void {
   })
 }
 
-/** Rejects where the browser, a sandbox or the server does not allow it: then the lab needs the network as ever. */
+/** Rejects if the browser, a sandbox or the server disallows service workers. The lab then works online only. */
 async function register(): Promise<void> {
   await navigator.serviceWorker?.register('./offline.js')
 }

@@ -1,4 +1,4 @@
-// Starts the page: the worker with the run, the lab that speaks to it, the handle for scripts, and React on top.
+// Page entry point: starts the run worker, connects the lab to it, exposes the scripting API and renders the React app.
 
 import { createRoot } from 'react-dom/client'
 import { connectLab } from '../lab/remote/client.ts'
@@ -26,7 +26,7 @@ window.netsplit = createHandle(lab, {
   pause: () => workspace.player.pause(),
 })
 
-/** Bounded, because each holds a run of its own. */
+/** The number of workers is limited because each holds its own copy of a run. */
 const MAX_WORKERS = 8
 
 function startFutures() {

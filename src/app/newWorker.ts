@@ -1,4 +1,4 @@
-// The one line that finds the workers' script. The lab in one file has another in its place: `inlineWorker.ts`.
+// Creates a worker from the worker script. The single-file build replaces this module with an inline version.
 
 export function newWorker(name: string): Worker {
   return new Worker(new URL('./worker.ts', import.meta.url), { type: 'module', name })

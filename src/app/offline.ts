@@ -1,13 +1,13 @@
-// The service worker. It keeps what was built in the browser, so that the lab opens without a network, and so that an open
-// page finds its own parts after another version was put on the server. The page itself comes from the server whenever
-// that answers: a new version is there at the next load.
+// The service worker. It caches the build so that the lab opens offline, and so that an open page can still load its
+// assets after a new version is deployed. The page itself is fetched network-first, so a new version appears on the
+// next load.
 
-/** What was built, written here at the end of it. */
+/** The build manifest, injected at the end of the build. */
 declare const BUILD: { readonly id: string; readonly page: string; readonly files: readonly string[] }
 
-/** Versions whose pages may still be open somewhere. */
+/** Number of cached versions to retain, since pages of older versions may still be open. */
 const MAX_KEPT = 3
-/** For lines that neither answer nor break. */
+/** Time to wait for the network before serving the cached page, in case the connection hangs rather than fails. */
 const PATIENCE_MS = 4000
 
 const scope = self as unknown as ServiceWorkerGlobalScope
@@ -32,7 +32,7 @@ async function keepAll(): Promise<void> {
     await (known === undefined ? cache.add(file) : cache.put(file, known))
   }
   await Promise.all(BUILD.files.map((file) => keep(root + file)))
-  // Not fetched: the server may have the next one already.
+  // Use the embedded copy of the page, because the server may already have a newer version.
   await cache.put(root, new Response(BUILD.page, { headers: { 'content-type': 'text/html; charset=utf-8' } }))
   await scope.skipWaiting()
 }
@@ -43,7 +43,7 @@ async function takeOver(): Promise<void> {
   await scope.clients.claim()
 }
 
-/** Names of parts hold a hash of what is in them, so that none is ever stale. */
+/** Serves an asset cache-first. Asset names contain a content hash, so a cached asset is never stale. */
 async function part(request: Request): Promise<Response> {
   return (await caches.match(request, { ignoreVary: true })) ?? fetch(request)
 }

@@ -1,4 +1,4 @@
-// All systems at once: for the command line and the tests, where nobody waits for a download.
+// Loads all systems eagerly, for the command line and the tests, where download time does not matter.
 
 import { SYSTEMS } from './systems.ts'
 

@@ -1,5 +1,5 @@
-// Workers of the page, each with a word when it ends. A browser says nothing when it ends one, but then the lock that the
-// worker holds is free.
+// Starts the page's workers and reports when one dies. Browsers fire no event when they kill a worker, so each worker
+// holds a Web Lock and the page waits for its release.
 
 import type { WorkerWire } from '../lab/tools/wire.ts'
 import { newWorker } from './newWorker.ts'

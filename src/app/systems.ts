@@ -1,5 +1,4 @@
-// The only place that names the systems and their tables. What is listed here can be opened; nothing else knows what
-// there is.
+// The only module that lists the systems and their tables.
 
 import { registryOf } from '../document/registry.ts'
 import type { Table } from '../kit/metrics/table.ts'
@@ -19,7 +18,7 @@ export const SYSTEMS = registryOf({
   multileader: async () => (await import('../../sims/multileader/sim.ts')).sim,
 })
 
-/** Figures measured on runs, beside published ones: `netsplit table <id>`. */
+/** Tables that compare measured figures with published ones, for `netsplit table <id>`. */
 export const TABLES: Readonly<Record<string, () => Promise<Table>>> = {
   chain: async () => (await import('../../sims/replication/tables/throughput.ts')).throughput,
   failover: async () => (await import('../../sims/replication/tables/lostWrites.ts')).lostWrites,

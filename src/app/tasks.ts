@@ -1,7 +1,10 @@
-// What a worker and the page agree on before anything else is said.
+// Definitions shared by the page and its workers for starting a worker.
 
-/** The run on show; futures of it; the same run once more, for what takes long; a search for failures. */
+/**
+ * A worker's role: the displayed run, its possible futures, a spare copy of the run for slow queries, or a failure
+ * search.
+ */
 export type Task = 'run' | 'futures' | 'spare' | 'search'
 
-/** A worker's first word: it holds the lock of its own name, for as long as it lives. */
+/** The message that a worker sends once it holds the Web Lock with its name. It keeps the lock until it terminates. */
 export const ALIVE = 'alive'

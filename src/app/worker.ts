@@ -1,6 +1,6 @@
-// The worker that holds the run, so that the page never waits for it. Under the name "futures" the same script runs
-// one core's share of futures: what is loaded once need not be loaded again. A spare one holds the same run once more.
-// Under the name "search" it looks for failures.
+// Entry point of all workers, which keep simulation off the main thread. The worker's name selects its role: "futures"
+// computes one core's share of futures, "search" looks for failures, and any other holds a run. All roles share one
+// script so that it is downloaded only once.
 
 import { serveLab } from '../lab/remote/worker.ts'
 import { serveOdds } from '../lab/tools/batch/oddsWorker.ts'
@@ -17,16 +17,16 @@ const serve = self.name.startsWith('futures')
     : serveLab
 serve(SYSTEMS, wire)
 
-// The lock is free when this worker has ended, however that came.
+// The browser releases this lock when the worker terminates for any reason.
 navigator.locks
   ?.request(self.name, () => {
     wire.postMessage(ALIVE)
     return new Promise(() => {})
   })
-  // Where locks are not allowed the page hears of errors only.
+  // If locks are unavailable, the page is notified of errors only.
   .catch(() => {})
 
-// The page hears of errors, not of promises that nobody waits for.
+// Rethrow unhandled rejections, because the page receives only error events.
 self.addEventListener('unhandledrejection', ({ reason }) => {
   throw reason
 })

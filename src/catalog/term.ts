@@ -3,13 +3,13 @@
 import type { TermDefinition } from '../kit/catalog/catalog.ts'
 
 export interface Term {
-  /** In the address: `hot-key`. */
+  /** The id used in URLs, such as `hot-key`. */
   readonly id: string
   readonly title: string
   readonly names: readonly string[]
   readonly also: readonly string[]
   readonly says: string
-  /** Ids of scenarios. */
+  /** Ids of the scenarios that illustrate the term. */
   readonly stories: readonly string[]
 }
 
@@ -28,7 +28,7 @@ export function parseTerm({ names, says, also, stories }: TermDefinition): Term 
   }
 }
 
-/** `replication: cap, conflict` */
+/** Expands a list such as `replication: cap, conflict` to scenario ids. */
 function parseStories(text: string): readonly string[] {
   const [system = '', names = ''] = text.split(': ')
   return splitList(names).map((name) => `${system}/${name}`)

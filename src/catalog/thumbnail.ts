@@ -89,22 +89,22 @@ export interface StillBox {
   readonly x: number
   readonly y: number
   readonly form: 'users' | 'balancer' | 'service' | 'store'
-  /** A letter for each who waits, the next last: f for a first try, s for a second one. */
+  /** One letter per queued request, with the next to be served last: f for a first attempt, s for a retry. */
   readonly waits?: string
-  /** A letter for each worker: b for a busy one, i for an idle one. */
+  /** One letter per worker: b for busy, i for idle. */
   readonly workers?: string
   readonly isDown?: true | undefined
 }
 
 export interface StillStream {
-  /** Places in `boxes`. */
+  /** `from` and `to` are indexes into `boxes`. */
   readonly from: number
   readonly to: number
   readonly px: number
-  /** Of these, second tries. */
+  /** The part of the width `px` that represents retries. */
   readonly againPx?: number | undefined
-  /** Nobody gets an answer in time. */
+  /** Set if no request gets a reply in time. */
   readonly isFailing?: true | undefined
-  /** The breaker is open. */
+  /** Set if the circuit breaker is open. */
   readonly isOpen?: true | undefined
 }

@@ -1,10 +1,9 @@
-// Causal consistency, by the bad patterns of Bouajjani, Enea, Guerraoui and Hamza ("On verifying causal consistency",
-// POPL 2017): where every value is written once, a history is wrong if and only if it has one of them. One write causally
-// precedes another operation if its session did it before, if it was seen by it, or by a chain of these.
-//
-// - causal: what causally precedes a read is seen by it, unless something later is.
-// - causal-convergence: besides, all agree on one order of writes that do not causally precede one another.
-// - causal-memory: besides, each session by itself could have seen all that it saw in one order.
+// Checks causal consistency using the bad patterns of Bouajjani, Enea, Guerraoui and Hamza ("On verifying causal
+// consistency", POPL 2017). If every value is written only once, a history is inconsistent if and only if it contains
+// one of these patterns. Causal order is the transitive closure of session order and reads-from.
+// - causal: a read sees every write that causally precedes it, unless it sees a later write.
+// - causal-convergence: in addition, all sessions agree on one order of concurrent writes.
+// - causal-memory: in addition, all reads of each session are consistent with a single order of writes.
 
 import { type Link, link, shortestCycle } from './cycle.ts'
 import type { Event } from './facts.ts'
@@ -15,7 +14,7 @@ import { listedLinks, seenLinks, sessionLinks, sessionsOf } from './sessions.ts'
 export const CAUSALITIES = ['causal', 'causal-convergence', 'causal-memory'] as const
 export type Causality = (typeof CAUSALITIES)[number]
 
-/** What contradicts it: a circle of links; null if nothing does. */
+/** Returns a cycle of links that violates the given model, or null if there is none. */
 export function brokenCausality(events: readonly Event[], causality: Causality): readonly Link[] | null {
   const causes = [...sessionLinks(sessionsOf(events)), ...seenLinks(events)]
   const circle = shortestCycle(events.length, causes)
@@ -27,7 +26,7 @@ export function brokenCausality(events: readonly Event[], causality: Causality):
   return shortestCycle(events.length, [...causes, ...demands, ...listedLinks(events)])
 }
 
-/** Each read by itself. */
+/** Checks each read independently. Returns the cycle for the first violation, or null. */
 function firstBrokenRead(
   events: readonly Event[],
   causes: readonly Link[],
@@ -41,12 +40,12 @@ function firstBrokenRead(
   return null
 }
 
-/** An item of the list causally precedes another that stands before it. */
+/** True if a list read returned an item after another item that it causally precedes. */
 function isListedAmiss({ isList, saw }: Event, past: Reach): boolean {
   return isList && saw.some((write, place) => saw.slice(0, place).some((before) => past.has(write, before)))
 }
 
-/** What follows for the order of writes from what causally precedes a read and was not seen by it. */
+/** The ordering constraints implied by writes that causally precede the read but were not seen by it. */
 function demandsOn(read: Event, events: readonly Event[], past: Reach): Link[] {
   if (read.isWrite) return []
   const missed = events.filter(
@@ -63,7 +62,10 @@ function demandsOn(read: Event, events: readonly Event[], past: Reach): Link[] {
   )
 }
 
-/** All that a session saw, in one order of what causally precedes its last event. */
+/**
+ * Checks that each session's reads fit a single order of the causal past of its last completed operation. Returns the
+ * first cycle found, or null.
+ */
 function firstBrokenSession(
   events: readonly Event[],
   causes: readonly Link[],
@@ -101,7 +103,7 @@ function brokenUpTo(
   }
 }
 
-/** What is not in the list that a read was told must come after it, if at all. */
+/** Orders a list read before each write to its key that is missing from the returned list. */
 function notYetListed({ index, isList, key, saw }: Event, view: readonly Event[]): Link[] {
   if (!isList) return []
   const missing = view.filter((write) => write.isWrite && write.key === key && !saw.includes(write.index))

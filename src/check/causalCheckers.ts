@@ -1,4 +1,5 @@
-// Consistencies that are judged by who saw what: session guarantees and causal consistency.
+// Checkers for the consistency models that are based on reads-from relations: session guarantees and causal
+// consistency.
 
 import { brokenCausality, type Causality } from './causal.ts'
 import { type Link, link } from './cycle.ts'
@@ -11,10 +12,10 @@ import { Budget, type Checker, judged, type Setting } from './setting.ts'
 import type { Broken, Reasoned, Verdict } from './verdict.ts'
 import { type Code, type Said, said } from './words.ts'
 
-/** A circle of links between events; null if there is none. */
+/** Finds a cycle of links that violates a consistency model. Returns null if there is none. */
 type Contradiction = (events: readonly Event[]) => readonly Link[] | null
 
-/** What it takes to look at a history, for each operation, in steps that take as long. */
+/** Cost of one pass over a history, in budget steps per operation. */
 const STEPS_TO_LOOK = 20
 
 export function guarantee(name: Guarantee, claim: Code): Checker {
@@ -26,7 +27,7 @@ export function causality(name: Causality, claim: Code): Checker {
   return (history, setting) => decided(history, setting, claim, (events) => brokenCausality(events, name))
 }
 
-/** Writes of each key in the order in which somebody says they took effect. */
+/** Links that chain the writes of each key in the order given by `setting.order`. */
 function givenOrder(events: readonly Event[], { order }: Setting): Link[] {
   const places = new Map(order.map((id, place) => [id, place]))
   const orderNumber = ({ operation }: Event) => places.get(operation.id)!
@@ -55,14 +56,14 @@ function decided(history: History, setting: Setting, claim: Code, contradiction:
   return { ...common, verdict: 'broken', ...evidenceIn(closed, sight, claim) }
 }
 
-/** What contradicts the consistency, and in one sentence if it is not what was looked for. */
+/** A violation. `links` is the cycle. `claim` is set instead if a read returned a value that was never written. */
 interface Found {
   readonly events: readonly Event[]
   readonly links: readonly Link[]
   readonly claim: Said | null
 }
 
-/** Looks at a history again and again, each time with only some of it closed and all else open. */
+/** Checks a history repeatedly, each time treating a chosen subset of operations as completed and the rest as open. */
 class Sight {
   readonly budget: Budget
   private readonly operations: readonly HistoryOperation[]
@@ -113,7 +114,7 @@ function evidenceIn(
   return { key: keys.size === 1 ? [...keys][0]! : null, evidence }
 }
 
-/** The first thing that the circle says of it; else what it was told or did. */
+/** Explains an operation by its first outgoing link in the cycle, or otherwise by the value that it read or wrote. */
 function reasoned(operation: HistoryOperation, { events, links }: Found): Reasoned {
   const { id, f, input, output } = operation
   const idOf = (index: number) => events[index]!.operation.id
@@ -122,7 +123,7 @@ function reasoned(operation: HistoryOperation, { events, links }: Found): Reason
   return { id, reason: f === 'read' ? said('wasTold', shownValue(output)) : said('wrote', shownValue(input)) }
 }
 
-/** Others in the circle: what they were told does not matter. */
+/** Ids of the other operations involved in the cycle. Their results do not matter for the violation. */
 function contextOf(chosen: readonly HistoryOperation[], { events, links }: Found): readonly number[] {
   const ids = new Set(chosen.map(({ id }) => id))
   const inCircle = links.flatMap(({ from, to, because }) => [from, to, ...because])

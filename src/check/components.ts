@@ -2,7 +2,7 @@
 
 import type { Edge } from './cycle.ts'
 
-/** Each node after everything reachable from it (cycles aside), and otherwise in the order of `roots`. */
+/** Lists each node after all nodes reachable from it (except within cycles), and otherwise in the order of `roots`. */
 export function postorder(roots: Iterable<number>, neighbors: readonly (readonly number[])[]): number[] {
   const nextNeighbor = new Int32Array(neighbors.length)
   const isVisited = new Uint8Array(neighbors.length)

@@ -1,5 +1,5 @@
-// Eventual convergence: once the last fault is over and the last write is done, and the time that is granted has passed,
-// all reads of a key agree. A write whose outcome is unknown may still come, so what it wrote proves nothing.
+// Checks eventual convergence: after the last fault and the last write, plus a grace period, all reads of a key must
+// agree. A write with an unknown outcome may still take effect, so its value does not count as a disagreement.
 
 import { endOf, type History, isOpen } from './history.ts'
 import { judged, type Setting } from './setting.ts'
@@ -44,7 +44,10 @@ export function convergence(history: History, setting: Setting): Verdict {
   return { ...common, verdict: 'undecided', key: null, why }
 }
 
-/** Called when every change had ended, and late enough for those who look at the clock. */
+/**
+ * The reads invoked after all acknowledged writes had completed and, if the history has timestamps, after the grace
+ * period.
+ */
 function lateSights({ changes, sights }: Story, { healedUs, withinUs }: Setting): readonly Sight[] {
   const closed = changes.map(({ operation }) => operation).filter((operation) => !isOpen(operation))
   const lastAt = closed.reduce((last, operation) => Math.max(last, endOf(operation)), -1)
@@ -55,7 +58,7 @@ function lateSights({ changes, sights }: Story, { healedUs, withinUs }: Setting)
   })
 }
 
-/** Two that differ in more than what is still under way. */
+/** Two reads that disagree even when writes with unknown outcomes are ignored, or an empty list if there are none. */
 function firstDisagreeing(sights: readonly Sight[], { changes }: Story): readonly Sight[] {
   const open = new Set(changes.flatMap(({ operation, value }) => (isOpen(operation) ? [value] : [])))
   const sure = sights.filter(({ value }) => !open.has(value))

@@ -1,4 +1,4 @@
-// Things that would have to come one before the other, in a circle: what most evidence is.
+// Finds cycles in graphs of ordering constraints. Most violations are reported as such a cycle.
 
 import { cyclicEdges } from './components.ts'
 import type { Code } from './words.ts'
@@ -8,9 +8,9 @@ export interface Edge {
   readonly to: number
 }
 
-/** Why one event comes before another. */
+/** An ordering constraint between two events, with its reason. */
 export interface Link extends Edge {
-  /** Said of `from`, with `to` as its parameter, and what else it takes to know it. */
+  /** Message code that describes `from`. Its parameters are `to`, followed by the supporting events in `because`. */
   readonly why: Code
   readonly because: readonly number[]
 }
@@ -19,10 +19,13 @@ export function link(from: number, to: number, why: Code, ...because: readonly n
   return { from, to, why, because }
 }
 
-/** In a big tangle a circle through one of so many events will do. */
+/** Maximum number of start nodes tried. In a large graph, any cycle through one of them is good enough. */
 const MAX_STARTS = 50
 
-/** A short circle among the links, in a small tangle the shortest; null if there is none. `size`: how many events. */
+/**
+ * Returns a short cycle (the shortest, in a small graph), or null if the graph is acyclic. `size` is the number of
+ * nodes.
+ */
 export function shortestCycle<E extends Edge>(size: number, links: readonly E[]): readonly E[] | null {
   const tangle = tangled(size, links)
   if (tangle.length === 0) return null
@@ -41,13 +44,13 @@ export function shortestCycle<E extends Edge>(size: number, links: readonly E[])
   return best ?? shortestCycle(size, cyclicEdges(size, tangle))
 }
 
-/** Without the links that come from where nothing leads to, or lead to where nothing goes on. */
+/** Repeatedly removes the edges that leave a source or enter a sink, since those cannot lie on a cycle. */
 export function tangled<E extends Edge>(size: number, links: readonly E[]): readonly E[] {
   const entered = peeled(size, links, ({ from, to }) => [from, to])
   return peeled(size, entered, ({ from, to }) => [to, from])
 }
 
-/** Takes away the events that no link leads to, and their links, again and again. */
+/** Repeatedly removes nodes without incoming edges, and returns the edges that remain. */
 function peeled<E extends Edge>(
   size: number,
   links: readonly E[],
@@ -66,7 +69,10 @@ function peeled<E extends Edge>(
   return links.filter((each) => waits[ends(each)[0]]! > 0)
 }
 
-/** The shortest way along links from one node to another, or back to itself, of at most so many; null if there is none. */
+/**
+ * The shortest path of at most `most` edges from `start` to `goal`, or null if there is none. If they are equal, the
+ * path is a cycle.
+ */
 export function pathBetween<E extends Edge>(
   start: number,
   goal: number,

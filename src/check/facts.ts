@@ -1,5 +1,5 @@
-// What a history says of who saw what, where every value is written once: each read names the writes that it saw. A
-// compare-and-set that took place is a read and then a write; one that did not says nothing.
+// Derives the reads-from relation of a history in which every value is written only once. A successful compare-and-set
+// counts as a read followed by a write, and a failed one is ignored.
 
 import { effective, grouped, type History, type HistoryOperation, isBefore, isOpen } from './history.ts'
 import type { Setting } from './setting.ts'
@@ -8,25 +8,25 @@ import { type Said, said } from './words.ts'
 
 /** A read or a write of one key. */
 export interface Event {
-  /** Its place among all events. */
+  /** Index in the list of all events. */
   readonly index: number
   readonly operation: HistoryOperation
   readonly key: string
   readonly isWrite: boolean
-  /** For a read: the writes that it saw, by their places, the latest last. None: it saw what was there at first. */
+  /** For a read, the indexes of the writes that it saw, latest last. Empty if it saw the initial value. */
   readonly saw: readonly number[]
-  /** A list shows everything that was appended; any other value only what was written last. */
+  /** True if the key is a list. A list read shows every append, while any other read shows only the last write. */
   readonly isList: boolean
 }
 
 export type Facts =
   | { readonly is: 'known'; readonly events: readonly Event[] }
-  /** Somebody was told a value that nobody wrote. */
+  /** A read returned a value that was never written. */
   | { readonly is: 'invented'; readonly operation: HistoryOperation; readonly value: string }
-  /** A read does not say which write it saw. */
+  /** The history does not determine which write each read saw. */
   | { readonly is: 'unclear'; readonly key: string; readonly why: Said }
 
-/** One side of an operation: the value that it wrote, or the values that it saw. */
+/** The read or write half of an operation, with the values that it saw or wrote. */
 interface Side {
   readonly operation: HistoryOperation
   readonly isWrite: boolean
@@ -104,7 +104,7 @@ function nameOf(key: string, value: string): string {
   return textOf([key, value])
 }
 
-/** In one session, one after the other. */
+/** True if `a` precedes `b` in the same session. */
 export function comesBefore(a: Event, b: Event): boolean {
   return a.operation === b.operation ? a.index < b.index : isBefore(a.operation, b.operation)
 }

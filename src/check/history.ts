@@ -1,41 +1,44 @@
-// What is judged: what clients asked and were told. All ends of operations stand in one order, the order in which they
-// came; times are only for saying how long something took.
+// The history of client operations that the checkers verify. All invocations and completions are in one total order.
+// Timestamps are used only to measure durations.
 
 import type { Value } from './values.ts'
 
 export interface HistoryOperation {
-  /** Names it in a verdict. No two operations of a history share one. */
+  /** Identifies the operation in a verdict. Unique within the history. */
   readonly id: number
-  /** Who asked. A process does one thing at a time: it is a session. */
+  /** The client that invoked the operation. A process runs one operation at a time, so it is also a session. */
   readonly process: string
-  /** What was asked: `read`, `write`, `cas`, `append`, `delete`, or what a model of your own knows. */
+  /** The function: `read`, `write`, `cas`, `append`, `delete`, or an operation of a custom model. */
   readonly f: string
   readonly key: string
-  /** What it came with: the value to write or to append, `[expected, new]` for a cas, null for a read. */
+  /** The argument: the value to write or append, `[expected, new]` for a cas, or null for a read. */
   readonly input: Value
-  /** What it was told: the value read, whether a cas took place, the list after an append; null for nothing. */
+  /** The result: the value read, whether a cas succeeded, or the list after an append. Null if there is none. */
   readonly output: Value
-  /** `fail`: it certainly did nothing. `unknown`: it may take effect at any time from its call on, or never. */
+  /**
+   * `fail` means that the operation had no effect. `unknown` means that it may take effect at any time after its
+   * invocation, or never.
+   */
   readonly outcome: 'ok' | 'fail' | 'unknown'
-  /** Where its call stands among all calls and ends: a whole number that no other call or end has. */
+  /** Position of the invocation in the total order of invocations and completions. A unique integer. */
   readonly calledAt: number
-  /** Where its end stands; null if its outcome is unknown, for then it has none. */
+  /** Position of the completion in the same order, or null if the outcome is unknown. */
   readonly endedAt: number | null
-  /** Simulated time, if the history has times. */
+  /** Invocation and completion times in µs, or null if the history has no timestamps. */
   readonly invokedUs: number | null
   readonly completedUs: number | null
 }
 
 export type History = readonly HistoryOperation[]
 
-/** What could have had an effect, in the order of calls. */
+/** The operations that did not fail, in invocation order. */
 export function effective(history: History): HistoryOperation[] {
   return history.filter(({ outcome }) => outcome !== 'fail').sort((a, b) => a.calledAt - b.calledAt)
 }
 
 /**
- * V8 may give every object that was made by a spread a shape of its own, and then reads its fields many times slower. These copies
- * share one.
+ * Copies an operation. V8 may give each object created by a spread its own hidden class, which makes field access many
+ * times slower. These copies share one hidden class.
  */
 export function copyOf(operation: HistoryOperation): HistoryOperation {
   return Object.assign({}, operation)
@@ -45,7 +48,7 @@ export function isOpen({ outcome }: HistoryOperation): boolean {
   return outcome === 'unknown'
 }
 
-/** As if its answer had never come: a weaker claim than the operation itself. */
+/** A copy of the operation with an unknown outcome, as if its reply had never arrived. This weakens its constraints. */
 export function opened(operation: HistoryOperation): HistoryOperation {
   return Object.assign(copyOf(operation), {
     output: null,
@@ -55,22 +58,24 @@ export function opened(operation: HistoryOperation): HistoryOperation {
   })
 }
 
-/** Position of the end; infinite for an operation that is open. */
+/** Position of the completion, or Infinity if the outcome is unknown. */
 export function endOf({ endedAt }: HistoryOperation): number {
   return endedAt ?? Number.POSITIVE_INFINITY
 }
 
-/** In real time: `a` had ended when `b` was called. */
+/** Real-time order: true if `a` completed before `b` was invoked. */
 export function precedes(a: HistoryOperation, b: HistoryOperation): boolean {
   return endOf(a) < b.calledAt
 }
 
-/** In the session of both. What is open comes after what its process did before, and before nothing. */
+/**
+ * Session order: true if `a` precedes `b` in the same process. An operation with an unknown outcome precedes nothing.
+ */
 export function isBefore(a: HistoryOperation, b: HistoryOperation): boolean {
   return a.process === b.process && precedes(a, b)
 }
 
-/** The operations under each name, in the order in which the names first come. */
+/** Groups operations by name. The groups are in order of first appearance. */
 export function grouped(
   operations: readonly HistoryOperation[],
   nameOf: (operation: HistoryOperation) => string,

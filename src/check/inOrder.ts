@@ -1,5 +1,5 @@
-// Consistencies that ask for a legal order of operations. Linearizable: of each key, in real time. Sequential: of all keys
-// together, with the operations of each process in the order in which it did them.
+// Checkers that search for a legal order of operations. Linearizability requires an order per key that respects real
+// time. Sequential consistency requires one order across all keys that respects each process's program order.
 
 import { copyOf, effective, grouped, type History, type HistoryOperation } from './history.ts'
 import { evidenceOf } from './orderEvidence.ts'
@@ -11,11 +11,14 @@ import { Budget, judged, type Setting } from './setting.ts'
 import type { Verdict } from './verdict.ts'
 import { type Code, said } from './words.ts'
 
-/** Each key has its own search. All of them get some steps before one gets more, so no hard key hides an easy one. */
+/**
+ * Step budget for each key's search in the first round. It grows every round, so that a hard key cannot hide an easy
+ * violation on another key.
+ */
 const FIRST_SHARE = 1_000
 const SHARE_GROWS = 8
 
-/** What may go into the evidence: about a second where it is hard, and far less where it is not. */
+/** Step budget for minimizing the evidence: about a second in hard cases, and far less otherwise. */
 const EVIDENCE_STEPS = 2_000_000
 
 interface Part {
@@ -36,7 +39,7 @@ export function linearizable(history: History, setting: Setting): Verdict {
   return decided(history, setting, rules, parts, 'notLinearizable')
 }
 
-/** The search is over all keys at once, so this is for small histories. */
+/** Checks sequential consistency. The search covers all keys at once, so it is practical only for small histories. */
 export function sequential(history: History, setting: Setting): Verdict {
   const rules = new Rules(setting, programOrder, [])
   const operations = effective(history).map(copyOf)

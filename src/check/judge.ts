@@ -1,4 +1,4 @@
-// The one entry: holds a history against a consistency, by its name.
+// Entry point of the checkers: checks a history against a named consistency model.
 
 import { fail } from '../engine/assert.ts'
 import { causality, guarantee } from './causalCheckers.ts'
@@ -57,21 +57,21 @@ export function usesProcessOrder(consistency: Consistency): boolean {
 }
 
 export interface JudgeOptions extends Partial<Omit<Setting, 'model' | 'consistency' | 'initialOf'>> {
-  /** One of `MODELS`, or a model of your own. */
+  /** The name of a built-in model in `MODELS`, or a custom model. */
   readonly model: ModelName | Model
   readonly consistency: Consistency
-  /** What every key holds at first; by default what the model says. */
+  /** The initial value of every key. Defaults to the model's initial value. */
   readonly initial?: Value
-  /** The keys that hold something else. */
+  /** Per-key overrides of `initial`. */
   readonly initialByKey?: ReadonlyMap<string, Value>
 }
 
-/** Operations tried before a verdict is `undecided`, unless told otherwise: some seconds at most. */
+/** Default step budget, after which the verdict is `undecided`. It amounts to a few seconds at most. */
 export const DEFAULT_STEPS = 5_000_000
 
 /**
- * The verdict on a history. It depends on nothing else: the same history and options give the same verdict on every
- * machine. Throws for an operation that the model does not have; `firstProblem` finds it beforehand.
+ * Checks a history. The same history and options give the same verdict on every machine. Throws if the model does not
+ * support an operation; use `firstProblem` to detect that beforehand.
  */
 export function judge(history: History, options: JudgeOptions): Verdict {
   const { consistency, initialByKey } = options
@@ -91,7 +91,7 @@ export function judge(history: History, options: JudgeOptions): Verdict {
   return CHECKERS[consistency](history, { ...defaults, ...options, model })
 }
 
-/** The first operation that cannot be judged, and why; null if all can. */
+/** The first operation that cannot be checked, with an error message, or null if there is none. */
 export function firstProblem(
   history: History,
   model: Model,

@@ -1,6 +1,6 @@
-// Acknowledged writes of which nothing is left, though nothing took their place: a read that began after the
-// acknowledgement shows something older, and so does every read that came later. And updates that were made twice: a
-// value that was written so often can have been replaced by no more than so many compare-and-sets.
+// Detects lost writes. An acknowledged write is lost if a read invoked after the acknowledgement returns an older
+// value, and so does every later read. Also detects lost updates: a value written n times can be replaced by at most n
+// successful compare-and-sets.
 
 import { effective, endOf, type History, type HistoryOperation, isOpen, precedes } from './history.ts'
 import { judged, type Setting } from './setting.ts'
@@ -9,7 +9,7 @@ import { isList, textOf } from './values.ts'
 import type { Reasoned, Verdict } from './verdict.ts'
 import { said } from './words.ts'
 
-/** The first of the operations is the lost one; the others show it. */
+/** A lost write. The first operation is the write, and the others are the evidence. */
 interface Loss {
   readonly key: string
   readonly operations: readonly [Reasoned, ...Reasoned[]]
@@ -35,7 +35,7 @@ export function lostWrites(history: History, setting: Setting): Verdict {
   return { ...common, verdict: 'broken', key, evidence: { ...evidence, longest: null } }
 }
 
-/** Acknowledged, but not among those that somebody knows to have taken effect. */
+/** Acknowledged writes that are missing from `order`, the known order of applied operations. */
 function withoutEffect(history: History, { order }: Setting): Loss[] {
   if (order.length === 0) return []
   const ids = new Set(order)
@@ -46,7 +46,10 @@ function withoutEffect(history: History, { order }: Setting): Loss[] {
     .map(({ id, key }) => ({ key, operations: [{ id, reason: said('tookNoEffect') }], context: [] }))
 }
 
-/** The latest read that lacks it is proof, unless one that did not end before it was called has it or something newer. */
+/**
+ * Finds writes that reads show to be lost. The evidence is the latest read that misses the write, unless a concurrent
+ * or later read returns that write or a newer one.
+ */
 function missing(story: Story): Loss[] {
   const { key, changes, sights } = story
   return changes.flatMap((change): Loss[] => {
@@ -75,7 +78,7 @@ function missing(story: Story): Loss[] {
   })
 }
 
-/** All but as many as there can have been. */
+/** Successful compare-and-sets in excess of the number of times that their expected value was written. */
 function replacedTooOften({ key, changes, initial }: Story): Loss[] {
   const byExpected = new Map<string, HistoryOperation[]>()
   for (const { operation } of changes) {

@@ -1,9 +1,8 @@
-// Why there is no legal order: the smallest set of operations that has none, and the longest order there is with what
-// cannot be placed behind it.
+// Builds the evidence that no legal order exists: the smallest set of operations that has no legal order, and the
+// longest legal prefix with the operations that cannot follow it.
 //
-// What is not in the set is taken for open: it may have taken effect at any time after its call, or never, and may have
-// been told anything. So the set shows by itself that no order exists, and nobody can say that another operation would
-// have explained it.
+// Operations outside the set are treated as open: each may have taken effect at any time after its invocation, or
+// never, with any result. The set therefore proves the violation by itself, and no other operation could explain it.
 
 import { type HistoryOperation, isOpen, opened } from './history.ts'
 import { shownValue } from './models/cell.ts'
@@ -17,18 +16,27 @@ import { Budget } from './setting.ts'
 import type { Evidence } from './verdict.ts'
 import { type Code, type Said, said } from './words.ts'
 
-/** What may go into trying all orders. For more operations there is no hope to get through. */
+/**
+ * Step budget for the exhaustive search for the longest order. With more than MAX_TO_TRY operations, the search is
+ * skipped because it could not finish.
+ */
 const ALL_ORDERS = 100_000
 const MAX_TO_TRY = 200
 
-/** What may go into proving that no smaller set shows it; of more operations it takes too long to be begun. */
+/**
+ * Step budget for proving that the evidence is minimal. With more than MAX_TO_PROVE completed operations, the proof is
+ * skipped as too slow.
+ */
 const PROOF_STEPS = 150_000
 const MAX_TO_PROVE = 200
 
-/** How many suspects are tried around what the trial could not place, before a better place to look is found. */
+/**
+ * Number of candidates tried around the operation that the trial could not place, before looking for a better starting
+ * point.
+ */
 const FEW = 64
 
-/** `trial` found that the operations have no legal order. */
+/** Builds the evidence for a violation. `trial` must have found that the operations have no legal order. */
 export function evidenceOf(
   operations: readonly HistoryOperation[],
   trial: Trial,
@@ -60,7 +68,10 @@ export function evidenceOf(
   }
 }
 
-/** Operations that do not go together, few if they are soon found. */
+/**
+ * Returns a set of operations that has no legal order. Tries cheap ways to find a small set before falling back to all
+ * completed operations.
+ */
 function brokenSet(
   operations: readonly HistoryOperation[],
   trial: Trial,
@@ -79,7 +90,10 @@ function brokenSet(
   )
 }
 
-/** By themselves, and with those that did nothing: taken for open, they might have. */
+/**
+ * Two candidate sets: the conflicting operations alone, and together with those that changed nothing but could have if
+ * treated as open (such as a failed cas).
+ */
 function withQuiet(
   seen: readonly HistoryOperation[] | null,
   closed: readonly HistoryOperation[],
@@ -91,7 +105,7 @@ function withQuiet(
   return [seen, closed.filter((each) => seen.includes(each) || isQuiet(each))]
 }
 
-/** The smallest set there is, or the few that are known already. */
+/** The smallest violating set, or `few` if no smaller one is found within the budget. */
 function fewest(
   few: readonly HistoryOperation[],
   operations: readonly HistoryOperation[],
@@ -110,7 +124,10 @@ function fewest(
   )
 }
 
-/** What the operation stands against: the order that there would be if it were open. */
+/**
+ * Explains an operation's role in the violation. `order` is a legal order that exists when the operation is treated as
+ * open.
+ */
 function reasonFor(operation: HistoryOperation, order: readonly HistoryOperation[], rules: Rules): Said {
   if (rules.machine.stepOf(operation).isPure) return said('wasTold', shownValue(operation.output))
   const place = order.findIndex(({ id }) => id === operation.id)

@@ -1,4 +1,5 @@
-// Where the value of a read came from: the key's initial value, a failed write, or a write that had not started yet.
+// Determines where the value of a read came from: the key's initial value, a failed write, or a write that had not
+// started yet.
 
 import { endOf, type History, type HistoryOperation, precedes } from './history.ts'
 import { stepsOf } from './isolation/steps.ts'
@@ -17,7 +18,10 @@ export interface InitialReads {
   readonly rejected: readonly HistoryOperation[]
 }
 
-/** A value that the history writes is never accepted: that would excuse an aborted read or a read from the future. */
+/**
+ * Infers initial values from reads that precede every write. A value that the history writes is never accepted, because
+ * that would hide an aborted read or a read from the future.
+ */
 export function findInitialReads(history: History): InitialReads {
   const accepted = new Map<string, HistoryOperation>()
   const rejected: HistoryOperation[] = []
@@ -33,7 +37,7 @@ export function findInitialReads(history: History): InitialReads {
 export interface ImpossibleRead {
   readonly read: HistoryOperation
   readonly write: HistoryOperation
-  /** Otherwise the write started after the read had completed. */
+  /** True if the write failed. False if it started after the read had completed. */
   readonly isAborted: boolean
 }
 

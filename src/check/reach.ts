@@ -1,4 +1,4 @@
-// Which event can be reached from which along links.
+// The transitive closure of a graph, stored as a bit matrix.
 
 import type { Edge } from './cycle.ts'
 
@@ -14,7 +14,7 @@ export class Reach {
     for (let from = 0; from < size; from++) this.fill(from, out)
   }
 
-  /** By at least one link. */
+  /** True if there is a path of at least one edge from `from` to `to`. */
   has(from: number, to: number): boolean {
     return ((this.bits[from * this.rowWords + (to >>> 5)]! >>> (to & 31)) & 1) === 1
   }

@@ -18,7 +18,7 @@ export interface ReportOptions extends JudgeOptions {
 
 export interface Report {
   readonly verdict: Verdict
-  /** Declared by the history or inferred from its reads. */
+  /** Initial values, as declared by the history or inferred from its reads. */
   readonly initialByKey: ReadonlyMap<string, Value>
   readonly notes: readonly Said[]
 }
@@ -50,7 +50,10 @@ function replaceNilLists(history: History, initialOf: (key: string) => Value): H
   })
 }
 
-/** A system that was down for the whole test violates nothing, but it has not passed. */
+/**
+ * Returns `undecided` if no operation succeeded. A system that was down for the whole test violates nothing, but it has
+ * not passed.
+ */
 function requireSuccess(verdict: Verdict, history: History): Verdict {
   if (history.some(({ outcome }) => outcome === 'ok')) return verdict
   const { consistency, model, operations, keys, steps, figures } = verdict
@@ -59,7 +62,10 @@ function requireSuccess(verdict: Verdict, history: History): Verdict {
   return { consistency, model, operations, keys, steps, figures, verdict: 'undecided', key: null, why }
 }
 
-/** The single-operation checkers ignore failed writes, so their evidence cannot point to one. */
+/**
+ * Identifies aborted reads and reads from the future in the evidence. The single-operation checkers ignore failed
+ * writes, so their evidence cannot point to one.
+ */
 function diagnose(
   verdict: Verdict,
   history: History,

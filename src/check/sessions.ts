@@ -1,14 +1,13 @@
-// The four session guarantees of Terry and others, as far as clients can see them. A guarantee holds if the writes of
-// every key have an order in which each read shows the latest of the writes that it had to see.
-//
-// - Read your writes: a read has to see what its session wrote before.
-// - Monotonic reads: a read has to see what its session saw before.
-// - Monotonic writes: whoever saw a write has to see from then on what the writer's session wrote before it.
-// - Writes follow reads: whoever saw a write has to see from then on what the writer's session had seen before it, and
-//   what those had seen who wrote that, and so on.
-//
-// In every order a session's own writes stand as it wrote them, unless the order is given. With one key at a time a
-// client cannot tell a write that took effect too early from a read that went back: then both guarantees are broken.
+// The four session guarantees of Terry et al., as far as clients can observe them. A guarantee holds if the writes of
+// every key have an order in which each read returns the latest of the writes that it must see.
+// - Read your writes: a read must see the earlier writes of its session.
+// - Monotonic reads: a read must see the writes that its session saw earlier.
+// - Monotonic writes: once a session sees a write, it must see the earlier writes of the writer's session.
+// - Writes follow reads: once a session sees a write, it must see the writes that the writer's session had seen,
+// transitively.
+// Unless the order is given, each session's own writes are assumed to be in program order. A client that reads one key
+// at a time cannot distinguish a write applied too early from a read that went back in time, so both guarantees are
+// then reported as violated.
 
 import { type Link, link, shortestCycle } from './cycle.ts'
 import { comesBefore, type Event } from './facts.ts'
@@ -23,22 +22,22 @@ export const GUARANTEES = [
 ] as const
 export type Guarantee = (typeof GUARANTEES)[number]
 
-/** A read that has to see a write. */
+/** The requirement that `read` sees `write`. */
 interface Demand {
   readonly write: Event
   readonly read: Event
 }
 
-/** A write that has to be seen by whoever sees a later one. */
+/** A dependency between writes: any session that sees `later` must also see `earlier`. */
 interface Dependence {
   readonly earlier: Event
   readonly later: Event
   readonly why: Code
-  /** The read by which the writer of the later knew of the earlier. */
+  /** The read through which the writer of `later` saw `earlier`, if any. */
   readonly by: readonly number[]
 }
 
-/** What contradicts the guarantee: a circle of links; null if nothing does. */
+/** Returns a cycle of links that violates the guarantee, or null if there is none. */
 export function brokenGuarantee(
   events: readonly Event[],
   guarantee: Guarantee,
@@ -61,7 +60,7 @@ export function brokenGuarantee(
   return shortestCycle(events.length, sights) ?? shortestCycle(events.length, order)
 }
 
-/** Events of each session in the order of their calls. */
+/** Groups events by session, in invocation order. */
 export function sessionsOf(events: readonly Event[]): readonly (readonly Event[])[] {
   const sessions = new Map<string, Event[]>()
   for (const event of events) {
@@ -73,7 +72,7 @@ export function sessionsOf(events: readonly Event[]): readonly (readonly Event[]
   return [...sessions.values()]
 }
 
-/** Each event before the next of its session. What is open comes before nothing but its own other side. */
+/** Links each event to the next one in its session. An open operation precedes no other operation. */
 export function sessionLinks(sessions: readonly (readonly Event[])[]): Link[] {
   return sessions.flatMap((session) =>
     session.flatMap((event, place) => {
@@ -87,7 +86,7 @@ export function seenLinks(events: readonly Event[]): Link[] {
   return events.flatMap(({ index, saw }) => saw.map((write) => link(write, index, 'wasSeen')))
 }
 
-/** Items of one list in their order. */
+/** Links the consecutive items of each list that was read. */
 export function listedLinks(events: readonly Event[]): Link[] {
   return events.flatMap(({ index, isList, saw }) =>
     isList ? saw.slice(1).map((write, place) => link(saw[place]!, write, 'isListedBefore', index)) : [],
@@ -124,7 +123,7 @@ function writtenBefore(session: readonly Event[]): Dependence[] {
   )
 }
 
-/** Directly, or by way of other writes. */
+/** The writes-follow-reads dependencies, both direct and transitive. */
 function seenBefore(events: readonly Event[], sessions: readonly (readonly Event[])[]): Dependence[] {
   const direct = sessions.flatMap((session) => seenInSession(session, events))
   const links = direct.map(({ earlier, later }) => link(earlier.index, later.index, 'wasSeenBefore'))
@@ -175,7 +174,9 @@ function* ownWrites(session: readonly Event[]): Generator<Demand> {
         yield { write, read }
 }
 
-/** What the read before it saw; that one had to see in turn what was seen before it. */
+/**
+ * Requires each read to see what the session's previous read of that key saw. Earlier reads are covered transitively.
+ */
 function* earlierSights(session: readonly Event[], events: readonly Event[]): Generator<Demand> {
   for (const [place, read] of session.entries()) {
     if (read.isWrite) continue
@@ -185,7 +186,7 @@ function* earlierSights(session: readonly Event[], events: readonly Event[]): Ge
   }
 }
 
-/** From the read on that first saw the later write. */
+/** Requires a session to see a write's dependencies, starting from the first read that saw the write. */
 function* sightsBehind(
   session: readonly Event[],
   dependences: ReadonlyMap<number, readonly Dependence[]>,

@@ -1,4 +1,4 @@
-// How a history is to be judged, with everything filled in; and what all checkers have in common.
+// The resolved options of a check, and helpers shared by all checkers.
 
 import { effective, type History } from './history.ts'
 import type { Model } from './models/model.ts'
@@ -8,25 +8,31 @@ import type { Judged, Verdict } from './verdict.ts'
 export interface Setting {
   readonly consistency: string
   readonly model: Model
-  /** What a key holds at first. */
+  /** The initial value of a key. */
   readonly initialOf: (key: string) => Value
-  /** How many operations may be tried to decide, and as many again to find the evidence. */
+  /** Step budget for reaching a verdict. The same budget applies again to finding the evidence. */
   readonly steps: number
-  /** Ids of operations in the order in which they took effect, if somebody knows it (a replicated log); else empty. */
+  /**
+   * Operation ids in the order in which they took effect, if known (for example from a replicated log). Otherwise
+   * empty.
+   */
   readonly order: readonly number[]
-  /** Convergence: when the last fault was over, and how much time is granted from then on, or from the last write. */
+  /**
+   * For convergence: the time at which the last fault ended, and the grace period after that time or after the last
+   * write.
+   */
   readonly healedUs: number
   readonly withinUs: number
-  /** Staleness that is allowed: versions, and time since a value was overwritten. null: no bound. */
+  /** Staleness bounds, in versions and in time since the value was overwritten. Null means no bound. */
   readonly staleVersions: number | null
   readonly staleUs: number | null
-  /** Told now and then how many steps were taken: judging a large history takes a while. */
+  /** Progress callback, called periodically with the number of steps taken. */
   readonly onStep?: (steps: number) => void
 }
 
 export type Checker = (history: History, setting: Setting) => Verdict
 
-/** Counts what is spent. */
+/** A step budget. */
 export class Budget {
   readonly total: number
   used = 0
@@ -39,7 +45,7 @@ export class Budget {
     return Math.max(0, this.total - this.used)
   }
 
-  /** Spends one step, and tells whether there was one. */
+  /** Spends one step. Returns false if the budget was already exhausted. */
   hasStep(): boolean {
     return this.used++ < this.total
   }

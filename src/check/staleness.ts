@@ -1,6 +1,6 @@
-// How old the answers of reads were: how many versions had certainly been acknowledged that are newer than what was shown,
-// and how long ago the first of them was. By the order in which writes took effect where somebody knows it; else by real
-// time alone, and then a read may have been older than said here, but never fresher.
+// Measures the staleness of reads: how many newer versions had certainly been acknowledged before each read, and how
+// long ago the first of them was. Uses the order in which writes took effect if it is known. Otherwise it uses real
+// time alone, and the result is a lower bound.
 
 import { type History, type HistoryOperation, isOpen, precedes } from './history.ts'
 import { judged, type Setting } from './setting.ts'
@@ -11,13 +11,19 @@ import { type Said, said } from './words.ts'
 interface Lag {
   readonly story: Story
   readonly sight: Sight
-  /** Acknowledged before the read was called, and newer, the first acknowledged first. */
+  /** The newer writes that were acknowledged before the read was invoked, in acknowledgement order. */
   readonly newer: readonly Change[]
-  /** Since the first of them was acknowledged; null in a history without times. */
+  /**
+   * Time from the first of those acknowledgements to the read, or null if there is none or the history has no
+   * timestamps.
+   */
   readonly us: number | null
 }
 
-/** Broken if a read was more versions behind than allowed, or for longer; if neither is given, if any was behind at all. */
+/**
+ * Reports a violation if a read exceeds the version bound or the time bound. With neither bound set, any stale read is
+ * a violation.
+ */
 export function staleness(history: History, setting: Setting): Verdict {
   const places = new Map(setting.order.map((id, place) => [id, place]))
   const stories = storiesOf(history, setting)
@@ -74,7 +80,10 @@ function lagOf(sight: Sight, story: Story, places: ReadonlyMap<number, number>):
   return { story, sight, newer, us: sinceUs(newer[0]?.operation, sight.operation) }
 }
 
-/** By the places in the known order if both have one; what was there at first is older than everything. */
+/**
+ * True if the write is newer than the value read. Uses positions in the known order if both have one, and real time
+ * otherwise.
+ */
 function isLater(
   change: Change,
   sight: Sight,
@@ -86,7 +95,10 @@ function isLater(
   return !sight.shows.has(change.value) && place > shown
 }
 
-/** Place of the latest change that the read may show; null if one of them has none. */
+/**
+ * Position in the known order of the latest write that the read may have seen: -1 for the initial value, or null if a
+ * position is unknown.
+ */
 function latestPlace(
   { shows, value }: Sight,
   { changes, initial }: Story,

@@ -1,5 +1,5 @@
-// What happened to each key in real time, for checkers that ask what became of a change: what a read was told, who may
-// have written that, and what is certainly newer.
+// Per-key timelines of writes and reads, for the checkers that are based on real time: convergence, lost writes and
+// staleness.
 
 import { effective, endOf, grouped, type History, type HistoryOperation, isOpen } from './history.ts'
 import type { Setting } from './setting.ts'
@@ -7,7 +7,7 @@ import { isList, textOf, type Value } from './values.ts'
 import type { Verdict } from './verdict.ts'
 import { said } from './words.ts'
 
-/** Something that was written or appended. */
+/** An update of a key, with the value that it wrote or appended. */
 export interface Change {
   readonly operation: HistoryOperation
   readonly value: string
@@ -16,17 +16,17 @@ export interface Change {
 export interface Sight {
   readonly operation: HistoryOperation
   readonly value: string
-  /** All items of a list, or the one value. */
+  /** The items of the list returned, or the single value returned. */
   readonly shows: ReadonlySet<string>
-  /** When whoever may have written it had ended: before everything if it was there at first, never if nobody knows. */
+  /** The latest completion of any write of this value: -1 for the initial value, or Infinity if it is unknown. */
   readonly writtenAt: number
 }
 
-/** Changes and reads of one key, in the order of their calls. */
+/** The updates and reads of one key, in invocation order. */
 export interface Story {
   readonly key: string
   readonly isList: boolean
-  /** Both appended to and written: then nobody can say what a list should still hold, and nothing is said. */
+  /** True if the list was also overwritten. Its expected contents are then unknown, so the key is not checked. */
   readonly isMixed: boolean
   readonly initial: string
   readonly changes: readonly Change[]
@@ -59,14 +59,17 @@ function storyOf(key: string, operations: readonly HistoryOperation[], first: Va
   return { key, isList: hasLists, isMixed, initial, changes, sights }
 }
 
-/** null for what changes nothing. */
+/** The serialized value that the operation wrote or appended, or null if it changed nothing. */
 function changedTo({ f, input, output }: HistoryOperation): string | null {
   if (f === 'write' || f === 'append') return textOf(input)
   if (f === 'delete') return 'null'
   return f === 'cas' && output !== false && isList(input) ? textOf(input[1]!) : null
 }
 
-/** The change is certainly newer than what the read shows, and is not in it. In a list it simply is not. */
+/**
+ * True if the read does not show the update and the update is certainly newer than the value read. For a list, being
+ * absent is enough.
+ */
 export function isNewer(
   { operation, value }: Change,
   { shows, writtenAt }: Sight,
@@ -75,7 +78,7 @@ export function isNewer(
   return !isMixed && !shows.has(value) && (hasItems || writtenAt < operation.calledAt)
 }
 
-/** The verdict, unless there are keys of which nothing could be said. */
+/** Returns `verdict`, or `undecided` if some key was both appended to and overwritten. */
 export function unlessMixed(stories: readonly Story[], verdict: Verdict): Verdict {
   const mixed = stories.find(({ isMixed }) => isMixed)
   if (mixed === undefined) return verdict

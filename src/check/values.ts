@@ -1,12 +1,12 @@
-// Values of a history: JSON, and whole numbers of any size, since many ids have 64 bits. Two are the same if and only if
-// their texts are; texts are what states and tables are keyed by.
+// Values in a history: JSON plus arbitrarily large integers, since many ids have 64 bits. Two values are equal if and
+// only if their `textOf` is equal, so that text serves as the key of states and tables.
 
 import type { Scalar } from '../engine/json.ts'
 
-/** A `bigint` only where a number would be rounded. */
+/** A `bigint` is used only for integers that a number cannot represent exactly. */
 export type Value = Scalar | bigint | readonly Value[] | { readonly [key: string]: Value }
 
-/** JSON with the names of every object in order. */
+/** Serializes a value as canonical JSON, with object keys sorted. */
 export function textOf(value: Value): string {
   if (Array.isArray(value)) return `[${value.map(textOf).join(',')}]`
   if (typeof value === 'bigint') return String(value)

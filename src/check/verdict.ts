@@ -1,35 +1,35 @@
-// What a checker says. Plain data: it goes from a worker to a page, and from the command line to a file.
+// The result of a check. It is plain data, so that it can be posted from a worker or written to a file.
 
 import type { Said } from './words.ts'
 
 /**
- * `holds`: nothing in the history speaks against it. `broken`: it is certain, and the evidence shows it. `undecided`: the
- * budget was too small, or the history does not tell; `why` says which.
+ * `holds`: the history contains no violation. `broken`: there is a definite violation, with evidence. `undecided`: the
+ * budget ran out or the history is ambiguous, as `why` explains.
  */
 export type Verdict = Holds | Broken | Undecided
 
 export interface Judged {
-  /** The consistency it was held against, and the model. */
+  /** Names of the consistency model that was checked and of the data model. */
   readonly consistency: string
   readonly model: string
-  /** What was looked at: operations that did not fail, and keys. */
+  /** The number of operations that did not fail, and the number of keys. */
   readonly operations: number
   readonly keys: number
-  /** Operations tried in all searches; the same history always takes the same. */
+  /** Total steps taken by all searches. This is deterministic for a given history. */
   readonly steps: number
-  /** What was measured on the way, by name. */
+  /** Checker-specific measurements, by name. */
   readonly figures: Readonly<Record<string, number>>
 }
 
 export interface Holds extends Judged {
   readonly verdict: 'holds'
-  /** A legal order of each part, for those consistencies that ask for one. */
+  /** A legal order for each part. Empty for consistency models that are not defined by an order. */
   readonly orders: readonly LegalOrder[]
 }
 
 export interface Broken extends Judged {
   readonly verdict: 'broken'
-  /** The key it broke on; null if the evidence is of several. */
+  /** The key with the violation, or null if the evidence spans several keys. */
   readonly key: string | null
   readonly evidence: Evidence
   /** Always present for isolation levels. */
@@ -45,13 +45,13 @@ export interface Anomaly {
 
 export interface Undecided extends Judged {
   readonly verdict: 'undecided'
-  /** The key that was hardest, or that the history says too little of; null if it is about all of them. */
+  /** The key that was hardest to search or was ambiguous, or null if the reason is not specific to a key. */
   readonly key: string | null
   readonly why: Said
 }
 
 export interface LegalOrder {
-  /** null if it is one order of all keys. */
+  /** Null for a single order across all keys. */
   readonly key: string | null
   readonly placed: readonly Placed[]
 }
@@ -63,21 +63,27 @@ export interface Placed {
 }
 
 export interface Evidence {
-  /** What is wrong, in one sentence. */
+  /** A one-sentence description of the violation. */
   readonly claim: Said
   /**
-   * The operations that show it, each with what it is there for, in the order of their calls. Whatever all others were
-   * told, whenever they took effect after their calls, and whether they did: these do not go together.
+   * The operations that prove the violation, each with its role, in invocation order. They contradict each other
+   * regardless of what all other operations returned, and of when or whether those took effect.
    */
   readonly operations: readonly Reasoned[]
-  /** Others that an order would have if one of these were left out: they gave what these were told. */
+  /** Ids of supporting operations, such as the writes whose values the operations above returned. */
   readonly context: readonly number[]
-  /** For checkers that find many of a kind: all of them. The rest of the evidence is about one. */
+  /** All violations found, for checkers that report many. The other fields describe only one of them. */
   readonly all?: readonly Reasoned[]
-  /** None of them can be left out; and no smaller set shows it. False if the budget did not allow to find out. */
+  /**
+   * `isTight`: no operation can be removed from the evidence. `isShortest`: no smaller set proves a violation. Each is
+   * false if the budget was too small to establish it.
+   */
   readonly isTight: boolean
   readonly isShortest: boolean
-  /** For consistencies that ask for a legal order: the longest there is of the key, and what cannot be placed behind it. */
+  /**
+   * For consistency models defined by an order: the longest legal partial order, and the operations that cannot follow
+   * it.
+   */
   readonly longest: Longest | null
 }
 
@@ -88,10 +94,10 @@ export interface Reasoned {
 
 export interface Longest {
   readonly placed: readonly Placed[]
-  /** Whether all orders were tried. If false, this is the longest among those that the budget allowed. */
+  /** True if the search was exhaustive. Otherwise this is the longest order found within the budget. */
   readonly isLongest: boolean
-  /** Operations that would have to come next, the one that ended first before the others, and why none of them can. */
+  /** The candidates for the next position, in completion order, each with the reason why it cannot be placed. */
   readonly stuck: readonly Reasoned[]
-  /** How many operations with an answer are not placed. */
+  /** Number of completed operations that are not placed. */
   readonly missing: number
 }

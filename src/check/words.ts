@@ -1,9 +1,9 @@
-// English from codes. A verdict holds codes and parameters; whoever shows it asks here for the sentence. A parameter
-// stands as `{0}`; `{0:op}` is an operation, `{0:ms}` a duration in µs, shown in ms, `{0:versions}` and `{0:times}` counts.
+// Message templates for verdicts, which hold only codes and parameters. In a template, `{0}` is a plain parameter,
+// `{0:op}` is an operation id, `{0:ms}` is a duration in µs shown in ms, and `{0:versions}` and `{0:times}` are counts.
 
 import type { Scalar } from '../engine/json.ts'
 
-/** Something that can be said of a history. */
+/** A message about a history, as a template code and its parameters. */
 export interface Said {
   readonly code: Code
   readonly params: readonly Scalar[]
@@ -11,9 +11,9 @@ export interface Said {
 
 export type Code = keyof typeof SENTENCES
 
-/** At most 25 words each, no full stop. */
+/** Each template has at most 25 words and no final period. */
 export const SENTENCES = {
-  // What is wrong.
+  // Violations.
   notLinearizable: 'Not linearizable: no order of these operations fits both their results and real time',
   notSequential:
     'Not sequentially consistent: no order of these operations fits both their results and the order in each process',
@@ -40,7 +40,7 @@ export const SENTENCES = {
   listsDisagree: 'Two reads of key {0} returned lists of which neither is a prefix of the other',
   disagree: 'Not converged: {0:op} and {1:op} returned different values of key {2}',
 
-  // What an operation of the evidence is there for.
+  // The role of an operation in the evidence.
   wasTold: 'it returned {0}',
   wrote: 'it wrote {0}',
   tookEffect: 'it was acknowledged, so it took effect',
@@ -70,7 +70,7 @@ export const SENTENCES = {
   replaced: 'it replaced {0}',
   replacedToo: 'it replaced {0} as well, which was the value {1:times} at most',
 
-  // Why an operation cannot come next.
+  // Reasons why an operation cannot be placed next.
   readsOther: 'it returned {0}, but the value was {1}',
   casDiffers: 'it succeeds only if the value is {0}, but the value was {1}',
   casMatches: 'it failed, although the value was {0} as expected',
@@ -78,7 +78,7 @@ export const SENTENCES = {
   neverRefused: 'nothing rules it out',
   leadsNowhere: 'it could come next, but no longer order was found',
 
-  // Why nothing can be said.
+  // Reasons why a verdict is undecided.
   spent: 'the step limit was reached after {0} steps',
   spentOnKey: 'the step limit was reached, with {0} steps spent on key {1}',
   writtenTwice: '{0} was written to key {1} more than once, so it is unclear which write a read returned',
@@ -121,7 +121,7 @@ export function said(code: Code, ...params: readonly Scalar[]): Said {
 
 const MAX_VALUE_LENGTH = 60
 
-/** The sentence, with operations called as `nameOf` calls them. Long values are cut short. */
+/** Renders a message, using `nameOf` to name operations. Long values are truncated. */
 export function sentence({ code, params }: Said, nameOf: (id: number) => string): string {
   return SENTENCES[code].replace(/\{(\d)(?::(\w+))?\}/g, (whole, index: string, format?: string) => {
     const value = params[Number(index)]

@@ -1,4 +1,4 @@
-// `import { netsplit, sweep, findFailure } from 'netsplit'`: what the page's console can do, for tests, notebooks and talks.
+// The package's public API, for tests, notebooks and talks: `import { netsplit, sweep, findFailure } from 'netsplit'`.
 
 import { SIMS } from '../app/registry.ts'
 import { stockDocument } from '../document/document.ts'
@@ -21,22 +21,25 @@ export { type GradeQuestion, gradeDesign } from './gradeDesign.ts'
 export { mergeSweeps } from './sweepShards.ts'
 export type { Glance, Netsplit, SweepAnswer, SweepControl, SweepHarm }
 
-/** A lab of its own. Times are in milliseconds. Nothing is loaded yet: begin with `load`. */
+/** Creates an independent lab. Times are in milliseconds. Call `load` first, since nothing is loaded initially. */
 export function netsplit(): Netsplit {
   return createHandle(createLocalLab(SIMS))
 }
 
 export interface SweepQuestion extends SweepControl {
-  /** The first and the last seed. 1 to 100 when left out. */
+  /** The first and the last seed. Defaults to 1 and 100. */
   readonly seeds?: readonly [from: number, to: number]
-  /** With random faults, all healed after two thirds of the run. */
+  /** Injects random faults, all of which are healed after two thirds of the run. */
   readonly chaos?: boolean
-  /** How long each run is: 20 seconds when left out, or as long as the story. */
+  /**
+   * Simulated duration of each run. Defaults to the scenario's duration for a scenario without `chaos`, and otherwise
+   * to 20 seconds.
+   */
   readonly ms?: number
   readonly settings?: Readonly<Record<string, SettingValue>>
-  /** Rules to leave out. */
+  /** Protocol rules to disable. */
   readonly rules?: readonly string[]
-  /** Runs only every `count`th seed, starting with the `index`th, from 1. `mergeSweeps` combines the answers. */
+  /** Runs only every `count`th seed, starting with the `index`th (1-based). `mergeSweeps` combines the results. */
   readonly shard?: readonly [index: number, count: number]
 }
 

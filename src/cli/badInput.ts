@@ -1,10 +1,10 @@
-// What a person typed cannot be used: a sentence that names the thing and the value. Caught in one place.
+// The error for invalid command-line input. Its message names the option and the value. It is caught in one place.
 
 import type { Result } from '../kit/util/result.ts'
 
 export class BadInput extends Error {}
 
-/** The value, or the sentence thrown. */
+/** Returns the result's value, or throws its error as `BadInput`. */
 export function need<T>(result: Result<T>): T {
   if (!result.ok) throw new BadInput(result.error)
   return result.value

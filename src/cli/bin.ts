@@ -1,4 +1,4 @@
-// What the built command line begins with.
+// Entry point of the built command-line tool.
 
 import { main } from './main.ts'
 

@@ -35,7 +35,10 @@ export async function breakIt(source: string, options: BreakOptions): Promise<nu
   return result.isCancelled ? INTERRUPTED : 0
 }
 
-/** The search checks targets and kinds of fault itself, because they depend on the subject. */
+/**
+ * Converts command-line options to a search request. The search itself validates targets and fault kinds, because they
+ * depend on the subject.
+ */
 function toQuestion(options: BreakOptions): BreakQuestion {
   const { cluster, grammar, anyCluster, seed, target, faults } = options
   const settings = options.set.map((assignment) => {
@@ -71,7 +74,7 @@ function parseCount(option: string, text: string | undefined): number | undefine
   return Number(digits) * SUFFIXES[suffix.toLowerCase()]!
 }
 
-/** The links hold the same runs. */
+/** Drops the run documents from the JSON output, since the links contain the same runs. */
 function withoutDocuments(result: SearchResult): unknown {
   if (!result.found) return result
   return { ...result, document: undefined, safer: result.safer && { ...result.safer, document: undefined } }
@@ -102,7 +105,7 @@ function describeFailure(result: FailureFound): string[] {
 }
 
 function describeSteps({ account, leadUp, failure }: FailureFound): readonly string[] {
-  // The failure has the last line to itself.
+  // The failure is printed as the last line, so remove it from the consequences.
   const told = account.actions.flatMap((each) => each.consequences).find(({ topic }) => topic === failure.id)
   const actions = account.actions
     .filter(({ id }) => id !== SANDBOX_ID)

@@ -12,14 +12,14 @@ import { withRunners } from './runners.ts'
 import { isSystem, runNamed } from './source.ts'
 
 export interface BreakQuestion extends Omit<SearchRequest, 'subject'>, SearchControl {
-  /** A cluster or a design, as a line. */
+  /** A cluster or a design, as a line of text. */
   readonly cluster?: string | undefined
-  /** The version of the grammar that reads `cluster`. Default: the latest. */
+  /** The grammar version used to parse `cluster`. Defaults to the latest. */
   readonly grammar?: string | undefined
   /** Vary the cluster and the other settings too. This is the default for a system with `rules` and no `cluster`. */
   readonly anyCluster?: boolean | undefined
   readonly settings?: Readonly<Record<string, SettingValue>>
-  /** Rules to switch off. */
+  /** Protocol rules to disable. */
   readonly rules?: readonly string[]
 }
 

@@ -1,4 +1,4 @@
-// One core's share of a search.
+// Worker thread entry point for failure searches and grading.
 
 import { parentPort } from 'node:worker_threads'
 import { SYSTEMS } from '../app/systems.ts'

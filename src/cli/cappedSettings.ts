@@ -1,9 +1,13 @@
-// Warns of settings that a system lowers to fit its cluster. They are not errors, because released links contain them.
+// Warns about settings that a system caps to fit its cluster. They are not errors, because released links contain such
+// values.
 
 import { type Place, type RunDocument, specOfRun } from '../document/document.ts'
 import { counted } from '../kit/system/words.ts'
 
-/** Covers the settings that the user changed, and those that a changed setting limits. */
+/**
+ * Returns a warning for each capped setting that the user changed, or whose cap comes from a setting that the user
+ * changed.
+ */
 export function describeCappedSettings(place: Place, document: RunDocument): readonly string[] {
   const { settings } = specOfRun(place, document)
   const isChanged = (key?: string) => key !== undefined && key in document.settings

@@ -40,7 +40,10 @@ function defaultConsistency({ history, hasTransactions, realTimeGap }: ReadHisto
   return isTransactional ? 'serializable' : 'linearizable'
 }
 
-/** Guessing an order that the file does not record could produce either verdict. */
+/**
+ * Throws if the consistency model needs an order that the file does not record. Guessing it could produce either
+ * verdict.
+ */
 function checkOrderIsKnown(file: string, consistency: Consistency, read: ReadHistory): void {
   const { realTimeGap, hasProcesses, hasTransactions } = read
   const alternative = hasProcesses && !hasTransactions ? 'sequential' : 'serializable'
@@ -73,7 +76,7 @@ function historyFrom(
   }
 }
 
-/** A bound in time says nothing of operations that have none. */
+/** Throws if a time bound is given but some operation has no timestamp. */
 function checkTimes(file: string, options: CheckOptions, { history, lines }: ReadHistory): void {
   const option = firstTimed(options)
   const timeless = history.find(({ invokedUs }) => invokedUs === null)
@@ -98,7 +101,7 @@ function printJson(file: string, report: Report, read: ReadHistory, consistency:
   console.log(jsonOf(result))
 }
 
-/** The lines on which the operations of the evidence begin, by their ids. */
+/** The line number of each operation in the evidence, by operation id. */
 function linesOf(verdict: Verdict, { lines }: ReadHistory): Readonly<Record<number, number>> {
   if (verdict.verdict !== 'broken') return {}
   const { operations, longest } = verdict.evidence
@@ -106,7 +109,7 @@ function linesOf(verdict: Verdict, { lines }: ReadHistory): Readonly<Record<numb
   return Object.fromEntries(ids.map((id) => [id, lines[id]!]))
 }
 
-/** Whole numbers that a number would round are written as text. */
+/** Serializes to JSON, writing bigints as strings. */
 function jsonOf(value: unknown): string {
   return JSON.stringify(value, (_, item) => (typeof item === 'bigint' ? String(item) : item))
 }

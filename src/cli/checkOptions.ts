@@ -1,4 +1,4 @@
-// The options of `netsplit check`, read and explained: what the history is held against, and within which bounds.
+// Parsing and help text for the options of `netsplit check`.
 
 import { CONSISTENCIES } from '../check/judge.ts'
 import { MODEL_NAMES, type ModelName } from '../check/models/models.ts'
@@ -24,7 +24,7 @@ export interface CheckOptions {
   readonly json?: boolean
 }
 
-/** Options that bound one consistency and say nothing about others. */
+/** Options that apply to only one consistency model. */
 const ONLY_FOR = {
   healedAt: ['--healed-at', 'convergence'],
   within: ['--within', 'convergence'],
@@ -32,7 +32,7 @@ const ONLY_FOR = {
   staleFor: ['--stale-for', 'staleness'],
 } as const
 
-/** Throws `BadInput`, naming the option. */
+/** Parses and validates the options. Throws `BadInput`, naming the invalid option. */
 export function judgeOptions(options: CheckOptions): ReportOptions {
   const model = modelNamed(options.model)
   const consistency = oneOf('--consistency', options.consistency ?? 'linearizable', CONSISTENCIES)
@@ -54,7 +54,7 @@ export function judgeOptions(options: CheckOptions): ReportOptions {
   }
 }
 
-/** Bounds in time ask for a history that has times. */
+/** The name of the first given option that requires timestamps, or null if there is none. */
 export function firstTimed({ healedAt, within, staleFor }: CheckOptions): string | null {
   if (healedAt !== undefined) return '--healed-at'
   if (within !== undefined) return '--within'

@@ -1,4 +1,4 @@
-// Reads what was typed: which scenario, which seed, how long, which settings and rules.
+// Parses common command-line arguments: scenario, seed, duration, settings and rules.
 
 import { SIMS } from '../app/registry.ts'
 import { findPlace, type Place, unknownScenario } from '../document/document.ts'
@@ -55,7 +55,7 @@ export function untilUs(text: string | undefined, otherwise: number): number {
   return us
 }
 
-/** "1..1000", or one seed. */
+/** Parses a range such as "1..1000", or a single seed. */
 export function seedRange(text: string): readonly [number, number] {
   const match = /^(\d{1,15})(?:\.\.(\d{1,15}))?$/.exec(text)
   if (match === null) throw new BadInput(`--seeds ${quoted(text)}: it must be a range like 1..1000`)

@@ -1,6 +1,6 @@
-// How a command is begun, for commands that are printed to be copied.
+// The command prefix used when printing commands for the user to copy.
 
-/** In a checkout the sources run, in an installed package what was built. */
+/** True in an installed package, and false when running the sources in a checkout. */
 const IS_BUILT = !import.meta.url.endsWith('.ts')
 
 export const COMMAND = IS_BUILT ? 'npx netsplit' : 'npm run -s netsplit --'

@@ -1,4 +1,4 @@
-// Writes a whole run in a format that others read: to the standard output, or to a file.
+// The `export` command: writes a whole run in another tool's format, to standard output or to a file.
 
 import { writeFileSync } from 'node:fs'
 import { SIMS } from '../app/registry.ts'
@@ -38,7 +38,7 @@ export async function exportTo(source: string, options: ExportOptions): Promise<
   return 1
 }
 
-/** A length moves the playhead to the end. */
+/** Applies the command-line options. `--until` also moves the playhead to that time. */
 function changed(given: RunDocument, options: ExportOptions): RunDocument {
   const document = withChanges(given, options)
   const { until } = options
@@ -46,7 +46,7 @@ function changed(given: RunDocument, options: ExportOptions): RunDocument {
   return { ...document, at }
 }
 
-/** The whole run as on the page: to the end of the scenario, or to a playhead that stands later. */
+/** The end time of the export: `--until` if given, and otherwise the later of the scenario's end and the playhead. */
 function endUsOf(document: RunDocument, until: string | undefined): number {
   const { durationUs } = scenarioOf(SIMS, document).scenario
   const endUs = untilUs(until, Math.max(durationUs, document.at?.us ?? 0))
@@ -54,7 +54,7 @@ function endUsOf(document: RunDocument, until: string | undefined): number {
   return endUs
 }
 
-/** With the fingerprint at its playhead, and the marks on the way there. */
+/** Returns the document with its fingerprint and marks recomputed at the playhead. */
 function standing(document: RunDocument): RunDocument {
   if (document.at === null) return { ...document, fingerprint: null, marks: [] }
   const world = createWorld(specOf(document))
@@ -74,7 +74,10 @@ function recorded(document: RunDocument, { until }: ExportOptions): Recorded {
   return { document, narrated, history: world.history, interventions, endUs }
 }
 
-/** The same run as the link's, and yet another: it was made with another version. */
+/**
+ * True if no option changed the run but its fingerprint differs from the link's, which means that another version made
+ * the link.
+ */
 function hasParted(given: RunDocument, document: RunDocument, options: ExportOptions): boolean {
   const { cluster, grammar, seed, until, set, switch: rules } = options
   const isAsGiven =

@@ -1,4 +1,4 @@
-// Files and the standard input as text. What cannot be read is named, and what is too large is not even begun.
+// Reads a file or standard input as text, with a size limit.
 
 import { closeSync, fstatSync, openSync, readSync } from 'node:fs'
 import { fileText } from '../document/links/fileText.ts'
@@ -7,7 +7,7 @@ import { BadInput } from './badInput.ts'
 const MEGABYTE = 1_000_000
 const MAX_MEGABYTES = 200
 
-/** `-` is the standard input. Throws `BadInput`. */
+/** Reads a file, or standard input for `-`. Throws `BadInput`. */
 export function textFrom(file: string): string {
   const { text, guessed } = fileText(bytesFrom(file))
   if (guessed !== null) process.stderr.write(`${file}: it is not in UTF-8, and was read as ${guessed}\n`)
@@ -28,7 +28,7 @@ function bytesFrom(file: string): Buffer {
   }
 }
 
-/** The size of a pipe shows only as it comes. */
+/** Reads in chunks and checks the size limit after each, because the size of a pipe is not known in advance. */
 function contentOf(descriptor: number, file: string): Buffer {
   const chunks: Buffer[] = []
   const size = fstatSync(descriptor).size

@@ -14,7 +14,7 @@ export async function grade(source: string, { cluster, json }: GradeOptions): Pr
     gradeDesign(source, { cluster, signal, onProgress: ({ text }) => line.say(text) }),
   ).finally(() => line.end())
   if (scorecard === null) return INTERRUPTED
-  // The links hold the same runs as the documents.
+  // Drop the run documents from the JSON output, since the links contain the same runs.
   const withoutDocuments = (key: string, value: unknown) => (key === 'document' ? undefined : value)
   console.log(json ? JSON.stringify(scorecard, withoutDocuments) : describeScorecard(scorecard).join('\n'))
   return scorecard.passed ? 0 : 1

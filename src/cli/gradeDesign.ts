@@ -8,11 +8,11 @@ import { withRunners } from './runners.ts'
 import { runNamed } from './source.ts'
 
 export interface GradeQuestion extends GradeControl {
-  /** The design as text. Default: that of the link or file, or else the starting design. */
+  /** The design as text. Defaults to the design in the link or file, or else to the challenge's starting design. */
   readonly cluster?: string | undefined
 }
 
-/** `source` is a challenge, or a link or file of one. Null if it was cancelled. */
+/** Grades a design. `source` is a challenge id, or a link or file of a challenge. Returns null if cancelled. */
 export async function gradeDesign(source: string, question: GradeQuestion = {}): Promise<Scorecard | null> {
   const { cluster, ...control } = question
   const document = await runNamed(source, cluster === undefined ? {} : { cluster })

@@ -1,4 +1,4 @@
-// Lets long runs use the heap that Node was given.
+// Raises the state size limit of long runs according to Node's heap size.
 
 import { getHeapStatistics } from 'node:v8'
 import { setStateCeiling } from '../engine/stateSize.ts'

@@ -1,4 +1,4 @@
-// What there is to run.
+// The `list` command: prints the systems with their scenarios, settings and rule switches.
 
 import { SIMS } from '../app/registry.ts'
 

@@ -1,5 +1,5 @@
-// The command line: the same runs as on the page, without a screen. Exits 0 when all is well, 1 when a promise
-// broke or two runs differed, 2 on bad input, 3 when it was not decided, 70 when netsplit itself failed.
+// The command line, which computes the same runs as the page. Exit codes: 0 success, 1 a guarantee was violated or two
+// runs differed, 2 bad input, 3 undecided, 70 internal error.
 
 import { Command, CommanderError } from 'commander'
 import about from '../../package.json' with { type: 'json' }
@@ -57,7 +57,7 @@ Examples:
 
 Exit: 0 no guarantee broke; 1 a guarantee broke, a failure was found, a requirement failed, or two runs differed; 2 bad input; 3 undecided; 130 interrupted.`
 
-/** A link that was not quoted is a comment for the shell, so that there seems to be none. */
+/** A hint for a missing argument. The shell treats an unquoted link, which starts with "#", as a comment. */
 function hintFor(error: string): string {
   return error.includes('missing required argument') ? "Put the link in quotes: '#/raft/…'\n" : ''
 }
@@ -239,16 +239,19 @@ async function dispatch(args: readonly string[]): Promise<number> {
   return status
 }
 
-/** Whoever reads may have read enough, as `head` has. */
+/** Exits quietly on EPIPE, which happens when the output is piped to a program such as `head`. */
 function stopWhenNobodyReads(error: NodeJS.ErrnoException): void {
   if (error.code !== 'EPIPE') throw error
   process.exit()
 }
 
-/** What sysexits.h calls an internal software error. 1 would say that a promise broke. */
+/** EX_SOFTWARE from sysexits.h. Exit code 1 is not used, because it means that a guarantee was violated. */
 const OWN_FAULT = 70
 
-/** Bad input is a sentence and exit 2; anything else is a bug and keeps its stack. */
+/**
+ * Prints an error and returns the exit code. Bad input gets a message and code 2. Anything else is a bug and gets a
+ * stack trace.
+ */
 function explain(error: unknown): number {
   if (error instanceof CommanderError) return error.exitCode === 0 ? 0 : 2
   if (error instanceof BadInput || isRunTooLarge(error)) {

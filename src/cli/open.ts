@@ -1,4 +1,4 @@
-// `netsplit open`: the built page from a small server that only this machine can reach, and the browser on it.
+// `netsplit open`: serves the built page on the loopback interface and opens it in the browser.
 
 import { spawn } from 'node:child_process'
 import { createReadStream, statSync } from 'node:fs'
@@ -17,7 +17,7 @@ export interface OpenOptions {
   readonly browser: boolean
 }
 
-/** Two folders up from the sources, and from what was built. */
+/** The built page. The relative path is the same from the sources and from the Node build. */
 const PAGE = join(dirname(fileURLToPath(import.meta.url)), '../../dist/page')
 const HOST = '127.0.0.1'
 const TYPES: Readonly<Record<string, string>> = {
@@ -30,7 +30,7 @@ const TYPES: Readonly<Record<string, string>> = {
   '.svg': 'image/svg+xml',
 }
 
-/** Serves until it is interrupted. `source` is a scenario, a link or a saved run. */
+/** Serves the page until interrupted. `source` is a scenario, a link or a saved run. */
 export async function open(source: string | undefined, options: OpenOptions): Promise<number> {
   if (!isFile(join(PAGE, 'index.html'))) throw new BadInput('the page is not built yet: run “npm run build”')
   const fragment = source === undefined ? '' : await fragmentOf(source)
@@ -80,7 +80,7 @@ function answer({ url = '/', method }: IncomingMessage, response: ServerResponse
   else createReadStream(file).pipe(response)
 }
 
-/** Null where there is none, and for whatever lies outside of the page's folder. */
+/** The file for a request URL, or null if it does not exist or lies outside the page's folder. */
 function fileAt(url: string): string | null {
   try {
     const path = decodeURIComponent(new URL(url, `http://${HOST}`).pathname)
@@ -95,7 +95,7 @@ function isFile(path: string): boolean {
   return statSync(path, { throwIfNoEntry: false })?.isFile() ?? false
 }
 
-/** Where there is no browser to be found, the address that was printed has to do. */
+/** Opens the default browser. Errors are ignored, because the address has already been printed. */
 function showInBrowser(address: string): void {
   const [command, ...args] =
     process.platform === 'darwin'

@@ -60,7 +60,10 @@ function printLongest({ placed, stuck, isLongest }: Longest, nameOf: NameOf): vo
   for (const { id, reason } of stuck) console.log(`    ${nameOf(id)}: ${sentence(reason, nameOf)}`)
 }
 
-/** "process 3 write x=1 (line 12)". Transactions are numbered, because a file may have all of them on one line. */
+/**
+ * Returns a function that names operations, such as "process 3 write x=1 (line 12)". Transactions are numbered, because
+ * a file may have all of them on one line.
+ */
 export function operationNames({ history, lines, isKeyed, hasProcesses }: ReadHistory): NameOf {
   return (id) => {
     const { process, f, key, input } = history[id]!

@@ -1,4 +1,4 @@
-// How far something is, on a terminal; nothing elsewhere.
+// Progress indicators, shown only when standard error is a terminal.
 
 import { Presets, SingleBar } from 'cli-progress'
 
@@ -14,7 +14,7 @@ export function progressBar(total: number, isWanted: boolean): Bar {
     Presets.shades_grey,
   )
   const begun = performance.now()
-  // Before the first are done nobody can say how long it takes.
+  // There is no time estimate until the first seeds have finished.
   bar.start(total, 0, { left: '' })
   const leftAfter = (done: number) => {
     const seconds = (((performance.now() - begun) / done) * (total - done)) / 1000
@@ -23,7 +23,7 @@ export function progressBar(total: number, isWanted: boolean): Bar {
   return { update: (done) => bar.update(done, { left: leftAfter(done) }), stop: () => bar.stop() }
 }
 
-/** One line that says how far something is, and is gone when it is over. */
+/** A single status line that is overwritten on each update and erased at the end. */
 export interface ProgressLine {
   say(text: string): void
   end(): void

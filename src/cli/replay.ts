@@ -1,5 +1,5 @@
-// Runs what a link or a saved file describes, up to its playhead, and compares the fingerprint it carries. Where they
-// are not the same, the marks on the way say from which event on.
+// The `replay` command: runs a link or a saved file up to its playhead and compares the fingerprint with the recorded
+// one. If they differ, the marks locate the divergence.
 
 import { SIMS } from '../app/registry.ts'
 import { scenarioOf } from '../document/document.ts'

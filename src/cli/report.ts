@@ -1,4 +1,4 @@
-// What a run came to, as one object: the same for --json and for people.
+// The result of a run, used for both the text and the --json output.
 
 import type { Trace } from '../engine/trace.ts'
 import type { World } from '../engine/world.ts'
@@ -27,7 +27,10 @@ export interface Report {
     readonly atUs: number
     readonly sentence: string
   }[]
-  /** Under load the history is a sample. `outcome` counts every request. */
+  /**
+   * Operation counts from the history. In the load system the history is only a sample, whereas `outcome` counts every
+   * request.
+   */
   readonly history: {
     readonly ok: number
     readonly fail: number
@@ -61,11 +64,11 @@ export function reportOf(sim: Sim, scenario: Scenario, seed: string, world: Worl
   }
 }
 
-/** The same account as the page gives with its playhead where this world stands. */
+/** Builds the "What happened" account that the page would show with its playhead at this world's position. */
 export async function accountOf(sim: Sim, scenario: Scenario, world: World): Promise<Account> {
   const { spec, row, nowUs } = world
   if (spec.interventions.length === 0) return { actions: [] }
-  // Its checkpoints keep the reruns short.
+  // The timeline's checkpoints keep the builder's reruns short.
   const timeline = new Timeline(spec)
   timeline.extendTo(nowUs)
   const plannedIds = new Set(scenario.interventions.map(({ id }) => id))
@@ -74,7 +77,10 @@ export async function accountOf(sim: Sim, scenario: Scenario, world: World): Pro
   return withoutFuture(builder.build(playhead, lookAheadOf(playhead)), row)
 }
 
-/** A scenario's own story tells what it does, so the account is printed only if the user added something. */
+/**
+ * Prints the account only if the user added an intervention, since the scenario's story already covers the planned
+ * ones.
+ */
 export function printAccount(account: Account): void {
   if (account.actions.every(({ isPlanned }) => isPlanned)) return
   console.log('What happened')
@@ -111,7 +117,7 @@ export function describeNoViolation(isHarmed: boolean): string {
     : 'every guarantee held'
 }
 
-/** Rows of a trace, one line each: time, kind, node and what was noted. */
+/** Prints one line per trace row: time, node, kind, and the row's notes or message. */
 export function printEvents(sim: Sim, trace: Trace): void {
   for (let row = 0; row < trace.rows; row++) {
     const node = trace.nodeIds[trace.node(row)] ?? ''

@@ -1,4 +1,4 @@
-// One run of a scenario: its story as it came out, its figures, its fingerprint.
+// The `run` command: runs a scenario and prints its story, metrics and fingerprint.
 
 import { SIMS } from '../app/registry.ts'
 import { designsOf } from '../design/support.ts'
@@ -25,7 +25,7 @@ export interface RunOptions {
   readonly json?: boolean
 }
 
-/** Of a link the whole run is run, whatever moment it leads to. */
+/** Runs to the end and returns the exit code. Unlike `replay`, it does not stop at a link's playhead. */
 export async function run(name: string, options: RunOptions): Promise<number> {
   const document = await runNamed(name, options)
   const { sim, scenario } = scenarioOf(SIMS, document)

@@ -1,4 +1,4 @@
-// What a person named: a scenario, a link, or a saved file. Read into a document that can be run.
+// Resolves a command-line argument (a scenario, a link or a saved file) to a run document.
 
 import { statSync } from 'node:fs'
 import { SIMS } from '../app/registry.ts'
@@ -31,10 +31,10 @@ export interface ChangeOptions {
   readonly switch?: readonly string[]
 }
 
-/** "run.json": with an ending, as no scenario has one, and nothing of a link. */
+/** Matches a file name such as "run.json": it has an extension, which no scenario id has, and no link syntax. */
 const FILE_NAME = /^[^#?]*\.\w+$/
 
-/** The run of a scenario, a link or a file, with what was asked for besides. */
+/** Loads a scenario, a link or a file, and applies the command-line options. */
 export async function runNamed(name: string, options: ChangeOptions): Promise<RunDocument> {
   const isSaved =
     findPlace(SIMS, name) === null && (/[#?]/.test(name) || FILE_NAME.test(name) || isFile(name))
@@ -46,7 +46,7 @@ export function isSystem(name: string): boolean {
   return SIMS.some(({ id }) => id === name)
 }
 
-/** With a cluster, "raft" means "raft/own". */
+/** With `--cluster`, a system name such as "raft" resolves to "raft/own". */
 export function nameFor(name: string, { cluster }: ChangeOptions): string {
   return cluster !== undefined && isSystem(name) ? `${name}/own` : name
 }
@@ -61,7 +61,7 @@ export async function documentFrom(source: string): Promise<RunDocument> {
   return document
 }
 
-/** A long link is no name that a file could have, and asking for it is an error of its own. */
+/** Ignores all errors, because `statSync` also throws for a link that is too long to be a file name. */
 function isFile(name: string): boolean {
   try {
     return statSync(name).isFile()
@@ -70,7 +70,7 @@ function isFile(name: string): boolean {
   }
 }
 
-/** With what was asked for on the command line besides. */
+/** Applies the command-line options to a document and prints any warnings. */
 export function withChanges(
   document: RunDocument,
   { cluster, grammar, seed, set = [], switch: rules = [] }: ChangeOptions,
@@ -90,7 +90,7 @@ export function withChanges(
   return changed
 }
 
-/** The warnings about a document's own text, and the assumptions made in reading it. */
+/** The warnings about a document's custom topology text, and the assumptions made in parsing it. */
 export function noticesOf(document: RunDocument): readonly Notice[] {
   const nodes =
     document.line === undefined
@@ -99,7 +99,10 @@ export function noticesOf(document: RunDocument): readonly Notice[] {
   return (nodes?.ok && nodes.notices) || []
 }
 
-/** `--grammar` alone reads the run's own text, or its scenario's, with that grammar. */
+/**
+ * Applies `--cluster` and `--grammar`. On its own, `--grammar` reparses the run's topology text, or else the
+ * scenario's.
+ */
 function withText(
   document: RunDocument,
   cluster: string | undefined,
@@ -112,7 +115,7 @@ function withText(
   return isOwn ? withLine(document, document.line ?? line!, grammar) : document
 }
 
-/** A system of one’s own, as a line of text. What was done to nodes that it does not have is left out. */
+/** Replaces the topology with `line`. Interventions on nodes that no longer exist are dropped. */
 function withLine(document: RunDocument, line: string, grammar: Grammar): RunDocument {
   const place = stockPlaceOf(SIMS, document)
   const problem = lineProblem(place, line, grammar)
@@ -123,7 +126,7 @@ function withLine(document: RunDocument, line: string, grammar: Grammar): RunDoc
       ? `\nTry: ${suggestion.replaceAll('\n', '\n     ')}`
       : ''
   if (problem !== null) throw new BadInput(`--cluster: ${problem}${hint}`)
-  // It is another run than the one that was recorded.
+  // The run has changed, so the recorded row, fingerprint and marks no longer apply.
   const at = document.at === null ? null : { us: document.at.us, row: null }
   return { ...applied(document, lineRecipe(place, line, grammar, {})), at, fingerprint: null, marks: [] }
 }
@@ -133,8 +136,8 @@ export function specOf(document: RunDocument) {
 }
 
 /**
- * Brings a fresh world to the document's playhead, or without one to the end of the scenario. Gives the marks of the
- * way there.
+ * Runs a fresh world to the document's playhead, or to the end of the scenario if there is none. Returns the marks
+ * taken on the way.
  */
 export function runToPlayhead(world: World, document: RunDocument): readonly string[] {
   const row = document.at?.row ?? null

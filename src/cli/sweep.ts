@@ -34,7 +34,10 @@ export interface SweepOptions {
 
 /** Default length of a run: long enough for several elections, or for chaos and recovery. */
 const SWEEP_US = 20_000_000
-/** Other harms, such as slow requests, are expected under faults. Their links are only in the JSON. */
+/**
+ * The harms that are printed with a link. Others, such as slow requests, are expected under faults and have links only
+ * in the JSON.
+ */
 const HARMS_WITH_LINKS: readonly string[] = ['lostWrites', 'duplicateWrites', 'staleReads']
 
 export async function sweep(target: string, options: SweepOptions): Promise<number> {
@@ -82,7 +85,7 @@ function forShell(word: string): string {
   return /^[\w./-]+$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`
 }
 
-/** The command that shows the violation of one seed again. */
+/** The command that reproduces the violation for one seed. */
 function reproduce(target: string, options: SweepOptions, seed: string): string {
   const words = [`${COMMAND} sweep`, forShell(target), '--seeds', seed]
   if (options.cluster !== undefined) words.push('--cluster', forShell(options.cluster))
@@ -108,7 +111,7 @@ function withCommands(answer: SweepAnswer, target: string, options: SweepOptions
   }
 }
 
-/** Returns the exit code. */
+/** Prints the result and returns the exit code. */
 function report(answer: SweepAnswer, { json }: Pick<SweepOptions, 'json'>): number {
   console.log(json ? JSON.stringify(answer) : describeSweep(answer).join('\n'))
   if (!answer.whole) return INTERRUPTED

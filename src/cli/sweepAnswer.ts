@@ -1,6 +1,6 @@
 // The result of a sweep. It depends only on the seeds, not on the order in which they finished.
 
-/** In how many seeds clients suffered one kind of harm. */
+/** The number of seeds in which clients suffered one kind of harm. */
 export interface SweepHarm {
   readonly kind: string
   readonly title: string
@@ -12,44 +12,44 @@ export interface SweepViolation {
   readonly invariant: string
   readonly seeds: number
   readonly firstSeed: string
-  /** The line that the first seed drew, with `--any-cluster`. */
+  /** With `--any-cluster`, the topology generated for the first seed. */
   readonly cluster?: string | undefined
   readonly sentence: string
-  /** Opens the first seed at the violation. Null if that is later than a link can reach. */
+  /** A link to the violation in the first seed, or null if the run exceeds the limits of a link. */
   readonly link: string | null
-  /** On the command line: the command that runs the first seed again. */
+  /** The command that reruns the first seed. Set only by the command line. */
   readonly reproduce?: string | undefined
 }
 
-/** The `index`th of `count` parts, from 1. */
+/** The `index`th of `count` parts of a sweep. `index` is 1-based. */
 export interface Shard {
   readonly index: number
   readonly count: number
 }
 
 export interface SweepAnswer {
-  /** On the command line: what was swept. */
+  /** The system, scenario, link or file that was swept. Set only by the command line. */
   readonly target?: string | undefined
-  /** On the command line: the guarantees that apply under any settings. */
+  /** The guarantees that apply under any settings. Set only by the command line. */
   readonly guarantees?: readonly string[] | undefined
   readonly seeds: number
-  /** False when it was interrupted. */
+  /** False if the sweep was interrupted. */
   readonly whole: boolean
   readonly events: number
-  /** Operations that were answered. */
+  /** Number of operations that received a reply. */
   readonly answered: number
-  /** What clients suffered, whether or not a guarantee covers it. */
+  /** The harms that clients suffered, whether or not a guarantee covers them. */
   readonly harms: readonly SweepHarm[]
-  /** By kind of harm: opens its first seed at the end of the run. */
+  /** For each kind of harm, a link to the end of the first seed that showed it. */
   readonly harmLinks: Readonly<Record<string, string | null>>
   readonly violations: readonly SweepViolation[]
-  /** Seeds in which no client got an answer after every fault was healed. */
+  /** Seeds in which no client received a reply after all faults were healed. */
   readonly stuck: readonly string[]
-  /** These three describe the first stuck seed. */
+  /** The cluster, link and command for the first stuck seed. */
   readonly stuckCluster?: string | undefined
   readonly stuckLink?: string | null | undefined
   readonly stuckReproduce?: string | undefined
-  /** Seeds that reached the event limit before their end. */
+  /** Number of seeds that stopped early at the event limit. */
   readonly truncated: number
   /** `sweep` is equal for all shards of the same sweep. */
   readonly shard?: (Shard & { readonly sweep: string }) | undefined
@@ -67,7 +67,7 @@ export const EMPTY_SWEEP: SweepAnswer = {
   truncated: 0,
 }
 
-/** The answer for the seeds of all the parts, which must not overlap. */
+/** Combines the results for disjoint sets of seeds. */
 export function combineAnswers(parts: readonly SweepAnswer[]): SweepAnswer {
   const sum = (field: 'seeds' | 'events' | 'answered' | 'truncated') =>
     parts.reduce((total, part) => total + part[field], 0)

@@ -19,7 +19,7 @@ const BATCH_SIZE = 10
 export interface SeedRange {
   readonly from: number
   readonly to: number
-  /** Shards take turns, seed by seed, so that they get equal work. */
+  /** Seeds are assigned to shards round robin, so that all shards get equal work. */
   readonly shard: Shard | null
 }
 
@@ -77,7 +77,10 @@ function runBatch(worker: Worker, seeds: readonly string[]): Promise<readonly Tr
   })
 }
 
-/** Links are added at the end, and only for the first seed of each failure. */
+/**
+ * Converts one seed's trial to a sweep result without links. Links are added at the end, for the first seed of each
+ * failure only.
+ */
 function answerOf(sim: Sim, job: SweepJob, trial: Trial): SweepAnswer {
   const { seed, events, answered, isStuck } = trial
   const cluster = job.isAnyCluster ? drawCluster(sim, seed) : undefined

@@ -14,7 +14,10 @@ export function parseShard(text: string): Shard {
   throw new BadInput(`--shard ${quoted(text)}: it must be i/n, like 2/8, with 1 ≤ i ≤ n ≤ ${MAX_SHARDS}`)
 }
 
-/** Throws unless it gets each shard of one sweep exactly once, in any order. */
+/**
+ * Merges the results of all shards of one sweep, in any order. Throws if a shard is missing, repeated or from another
+ * sweep.
+ */
 export function mergeSweeps(shards: readonly SweepAnswer[]): SweepAnswer {
   const first = shards[0]?.shard
   if (first === undefined || shards.some(({ shard }) => shard === undefined))
@@ -40,7 +43,7 @@ const seed = v.pipe(v.string(), v.digits())
 const link = v.nullable(v.string())
 const optionalText = v.optional(v.string())
 
-/** The fields are in the order of the printed JSON, which parsing keeps. */
+/** The fields must be in the same order as in the printed JSON, because parsing outputs them in schema order. */
 const shardSchema = v.object({
   shard: v.object({ index: count, count: v.pipe(count, v.maxValue(MAX_SHARDS)), sweep: v.string() }),
   target: optionalText,

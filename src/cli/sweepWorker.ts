@@ -1,4 +1,4 @@
-// One core's share of a sweep: takes batches of seeds and returns their trials.
+// Worker thread entry point for sweeps: receives batches of seeds and returns their trials.
 
 import { parentPort, workerData } from 'node:worker_threads'
 import { SIMS } from '../app/registry.ts'

@@ -1,4 +1,4 @@
-// Prints a table of measured figures beside the published ones; one that is further off than allowed fails.
+// The `table` command: prints measured figures next to published ones, and fails if any is outside its tolerance.
 
 import { TABLES } from '../app/systems.ts'
 import { isWithin, type TableRow } from '../kit/metrics/table.ts'
@@ -21,7 +21,7 @@ export async function table(id: string, options: TableOptions): Promise<number> 
   return found.every(isWithin) ? 0 : 1
 }
 
-/** Some take minutes: on a terminal they are counted meanwhile. */
+/** Collects the rows, showing a running count on a terminal because some tables take minutes. */
 function measured(rows: Iterable<TableRow>): readonly TableRow[] {
   const found: TableRow[] = []
   const { stderr } = process
@@ -51,7 +51,7 @@ function print(title: string, source: string, rows: readonly TableRow[]): void {
     )
 }
 
-/** Four digits that mean something. */
+/** Formats a number with four significant digits. */
 function figure(value: number): string {
   return String(Number(value.toPrecision(4)))
 }

@@ -1,8 +1,9 @@
-// Times as people type them. A bare number is taken for milliseconds, and said to be, since many mean seconds.
+// Parses durations on the command line. A bare number means milliseconds and prints a notice, since users often mean
+// seconds.
 
 import { readTimeUs } from '../kit/system/worldSpec.ts'
 
-/** null if it is no time. */
+/** Returns the duration in microseconds, or null if the text is not a duration. */
 export function timeTyped(option: string, text: string): number | null {
   const us = readTimeUs(text, 'ms')
   const isBare = us !== null && us > 0 && /^[\d.\s]+$/.test(text)

@@ -1,4 +1,4 @@
-// Proves a run reproducible by going every way to its end and comparing fingerprints.
+// The `verify` command: checks that a run is reproducible by executing it in several ways and comparing fingerprints.
 
 import { SIMS } from '../app/registry.ts'
 import { scenarioOf } from '../document/document.ts'

@@ -1,5 +1,5 @@
-// Adds what people leave out because it goes without saying: the users, the consumer between a queue and a
-// database, that the Redis beside a rate limiter holds its counters, and a database for a lease or idempotency keys.
+// Adds the parts of a design that users usually leave implicit: the users, a consumer between a queue and a database,
+// the counter store role of a Redis next to a rate limiter, and a database for a lease or idempotency keys.
 
 import { type Notice, note } from '../kit/topology/grammar.ts'
 import {

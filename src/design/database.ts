@@ -9,12 +9,12 @@ export type Replication =
   | {
       readonly protocol: 'primary-replica'
       readonly mode: 'async' | 'semi-sync' | 'sync'
-      /** Besides the primary. */
+      /** Number of replicas, not counting the primary. */
       readonly replicas: number
       readonly lagUs: number
       readonly readFrom: 'primary' | 'replicas'
       readonly failover: 'automatic' | 'manual'
-      /** Where the failover manager runs; null outside every region. */
+      /** The region of the failover manager, or null if it is in no region. */
       readonly managerRegion: string | null
     }
   | { readonly protocol: 'raft'; readonly nodes: number }
@@ -36,7 +36,7 @@ export interface Database {
 export const PRIMARY_MODES: readonly ReplicationMode[] = ['async', 'semi-sync', 'sync']
 const DEFAULT_REPLICAS = 2
 const DEFAULT_NODES = 3
-/** Without lag, asynchronous replication would lose nothing: messages that were sent outlive a crash. */
+/** Asynchronous replication needs a lag to lose anything, because messages that were already sent survive a crash. */
 const DEFAULT_LAG_US = 50_000
 
 export function modeOf(options: Options): ReplicationMode {
@@ -70,7 +70,7 @@ export function replicationOf(options: Options): Replication {
   }
 }
 
-/** The nodes of one shard; null without replication. */
+/** The number of nodes in one shard, or null without replication. */
 export function groupSizeOf(options: Options): number | null {
   const replication = replicationOf(options)
   if (replication.protocol === 'none') return null

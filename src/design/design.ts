@@ -1,4 +1,5 @@
-// A design as plain data: what its text says, without defaults. The canvas edits it, and the load system compiles it.
+// A design as plain data, holding only what its text specifies and no defaults. The canvas edits it, and the load
+// system compiles it.
 
 import type { Distance } from '../kit/topology/topology.ts'
 import { groupSizeOf } from './database.ts'
@@ -16,9 +17,15 @@ export interface Placement {
 export interface Component {
   readonly name: string
   readonly kind: Kind
-  /** Servers. For a plain database these are its shards; for a replicated one, the nodes of one shard. */
+  /**
+   * Number of servers. For an unreplicated database this is the number of shards, and for a replicated one the nodes
+   * per shard.
+   */
   readonly count: number
-  /** Empty, or adds up to `count`. Servers are numbered in this order, so a primary is in the first region. */
+  /**
+   * Servers per region: either empty, or adding up to `count`. Servers are numbered in this order, so a primary is in
+   * the first region.
+   */
   readonly placement: readonly Placement[]
   readonly options: Options
 }
@@ -34,7 +41,7 @@ export interface Connection {
 export interface Design {
   readonly components: readonly Component[]
   readonly connections: readonly Connection[]
-  /** Only those that were set. */
+  /** Only the distances that were set explicitly. */
   readonly distances: readonly Distance[]
   /** N of a 1:N slice; 1 simulates the whole design. */
   readonly slice: number
@@ -43,7 +50,7 @@ export interface Design {
 export const EMPTY_DESIGN: Design = { components: [], connections: [], distances: [], slice: 1 }
 /** The one-way latency between two regions, unless the design sets it. */
 export const REGION_DISTANCE_US = 40_000
-/** Before slicing. What runs is limited to `MAX_NODES`. */
+/** Maximum server count before slicing. The simulated design is limited to `MAX_NODES`. */
 export const MAX_SERVERS = 1_000_000
 export const MAX_SLICE = 100_000
 
@@ -63,7 +70,9 @@ export function regionsOf({ components }: Pick<Design, 'components'>): string[] 
   ]
 }
 
-/** The canonical form, in which equal designs are equal data. The parser and every edit return it. */
+/**
+ * Returns the canonical form, in which equivalent designs are deeply equal. The parser and every edit return this form.
+ */
 export function normalize(design: Design): Design {
   const components = design.components.map(normalizeComponent)
   const connections = components.flatMap(({ name }) => {
@@ -88,14 +97,17 @@ function normalizeComponent(component: Component): Component {
   return { ...component, count, placement: placed === count ? placement : spread(count, regions) }
 }
 
-/** As evenly as possible. The first regions take the remainder, and a region that gets no server is left out. */
+/**
+ * Spreads servers over regions as evenly as possible. The first regions take the remainder, and regions without a
+ * server are omitted.
+ */
 export function spread(servers: number, regions: readonly string[]): Placement[] {
   return regions
     .map((region, i) => ({ region, count: Math.ceil((servers - i) / regions.length) }))
     .filter(({ count }) => count > 0)
 }
 
-/** A lease or fencing tokens imply an election. */
+/** True if the component uses leader election. A lease or fencing tokens imply it. */
 export function isElected({ options }: Component): boolean {
   return Boolean(options.leaderElection ?? ('leaseUs' in options || options.fencing))
 }

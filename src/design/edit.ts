@@ -1,5 +1,5 @@
-// Every change that an editor can make to a design, as a pure function. An edit that makes no sense returns a sentence
-// instead. The result need not be able to run: a design passes through unfinished states while it is drawn.
+// Edits of a design, as pure functions. An invalid edit returns an error message. The result need not be runnable,
+// because a design passes through incomplete states while it is drawn.
 
 import { distanceBetween, LONGEST_DISTANCE_US } from '../kit/cluster/distances.ts'
 import { MAX_NODES, nameProblem } from '../kit/topology/topology.ts'
@@ -34,7 +34,7 @@ function isTaken({ components }: Design, name: string): boolean {
   return components.some((component) => component.name.toLowerCase() === name.toLowerCase())
 }
 
-/** "api", then "api-2": "api2" could collide with the second server of api. */
+/** Returns an unused name: "api", then "api-2". It avoids "api2", which could collide with the second server of api. */
 export function findFreeName(design: Design, name: string): string {
   let free = name
   for (let n = 2; isTaken(design, free); n++) free = `${name}-${n}`
@@ -45,7 +45,7 @@ function checkName(name: string): string | null {
   return NAME.test(name) ? nameProblem(name) : `“${quoted(name)}” is not a name: begin with a letter`
 }
 
-/** The new component is the last one. */
+/** Appends a component, so that it is the last one in the result. */
 export function addComponent(design: Design, kind: Kind, name: string = kindSpecOf(kind).name): Edited {
   const free = findFreeName(design, toName(name))
   const problem =
@@ -57,7 +57,7 @@ export function addComponent(design: Design, kind: Kind, name: string = kindSpec
   })
 }
 
-/** With `isBridged`, its callers call its callees instead. */
+/** Removes a component. With `isBridged`, its callers are connected to its callees. */
 export function removeComponent(design: Design, name: string, isBridged = false): Edited {
   const { components, connections } = design
   const rest: Design = {
@@ -77,7 +77,7 @@ export function removeComponent(design: Design, name: string, isBridged = false)
   )
 }
 
-/** Spaces in the new name become hyphens. */
+/** Renames a component. Spaces in the new name become hyphens. */
 export function renameComponent(design: Design, name: string, typed: string): Edited {
   const next = toName(typed)
   const isFree = next.toLowerCase() === name.toLowerCase() || !isTaken(design, next)
@@ -92,7 +92,7 @@ export function renameComponent(design: Design, name: string, typed: string): Ed
   return update({ ...design, connections }, name, (component) => ({ ...component, name: next }))
 }
 
-/** The call comes after the caller's other calls. */
+/** Adds a call, ordered after the caller's other calls. */
 export function connect(design: Design, from: string, to: string): Edited {
   const missing = [from, to].find((name) => findComponent(design, name) === undefined)
   if (missing !== undefined) return refuse(`There is no component named ${missing}`)
@@ -114,7 +114,7 @@ export function setStep(design: Design, from: string, to: string, step: number):
   return updateCall(design, from, to, (call) => ({ ...call, step }))
 }
 
-/** Options and connections that the new kind cannot have are dropped. */
+/** Changes a component's kind, dropping the options and connections that the new kind does not support. */
 export function setKind(design: Design, name: string, kind: Kind): Edited {
   const connections = design.connections
     .filter(({ to }) => to !== name || kind !== 'users')
@@ -129,7 +129,7 @@ export function setKind(design: Design, name: string, kind: Kind): Edited {
   }))
 }
 
-/** For a database this sets the shards, or, with replication, the nodes of one shard. */
+/** Sets the server count. For a database this is the number of shards or, with replication, the nodes per shard. */
 export function setCount(design: Design, name: string, count: number): Edited {
   const { kind, options = {} } = findComponent(design, name) ?? {}
   const max = kind === 'users' ? MAX_NODES - 1 : MAX_SERVERS
@@ -142,7 +142,7 @@ export function setCount(design: Design, name: string, count: number): Edited {
     : setOption(design, name, 'nodes', count)
 }
 
-/** Spreads the servers evenly over these regions. None takes the component out of its regions. */
+/** Spreads the servers evenly over these regions. An empty list removes the component from all regions. */
 export function setRegions(design: Design, name: string, typed: readonly string[]): Edited {
   const regions = [...new Set(typed.map((region) => toName(region) || region))]
   const problem = regions.map(checkName).find((found) => found !== null)
@@ -153,7 +153,7 @@ export function setRegions(design: Design, name: string, typed: readonly string[
   return update(design, name, (component) => ({ ...component, placement: spread(component.count, regions) }))
 }
 
-/** One way. Null restores the default. */
+/** Sets the one-way latency between two regions. Null restores the default. */
 export function setDistance(design: Design, a: string, b: string, us: number | null): Edited {
   const regions = regionsOf(design)
   if (a === b || !regions.includes(a) || !regions.includes(b))
@@ -169,10 +169,10 @@ export function setSlice(design: Design, slice: number): Edited {
   return isValid ? accept({ ...design, slice }) : refuse(`A slice is between 1:1 and 1:${grouped(MAX_SLICE)}`)
 }
 
-/** Each of these replaces the other. */
+/** Mutually exclusive options: setting one clears the other. */
 const RIVALS: Readonly<Record<string, string>> = { capacity: 'serviceUs', serviceUs: 'capacity' }
 
-/** Null restores the default. */
+/** Sets an option of a component. Null restores the default. */
 export function setOption(design: Design, name: string, key: string, value: OptionValue | null): Edited {
   const component = findComponent(design, name)
   if (component === undefined) return refuse(`There is no component named ${name}`)

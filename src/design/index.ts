@@ -1,4 +1,5 @@
-// What the load system may import of the design model. It is apart from the kit's index, so that other systems do not load it.
+// The design model's exports for the load system. They are separate from the kit's index, so that other systems do not
+// load them.
 
 export type { ChallengeBrief, Mistake, ModelAnswer, UnitCost } from '../kit/challenge/brief.ts'
 export { createDrillId } from '../kit/challenge/drillId.ts'

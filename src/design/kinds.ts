@@ -7,9 +7,9 @@ export type Kind = 'users' | 'balancer' | 'service' | 'cache' | 'store' | 'queue
 export interface KindSpec {
   readonly kind: Kind
   readonly title: string
-  /** The name of a new component. */
+  /** The default name for a new component. */
   readonly name: string
-  /** Words that describe the role, and names of products. */
+  /** Role words and product names that imply this kind. */
   readonly words: readonly string[]
   readonly products: readonly string[]
 }
@@ -92,7 +92,7 @@ export function kindSpecOf(kind: Kind): KindSpec {
   return KINDS.find((spec) => spec.kind === kind)!
 }
 
-/** "load balancer", "CDN": the title inside a sentence. */
+/** The kind's title for use inside a sentence: "load balancer", "CDN". */
 export function nounOf(kind: Kind): string {
   return kind === 'cdn' ? 'CDN' : kindSpecOf(kind).title.toLowerCase()
 }
@@ -105,7 +105,7 @@ export function isCacheKind(kind: Kind): boolean {
   return kind === 'cache' || kind === 'cdn'
 }
 
-/** It forwards each request to one of its targets. */
+/** True for kinds that forward each request to one of their targets. */
 export function isRouterKind(kind: Kind): boolean {
   return kind === 'balancer' || kind === 'limiter'
 }
@@ -115,7 +115,7 @@ const BY_PRODUCT = new Map(
   KINDS.flatMap(({ kind, products }) => products.map((word) => [word, kind] as const)),
 )
 
-/** These say nothing about the kind: "redis cluster", "db servers". */
+/** Words that do not imply a kind, as in "redis cluster" or "db servers". */
 export const GENERIC_WORD =
   /^(?:server|instance|node|host|machine|pod|container|cluster|tier|layer|pool|fleet)s?$/i
 export const REPLICA_WORD = /^(?:replica|standby|slave|secondary|secondarie|follower)s?$/i
@@ -137,7 +137,7 @@ function lookUp(word: string): Kind | undefined {
   return find(word) ?? (word === 'logs' ? undefined : find(word.replace(/s$/, '')))
 }
 
-/** Common words that no other English word is one letter away from. */
+/** Words matched with one typo allowed. No other English word is one edit away from them. */
 const OFTEN_MISSPELLED = [
   'cache',
   'database',
@@ -154,7 +154,10 @@ function lookUpMisspelled(word: string): Kind | undefined {
   return meant === undefined ? undefined : lookUp(meant)
 }
 
-/** The last word decides, as in English: "user-db" is a database and "db-proxy" a balancer. Null if it implies no kind. */
+/**
+ * Infers a kind from a name, or returns null. The last word decides: "user-db" is a database and "db-proxy" is a
+ * balancer.
+ */
 export function kindOfName(name: string): Kind | null {
   const words = wordsOf(name).filter((word) => !GENERIC_WORD.test(word) && !REPLICA_WORD.test(word))
   const last = words.at(-1) ?? ''
@@ -166,7 +169,7 @@ export function kindOfName(name: string): Kind | null {
   if (head === 'queue' && product === 'log') return 'log'
   if (product !== undefined && /^(?:primary|master|shards?)$/.test(last)) return product
   if (head !== undefined) return head
-  // "redis-sessions" and "db-eu" are what their first word says, but "cache-warmer" is a service.
+  // The first word decides for "redis-sessions" and "db-eu", but "cache-warmer" is a service.
   const first = product ?? lookUp(words[0] ?? '')
   if (/(?:er|or|sync|job)s?$/.test(last) && !/^(?:user|order|customer|counter)s?$/.test(last)) return null
   return product ?? (first === 'service' || /^(?:db|cache|lb|queue)$/.test(words[0] ?? '') ? first! : null)

@@ -12,15 +12,15 @@ export interface OptionField {
   readonly key: string
   readonly title: string
   readonly help: string
-  /** The heading that it belongs under: "Rate limiting". */
+  /** The heading under which the option is shown, such as "Rate limiting". */
   readonly group: string
   readonly type: OptionType
-  /** Of `value`, `min` and `max`. A share runs from 0 to 1. */
+  /** The unit of `value`, `min` and `max`. A share ranges from 0 to 1. */
   readonly unit: 'µs' | 'req/s' | 'share' | null
   readonly min: number
   readonly max: number
   readonly choices: readonly Omit<Choice, 'spellings'>[]
-  /** What 0 means, where it turns the feature off. */
+  /** The meaning of 0 if it turns the feature off, and null otherwise. */
   readonly zero: 'none' | 'unlimited' | null
   /** The value in effect, before slicing. Null for an option that is unset and has no default. */
   readonly value: OptionValue | null
@@ -36,11 +36,11 @@ export interface ComponentModel {
   readonly isKindInferred: boolean
   readonly count: number
   readonly placement: readonly Placement[]
-  /** The ids of its nodes in the run. Empty while the design cannot run. */
+  /** The ids of the component's nodes in the run. Empty if the design cannot run. */
   readonly nodes: readonly string[]
   readonly options: readonly OptionField[]
   readonly database: Database | null
-  /** Where the text first names it; null for a component that was added. */
+  /** The component's first mention in the text, or null if it was added automatically. */
   readonly span: Span | null
 }
 
@@ -59,22 +59,25 @@ export interface ConnectionModel {
 }
 
 export interface DesignModel {
-  /** What the edit functions take. It includes the components that were added. */
+  /** The input for the edit functions, including automatically added components. */
   readonly design: Design
   readonly components: readonly ComponentModel[]
   readonly connections: readonly ConnectionModel[]
-  /** Every pair of regions. */
+  /** One entry for every pair of regions. */
   readonly distances: readonly (Distance & { readonly isDefault: boolean })[]
-  /** "1:100 slice: simulating 1,000 of 100,000 req/s" */
+  /** Null if the design is not sliced. An example label is "1:100 slice: simulating 1,000 of 100,000 req/s". */
   readonly slice: { readonly factor: number; readonly label: string } | null
   readonly notices: readonly Notice[]
-  /** Why it cannot run; null if it can. */
+  /** The reason why the design cannot run, or null if it can. */
   readonly problem: Refusal | null
 }
 
 export interface ComponentTotal {
   readonly name: string
   readonly kind: Kind
-  /** Attempts that reached any of its servers, including retries and jobs. For users, the requests that they made. */
+  /**
+   * Attempts that reached any of the component's servers, including retries and jobs. For users, the requests that they
+   * made.
+   */
   readonly requests: number
 }

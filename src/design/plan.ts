@@ -1,4 +1,5 @@
-// What can be set at each box, as its node reads it. The text of a topology says only what differs from the defaults.
+// The configuration (plan) of each component, as its nodes read it. A topology's text states only what differs from the
+// defaults.
 
 import type { NodeId, Plan, Settings } from '../kit/index.ts'
 
@@ -6,135 +7,141 @@ export type Choice = 'turns' | 'random' | 'two' | 'least' | 'key'
 export type LimiterKind = 'bucket' | 'gcra' | 'leaky' | 'fixed' | 'sliding' | 'log'
 
 export type CacheCall = {
-  /** `lookaside`: the caller reads the origin on a miss. `inline`: the cache does, and the caller only while it is down. */
+  /**
+   * With `lookaside`, the caller reads the origin on a miss. With `inline`, the cache does, and the caller reads the
+   * origin only while the cache is down.
+   */
   readonly mode: 'lookaside' | 'inline'
-  /** Identifies it among the caller's caches. */
+  /** The bit that identifies this cache among the caller's caches. */
   readonly bit: number
-  /** Where callers with different origins share the cache, each origin has its own keys in it. */
+  /** Set if callers with different origins share the cache. Each origin then has its own keys in it. */
   readonly keyspace?: readonly [index: number, count: number]
 }
 
 /** A component whose servers have roles: a replicated database, or a service that elects a leader. */
 export type GroupPlan = {
-  /** Its servers stand in the call's `to` from this index on, shard after shard. */
+  /** The index in the call's `to` at which this component's servers begin. They are listed shard by shard. */
   readonly first: number
   readonly shards: number
   /** Servers per shard. */
   readonly size: number
   readonly routing: 'leader' | 'replicaReads' | 'any'
-  /** A call that takes longer makes the caller ask the servers for their roles. */
+  /** A call that takes longer than this makes the caller probe the servers for their roles. */
   readonly probeUs: number
 }
 
-/** How a box asks another one. */
+/** The options of a call from one component to another. */
 export interface CallPlan {
-  /** The servers of that box. */
+  /** The callee's servers. */
   readonly to: readonly NodeId[]
-  /** So many of them are on at the start; all where that is left out. */
+  /** The number of servers that are on at the start. Defaults to all. */
   readonly on?: number
-  /** Where they belong to several components: those that an autoscaler has not started yet. */
+  /** If the servers belong to several components: those that an autoscaler has not started yet. */
   readonly off?: readonly NodeId[]
-  /** Those in the caller's region. Others are called only when none of these is healthy. */
+  /** The servers in the caller's region. Others are called only when none of these is healthy. */
   readonly local?: readonly NodeId[]
-  /** By server: its share of the traffic, where a balancer has weighted targets. */
+  /** Each server's share of the traffic, if a balancer has weighted targets. */
   readonly weights?: readonly number[]
   readonly groups?: readonly GroupPlan[]
-  /** The callee stores the caller's lease, besides its data or instead of it. */
+  /** Set if the callee stores the caller's leader lease, in addition to its data or instead of it. */
   readonly lease?: 'also' | 'only'
-  /** Left out: both. */
+  /** Restricts the call to reads or to writes. Omitted for both. */
   readonly only?: 'reads' | 'writes'
-  /** Where the callee is a cache whose outcome decides about later calls. */
+  /** Set if the callee is a cache whose result determines which later calls are made. */
   readonly cache?: CacheCall
-  /** Bits of lookaside caches: a hit in any of them skips this call, and its answer fills them. */
+  /** A bitmask of lookaside caches. A hit in any of them skips this call, and this call's reply fills them. */
   readonly unlessHit?: number
-  /** Bits of inline caches: this call is made only if one of them is down. */
+  /** A bitmask of inline caches. This call is made only if one of them is down. */
   readonly onlyIfDown?: number
-  /** Calls of the same step are made at once; the next step waits for all of them. */
+  /** Calls in the same step run in parallel. The next step waits for all of them. */
   readonly step: number
-  /** Share of requests that need this call at all. */
+  /** The share of requests that make this call. */
   readonly share: number
-  /** Without an answer it is done without. */
+  /** If true, the request can succeed even if this call fails. */
   readonly optional: boolean
-  /** It counts for all servers of this box, so that one limit holds for them together. */
+  /** If true, the callee is a shared counter that enforces one rate limit across all of the caller's servers. */
   readonly counts: boolean
   readonly choose: Choice
   /** The servers store data (stores and logs), so routing by key cannot fail over between them. */
   readonly ownsKeys?: boolean
   readonly timeoutUs: number
-  /** The first one included. */
+  /** The maximum number of attempts, including the first. */
   readonly tries: number
-  /** Before the second try, doubled before each further one; 0: at once. */
+  /** The delay before the first retry, doubled for each further one. 0 retries immediately. */
   readonly backoffUs: number
-  /** A random part of the wait, so that those who failed together do not come back together. */
+  /** Randomizes the backoff, so that calls that failed together do not retry together. */
   readonly jitter: boolean
-  /** Retries that each success pays for. */
+  /** The retry budget: the number of retries that each success earns. */
   readonly budget: number
-  /** Says how much time is left, so that nobody works for those who have given up. */
+  /** Propagates the deadline, so that servers can skip requests whose caller has given up. */
   readonly deadline: boolean
-  /** Calls open at once; 0: no bound. */
+  /** The maximum number of concurrent calls, or 0 for no limit. */
   readonly pool: number
-  /** Without an answer for so long, another server is asked as well; 0: never. */
+  /** The delay after which a hedged request goes to another server, or 0 for no hedging. */
   readonly hedgeUs: number
-  /** Share of failures at which the breaker opens; 0: there is no breaker. */
+  /** The failure rate at which the circuit breaker opens, or 0 for no breaker. */
   readonly breakAt: number
-  /** It judges so many calls. */
+  /** The size of the breaker's sliding window, in calls. */
   readonly breakOf: number
   readonly openUs: number
-  /** Half open, it lets so many through. */
+  /** The number of calls that a half-open breaker allows. */
   readonly probes: number
-  /** A breaker for each server instead of one for all. */
+  /** Uses one breaker per server instead of one for all. */
   readonly breakEach: boolean
-  /** Health checks; 0: none. */
+  /** The health check interval, or 0 for no health checks. */
   readonly checkUs: number
-  /** Failed checks in a row until a server is taken out, and good ones until it is back. */
+  /**
+   * The number of consecutive failed checks that mark a server down (`fall`), and of successful ones that mark it up
+   * again (`rise`).
+   */
   readonly fall: number
   readonly rise: number
-  /** Errors in a row until a server is taken out for a while; 0: never. */
+  /** The number of consecutive errors after which a server is temporarily ejected, or 0 for no outlier ejection. */
   readonly ejectAfter: number
   readonly ejectUs: number
-  /** If fewer than this share of servers are well, all are asked. */
+  /** The panic threshold: if a smaller share of servers is healthy, all of them get traffic. */
   readonly panic: number
 }
 
-/** Who gets in. */
+/** Admission options: the rate limit and the queue. */
 export interface DoorPlan {
-  /** Requests a second; 0: no limit. */
+  /** Requests per second, or 0 for no limit. */
   readonly limit: number
   readonly burst: number
   readonly limiter: LimiterKind
-  /** Of those whom a leaky bucket lets in over the rate, so many need not wait. */
+  /** For a leaky bucket, the number of excess requests that pass without delay. */
   readonly undelayed: number
-  /** Each user has a limit of its own. */
+  /** Applies the limit to each user separately. */
   readonly byUser: boolean
-  /** Places in the queue. */
+  /** The queue size. */
   readonly places: number
   readonly order: 'oldest' | 'newest'
 }
 
-/** What takes time. */
+/** Options for processing requests. */
 export interface WorkPlan {
   readonly workers: number
   readonly workUs: number
   readonly spread: 'exponential' | 'constant'
-  /** Share of requests whose work depends on luck rather than on themselves. */
+  /** The share of requests whose service time is drawn afresh instead of being derived from the request. */
   readonly luck: number
-  /** Requests inside at once, those included that wait for somebody else; 0: no bound. */
+  /** The maximum number of requests in progress, including those waiting for downstream calls, or 0 for no limit. */
   readonly threads: number
-  /** Times as slow as usual. */
+  /** The factor by which service times are multiplied. */
   readonly slower: number
-  /** Share of requests that fail at once. */
+  /** The share of requests that fail immediately. */
   readonly errors: number
-  /** It takes requests in and begins with none of them. */
+  /** If true, the server queues requests but processes none. */
   readonly hangs: boolean
 }
 
-/** Where an autoscaler starts and stops the servers of a box. */
+/** Options for a component whose servers an autoscaler starts and stops. */
 export interface ScaledPlan {
-  /** Those that are on at the start. */
+  /** The servers that are on at the start. */
   readonly first: readonly NodeId[]
-  /** How long it takes to start one. */
+  /** The startup time of a server. */
   readonly startUs: number
-  /** Whoever asks them, and has to know who is on. */
+  /** The callers, which must be notified when a server starts or stops. */
   readonly askers: readonly NodeId[]
 }
 
@@ -144,14 +151,14 @@ export interface ShardPlan {
   readonly members: readonly NodeId[]
   readonly manager: NodeId | null
   readonly roundTripUs: number
-  /** Those that differ from the protocol's defaults. */
+  /** The settings that differ from the protocol's defaults. */
   readonly settings: Settings
 }
 
 export interface BoxPlan extends DoorPlan, WorkPlan {
   readonly box: string
   readonly shard?: ShardPlan
-  /** Which repeated writes a database ignores. Left out: a plain one ignores redelivered jobs, as in grammar 1. */
+  /** Which repeated writes a database ignores. If omitted, a plain store ignores redelivered jobs, as in grammar 1. */
   readonly dedupe?: 'requests' | 'none'
   /** Only the server that holds the lease takes requests. */
   readonly election?: {
@@ -161,97 +168,101 @@ export interface BoxPlan extends DoorPlan, WorkPlan {
   }
   /** Added to every request, without keeping a worker busy. */
   readonly latencyUs?: number
-  /** Left out where all servers are always on. */
+  /** Omitted if all servers are always on. */
   readonly scaled?: ScaledPlan
   readonly calls: Readonly<Record<string, CallPlan>>
 }
 
-/** How a box takes jobs from a queue. */
+/** The options with which a component consumes a queue or log. */
 export interface TakePlan {
   readonly from: readonly NodeId[]
-  /** So often it tells the queue that it is still at work; 0: never. */
+  /** The interval at which a worker extends the visibility timeout of its jobs, or 0 for never. */
   readonly extendUs: number
-  /** From a log: so often it notes how far it is. Left out for a queue without partitions. */
+  /** The offset commit interval for a log. Omitted for a queue without partitions. */
   readonly commitUs?: number
   /** The log's session timeout, if it is not the default. */
   readonly logSessionUs?: number
 }
 
 export interface WorkerPlan extends BoxPlan {
-  /** By queue. */
+  /** Keyed by the name of the queue. */
   readonly takes: Readonly<Record<string, TakePlan>>
 }
 
 export interface QueuePlan {
   readonly box: string
-  /** So long a job belongs to whoever took it. */
+  /** The visibility timeout. */
   readonly visibleUs: number
-  /** A job that was taken so often is set aside; 0: never. */
+  /** The number of deliveries after which a job is dead-lettered, or 0 for never. */
   readonly mostReceives: number
-  /** 0: none, and jobs are deleted when they are done. */
+  /** The number of partitions. 0 means a plain queue, which deletes jobs when they are done. */
   readonly partitions: number
-  /** Whoever of a consumer group is silent for so long loses its partitions. */
+  /** The session timeout: a group member that is silent for this long loses its partitions. */
   readonly sessionUs: number
-  /** In a rebalance members give back only the partitions that move. */
+  /** If true, members give up only the partitions that move in a rebalance. */
   readonly isCooperative: boolean
-  /** Its jobs carry a `lineage`, because a database behind it has idempotency keys. */
+  /** If true, jobs carry a `lineage`, because a downstream database uses idempotency keys. */
   readonly tagsJobs?: boolean
-  /** Those who take from it. */
+  /** The queue's consumers. */
   readonly calls: Readonly<Record<string, CallPlan>>
 }
 
 export interface CachePlan extends BoxPlan {
-  /** So long a value is valid. */
   readonly ttlUs: number
-  /** Entries that there is room for; 0: all fit. */
+  /** The maximum number of entries, or 0 for no limit. */
   readonly size: number
-  /** What becomes of a write: the old value is forgotten, the new one is kept, or it is saved later. */
+  /**
+   * The write policy: invalidate the old value (cache-aside), store the new one (write-through), or flush it later
+   * (write-back).
+   */
   readonly policy: 'aside' | 'through' | 'back'
-  /** Who misses what is already being asked for waits for the same answer. */
+  /** Request coalescing: concurrent misses for a key share one fetch. */
   readonly oneFill: boolean
-  /** How early reads refresh a value before it expires; 0: they do not. */
+  /** Scales how early reads refresh a value before it expires. 0 disables early refresh. */
   readonly beta: number
-  /** Written back after so long. */
+  /** The delay before a write-back cache flushes a write. */
   readonly saveUs: number
-  /** Other caches are told of each write. */
+  /** Broadcasts an invalidation to the other cache servers on each write. */
   readonly tellsOthers: boolean
-  /** Where its callers fill it (cache-aside): the nodes that they read on a miss. */
+  /** For a lookaside cache, which its callers fill: the nodes that they read on a miss. */
   readonly origins?: readonly NodeId[]
-  /** No database is behind it, so responses carry no version, and it caches any successful one. */
+  /**
+   * True if there is no database behind the cache. Responses then carry no version, and any successful one is cached.
+   */
   readonly isUnversioned?: boolean
-  /** False if it keeps a fill even after it has heard of a later write. */
+  /** False if the cache stores a fill even after it has learned of a later write. */
   readonly versionCheck?: false
-  /** The share of reads that hit at most. */
+  /** An upper bound on the hit rate. */
   readonly hitRate?: number
 }
 
 export interface ScalerPlan {
   readonly box: string
-  /** Its servers, in the order in which they are started. */
+  /** The scaled servers, in the order in which they are started. */
   readonly to: readonly NodeId[]
   readonly min: number
-  /** So busy servers should be, from 0 to 1. */
+  /** The target utilization, from 0 to 1. */
   readonly target: number
   readonly lookUs: number
-  /** Servers are stopped only if so many were not wished for within this time. */
+  /** The stabilization window: the autoscaler scales down only to the highest count recommended within this time. */
   readonly windowUs: number
 }
 
 export interface UsersPlan {
   readonly box: string
-  /** Requests a second, whether earlier ones were answered or not. */
+  /** The open-loop request rate, per second. */
   readonly rate: number
   readonly arrivals: 'random' | 'even'
-  /** Where these are more than 0, so many people each wait for their answer, think, and ask again. */
+  /** The number of closed-loop users. Each waits for its reply, thinks, and sends the next request. */
   readonly people: number
   readonly thinkUs: number
-  /** Each request is about one of so many keys, some much more often than others; 0: about none. */
+  /** The number of keys, whose popularity follows Zipf's law. With 0, requests have no key. */
   readonly keys: number
-  /** Share of requests that write their key. */
+  /** The share of requests that write their key. */
   readonly writes: number
-  /** So many jobs become of each request in a queue. */
+  /** The number of jobs that each request creates in a queue. */
   readonly jobs: number
-  /** They come from so many users; 0: nobody tells them apart. */
+  /** The number of distinct users, or 0 if users are not distinguished. */
   readonly users: number
   readonly calls: Readonly<Record<string, CallPlan>>
 }

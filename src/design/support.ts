@@ -9,7 +9,9 @@ export interface DesignSupport {
   readonly read: (text: string) => TextReading<DesignModel>
   /** `truth` is the observer's state. */
   listComponents(scenario: Scenario, truth: unknown): readonly ComponentTotal[]
-  /** How the nodes of grammar 2 behave differently from those of grammar 1. */
+  /**
+   * Lists the behavioral differences between the nodes built with grammar 1 (`before`) and with grammar 2 (`after`).
+   */
   readonly describeUpgrade: (
     before: readonly ScenarioNode[],
     after: readonly ScenarioNode[],

@@ -1,5 +1,5 @@
-// The run document: everything that is needed to compute a run again, and nothing else. Links, saved files and
-// undo all work on it. Reading one never throws: what cannot be used is named and left out, the rest is kept.
+// The run document: exactly the data needed to reproduce a run. Links, saved files and undo are all based on it.
+// Reading a document never throws: invalid parts are reported and dropped, and the rest is retained.
 
 import * as v from 'valibot'
 import { type DiceVersion, LATEST_DICE } from '../engine/dice.ts'
@@ -18,62 +18,70 @@ import { linePart, lineProblem, type Place, placeOf } from './line.ts'
 import { type Handout, type OwnStory, readHandout, readStory } from './ownStory.ts'
 import { complaint, documentSchema, parseIntervention } from './schema.ts'
 
-/** A planned intervention was left out (null) or moved. */
+/** An edit to one of the scenario's interventions: null removes it, and an object moves it. */
 export type PlannedEdit = null | { readonly atUs: number; readonly after?: number }
 
-/** Where the playhead stands. Without a row: after every event up to that time. */
+/** The playhead position. If `row` is null, the playhead is after all events up to `us`. */
 export interface SavedMoment {
   readonly us: number
   readonly row: number | null
 }
 
 export interface RunDocument {
-  /** The earliest version that knows all of it: 3 with a line of its own, 4 with a story or as a handout, 5 with a grammar. */
+  /**
+   * The lowest format version that can represent this document: 3 with a custom `line`, 4 with a story or a handout,
+   * and 5 with a `grammar`.
+   */
   readonly v: 2 | 3 | 4 | 5
   readonly sim: string
   readonly scenario: string
-  /** Its own nodes, as a line of text; left out where they are those of the scenario. */
+  /** A custom topology as a line of text. Omitted if the run uses the scenario's nodes. */
   readonly line?: string
-  /** Left out for grammar 1, and where no grammar would change the run. */
+  /**
+   * The grammar version of the topology text. Omitted for grammar 1, and if the version makes no difference to the run.
+   */
   readonly grammar?: 2
   readonly seed: string
   readonly dice: DiceVersion
-  /** Only what differs from the scenario's settings. */
+  /** Only the settings that differ from the scenario's. */
   readonly settings: Settings
-  /** All rules left out from the start. */
+  /** All protocol rules that are disabled from the start. */
   readonly broken: readonly string[]
   /** Edits of the scenario's own interventions, by their ids. */
   readonly planned: Readonly<Record<string, PlannedEdit>>
-  /** Interventions by hand, in full. */
+  /** Interventions added by the user. */
   readonly added: readonly Intervention[]
-  /** Ids of those that are kept, but do not take place. */
+  /** Ids of interventions that stay in the document but are not applied. */
   readonly disabled: readonly string[]
   readonly at: SavedMoment | null
-  /** Of the run at the playhead, so that another version of the engine is noticed. */
+  /** The run's fingerprint at the playhead, used to detect that another engine version computes a different run. */
   readonly fingerprint: string | null
-  /** Along the way there, so that it can be said from where on the other version differs (see marks.ts). */
+  /** Intermediate fingerprints up to the playhead, used to locate where another engine version diverges. */
   readonly marks: readonly string[]
-  /** Told in the place of the scenario's. */
+  /** A custom story that replaces the scenario's. */
   readonly story?: OwnStory
   readonly handout?: Handout
 }
 
-/** What was read. `document` can always be run; `problem` is a sentence when it is not what was asked for. */
+/**
+ * The result of reading a document. `document` is always runnable. `problem` is an error message if part of the input
+ * was rejected.
+ */
 export interface Reading {
   readonly document: RunDocument
   readonly problem: string | null
-  /** There was nothing to be read: the document is what opens without a wish. */
+  /** Set if the input was entirely unusable, in which case `document` is the default scenario. */
   readonly isUnread?: true
 }
 
 export { type Place, placeOf }
 
-/** The seed of the scenario as it stands. */
+/** The scenario's default seed for the given random stream version. */
 export function stockSeed({ seed, seedOfDice1 = seed }: Scenario, dice: DiceVersion): string {
   return dice === 1 ? seedOfDice1 : seed
 }
 
-/** The scenario as it stands, nothing changed. */
+/** A document for the unmodified scenario. */
 export function stockDocument({ sim, scenario }: Place, dice: DiceVersion = LATEST_DICE): RunDocument {
   const own = linePart({ sim, scenario }, undefined, LATEST_GRAMMAR)
   return {
@@ -94,12 +102,12 @@ export function stockDocument({ sim, scenario }: Place, dice: DiceVersion = LATE
   }
 }
 
-/** The run alone, wherever one stands in it and whatever is told over it. */
+/** The document without its playhead, fingerprints, story and handout. */
 export function withoutPlayhead(document: RunDocument): RunDocument {
   return { ...withStory(document, null, null), at: null, fingerprint: null, marks: [] }
 }
 
-/** With this story and handout in the place of what it has. */
+/** Returns the document with its story and handout replaced. Null removes them. */
 export function withStory(
   document: RunDocument,
   story: OwnStory | null,
@@ -115,7 +123,7 @@ export function versionOf({ line, grammar, story, handout }: Partial<RunDocument
   return (story ?? handout) !== undefined ? 4 : line === undefined ? 2 : 3
 }
 
-/** The first scenario there is: what a person gets who asked for nothing, or for something unknown. */
+/** The first scenario, used when none is requested or the requested one is unknown. */
 export function defaultPlace(sims: readonly Sim[]): Place {
   const sim = sims.find((candidate) => candidate.scenarios.length > 0)
   const scenario = sim?.scenarios[0]
@@ -124,7 +132,7 @@ export function defaultPlace(sims: readonly Sim[]): Place {
   return { sim, scenario }
 }
 
-/** Finds "raft/leader-dies", or the first scenario of "raft", also where they are written with capitals. */
+/** Finds a scenario by id ("raft/leader-dies") or a system's first scenario ("raft"), ignoring case. */
 export function findPlace(sims: readonly Sim[], name: string): Place | null {
   const id = name.toLowerCase()
   for (const sim of sims) {
@@ -136,7 +144,7 @@ export function findPlace(sims: readonly Sim[], name: string): Place | null {
   return null
 }
 
-/** So many names of scenarios are offered for one that is not known. */
+/** Maximum number of suggestions for an unknown scenario name. */
 const MAX_TO_TRY = 5
 
 export function unknownScenario(sims: readonly Sim[], id: string): string {
@@ -144,24 +152,24 @@ export function unknownScenario(sims: readonly Sim[], id: string): string {
   return `unknown scenario: ${quoted(id)}; try ${nearest(id, known, MAX_TO_TRY).join(', ')}`
 }
 
-/** The place a document names; it was checked when the document was read. */
+/** The system and scenario of a validated document, with its custom topology applied. */
 export function scenarioOf(sims: readonly Sim[], document: RunDocument): Place {
   return placeOf(stockPlaceOf(sims, document), document)
 }
 
-/** The same with the scenario’s own nodes. */
+/** The system and scenario of a validated document, ignoring any custom topology. */
 export function stockPlaceOf(sims: readonly Sim[], document: RunDocument): Place {
   const place = findPlace(sims, document.scenario)
   if (place === null) throw new Error(`assertion failed: ${document.scenario} is a known scenario`)
   return place
 }
 
-/** What is told of a text that is no run. */
+/** The result for input that is not a run: the default scenario, plus the error message. */
 export function unread(sims: readonly Sim[], problem: string): Reading {
   return { document: stockDocument(defaultPlace(sims)), problem, isUnread: true }
 }
 
-/** Judges a parsed JSON value as a run document. */
+/** Validates a parsed JSON value as a run document. */
 export function readDocument(value: unknown, sims: readonly Sim[]): Reading {
   const parsed = v.safeParse(documentSchema, value)
   if (!parsed.success) return unread(sims, complaint(parsed.issues, 'the run'))
@@ -255,7 +263,10 @@ function goodInterventions(place: Place, list: readonly unknown[], problems: str
   return good
 }
 
-/** Of one that could not be read, nothing more is said. */
+/**
+ * Drops unknown ids. They are reported only if there is no other problem, because they may refer to an intervention
+ * that was already rejected.
+ */
 function goodDisabled(list: readonly Intervention[], ids: readonly string[], problems: string[]): string[] {
   const known = new Set(list.map(({ id }) => id))
   const stranger = ids.find((id) => !known.has(id))
@@ -264,7 +275,7 @@ function goodDisabled(list: readonly Intervention[], ids: readonly string[], pro
   return [...new Set(ids)].filter((id) => known.has(id))
 }
 
-/** What is wrong with a command in this place; null when it can be carried out. */
+/** Returns an error message if the command is invalid for this system and scenario, and null otherwise. */
 export function commandProblem({ sim, scenario }: Place, command: Command): string | null {
   if (command.kind === 'set') return errorOf(checkSetting(sim, command.key, command.value))
   if (command.kind === 'rule') return errorOf(checkRule(sim, command.rule))
@@ -279,7 +290,7 @@ function orderProblem(
   { sim, scenario }: Place,
   { node, order }: Extract<Command, { kind: 'tell' }>,
 ): string | null {
-  // A record with this key is no plain record any more.
+  // A `__proto__` key could change an object's prototype.
   if (JSON.stringify(order).includes('"__proto__"'))
     return 'the order names __proto__, which is not a valid key'
   const target = scenario.topology.find(({ id }) => id === node)
@@ -298,7 +309,7 @@ function latencyProblem(latency: Extract<Command, { kind: 'latency' }>['latency'
   return `minUs is ${grouped(latency.minUs)}: it must be at most ${key}, ${grouped(limit)}`
 }
 
-/** What is wrong with a name of a node; null for one of the scenario's. */
+/** Returns an error message if the scenario has no such node, and null otherwise. */
 export function nodeProblem(scenario: Scenario, node: string): string | null {
   return scenario.topology.some(({ id }) => id === node) ? null : unknownNode(node, scenario)
 }
@@ -322,13 +333,13 @@ export function nodesOf(command: Command): readonly NodeId[] {
   return []
 }
 
-/** All interventions of the run, in the order in which they take place. */
+/** The enabled interventions of the run, in execution order. */
 export function interventionsOf(document: RunDocument, scenario: Scenario): Intervention[] {
   const isOff = offIn(document)
   return listedInterventions(document, scenario).filter(({ id }) => !isOff(id))
 }
 
-/** The world in which the run takes place. */
+/** Builds the world specification for the document's run. */
 export function specOfRun(
   { sim, scenario }: Place,
   document: RunDocument,
@@ -339,7 +350,7 @@ export function specOfRun(
   return { ...worldSpec(sim, scenario, seed, start, broken, interventions), dice }
 }
 
-/** In their order also those that do not take place: they were disabled, or are planned and were left out. */
+/** All interventions in execution order, including disabled ones and planned ones that were removed. */
 export function listedInterventions(document: RunDocument, scenario: Scenario): Intervention[] {
   const planned = scenario.interventions.map((intervention) => {
     const edit = document.planned[intervention.id] ?? null
@@ -348,7 +359,7 @@ export function listedInterventions(document: RunDocument, scenario: Scenario): 
   return [...inOrder([...planned, ...document.added])]
 }
 
-/** Tells by its id whether an intervention does not take place. */
+/** Returns a predicate that is true for the ids of disabled or removed interventions. */
 export function offIn({ disabled, planned }: RunDocument): (id: string) => boolean {
   const off = new Set(disabled)
   return (id) => off.has(id) || (Object.hasOwn(planned, id) && planned[id] === null)

@@ -1,4 +1,4 @@
-// A document's own line of text and its grammar, and the scenario that results from them.
+// Applies a document's custom topology text (its `line`) and grammar version to a scenario.
 
 import type { Scenario } from '../kit/story/scenario.ts'
 import type { Sim } from '../kit/system/sim.ts'
@@ -18,7 +18,7 @@ export interface LinePart {
 
 const releasedForms = new WeakMap<Scenario, Scenario>()
 
-/** The scenario as this grammar has it, the same object each time. */
+/** The scenario's form under the given grammar version. The result is cached, so its identity is stable. */
 function inGrammar(scenario: Scenario, grammar: Grammar): Scenario {
   const { inGrammar1, ...rest } = scenario
   if (grammar === 2 || inGrammar1 === undefined) return scenario
@@ -26,7 +26,7 @@ function inGrammar(scenario: Scenario, grammar: Grammar): Scenario {
   return releasedForms.get(scenario)!
 }
 
-/** What a document stores of a valid line: nothing that the scenario has already. */
+/** The `line` and `grammar` fields to store for a valid line. Values that the scenario already implies are omitted. */
 export function linePart({ sim, scenario }: Place, line: string | undefined, grammar: Grammar): LinePart {
   const stock = inGrammar(scenario, grammar)
   const isSameNodes = () => {
@@ -39,21 +39,21 @@ export function linePart({ sim, scenario }: Place, line: string | undefined, gra
   return { ...(!isStock && { line }), ...(isVersioned && { grammar }) }
 }
 
-/** Editing keeps the grammar of a line that somebody wrote. A new line uses the latest. */
+/** The grammar version to use for edits. An existing custom line keeps its version, and a new line uses the latest. */
 export function grammarForEdits({ line, grammar }: LinePart): Grammar {
   return line === undefined ? LATEST_GRAMMAR : (grammar ?? 1)
 }
 
 let latest: { readonly of: Scenario; readonly place: Place } | null = null
 
-/** The scenario with the nodes of the document's own line. */
+/** Applies the document's custom line and grammar version to the scenario. The line must already be validated. */
 export function placeOf(place: Place, { line, grammar: named }: LinePart): Place {
   const grammar = named ?? 1
   const { sim } = place
   const scenario = inGrammar(place.scenario, grammar)
   if (line === undefined) return scenario === place.scenario ? place : { sim, scenario }
   if (line === scenario.line && grammar === (scenario.grammar ?? 1)) return { sim, scenario }
-  // The same line again and again: whoever compares scenarios by identity gets the same one.
+  // Reuse the last result for the same line, because callers compare scenarios by identity.
   const known = latest?.of === scenario ? latest.place : null
   if (known?.scenario.line === line && known.scenario.grammar === grammar) return known
   const nodes = sim.nodesOf?.(line, grammar)
@@ -66,7 +66,7 @@ export function placeOf(place: Place, { line, grammar: named }: LinePart): Place
   return latest.place
 }
 
-/** Null if the line can run. */
+/** Returns the parse error for a line, or null if the line is valid. */
 export function findRefusal({ nodesOf }: Sim, line: string, grammar: Grammar): Refusal | null {
   const nodes = nodesOf?.(line, grammar)
   if (nodes === undefined || nodes.ok) return null
@@ -74,7 +74,7 @@ export function findRefusal({ nodesOf }: Sim, line: string, grammar: Grammar): R
   return isNewer ? { ...nodes, error: `${nodes.error}. This text needs grammar ${LATEST_GRAMMAR}` } : nodes
 }
 
-/** What is wrong with a line for this scenario; null if it will do. */
+/** Returns an error message if the line cannot be used with this scenario, and null otherwise. */
 export function lineProblem({ sim, scenario }: Place, line: string, grammar: Grammar): string | null {
   if (scenario.isOwn !== true || sim.nodesOf === undefined)
     return `${scenario.id} has a fixed cluster, which cannot be replaced`

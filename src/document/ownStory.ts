@@ -1,42 +1,42 @@
-// A story that somebody tells over a run without writing code: steps, one question, notes. It is data, so links and saved
-// runs carry it, and no run depends on it.
+// A story that a user writes for a run without code: steps, one question and notes. It is plain data carried by links
+// and saved runs, and it does not affect the run.
 
 import * as v from 'valibot'
 import type { Result } from '../kit/util/result.ts'
 import { complaint, LONGEST_US } from './schema.ts'
 import { STORY_LIMITS } from './storyLimits.ts'
 
-/** By time and not by row, so that it stays where it is when the run changes. */
+/** A position in a run. It is a time rather than a trace row, so that it stays in place when the run changes. */
 export interface StoryMoment {
   readonly us: number
-  /** So many events of that very microsecond have happened. */
+  /** Number of events that have already run in that microsecond. */
   readonly after: number
 }
 
 export interface OwnStep {
   readonly at: StoryMoment
   readonly say: string
-  /** For the speaker alone. */
+  /** Speaker notes, hidden from the audience. */
   readonly notes: string
 }
 
-/** What is looked up in the run to find the right answer. */
+/** A query on the run that determines the correct answer. */
 export type Probe =
   | { readonly kind: 'leader' | 'writers' }
-  /** An empty key stands for any. */
+  /** An empty `key` matches any key. */
   | { readonly kind: 'lost' | 'stale'; readonly key: string }
   | { readonly kind: 'guarantee'; readonly id: string }
   | { readonly kind: 'field'; readonly node: string; readonly path: readonly (string | number)[] }
 
 export interface OwnQuestion {
-  /** The curtain: what comes later is hidden until somebody answers. */
+  /** The point at which the question is asked. Later events are hidden until it is answered. */
   readonly at: StoryMoment
   readonly text: string
   readonly options: readonly string[]
-  /** The option that the author marked as right. The probe goes first, where it can tell. */
+  /** Index of the option that the author marked as correct. The probe's result takes precedence if there is one. */
   readonly answer: number | null
   readonly probe: Probe | null
-  /** How long after the curtain the probe looks. */
+  /** Time after `at` when the probe is evaluated. */
   readonly probeAfterUs: number
 }
 
@@ -44,15 +44,15 @@ export interface OwnStory {
   readonly title: string
   readonly steps: readonly OwnStep[]
   readonly question: OwnQuestion | null
-  /** Told at the end. */
+  /** The takeaway shown at the end. */
   readonly learnt: string
-  /** For the speaker alone. */
+  /** Speaker notes, hidden from the audience. */
   readonly notes: string
 }
 
-/** Marks a run as a candidate's or an audience's. */
+/** Marks a run as a copy for an interview candidate or an audience. */
 export interface Handout {
-  /** What they said to the question; null while it is open. */
+  /** The recipient's answer to the question, or null if it has not been answered yet. */
   readonly choice: number | 'skip' | null
 }
 

@@ -1,15 +1,18 @@
-// The systems there are, each fetched when a run first needs it: who came for one need not wait for the others.
+// A registry of systems that loads each one lazily, when a run first needs it.
 
 import type { Sim } from '../kit/system/sim.ts'
 import { asWritten } from './links/pasted.ts'
 
 export interface Registry {
-  /** What reading this text needs: the system it names, or, where it names an unknown one, all, to say what there is. */
+  /**
+   * Loads the system that a link or saved run names. If that system is unknown, loads all of them so that the error can
+   * suggest alternatives.
+   */
   of(text: string): Promise<readonly Sim[]>
   all(): Promise<readonly Sim[]>
 }
 
-/** The first system is the one that opens when a text names none. */
+/** Creates a registry from loaders by system id. The first system is the default. */
 export function registryOf(loaders: Readonly<Record<string, () => Promise<Sim>>>): Registry {
   const ids = Object.keys(loaders)
   const all = () => Promise.all(ids.map((id) => loaders[id]!().then(complete)))
@@ -28,7 +31,10 @@ export function registryOf(loaders: Readonly<Record<string, () => Promise<Sim>>>
 
 const completed = new WeakMap<Sim, Sim>()
 
-/** The system with the stories that are fetched apart, the same object each time. The cluster of one's own stays last. */
+/**
+ * Returns the system with its lazily loaded scenarios added. The result is cached, so its identity is stable. The
+ * custom scenario stays last.
+ */
 async function complete(sim: Sim): Promise<Sim> {
   const { moreScenarios, ...rest } = sim
   if (moreScenarios === undefined) return sim
@@ -38,12 +44,12 @@ async function complete(sim: Sim): Promise<Sim> {
   return completed.get(sim)!
 }
 
-/** A registry of what is at hand. */
+/** A registry of systems that are already loaded. */
 export function registryWith(sims: readonly Sim[]): Registry {
   return registryOf(Object.fromEntries(sims.map((sim) => [sim.id, async () => sim])))
 }
 
-/** "raft/two-leaders" in "#/raft/two-leaders?seed=7" and in the text of a saved run; null where none is named. */
+/** Extracts the scenario id from a link ("#/raft/two-leaders?seed=7") or a saved run. Returns null if there is none. */
 function placeNamed(text: string): string | null {
   const written = asWritten(text)
   const fragment = written.slice(written.indexOf('#') + 1)

@@ -1,5 +1,5 @@
-// The shape of everything that comes from outside: links, saved runs, the scripting handle, the command line.
-// A schema judges shapes and bounds; whether a node or a rule exists is judged against the sim in document.ts.
+// Schemas for all external input: links, saved runs, the scripting API and the command line. They check shapes and
+// bounds only. `readDocument` checks that the nodes and rules exist in the system.
 
 import * as v from 'valibot'
 import type { Distribution } from '../engine/distribution.ts'
@@ -9,7 +9,7 @@ import type { Order, Plan } from '../engine/process.ts'
 import { MAX_LINE_LENGTH } from '../kit/topology/topology.ts'
 import { MAX_MARKS } from './links/marks.ts'
 
-/** No run is simulated further than ten minutes: a mangled time must not run for an hour. */
+/** Runs are limited to ten simulated minutes, so that a corrupted time cannot start an hour of computation. */
 export const LONGEST_US = 600_000_000
 export const MAX_INTERVENTIONS = 10_000
 
@@ -138,25 +138,25 @@ export const documentSchema = v.object({
   line: v.exactOptional(v.pipe(v.string(), v.maxLength(MAX_LINE_LENGTH))),
   grammar: v.optional(v.picklist([1, 2]), 1),
   seed: v.pipe(v.string(), v.minLength(1), v.maxLength(100)),
-  // Runs saved before there were others have the first dice.
+  // Runs saved before this field existed use random stream version 1.
   dice: v.optional(v.picklist([1, 2]), 1),
   settings: v.record(name, settingValue),
   broken: v.pipe(v.array(name), v.maxLength(100)),
   planned: v.record(name, v.nullable(moved)),
   added: v.pipe(v.array(v.unknown()), v.maxLength(MAX_INTERVENTIONS)),
-  // Runs saved before anything could be disabled do not have it.
+  // Missing from runs saved before interventions could be disabled.
   disabled: v.optional(v.pipe(v.array(name), v.maxLength(MAX_INTERVENTIONS)), []),
   at: v.nullable(
     v.strictObject({ us: timeUs, row: v.nullable(v.pipe(v.number(), v.integer(), v.minValue(-1))) }),
   ),
   fingerprint: v.nullable(v.pipe(v.string(), v.regex(/^[0-9a-f]{16}$/, 'expected 16 hex digits'))),
   marks: v.optional(v.pipe(v.array(mark), v.maxLength(MAX_MARKS)), []),
-  // Judged apart, so that a damaged story does not cost the run.
+  // Validated separately, so that a damaged story does not invalidate the run.
   story: v.optional(v.unknown()),
   handout: v.optional(v.unknown()),
 })
 
-/** The first complaint of a failed parse: "do.probability is 7: expected …". */
+/** Formats the first issue of a failed parse, such as "do.probability is 7: expected …". */
 export function complaint(issues: readonly v.BaseIssue<unknown>[], noun: string): string {
   const issue = issues[0]
   if (issue === undefined) return `${noun} is not understood`
@@ -169,7 +169,7 @@ export function parseIntervention(value: unknown): v.SafeParseResult<typeof inte
   return v.safeParse(interventionSchema, value)
 }
 
-// What the schema lets through is what the engine takes: checked here, at compile time.
+// Compile-time check that the schemas' output types are assignable to the engine's types.
 type Accepts<Output extends Expected, Expected> = Output
 export type SchemaMatchesCommand = Accepts<v.InferOutput<typeof commandSchema>, Command>
 export type SchemaMatchesIntervention = Accepts<v.InferOutput<typeof interventionSchema>, Intervention>

@@ -1,6 +1,6 @@
-// How much a story of one's own may hold. Apart from its schema, so that the page knows the limits without loading that.
+// Size limits for custom stories. They are separate from the schema so that the page can use them without loading it.
 
-/** Texts in characters, lists in items. */
+/** Text limits are in characters, and list limits are in items. */
 export const STORY_LIMITS = {
   title: 100,
   sentence: 300,

@@ -1,15 +1,15 @@
-// Broken code throws with the values; bad input never comes this far.
+// Assertions for programming errors. Bad input is rejected before it reaches this code.
 
 export function assert(condition: unknown, message: string): asserts condition {
   if (!condition) fail(message)
 }
 
-/** For hot paths: test first, so that the message is put together only when it is needed. */
+/** Throws an assertion error. On hot paths, test the condition first so that the message is built only on failure. */
 export function fail(message: string): never {
   throw new Error(`assertion failed: ${message}`)
 }
 
-/** Closes a switch over a union. */
+/** Exhaustiveness check for a switch over a union. */
 export function unreachable(value: never): never {
   throw new Error(`assertion failed: unreachable ${JSON.stringify(value)}`)
 }

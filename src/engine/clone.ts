@@ -1,5 +1,5 @@
-// Deep copies of JSON state for checkpoints. What is frozen is immutable and therefore shared: log entries and
-// messages are frozen when they are written or sent, so a checkpoint of a long log copies references only.
+// Deep copies of JSON state for checkpoints. Frozen values are immutable and are shared rather than copied. Log entries
+// and messages are frozen when they are written or sent, so a checkpoint of a long log copies only references.
 
 export function clone<T>(value: T): T {
   if (!isMutable(value)) return value
@@ -19,7 +19,7 @@ export function mapped(record: Record<string, unknown>, copy: (value: unknown) =
   return result
 }
 
-/** By `slice`, which copies a list of numbers in one piece. */
+/** Copies a list, applying `copy` to its objects. Starts from `slice`, which copies numbers in bulk. */
 export function mappedItems(list: readonly unknown[], copy: (value: unknown) => unknown): unknown[] {
   const result = list.slice()
   for (let i = 0; i < result.length; i++) if (typeof result[i] === 'object') result[i] = copy(result[i])

@@ -1,5 +1,5 @@
-// The only way out of a handler, bound to one node of one world. A class, because handlers call it many times an
-// event: its methods are the same for every node, and so are compiled into the handlers.
+// The context through which a handler acts on the world, bound to one node. It is a class because handlers call it many
+// times per event: all nodes share the same methods, so the JIT can inline them.
 
 import type { DiceVersion } from './dice.ts'
 import { appendItem, discardItems, putEntry, truncateLog, writeField } from './disk.ts'
@@ -62,7 +62,7 @@ export class NodeContext implements Ctx {
     return this.world.farthestUs
   }
 
-  /** Made when first asked for: a thousand clients that never ask need not hold a list of a thousand each. */
+  /** Built lazily, so that a thousand clients that never use it do not each hold a list of a thousand ids. */
   get peers(): readonly NodeId[] {
     this.others ??= this.world.group(this.node.process).filter((id) => id !== this.id)
     return this.others

@@ -1,5 +1,6 @@
-// Queue entries that come up and are no event: cancelled ones, timers set anew, messages that pass a wall that no
-// longer stands, and whatever must wait because its node is paused or slow or its link is held.
+// Queue entries that reach the head of the queue but do not run as events: cancelled entries, timers that were reset,
+// messages whose partition has healed, and entries that must wait because their node is paused or slow or their link is
+// held.
 
 import { DELIVER, ORDER, SYNCED, TIMER, VOID, WALL } from './eventQueue.ts'
 import { countMessage, countTimer, faultOn } from './faultImpact.ts'
@@ -9,12 +10,15 @@ import { settleEarly } from './timers.ts'
 import { linkBetween } from './transport.ts'
 import type { World } from './world.ts'
 
-/** Bits of a slot's flags: a slow node has served it; a person holds it; a person lets it pass every hold. */
+/**
+ * Slot flag bits. SERVED: the node's service time has been applied. HELD: the user holds this message. FREED: the user
+ * forced its delivery, so it bypasses every hold.
+ */
 export const SERVED = 1
 export const HELD = 2
 export const FREED = 4
 
-/** True if the entry is no event at this moment. */
+/** True if the entry must not run as an event now. Pass such an entry to `settle`. */
 export function isDeferred(world: World, slot: number, atUs: number): boolean {
   const { queue } = world
   const node = world.nodes[queue.node[slot]!]!
@@ -35,7 +39,7 @@ export function isDeferred(world: World, slot: number, atUs: number): boolean {
   }
 }
 
-/** Puts a deferred event where it belongs: later, aside, or away. */
+/** Reschedules, parks or discards a deferred entry. */
 export function settle(world: World, slot: number, atUs: number): void {
   const { queue } = world
   const node = world.nodes[queue.node[slot]!]!
@@ -54,7 +58,7 @@ function mustWait(world: World, node: Node, slot: number): boolean {
   return node.paused || ((world.queue.flags[slot]! & SERVED) === 0 && serviceUs(world, node, slot) > 0)
 }
 
-/** How long the event takes the node: its own work, and what a fault adds to everything. */
+/** The node's service time for this event: its own processing time plus any delay added by a slow-node fault. */
 function serviceUs({ queue, settings }: World, node: Node, slot: number): number {
   if (queue.kind[slot] !== DELIVER || node.code.serviceUs === undefined) return node.serviceUs
   return node.serviceUs + node.code.serviceUs(queue.payload[slot] as Message, settings)
@@ -67,7 +71,7 @@ function isHeld(world: World, slot: number): boolean {
   return linkBetween(world, queue.peer[slot]!, queue.node[slot]!).heldBy !== null
 }
 
-/** The cut was mended before the message came to it. */
+/** Requeues a message for delivery because the partition healed before the message reached it. */
 function passTheWall(world: World, slot: number): void {
   world.queue.kind[slot] = DELIVER
   requeue(world, slot, world.queue.dueUs[slot]!)
@@ -84,7 +88,10 @@ function park(world: World, slot: number, node: Node): void {
   countWait(world, slot, node, faultOn(world, node, 'pause'))
 }
 
-/** A node that is slow, or has work that takes time, takes one event at a time; others queue behind it. */
+/**
+ * Requeues the event for the end of its service time. A node with a service time handles one event at a time, and other
+ * events queue behind it.
+ */
 function serveLater(world: World, slot: number, atUs: number, node: Node): void {
   const startUs = Math.max(atUs, node.busyUntilUs)
   node.busyUntilUs = startUs + serviceUs(world, node, slot)
@@ -99,7 +106,7 @@ function countWait(world: World, slot: number, node: Node, fault: string | null)
   else if (queue.kind[slot] === DELIVER) countMessage(world, fault, queue.message[slot]!)
 }
 
-/** Releases what waited for a paused node, in the order it came. */
+/** Requeues the events that were waiting for a paused node, in arrival order. */
 export function flushInbox(world: World, node: Node): void {
   const waiting = node.inbox
   node.inbox = []

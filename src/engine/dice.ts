@@ -1,7 +1,7 @@
-// Which dice a run throws. Everything written down names them: a run goes on with those it was recorded with.
+// Versions of the random stream algorithm. Every saved run records its version and always replays with it.
 
-/** Version 1 gave streams of similar names first numbers that were not independent. */
+/** In version 1, the first values of streams with similar names were not independent. */
 export type DiceVersion = 1 | 2
 
-/** What every new run throws. */
+/** The version used by all new runs. */
 export const LATEST_DICE: DiceVersion = 2

@@ -1,12 +1,12 @@
-// A node's disk: the record as last written, and a journal of how to undo what was written since the last sync.
-// Losing unsynced writes costs as much as there are of them, however long the log is.
+// A node's disk: the latest written state, plus an undo journal of the writes since the last sync. Discarding unsynced
+// writes takes time proportional to their number, regardless of the length of the log.
 
 import { clone } from './clone.ts'
 import type { Json } from './json.ts'
 
 type Record_ = Record<string, unknown>
 
-/** How to take one write back. */
+/** Undo record for one write. */
 type Undo =
   | { readonly op: 'write'; readonly key: string; readonly before: unknown }
   | { readonly op: 'put'; readonly key: string; readonly name: string; readonly before: unknown }
@@ -14,15 +14,15 @@ type Undo =
   | { readonly op: 'truncate' | 'discard'; readonly key: string; readonly removed: readonly unknown[] }
 
 export interface DiskState {
-  /** Writes since the start or the last crash. */
+  /** Number of writes since startup or the last crash. */
   writes: number
-  /** How many of them the process was told are durable. */
+  /** Number of writes reported to the process as durable. */
   synced: number
-  /** How many of them a sync has been asked for. */
+  /** Number of writes for which a sync has been requested. */
   asked: number
-  /** How many the sync in progress covers; 0 when none is. */
+  /** Number of writes covered by the sync in progress, or 0 if no sync is in progress. */
   syncing: number
-  /** One undo per write that a crash would destroy, oldest first. */
+  /** One undo record per write that a crash would lose, oldest first. */
   journal: Undo[]
 }
 
@@ -63,18 +63,18 @@ export function discardItems(disk: DiskState, record: Record_, key: string, coun
   disk.writes++
 }
 
-/** What was written up to `writes` is durable: it can no longer be undone. */
+/** Marks the first `writes` writes as durable by dropping their undo records. */
 export function markDurable(disk: DiskState, writes: number): void {
   dropFirst(disk.journal, disk.journal.length - (disk.writes - writes))
 }
 
-/** A list that is emptied item by item keeps its room, which the next write needs again. */
+/** Removes the first `count` items. Emptying the list with `pop` preserves its capacity for the next write. */
 export function dropFirst(list: unknown[], count: number): void {
   if (count < list.length) list.splice(0, count)
   else while (list.length > 0) list.pop()
 }
 
-/** Power is lost: takes back every write that was not durable. Gives how many there were. */
+/** Simulates power loss by undoing every write that is not durable. Returns the number of writes lost. */
 export function losePower(disk: DiskState, record: Record_): number {
   const lost = disk.journal.length
   for (let i = lost - 1; i >= 0; i--) undo(record, disk.journal[i]!)
@@ -95,7 +95,7 @@ function restore(record: Record_, key: string, before: unknown): void {
   else record[key] = before
 }
 
-/** Leading items of each log that a crash would leave in place. */
+/** For each log on the disk, the number of leading items that would survive a crash. */
 export function durableLengths(disk: DiskState, record: Readonly<Record_>): Record<string, number> {
   const lengths: Record<string, number> = {}
   for (const key in record) if (Array.isArray(record[key])) lengths[key] = (record[key] as unknown[]).length
@@ -104,7 +104,7 @@ export function durableLengths(disk: DiskState, record: Readonly<Record_>): Reco
     const entry = disk.journal[i]!
     if (entry.op === 'append') now[entry.key]!--
     if (entry.op === 'truncate') now[entry.key]! += entry.removed.length
-    // Of a log written as a whole, nothing is known to be on disk.
+    // If the whole log was overwritten, none of its items is known to be durable.
     const left = entry.op === 'write' ? 0 : Math.max(0, now[entry.key]!)
     if (entry.key in lengths) lengths[entry.key] = Math.min(lengths[entry.key]!, left)
   }
@@ -115,7 +115,7 @@ export function saveDisk(disk: DiskState): DiskState {
   return { ...disk, journal: disk.journal.map((entry) => clone(entry)) }
 }
 
-/** A scenario's disk, or a formatted one, as a record of the node's own. */
+/** Copies a scenario's or a freshly formatted disk into a record that the node may mutate. Log items are frozen. */
 export function ownRecord(record: Json): Record_ {
   const own = clone(record) as Record_
   for (const key in own) {

@@ -1,21 +1,23 @@
-// How far apart nodes are. A distance takes no draw: it is added to the latency that a message has drawn.
+// Delays between regions. The delay is not random: it is added to a message's sampled latency.
 
 export interface Located {
   readonly region?: string
-  /** One way from its region to each of the others, by their names. */
+  /** One-way delay from this node's region to each other region, by region name. */
   readonly distancesUs?: Readonly<Record<string, number>>
 }
 
-/** The way inside a region. Every distance includes it, and the latency of the network stands for it. */
+/**
+ * One-way delay within a region. Every distance includes it, and the network's base latency already accounts for it.
+ */
 export const INSIDE_US = 1_000
 
-/** How much longer a message takes between the two than inside a region. */
+/** Extra one-way delay between two nodes, compared with two nodes in the same region. */
 export function farUs({ distancesUs }: Located, { region }: Located): number {
   if (region === undefined || distancesUs === undefined || !Object.hasOwn(distancesUs, region)) return 0
   return Math.max(0, distancesUs[region]! - INSIDE_US)
 }
 
-/** The same for the two that are farthest apart. */
+/** The largest extra one-way delay between any two of the nodes. */
 export function farthestUs(nodes: readonly Located[]): number {
   const longestUs = nodes.reduce(
     (us, node) => Math.max(us, ...Object.values(node.distancesUs ?? {})),

@@ -1,5 +1,5 @@
-// Latency and service-time distributions. A sample takes one uniform draw and inverts the distribution,
-// never rejects, so the number of draws is the same whatever comes out. Bit-exact: only our own ln and exp.
+// Latency and service-time distributions. Sampling uses the inverse CDF, never rejection, so each sample consumes
+// exactly one uniform draw. Results are bit-exact across JavaScript engines because they use our own ln and exp.
 
 import { exp, ln } from './ln.ts'
 
@@ -11,9 +11,11 @@ export type Distribution =
   | { readonly kind: 'lognormal'; readonly medianUs: number; readonly sigma: number }
   /** `slowShare` of samples take `slowUs`, the others `fastUs`; each ±10 %. */
   | { readonly kind: 'bimodal'; readonly fastUs: number; readonly slowUs: number; readonly slowShare: number }
-  /** At least `minUs`; the share of samples above t is `minUs / t` to the power `shape`: a heavy tail. All `plusUs` later. */
+  /**
+   * Heavy-tailed, with minimum `minUs` and P(sample > t) = (minUs / t) ^ shape. `plusUs` is then added to every sample.
+   */
   | { readonly kind: 'pareto'; readonly minUs: number; readonly shape: number; readonly plusUs?: number }
-  /** `share` of samples are of the first kind, the others of the second. */
+  /** A fraction `share` of the samples comes from `first`, and the rest from `second`. */
   | {
       readonly kind: 'mixture'
       readonly share: number
@@ -21,13 +23,13 @@ export type Distribution =
       readonly second: Distribution
     }
 
-/** Nothing takes longer than an hour: the far tail of a wide lognormal is beyond every integer. */
+/** Samples are capped at one hour, because the far tail of a wide lognormal exceeds the integer range. */
 export const LONGEST_SAMPLE_US = 3_600_000_000
 
-/** e to this is beyond the longest sample, and still a number. */
+/** Cap on the argument of `exp`. The result exceeds MAX_SAMPLE_US but is still finite. */
 const FAR = 600
 
-/** Whole microseconds, from 0 to the longest, for a uniform draw `u` in [0, 1). */
+/** Maps a uniform draw `u` in [0, 1) to whole microseconds, clamped to [0, MAX_SAMPLE_US]. */
 export function sample(d: Distribution, u: number): number {
   const us = invert(d, u)
   return us < 0 ? 0 : us > LONGEST_SAMPLE_US ? LONGEST_SAMPLE_US : us
@@ -55,7 +57,10 @@ function invert(d: Distribution, u: number): number {
   }
 }
 
-/** The longest a sample can usefully be expected to take, for drawing and for bounds: the 99th percentile. */
+/**
+ * A practical upper bound on a sample, for drawing and for limits: the 99th percentile, or the slow mode of a bimodal
+ * distribution.
+ */
 export function typicalMaxUs(d: Distribution): number {
   if (d.kind === 'mixture') return Math.max(typicalMaxUs(d.first), typicalMaxUs(d.second))
   return sample(d, d.kind === 'bimodal' ? 0.5 * d.slowShare : 0.99)

@@ -1,19 +1,21 @@
-// Pending events in the order (atUs, seq): a binary heap over parallel typed arrays. The heap holds the time and a
-// slot number; `seq` is read only where two times are equal. What an event carries lives in its slot.
-// Slots are reused, so a slot number means nothing after it was freed.
+// Pending events ordered by (atUs, seq): a binary heap over parallel typed arrays. The heap holds the time and a slot
+// number, and `seq` is read only to break ties. The event's data is stored in its slot. Slots are reused, so a slot
+// number is invalid once released.
 //
-// An event that happens mostly causes another one, so popping leaves the root open, and what is pushed next goes in
-// there and sinks to its place in one pass. Behind the last event the times are infinite, so that sinking need not
-// ask whether there is a second child.
+// Most events schedule another event, so `pop` leaves the root vacant and the next `push` fills it with a single
+// sift-down. Times past the last element are Infinity, so sift-down need not check whether a second child exists.
 
-/** What a slot holds. A void slot was cancelled and is freed when it comes up. */
+/** Slot kinds. A VOID slot was cancelled and is released when it reaches the head of the queue. */
 export const BOOT = 0
 export const DELIVER = 1
-/** A message doomed by chance dies half way. */
+/** A message chosen for random loss. It is dropped halfway along the link. */
 export const LOSE = 2
 export const TIMER = 3
 export const SYNCED = 4
-/** A message reaches the wall of a cut half way: lost if the cut still stands, else it goes on. */
+/**
+ * A message reaching a partition, halfway along the link. It is dropped if the link is still cut, and continues
+ * otherwise.
+ */
 export const WALL = 5
 export const ORDER = 6
 export const VOID = 7
@@ -30,24 +32,24 @@ export class EventQueue {
 
   seq = new Float64Array(FIRST_CAPACITY)
   kind = new Uint8Array(FIRST_CAPACITY)
-  /** The node it happens on (the receiver of a message). */
+  /** The node on which the event runs (for a message, the receiver). */
   node = new Uint16Array(FIRST_CAPACITY)
   /** The sender of a message. */
   peer = new Uint16Array(FIRST_CAPACITY)
   /** Timer index, or the node's epoch for a sync. */
   ref = new Int32Array(FIRST_CAPACITY)
-  /** Row of the event that caused it; -1 for none. */
+  /** Trace row of the event that caused this one, or -1 if there is none. */
   cause = new Int32Array(FIRST_CAPACITY)
-  /** Messages: number in the run, ordinal on the link, when sent and when due. */
+  /** For messages: the id within the run, the sequence number on the link, the send time and the due time. */
   message = new Int32Array(FIRST_CAPACITY)
   nth = new Int32Array(FIRST_CAPACITY)
   sentUs = new Float64Array(FIRST_CAPACITY)
   dueUs = new Float64Array(FIRST_CAPACITY)
-  /** Bits, named in deferred.ts: what has been done to the entry. */
+  /** The SERVED, HELD and FREED bits. */
   flags = new Uint8Array(FIRST_CAPACITY)
   payload: unknown[] = []
 
-  /** A fresh slot, to be filled and pushed. */
+  /** Returns an unused slot for the caller to fill and push. */
   allocate(): number {
     const slot = this.free.length > 0 ? this.free.pop()! : this.slotsUsed++
     if (slot >= this.seq.length) this.grow()
@@ -75,7 +77,9 @@ export class EventQueue {
     } else this.rise(atUs, seq, slot)
   }
 
-  /** Takes the first event out; its slot stays filled until it is released. Read `topUs` before. */
+  /**
+   * Removes the first event and returns its slot, which stays valid until released. Call `topUs` first to get its time.
+   */
   pop(): number {
     if (this.isRootOpen) this.closeRoot()
     this.isRootOpen = true
@@ -83,7 +87,7 @@ export class EventQueue {
     return this.slots[0]!
   }
 
-  /** Every pending slot with its time, in no particular order. */
+  /** Visits every pending slot with its time, in no particular order. */
   forEach(visit: (slot: number, atUs: number) => void): void {
     if (this.isRootOpen) this.closeRoot()
     for (let i = 0; i < this.size; i++) visit(this.slots[i]!, this.times[i]!)
@@ -98,7 +102,7 @@ export class EventQueue {
     this.payload.length = 0
   }
 
-  /** The last event takes the open place at the root. */
+  /** Fills the vacant root with the last element and restores heap order. */
   private closeRoot(): void {
     const { times, slots, size } = this
     const atUs = times[size]!
@@ -109,7 +113,7 @@ export class EventQueue {
 
   /** Puts an event at the end of the heap and moves it up to its place. */
   private rise(atUs: number, seq: number, slot: number): void {
-    // One time behind the last event stays infinite.
+    // Keep at least one Infinity sentinel after the last element.
     if (this.size >= this.times.length) this.growHeap()
     const { times, slots, seq: seqs } = this
     let i = this.size - 1
@@ -135,7 +139,7 @@ export class EventQueue {
       if (left >= size) break
       const leftUs = times[left]!
       const rightUs = times[left + 1]!
-      // Which child is first is a coin toss that no processor can guess, so it is reckoned without a branch.
+      // Choose the earlier child without a branch, because the CPU cannot predict this comparison.
       let first = left + +(rightUs < leftUs)
       if (rightUs === leftUs && seqs[slots[left + 1]!]! < seqs[slots[left]!]!) first = left + 1
       const firstUs = times[first]!

@@ -1,23 +1,23 @@
-// Which faults are in force on a node, and how much each has affected. A fault that counts nothing had no effect.
-// The world only counts; a listener is told of every single thing, for whoever wants the list.
+// Finds the active faults on a node and counts what each fault has affected. A fault whose counts are all zero had no
+// effect. The world stores only the counts; an optional listener receives each affected item.
 
 import type { CommandKind, FaultImpact } from './intervention.ts'
 import type { Node, Waiting } from './node.ts'
 import type { World } from './world.ts'
 
-/** Is told of every single thing that a fault touches. */
+/** Receives each message, timer and write that a fault affects. */
 export interface FaultListener {
-  /** A message, by its number in the run: lost, late, held, doubled. */
+  /** A message was lost, delayed, held or duplicated. `id` is its number within the run. */
   readonly message: (fault: string, id: number) => void
-  /** A message that died on its sender, before it left. */
+  /** A message was lost on its sender before it was transmitted. */
   readonly unsent: (fault: string, from: Node, waiting: Waiting) => void
-  /** A timer that was cancelled, or runs out at another time. */
+  /** A timer was cancelled or will fire at a different time. */
   readonly timer: (fault: string, node: Node, name: string) => void
-  /** So many writes that were destroyed, are late, or only seem to be on disk. */
+  /** `amount` writes were lost, delayed, or falsely reported as durable. */
   readonly writes: (fault: string, node: Node, amount: number) => void
 }
 
-/** Id of the fault of that kind in force on the node. */
+/** Id of the node's active fault of the given kind, or null if there is none. */
 export function faultOn(world: World, node: Node, kind: CommandKind): string | null {
   const fault = world.faults.find(
     ({ command }) => command.kind === kind && 'node' in command && command.node === node.id,
@@ -25,12 +25,12 @@ export function faultOn(world: World, node: Node, kind: CommandKind): string | n
   return fault?.id ?? null
 }
 
-/** The fault, if it is one, has touched this message. */
+/** Records that the fault affected this message. Does nothing if `fault` is null. */
 export function countMessage(world: World, fault: string | null, id: number): void {
   if (fault !== null && count(world, fault, 'messages', 1)) world.faultListener?.message(fault, id)
 }
 
-/** The fault has killed this message before it left. */
+/** Records that the fault destroyed this message before it was transmitted. */
 export function countUnsent(world: World, fault: string, from: Node, waiting: Waiting): void {
   if (count(world, fault, 'messages', 1)) world.faultListener?.unsent(fault, from, waiting)
 }
@@ -44,13 +44,13 @@ export function countWrites(world: World, fault: string | null, node: Node, amou
     world.faultListener?.writes(fault, node, amount)
 }
 
-/** The node has looked at a wall clock that is wrong. */
+/** Records that the node read a skewed wall clock. */
 export function countReading(world: World, node: Node): void {
   const fault = faultOn(world, node, 'clock')
   if (fault !== null) count(world, fault, 'readings', 1)
 }
 
-/** False if there is no such fault. */
+/** Adds `amount` to one of the fault's counters. Returns false if there is no such fault. */
 function count(world: World, fault: string, what: keyof FaultImpact, amount: number): boolean {
   const impact = world.faultImpacts[fault]
   if (impact === undefined) return false

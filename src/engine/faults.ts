@@ -1,4 +1,4 @@
-// What each intervention does to the world. Every one is an event of its own, with a row and a count of what it affected.
+// Applies interventions to the world. Each intervention is an event with its own trace row and impact counters.
 
 import { FREED, flushInbox, HELD, SERVED } from './deferred.ts'
 import { freshDisk, losePower, ownRecord } from './disk.ts'
@@ -59,7 +59,7 @@ function apply(world: World, intervention: Intervention, node: Node | null): voi
     case 'heal':
       return command.fault === undefined ? healAll(world, intervention) : endFaults(world, intervention)
     default:
-      // Before it is enforced, for links are worked out from the faults in force.
+      // Register the fault before enforcing it, because link state is derived from the active faults.
       followFaults(world, intervention)
       return enforce(world, command)
   }
@@ -76,7 +76,7 @@ function endFaults(world: World, intervention: Intervention): void {
   if (over.length === 0) return
   for (const { command } of over) lift(world, command)
   refreshLinks(world)
-  // Handlers run only now: what they send or schedule must not meet a fault that this same heal ends.
+  // Run handlers last, so that their messages and timers are not affected by a fault that this same heal ends.
   for (const { command } of over)
     if (command.kind === 'degrade') refreshPlan(world, nodeOf(world, command.node))
   for (const node of world.nodes) if (node.hasPlanChanged) notifyOfPlan(world, node)
@@ -84,14 +84,14 @@ function endFaults(world: World, intervention: Intervention): void {
   for (const node of world.nodes) if (over.some(isOn('crash', node.id))) world.boot(node)
 }
 
-/** Ends every fault, and lets go of what a person holds message by message. */
+/** Ends every fault and releases the messages that the user holds individually. */
 function healAll(world: World, intervention: Intervention): void {
   for (const slot of world.held) world.queue.flags[slot]! &= ~HELD
   endFaults(world, intervention)
   releaseHeld(world)
 }
 
-/** Makes the world agree with a fault that has just begun. */
+/** Applies the effects of a fault that has just started. */
 function enforce(world: World, command: Command): void {
   switch (command.kind) {
     case 'slow':
@@ -114,7 +114,7 @@ function enforce(world: World, command: Command): void {
   }
 }
 
-/** Makes the world agree with a fault that has just ended. */
+/** Reverts the effects of a fault that has just ended. */
 function lift(world: World, command: Command): void {
   if (!('node' in command)) return
   const node = nodeOf(world, command.node)
@@ -127,7 +127,10 @@ function lift(world: World, command: Command): void {
 
 // Nodes.
 
-/** Power off: memory, timers, unsent messages and unsynced writes are gone; the disk keeps the rest. */
+/**
+ * Simulates power loss. Memory, timers, unsent messages and unsynced writes are lost; durable writes survive unless
+ * `loseDisk` is set.
+ */
 function crash(world: World, id: string, command: Of<'crash'>, node: Node): void {
   if (node.up) countWrites(world, id, node, losePower(node.diskState, node.state.disk))
   if (command.loseDisk) wipe(node)
@@ -152,7 +155,7 @@ function wipe(node: Node): void {
   Object.assign(node.diskState, freshDisk())
 }
 
-/** What waited for a paused node dies with it. */
+/** Discards the events that were waiting for a paused node when it crashed. */
 function dropInbox(world: World, node: Node, id: string): void {
   const { queue } = world
   for (const slot of node.inbox) {
@@ -163,7 +166,7 @@ function dropInbox(world: World, node: Node, id: string): void {
   node.inbox = []
 }
 
-/** So do messages that have come and wait their turn. */
+/** Drops the messages that have arrived at a crashed node and are still queued for service. */
 function dropServed(world: World, node: Node, id: string): void {
   const { queue } = world
   const come: number[] = []
@@ -209,7 +212,7 @@ function notifyOfPlan(world: World, node: Node): void {
 
 function setServiceTime(node: Node, serviceUs: number): void {
   node.serviceUs = serviceUs
-  // What only the fault made it wait for it need not wait for any more.
+  // Clear the backlog if only the slow-node fault could have caused it.
   if (node.code.serviceUs === undefined) node.busyUntilUs = 0
   node.refreshPlain()
 }
@@ -255,7 +258,7 @@ function set(world: World, { key, value }: Of<'set'>): void {
   refreshLinks(world)
 }
 
-/** Every stream begins anew under another seed; links go on counting their messages. */
+/** Reseeds every random stream using `salt`. Per-link message counters are preserved. */
 function takeOtherDice(world: World, { salt }: Of<'dice'>): void {
   world.sentOn = sentOnLinks(world)
   world.links = []
@@ -265,7 +268,7 @@ function takeOtherDice(world: World, { salt }: Of<'dice'>): void {
 
 // Messages in flight.
 
-/** Messages that have not passed the middle of a link that is now cut will meet the wall there. */
+/** Schedules a WALL event for each message that has not yet passed the midpoint of a link that is now cut. */
 function stopAtTheWall(world: World): void {
   const { queue } = world
   const doomed: number[] = []
@@ -279,7 +282,7 @@ function stopAtTheWall(world: World): void {
   }
 }
 
-/** Moves a queued message to a fresh slot of another kind; the old entry is void. */
+/** Moves a queued message to a new slot of the given kind and marks the old slot VOID. Returns the new slot. */
 function replace(world: World, slot: number, kind: number): number {
   const { queue } = world
   const fresh = queue.allocate()
@@ -316,7 +319,10 @@ function holdMessage(world: World, slot: number): void {
   world.isHolding = true
 }
 
-/** First copy in flight of the message, wherever it waits; -1 if it is not under way. */
+/**
+ * Slot of the earliest in-flight copy of the message (queued, held or in a paused node's inbox), or -1 if there is
+ * none.
+ */
 function findMessage(world: World, ref: MessageRef): number {
   const { queue } = world
   const from = nodeOf(world, ref.from).index
@@ -335,7 +341,7 @@ function findMessage(world: World, ref: MessageRef): number {
   return found
 }
 
-/** Takes the message from wherever it waits and gives a fresh, healthy slot for it. */
+/** Removes the message from the queue, the held list or an inbox. Returns a new DELIVER slot for it, not yet queued. */
 function takeOut(world: World, slot: number): number {
   const fresh = replace(world, slot, DELIVER)
   const heldAt = world.held.indexOf(slot)
@@ -347,7 +353,7 @@ function takeOut(world: World, slot: number): number {
   return fresh
 }
 
-/** A copy follows half the remaining way behind. */
+/** Sends a copy that arrives later than the original by half of the remaining flight time. */
 function duplicate(world: World, slot: number): void {
   const { queue } = world
   const remainingUs = Math.max(0, queue.dueUs[slot]! - world.nowUs)
@@ -361,7 +367,7 @@ function duplicate(world: World, slot: number): void {
   queue.push(meetsWall ? wallUs : dueUs, world.seq++, copy)
 }
 
-/** Held messages go on if their link is free again and nobody holds them one by one. */
+/** Releases the held messages whose link is no longer held, except those that the user holds individually. */
 function releaseHeld(world: World): void {
   const { queue } = world
   const waiting = world.held

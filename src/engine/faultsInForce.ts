@@ -1,5 +1,5 @@
-// Which faults are in force after an intervention, given those before it. The engine asks this as it runs, and so does
-// whoever wants to know from a list of interventions when each fault began and what ended it.
+// Computes the active faults after an intervention from those before it. The engine uses this during a run, and other
+// code uses it to derive from a list of interventions when each fault started and what ended it.
 
 import { type ActiveFault, type Command, type Intervention, PERSISTENT } from './intervention.ts'
 import { isSamePlace } from './network.ts'
@@ -7,7 +7,7 @@ import type { NodeId } from './process.ts'
 
 type Faults = readonly ActiveFault[]
 
-/** Gives back the same list where nothing begins or ends. */
+/** Returns the same array if no fault starts or ends. */
 export function faultsAfter(faults: Faults, { id, atUs, do: command }: Intervention): Faults {
   switch (command.kind) {
     case 'heal':
@@ -17,7 +17,7 @@ export function faultsAfter(faults: Faults, { id, atUs, do: command }: Intervent
     case 'resume':
       return without(faults, isOn('pause', command.node))
     case 'crash':
-      // Down already: nothing more can befall it but the loss of its disk.
+      // The node is already down, so a second crash starts no new fault. It can only wipe the disk.
       if (faults.some(isOn('crash', command.node))) return faults
       return [...without(faults, isOn('pause', command.node)), begun(id, atUs, command)]
     case 'pause':

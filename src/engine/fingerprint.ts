@@ -1,19 +1,21 @@
-// The rolling hash of a run's every event: time, kind, node, and what was sent, asked and answered. Two 32-bit
-// lanes of integer multiplications, so it is the same in every JavaScript engine. Equal fingerprints mean equal runs.
+// Rolling hash of every event in a run: its time, kind and node, and the messages, requests and replies involved. It
+// uses two 32-bit lanes of integer multiplication, so it is identical in every JavaScript engine. Equal fingerprints
+// mean equal runs.
 
 const LANE_A = 0x9e3779b1 | 0
 const LANE_B = 0x85ebca6b | 0
 const TWO_32 = 4294967296
 const scratch = new Float64Array(1)
 const scratchBits = new Uint32Array(scratch.buffer)
-/** The same few texts come again and again: types of messages, keys, clients. Each place keeps the last it saw. */
+/** Size of the direct-mapped cache of string hashes. The same few strings recur: message types, keys and client ids. */
 const PLACES = 256
 const recentTexts: string[] = new Array(PLACES).fill('')
 const recentHashes = new Int32Array(PLACES).fill(hashText(''))
 
 /**
- * Lets a released message carry more without changing the fingerprint of every saved run. Its content must follow from
- * earlier events, which are hashed, as is everything that the receiver then does.
+ * A message field that is excluded from the hash, so that an existing message type can carry more data without changing
+ * the fingerprints of saved runs. Its content must be determined by earlier events. Those are hashed, as is everything
+ * that the receiver then does.
  */
 export const UNHASHED_FIELD = '$meta'
 
@@ -21,7 +23,7 @@ export class Fingerprint {
   a = 0x811c9dc5 | 0
   b = 0x1b873593 | 0
 
-  /** Folds one 32-bit integer in. */
+  /** Mixes one 32-bit integer into the hash. */
   int(x: number): void {
     const a = Math.imul(this.a ^ x, LANE_A)
     this.a = a ^ (a >>> 15)
@@ -34,7 +36,10 @@ export class Fingerprint {
     else this.bits(x)
   }
 
-  /** Integers beyond 32 bits and fractions, by their IEEE bits; low word first on every machine we run on. */
+  /**
+   * Hashes fractions and integers beyond 32 bits by their IEEE 754 bits. The low word comes first on all supported
+   * machines.
+   */
   bits(x: number): void {
     scratch[0] = x
     this.int(scratchBits[0]! | 0)
@@ -50,7 +55,7 @@ export class Fingerprint {
     this.int(recentHashes[place]!)
   }
 
-  /** Any JSON value, keys in the order they were written. */
+  /** Hashes any JSON value, visiting keys in insertion order. */
   value(v: unknown): void {
     if (typeof v === 'number') this.number(v)
     else if (typeof v === 'string') this.text(v)
@@ -60,7 +65,7 @@ export class Fingerprint {
     else this.record(v as Record<string, unknown>)
   }
 
-  /** A value that came from outside: the same whatever the order in which its keys were written. */
+  /** Hashes a value from external input, independently of its key order. */
   canonical(v: unknown): void {
     if (typeof v !== 'object' || v === null) return this.value(v)
     const items = Array.isArray(v) ? v : keysAndValues(v as Record<string, unknown>)
@@ -74,7 +79,7 @@ export class Fingerprint {
   }
 
   record(fields: Readonly<Record<string, unknown>>): void {
-    // Most fields are small integers: the lanes stay at hand for them.
+    // Most fields are small integers, so keep the lanes in local variables and mix those fields inline.
     let { a, b } = this
     for (const key in fields) {
       const v = fields[key]

@@ -1,6 +1,9 @@
-// Looking things up in what is in order.
+// Binary search.
 
-/** The first of the numbers from 0 up to `count` of which this is so, as it is of all after it; `count` if there is none. */
+/**
+ * The first index in [0, count) for which the predicate is true, or `count` if there is none. The predicate must also
+ * be true for all later indices.
+ */
 export function firstWhere(count: number, isSo: (index: number) => boolean): number {
   let [low, high] = [0, count]
   while (low < high) {

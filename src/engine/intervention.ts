@@ -1,5 +1,5 @@
-// Everything a person, a scenario or a generator does to a run is one of these: plain, timed, serialisable data.
-// Persistent faults stay active under the id of their intervention until `heal` names it.
+// Interventions: everything that a user, a scenario or a generator does to a run, as timestamped, serializable data. A
+// persistent fault is identified by the id of its intervention and stays active until a `heal` ends it.
 
 import type { Distribution } from './distribution.ts'
 import type { NodeId, Order, Plan } from './process.ts'
@@ -8,7 +8,7 @@ import type { NodeId, Order, Plan } from './process.ts'
 export type Link = readonly [from: NodeId, to: NodeId]
 export type Links = 'all' | readonly Link[]
 
-/** A message told apart from all others by what stays the same in every branch: the nth on its link, from 0. */
+/** Identifies a message in a way that is stable across branches: the nth message on its link, counting from 0. */
 export interface MessageRef {
   readonly from: NodeId
   readonly to: NodeId
@@ -22,19 +22,21 @@ export type Command =
   | { readonly kind: 'restart'; readonly node: NodeId }
   | { readonly kind: 'pause'; readonly node: NodeId }
   | { readonly kind: 'resume'; readonly node: NodeId }
-  /** Every event takes the node this long; others queue behind it. */
+  /** The node takes `serviceUs` to handle each event, and other events queue behind it. */
   | { readonly kind: 'slow'; readonly node: NodeId; readonly serviceUs: number }
   | { readonly kind: 'slowDisk'; readonly node: NodeId; readonly syncUs: number }
   /** Syncs report success at once and make nothing durable. */
   | { readonly kind: 'lyingDisk'; readonly node: NodeId }
-  /** Wall clock offset `offsetUs`; both clocks run fast by `driftPpm` parts in a million. */
+  /**
+   * Offsets the wall clock by `offsetUs`. The wall and monotonic clocks both run fast by `driftPpm` parts per million.
+   */
   | { readonly kind: 'clock'; readonly node: NodeId; readonly offsetUs: number; readonly driftPpm: number }
-  /** `name` is the shape as a person says it ("n1 cut off"); the links are explicit. */
+  /** Cuts the listed links. `name` is the display name of the partition, such as "n1 cut off". */
   | { readonly kind: 'cut'; readonly name: string; readonly links: readonly Link[] }
   | { readonly kind: 'latency'; readonly links: Links; readonly latency: Distribution }
   | { readonly kind: 'loss'; readonly links: Links; readonly probability: number }
   | { readonly kind: 'duplicate'; readonly links: Links; readonly probability: number }
-  /** That share of messages is late by up to `extraUs` more, so that others overtake. */
+  /** Delays each message, with the given probability, by up to `extraUs`, so that later messages can overtake it. */
   | {
       readonly kind: 'reorder'
       readonly links: Links
@@ -44,7 +46,7 @@ export type Command =
   /** Messages on these links wait until the fault is healed; none is lost. */
   | { readonly kind: 'hold'; readonly links: readonly Link[] }
   | { readonly kind: 'message'; readonly act: MessageAct; readonly message: MessageRef }
-  /** Hands an order to the node's process: a client write or read, an early timeout. */
+  /** Passes an order to the node's process, such as a client write or read, or an early timeout. */
   | { readonly kind: 'tell'; readonly node: NodeId; readonly order: Order }
   /** The named timer of these nodes fires at the same moment, `inUs` from now. */
   | {
@@ -54,29 +56,32 @@ export type Command =
       readonly inUs: number
     }
   | { readonly kind: 'set'; readonly key: string; readonly value: number | boolean | string }
-  /** Other dice from here on: what was drawn stands, what is drawn from now on comes out otherwise. */
+  /** Reseeds the random streams from this point on. Earlier draws are unaffected. */
   | { readonly kind: 'dice'; readonly salt: string }
-  /** Other options for these nodes, over those that they have. `name` is what a person reads: "lb: two choices". */
+  /** Merges `plan` into the options of these nodes. `name` is the display name, such as "lb: two choices". */
   | { readonly kind: 'plan'; readonly name: string; readonly nodes: readonly NodeId[]; readonly plan: Plan }
-  /** A fault in the terms of its system, as options over the node's own until it is healed: "five times slower". */
+  /**
+   * A system-specific fault, such as "five times slower". `plan` overrides the node's options until the fault is
+   * healed.
+   */
   | { readonly kind: 'degrade'; readonly name: string; readonly node: NodeId; readonly plan: Plan }
-  /** Throws a rule switch: `broken` true leaves the rule out. */
+  /** Toggles a protocol rule. `broken: true` disables the rule. */
   | { readonly kind: 'rule'; readonly rule: string; readonly broken: boolean }
-  /** Ends the fault of that intervention; without a name, every fault. */
+  /** Ends the fault with the given intervention id, or every fault if `fault` is omitted. */
   | { readonly kind: 'heal'; readonly fault?: string }
 
 export type CommandKind = Command['kind']
 
 export interface Intervention {
-  /** Unique in its run; faults are healed by it. */
+  /** Unique within the run. A `heal` refers to a fault by this id. */
   readonly id: string
   readonly atUs: number
-  /** It takes place after this many events of that same microsecond; 0 when left out. */
+  /** Number of events in the same microsecond that run before this intervention. Defaults to 0. */
   readonly after?: number
   readonly do: Command
 }
 
-/** Sorted by time, then by place among that microsecond's events; equal ones keep the order of the list. */
+/** Returns a copy sorted by `atUs`, then by `after`. The sort is stable. */
 export function inOrder(list: readonly Intervention[]): readonly Intervention[] {
   return [...list].sort((x, y) => x.atUs - y.atUs || (x.after ?? 0) - (y.after ?? 0))
 }
@@ -98,19 +103,19 @@ export const PERSISTENT: ReadonlySet<CommandKind> = new Set<CommandKind>([
   'degrade',
 ])
 
-/** What a fault touched on this run. All zero: it had no effect (yet). */
+/** Counts of what a fault has affected in this run. If all are zero, the fault has had no effect so far. */
 export interface FaultImpact {
-  /** Messages lost, delayed, held or duplicated by it. */
+  /** Messages lost, delayed, held or duplicated. */
   messages: number
-  /** Timers it cancelled or made late. */
+  /** Timers cancelled or delayed. */
   timers: number
-  /** Writes it destroyed before they were synced, made late, or only pretended to sync. */
+  /** Writes lost before they were synced, delayed, or falsely reported as synced. */
   writes: number
-  /** Times the wall clock told its node a wrong time; left out while there are none. */
+  /** Reads of a skewed wall clock. Omitted while zero. */
   readings?: number
 }
 
-/** A fault in force. */
+/** A fault that has started and has not yet ended. */
 export interface ActiveFault {
   readonly id: string
   readonly sinceUs: number

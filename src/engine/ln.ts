@@ -1,5 +1,5 @@
-// Natural logarithm and exponential from IEEE + - * / alone. Math.log and Math.exp differ between engines
-// (even between two builds of V8) by an ulp in up to 10 % of inputs; one flipped ulp is another run.
+// Natural logarithm and exponential using only IEEE + - * /. Math.log and Math.exp differ between engines (even between
+// two builds of V8) by one ulp for up to 10% of inputs, and a single ulp is enough to make a run diverge.
 
 /** ln 2 in two parts, so that whole multiples of the first are exact. */
 const LN2_HIGH = 0.6931471803691238
@@ -21,8 +21,8 @@ export function ln(x: number): number {
     mantissa *= small ? 65536 : 2
     exponent -= small ? 16 : 1
   }
-  // ln(1 + f) = 2 artanh(z) with z = f / (2 + f), |z| < 0.172: eleven terms of the series are exact to a double. It is
-  // put together around f, which is exact, so that little is lost near 1.
+  // ln(1 + f) = 2 artanh(z) with z = f / (2 + f) and |z| < 0.172, so eleven terms of the series reach double precision.
+  // The result is assembled around f, which is exact, to limit rounding error near 1.
   const f = mantissa - 1
   const z = f / (2 + f)
   const z2 = z * z

@@ -1,6 +1,6 @@
-// Links between nodes: how long a message takes, whether it is lost, doubled or late, and what a person has done
-// to the link. The nth message of a link has the nth draw of each of its four streams whatever becomes of it, so a
-// fault, or another latency, shifts no other draw. While a chance is zero its stream rests; it catches up when needed.
+// Links between nodes: latency, loss, duplication, reordering and the faults applied to each link. The nth message on a
+// link always uses the nth draw of each of the link's four random streams, so a fault or a latency change shifts no
+// other draw. A stream is not advanced while its probability is zero, and catches up when it is next needed.
 
 import type { Distribution } from './distribution.ts'
 import type { ActiveFault, Command, Link, Links } from './intervention.ts'
@@ -11,17 +11,20 @@ export interface NetworkOptions {
   readonly latency: Distribution
   readonly loss: number
   readonly duplicate: number
-  /** What messages of some types take from one node to another, where that is not `latency`. */
+  /** Overrides `latency` for some message types between two nodes. The result is keyed by message type. */
   readonly legs?: (from: NodeId, to: NodeId) => Readonly<Record<string, Distribution>>
 }
 
-/** What holds on all links. A new record whenever it changes: a link compares it with its own when it is next used. */
+/**
+ * Network settings and active faults, shared by all links. The object is replaced on every change, so a link can detect
+ * on its next use that it is stale.
+ */
 export interface Conditions {
   readonly network: NetworkOptions
   readonly faults: readonly ActiveFault[]
 }
 
-/** Numbers of messages by index of the sender, and of the receiver. */
+/** Message counts, indexed by sender and then by receiver. */
 export type SentOn = readonly Readonly<Record<number, number>>[]
 
 type Mishap = 'loss' | 'duplicate' | 'reorder'
@@ -29,23 +32,23 @@ type Mishap = 'loss' | 'duplicate' | 'reorder'
 export interface LinkState {
   readonly from: NodeId
   readonly to: NodeId
-  /** What every message takes on top of its latency. No setting or fault makes the way shorter. */
+  /** Inter-region delay added to every message's latency. No setting or fault reduces it. */
   readonly farUs: number
-  /** Messages sent on it so far. */
+  /** Number of messages sent on this link so far. */
   nth: number
-  /** Places of its streams. */
+  /** Handles of this link's random streams. */
   readonly latencyStream: number
   mishapStreams: Partial<Record<Mishap, number>> | null
-  /** What the values below were worked out from. */
+  /** The conditions from which the fields below were computed. */
   conditions: Conditions | null
   latency: Distribution
-  /** By message type, where it differs; null where it never does. */
+  /** Latency overrides by message type, or null if there are none. */
   legs: Readonly<Record<string, Distribution>> | null
   loss: number
   duplicate: number
   reorder: number
   reorderExtraUs: number
-  /** Ids of the faults behind the values above; null where the settings alone decide. */
+  /** Ids of the faults responsible for the values above. Null if no fault applies. */
   cutBy: string | null
   heldBy: string | null
   latencyBy: string | null
@@ -78,7 +81,7 @@ export function openLink(from: NodeId, to: NodeId, streams: Streams, nth: number
   }
 }
 
-/** Sets the link to what the settings and the faults in force make of it; later faults win. */
+/** Recomputes the link's parameters from the settings and the active faults. Later faults take precedence. */
 export function configureLink(link: LinkState, conditions: Conditions): void {
   const { network: base, faults } = conditions
   link.conditions = conditions
@@ -112,20 +115,23 @@ function covers(links: Links, link: LinkState): boolean {
   return links === 'all' || links.some((ends) => ends[0] === link.from && ends[1] === link.to)
 }
 
-/** The draw that decides a mishap for the message whose latency was drawn last. */
+/** The random draw that decides loss, duplication or reordering for the message whose latency was drawn last. */
 export function drawFor(mishap: Mishap, link: LinkState, streams: Streams): number {
   link.mishapStreams ??= {}
   link.mishapStreams[mishap] ??= streams.place(`${mishap} ${link.from}→${link.to}`)
   return streams.inStepWith(link.latencyStream, link.mishapStreams[mishap])
 }
 
-/** How much later than others that message comes, so that they overtake it. */
+/** Extra reordering delay for the message whose latency was drawn last, or 0 if it is not reordered. */
 export function drawExtraUs(link: LinkState, streams: Streams): number {
   const u = drawFor('reorder', link, streams)
   return u < link.reorder ? 1 + Math.floor((u / link.reorder) * link.reorderExtraUs) : 0
 }
 
-/** Faults of one kind on the same links replace each other. */
+/**
+ * True if both faults have the same kind and target, in which case the newer one replaces the older. Cuts never replace
+ * each other.
+ */
 export function isSamePlace(a: Command, b: Command): boolean {
   if (a.kind !== b.kind) return false
   if ('node' in a && 'node' in b) return a.node === b.node

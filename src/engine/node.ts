@@ -1,33 +1,36 @@
-// One node of the world: its process and state, its disk, timers, clocks and what a person has done to it.
+// One simulated node: its process, state, disk, timers, clocks and fault state.
 
 import { type DiskState, freshDisk } from './disk.ts'
 import type { MessageRef } from './intervention.ts'
 import type { AnyProcess, Ctx, Message, NodeId, NodeState, Plan } from './process.ts'
 import type { Streams } from './random.ts'
 
-/** One live deadline per name. Its queue entry may stand at an earlier time and is moved when it comes up. */
+/**
+ * A named timer with at most one deadline. Its queue entry may be scheduled earlier than the deadline, and is
+ * rescheduled when it is popped.
+ */
 export interface Timer {
   readonly name: string
   isArmed: boolean
   dueUs: number
   setUs: number
-  /** Order among equal times, fixed when the timer was set. */
+  /** Tie-breaker for equal times, assigned when the timer is set. */
   seq: number
-  /** Its slot in the queue, kept between firings; -1 before the first. */
+  /** Queue slot, reused between firings, or -1 if none has been allocated yet. */
   slot: number
   isQueued: boolean
-  /** When that entry comes up. */
+  /** The time for which the queue entry is scheduled. */
   slotUs: number
   cause: number
 }
 
-/** A message that waits for a sync before it leaves. */
+/** An outgoing message that is held until a disk sync completes. */
 export interface Waiting {
   readonly to: number
   readonly message: Message
-  /** Leaves when this many writes are synced. */
+  /** The message is sent once this many writes are synced. */
   readonly writes: number
-  /** Row of the event that sent it. */
+  /** Trace row of the event that sent the message. */
   readonly cause: number
 }
 
@@ -48,34 +51,38 @@ export class Node {
   readonly code: AnyProcess
   readonly process: string
   state: AnyState = { disk: {}, memory: null }
-  /** Set once by the world, which the context belongs to. */
+  /** Set once by the world that owns this node. */
   ctx!: Ctx
-  /** Its options as they were given and changed, and as they are with the faults that degrade it. */
+  /**
+   * `ownPlan` holds the node's configured options. `plan` holds the same options with active `degrade` faults applied.
+   */
   ownPlan: Plan = {}
   plan: Plan = {}
   diskState: DiskState = freshDisk()
   timers: Timer[] = []
-  /** Where this node's streams stand, by purpose; forgotten when the world is restored. */
+  /** Cached handles of this node's random streams, by purpose. Cleared when the world is restored. */
   draws: { readonly purpose: string; readonly place: number }[] = []
   private timerIndices = new Map<string, number>()
   lastTimer = 0
   outbox: Waiting[] = []
-  /** Slots of events that wait while it is paused. */
+  /** Slots of the events that are waiting while the node is paused. */
   inbox: number[] = []
   clock: ClockState = { baseUs: 0, sinceUs: 0, driftPpm: 0, offsetUs: 0 }
   up = false
   paused = false
-  /** Its plan changed during the current pause. */
+  /** True if the plan changed during the current pause. */
   hasPlanChanged = false
   /** Counts crashes, so that a sync begun before one never completes after it. */
   epoch = 0
-  /** Time that a fault makes each event take; 0 for a healthy node. */
+  /** Service time that a slow-node fault adds to each event, or 0 for a healthy node. */
   serviceUs = 0
   busyUntilUs = 0
   /** Overrides the disk's sync time; -1 for none. */
   syncUs = -1
   isLying = false
-  /** Neither down, paused nor slow, and its work takes no time: events are handled the moment they come up. */
+  /**
+   * Fast-path flag: the node is up, is not paused and has no service time, so its events run as soon as they are due.
+   */
   isPlain = false
 
   constructor(id: NodeId, index: number, code: AnyProcess) {
@@ -99,9 +106,9 @@ export class Node {
     return this.state.memory
   }
 
-  /** A number from this node's stream for the purpose. */
+  /** Returns the next number from this node's random stream for `purpose`. */
   draw(streams: Streams, purpose: string): number {
-    // A node has a handful of purposes: going through them is quicker than a map.
+    // A node has only a few streams, so a linear search is faster than a map.
     const { draws } = this
     for (let i = 0; i < draws.length; i++)
       if (draws[i]!.purpose === purpose) return streams.next(draws[i]!.place)
@@ -110,9 +117,9 @@ export class Node {
     return streams.next(place)
   }
 
-  /** Index of the named timer, made on first use. */
+  /** Returns the index of the named timer, creating the timer on first use. */
   timerIndex(name: string): number {
-    // A handler mostly arms the timer that has just fired, or the one it armed last.
+    // Fast path: a handler usually sets the timer that has just fired, or the one that it set last.
     if (this.timers[this.lastTimer]?.name === name) return this.lastTimer
     this.lastTimer = this.timerIndices.get(name) ?? this.addTimer(name)
     return this.lastTimer
@@ -134,14 +141,14 @@ export class Node {
     return this.timers.length - 1
   }
 
-  /** Puts saved timers in the place of the present ones. */
+  /** Replaces the current timers with saved ones. */
   setTimers(timers: readonly Timer[]): void {
     this.timers = timers.map((timer) => ({ ...timer, slot: -1, isQueued: false }))
     this.timerIndices = new Map(timers.map(({ name }, index) => [name, index]))
   }
 }
 
-/** A message on its way. */
+/** A message in flight. */
 export interface Flight {
   /** Number of the message in its run. */
   readonly id: number
@@ -152,7 +159,10 @@ export interface Flight {
   readonly sentUs: number
   readonly arrivesUs: number
   readonly isHeld: boolean
-  /** Known only to the world: it will die half way unless something changes. */
+  /**
+   * When and why the message will be dropped halfway along its link unless conditions change, or null if it will not
+   * be. Nodes cannot see this.
+   */
   readonly doom: { readonly atUs: number; readonly why: 'cut' | 'loss' } | null
 }
 

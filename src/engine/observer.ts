@@ -1,5 +1,5 @@
-// An observer sees the whole world after every event: the source of truth on the engine's side. Invariants and
-// history variables (who led which term, what was ever committed) live here, never in a node's state.
+// An observer inspects the global state after every event. Invariants and history variables (the leader of each term,
+// every entry ever committed) belong here, never in a node's state.
 
 import type { ActiveFault } from './intervention.ts'
 import type { Json, Scalar } from './json.ts'
@@ -14,13 +14,13 @@ import type {
   SystemTypes,
 } from './systemTypes.ts'
 
-/** A node as the outside sees it. `memory` is null while it is down. */
+/** A read-only view of a node. `memory` is null while the node is down. */
 export interface NodeView {
   readonly id: NodeId
   readonly process: string
   readonly up: boolean
   readonly paused: boolean
-  /** Its own options. */
+  /** The node's options. */
   readonly plan: Plan
   // biome-ignore lint/suspicious/noExplicitAny: observers belong to a sim and know the state types of its processes
   readonly disk: any
@@ -48,7 +48,7 @@ export interface Operation {
   readonly f: string
   readonly key: string
   readonly value: Json
-  /** The consistency it asked for, where operations can differ in it. */
+  /** The requested consistency level, in systems where it can vary per operation. */
   readonly level?: string
   readonly invokedUs: number
   readonly invokedRow: number
@@ -56,7 +56,9 @@ export interface Operation {
   completedRow: number | null
   outcome: 'pending' | 'ok' | 'fail' | 'unknown'
   result: Json
-  /** When its client crashed. It stays pending, but nobody waits for it any more. */
+  /**
+   * The time at which the client crashed. The operation stays pending, but the client is no longer waiting for a reply.
+   */
   abandonedUs?: number
 }
 
@@ -66,25 +68,25 @@ export interface WorldView<S extends SystemTypes = AnySystem> {
   readonly row: number
   readonly nodes: readonly NodeOf<S>[]
   readonly history: readonly Operation[]
-  /** What was promised may depend on these. */
+  /** The current settings, on which guarantees may depend. */
   readonly settings: SettingsOf<S>
-  /** Rule switches: true means the rule is left out. */
+  /** Rule switches. True means that the rule is disabled. */
   readonly broken?: Readonly<Record<string, boolean>>
-  /** What must come about in the end need not while something is broken, nor at once after that. */
+  /** The active faults. Liveness guarantees need not hold while a fault is active, or immediately afterwards. */
   readonly faults: readonly ActiveFault[]
-  /** When a fault last began or ended, or something else was changed from outside. */
+  /** Time of the last intervention other than a `tell`, such as a fault starting or ending. */
   readonly disturbedUs: number
-  /** For each log on a node's disk: how many of its leading items a crash would leave. */
+  /** For each log on the node's disk, the number of leading items that would survive a crash. */
   unsynced(id: NodeId): { readonly syncedLengths: Readonly<Record<string, number>> }
   inFlight?(): readonly { readonly to: NodeId; readonly message: Message; readonly doom: object | null }[]
-  /** What distance adds to a message at most, one way; nothing when left out. */
+  /** The maximum one-way delay that distance adds to a message. Defaults to 0. */
   readonly farthestUs?: number
 }
 
-/** What an observer may say. Only the first violation of each invariant is kept, with its event. */
+/** The observer's interface for reporting. Only the first violation of each invariant is recorded, with its event. */
 export interface Report<S extends SystemTypes = AnySystem> {
   violate<Id extends GuaranteeId<S>>(guarantee: Id, ...params: S['guarantees'][Id]['params']): void
-  /** A note about the world rather than a node ("x=7 is now the truth"). */
+  /** Records a note about the global state rather than about one node, such as "x=7 is committed". */
   note<Code extends NoteCode<S>>(code: Code, ...params: S['notes'][Code]['params']): void
 }
 

@@ -1,4 +1,4 @@
-// What clients asked and were told: every operation from its asking to its answer, in the history that is judged.
+// Records the invocation and completion of each client operation in the history that the checkers verify.
 
 import type { Json } from './json.ts'
 import type { Node } from './node.ts'
@@ -6,7 +6,7 @@ import type { Operation } from './observer.ts'
 import type { Outcome, Request } from './process.ts'
 import type { World } from './world.ts'
 
-/** A client asks; gives the number of its operation. */
+/** Records the invocation of a client request. Returns the operation id. */
 export function invoke(world: World, node: Node, { f, key, value, level }: Request): number {
   const { history, print, nowUs, row } = world
   const id = history.length
@@ -31,7 +31,7 @@ export function invoke(world: World, node: Node, { f, key, value, level }: Reque
   return id
 }
 
-/** It is answered, or given up. From then on it never changes. */
+/** Records the outcome of an operation that received a reply or was given up, then freezes the operation. */
 export function complete(world: World, id: number, outcome: Outcome, result: Json): void {
   world.print.text(outcome)
   world.print.value(result)

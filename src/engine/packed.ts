@@ -1,5 +1,5 @@
-// Messages as the trace keeps them: type and keys once for all of a shape, and only the values for each. Shapes are only
-// ever added, so runs that begin alike use the same.
+// Compact message storage for the trace. The type and keys (the shape) are stored once, and each message stores only
+// its values. Shapes are append-only, so runs with a common prefix can share them.
 
 import { UNHASHED_FIELD } from './fingerprint.ts'
 import type { Message } from './process.ts'
@@ -13,7 +13,7 @@ interface Shape {
 export class Shapes {
   private readonly shapes: Shape[] = []
 
-  /** Adds the values of the message and gives the number of its shape. */
+  /** Appends the message's values to `values` and returns the index of its shape. */
   pack(message: Message, values: Scalars): number {
     const { shapes } = this
     const { type } = message
@@ -33,7 +33,7 @@ export class Shapes {
     return this.shapes[shape]!
   }
 
-  /** From the cursor of the values on. */
+  /** Reads a message of the given shape, starting at the cursor of `values`. */
   unpack(shape: number, values: Scalars): Message {
     const { type, keys } = this.of(shape)
     const message: Record<string, unknown> = { type }
@@ -42,7 +42,10 @@ export class Shapes {
   }
 }
 
-/** False unless the message has these keys, in this order. */
+/**
+ * Appends the message's values to `values`, if given. Returns true if the message has exactly these keys, in this
+ * order.
+ */
 function write(message: Message, keys: readonly string[], values: Scalars | null): boolean {
   const fields = message as unknown as Readonly<Record<string, unknown>>
   let at = 0

@@ -1,15 +1,14 @@
-// Tables that grow by pages, so that growing copies nothing. A page holds one typed array per column, and a row is
-// written with its page at hand: that costs a fraction of as many columns that each look for their own page. Tables of
-// runs that begin alike share pages: whoever writes into a page of both gets a copy of its own.
+// Paged tables, which grow without copying. A page holds one typed array per column, so writing a row takes one page
+// lookup instead of one per column. Tables of runs with a common prefix share pages copy-on-write.
 
 const PAGE_BITS = 12
 export const PAGE_ROWS = 1 << PAGE_BITS
-/** `row & IN_PAGE` is the row's place in its page. */
+/** `row & IN_PAGE` is the row's offset within its page. */
 export const IN_PAGE = PAGE_ROWS - 1
 
 export class Pages<Page extends object> {
   private readonly pages: Page[] = []
-  /** Pages, by number, that another table may hold as well. */
+  /** By page index: true if the page may be shared with another table. */
   private readonly shared: boolean[] = []
   private isShared = false
   private readonly make: () => Page
@@ -18,13 +17,16 @@ export class Pages<Page extends object> {
     this.make = make
   }
 
-  /** The page that holds the row. No check of the range: callers count their rows. */
+  /**
+   * Returns the page that holds the row, allocating pages as needed. Callers track their own row count; there is no
+   * bounds check.
+   */
   of(row: number): Page {
     const at = row >> PAGE_BITS
     return at < this.pages.length ? this.pages[at]! : this.grownTo(at)
   }
 
-  /** The page that holds the row, to be written into: nobody else's from now on. */
+  /** Returns the page that holds the row for writing, copying it first if it is shared. */
   own(row: number): Page {
     const at = row >> PAGE_BITS
     if (!this.isShared || this.shared[at] !== true) return this.of(row)
@@ -33,7 +35,7 @@ export class Pages<Page extends object> {
     return this.pages[at]
   }
 
-  /** Another table that begins with the same rows. It grows on its own. */
+  /** Returns an independent table that shares the first `rows` rows copy-on-write. */
   fork(rows: number): Pages<Page> {
     const fork = new Pages(this.make)
     this.isShared = true
@@ -47,15 +49,18 @@ export class Pages<Page extends object> {
     return fork
   }
 
-  /** Gives back the pages behind that many rows. */
+  /** Releases the pages beyond the first `rows` rows. */
   truncate(rows: number): void {
     this.pages.length = Math.min(this.pages.length, Math.ceil(rows / PAGE_ROWS))
     this.shared.length = Math.min(this.shared.length, this.pages.length)
-    // The next row goes into the last page, if that one has room.
+    // Unshare a partly filled last page, because the next row will be written to it.
     if ((rows & IN_PAGE) !== 0 && this.pages.length > rows >> PAGE_BITS) this.own(rows)
   }
 
-  /** Bytes of the pages; of those in `seen`, which others hold as well, only once. */
+  /**
+   * Total size of the pages in bytes. Skips pages in `seen` and adds the rest to it, so that shared pages are counted
+   * once.
+   */
   bytes(seen: Set<object> = new Set()): number {
     let sum = 0
     for (const page of this.pages) {
@@ -79,11 +84,11 @@ export class Pages<Page extends object> {
   }
 }
 
-/** A single column of whole numbers. */
+/** A paged column of integers. */
 export abstract class Column<Values extends Int32Array | Uint8Array> {
   length = 0
   protected pages: Pages<{ readonly values: Values }>
-  /** The page that the next value goes to, unless that one begins a page. */
+  /** The page that receives the next value. Not valid when that value starts a new page. */
   protected tail: Values
 
   constructor(Values: new (length: number) => Values) {
@@ -97,7 +102,7 @@ export abstract class Column<Values extends Int32Array | Uint8Array> {
     this.tail[at] = value
   }
 
-  /** Makes an empty column one that begins with the same numbers as another. */
+  /** Initializes this empty column as a copy-on-write fork of another. */
   protected beginAs({ pages, length }: Column<Values>): this {
     this.pages = pages.fork(length)
     this.length = length
@@ -116,7 +121,7 @@ export abstract class Column<Values extends Int32Array | Uint8Array> {
   }
 }
 
-/** Of 32 bits each. */
+/** A column of 32-bit integers. */
 export class Numbers extends Column<Int32Array> {
   constructor() {
     super(Int32Array)

@@ -1,5 +1,5 @@
-// A node's own options. A change lies over what was there: records are merged, everything else takes the place of what it
-// names. Faults that degrade a node lie over that for as long as they are in force.
+// Per-node options. A change is merged into the existing options: records are merged recursively and other values are
+// replaced. Active `degrade` faults are merged on top in the same way.
 
 import type { ActiveFault } from './intervention.ts'
 import type { Json } from './json.ts'

@@ -1,5 +1,5 @@
-// What a protocol author writes: handlers on plain state, and `ctx` as the only way out.
-// The engine knows nothing else about a protocol; every node may run a different process.
+// The API for protocol authors: handlers on plain state, with all side effects going through `ctx`. The engine knows
+// nothing else about a protocol, and each node may run a different process.
 
 import type { DiceVersion } from './dice.ts'
 import type { Json } from './json.ts'
@@ -14,13 +14,15 @@ import type {
   TimerName,
 } from './systemTypes.ts'
 
-/** Never looks like an integer: objects with integer-like keys iterate in numeric order. */
+/** A node id must not look like an integer, because objects iterate over integer-like keys in numeric order. */
 export type NodeId = string
 
-/** Values a person can change while the system runs. Times are in microseconds and end in `Us`. */
+/** Values that the user can change during a run. Times are in microseconds, and their keys end in `Us`. */
 export type Settings = Readonly<Record<string, number | boolean | string>>
 
-/** What one node is told of itself: its place in a system, its own options. Records within records, and plain values. */
+/**
+ * Per-node configuration, such as the node's position in the system and its options, as nested records of plain values.
+ */
 export type Plan = Readonly<Record<string, Json>>
 
 /** Immutable once sent. Fields are scalars, or arrays and records of immutable values. */
@@ -28,7 +30,7 @@ export interface Message {
   readonly type: string
 }
 
-/** What a person tells a process: a client write, an early timeout. */
+/** An external instruction to a process, such as a client write or an early timeout. */
 export interface Order {
   readonly name: string
   readonly [key: string]: Json
@@ -45,17 +47,17 @@ export interface NodeState<Disk, Memory> {
 
 export type Outcome = 'ok' | 'fail' | 'unknown'
 
-/** What a client asks of the system, as histories record it. */
+/** A client request, as recorded in the history. */
 export interface Request {
   /** 'read', 'write', 'cas', 'append' … */
   readonly f: string
   readonly key: string
   readonly value: Json
-  /** The consistency it asks for, where operations can differ in it. */
+  /** The requested consistency level, in systems where it can vary per operation. */
   readonly level?: string
 }
 
-/** Keys of a disk record that hold arrays: logs. */
+/** The keys of a disk record whose values are arrays (logs). */
 export type LogKey<Disk> = {
   [K in keyof Disk]: Disk[K] extends readonly unknown[] ? K : never
 }[keyof Disk] &
@@ -63,7 +65,7 @@ export type LogKey<Disk> = {
 type Entry<T> = T extends Readonly<Record<string, infer U>> ? U : never
 type Item<T> = T extends readonly (infer U)[] ? U : never
 
-/** The only way out of a handler. */
+/** The interface through which a handler performs all side effects. */
 export interface Ctx<
   Disk = Record<string, Json>,
   M extends Message = Message,
@@ -73,63 +75,75 @@ export interface Ctx<
   /** The other nodes that run the same process, in the order of the topology. */
   readonly peers: readonly NodeId[]
   readonly settings: SettingsOf<S>
-  /** This node's own options, with whatever degrades it now. No crash destroys them. */
+  /** This node's options, with active `degrade` faults applied. They survive crashes. */
   readonly plan: Plan
-  /** Rule switches: true means the rule is left out. */
+  /** Rule switches. True means that the rule is disabled. */
   readonly broken: KeyedBy<RuleId<S>, boolean>
-  /** Only for what must go on as it was recorded with older dice. */
+  /** The run's random stream version. Use it only to preserve the behavior of runs recorded with an older version. */
   readonly dice: DiceVersion
   /** All nodes that run the named process, in the order of the topology. */
   group(process: ProcessName<S>): readonly NodeId[]
-  /** Those of them that are nearest to this node: all, where there are no regions. */
+  /** The nodes running the named process that are nearest to this node. Without regions, returns all of them. */
   nearest(process: ProcessName<S>): readonly NodeId[]
-  /** What distance adds to a message at most, one way; 0 where there are no regions. For waits that are no setting. */
+  /**
+   * The maximum one-way delay that distance adds to a message, or 0 without regions. Use it to size timeouts that are
+   * not settings.
+   */
   readonly farthestUs: number
 
-  /** This node's monotonic clock, µs. Drift moves it; jumps do not. */
+  /** This node's monotonic clock in µs. It is affected by drift but not by clock jumps. */
   now(): number
   /** This node's wall clock, µs: offset and jumps included. */
   wallNow(): number
-  /** A number in [0, 1) from this node's stream for the purpose. */
+  /** Returns a number in [0, 1) from this node's random stream for `purpose`. */
   random(purpose: string): number
-  /** An integer in [min, max] from this node's stream for the purpose; one draw. */
+  /** Returns an integer in [min, max] from this node's random stream for `purpose`. Consumes one draw. */
   randomInteger(purpose: string, min: number, max: number): number
 
   /**
-   * Sends a message. If a sync has been asked for and is not finished, the message leaves when it is:
-   * nothing is promised to others before it is on disk.
+   * Sends a message. If a requested sync is still pending, the message is held until it completes, so that a node never
+   * acknowledges state that is not yet durable.
    */
   send(to: NodeId, message: M): void
-  /** Sends a message that promises nothing about this node's disk, and so waits for no sync. */
+  /**
+   * Sends a message without waiting for a pending sync. Use it only for messages that do not depend on durable state.
+   */
   sendAtOnce(to: NodeId, message: M): void
-  /** Arms the named timer of this node, `delayUs` on its own clock; one live deadline per name. */
+  /**
+   * Sets the named timer to fire after `delayUs` on this node's clock, replacing any previous deadline of that timer.
+   */
   setTimer(name: TimerName<S>, delayUs: number): void
   clearTimer(name: TimerName<S>): void
 
-  /** Changes a field of the disk record. Lost in a crash unless synced. */
+  /** Sets a field of the disk record. The write is lost in a crash unless it has been synced. */
   write<K extends keyof Disk & string>(key: K, value: Disk[K]): void
   /** Changes one entry of a field that is a record, without copying the others. */
   put<K extends keyof Disk & string>(key: K, name: string, value: Entry<Disk[K]>): void
   /** Adds one immutable item to a log on disk. */
   append<K extends LogKey<Disk>>(key: K, item: Item<Disk[K]>): void
-  /** Cuts a log on disk to `length` items. */
+  /** Truncates a log on disk to `length` items. */
   truncate(key: LogKey<Disk>, length: number): void
   /** Removes the first `count` items of a log on disk. */
   discard(key: LogKey<Disk>, count: number): void
-  /** Starts making all writes so far durable. Messages sent from now on wait for it. */
+  /** Starts making all writes so far durable. Later calls to `send` are held until the sync completes. */
   sync(): void
 
-  /** Whether everything written so far is durable, as far as the disk says. */
+  /** True if the disk has reported all writes so far as durable. */
   readonly isSynced: boolean
 
-  /** Whether notes are kept: for those that cost something to put together. Nothing else may depend on it. */
+  /**
+   * True if notes are being recorded. Use it only to skip building expensive notes; no other behavior may depend on it.
+   */
   readonly isRecorded: boolean
-  /** Records why: a code with parameters, never English. Also for refusals and for what did not happen. */
+  /**
+   * Records the reason for a decision in the trace, as a code with parameters rather than as text. Also use it for
+   * rejections and for actions not taken.
+   */
   note<Code extends NoteCode<S>>(code: Code, ...params: S['notes'][Code]['params']): void
 
-  /** Clients: an operation begins; gives its id in the history. */
+  /** For clients: records the start of an operation and returns its id in the history. */
   invoke(request: Request): number
-  /** Clients: an operation ends. 'unknown' leaves it open: it may still take effect. */
+  /** For clients: records the end of an operation. The outcome 'unknown' means that it may still take effect. */
   complete(operation: number, outcome: Outcome, result: Json): void
 }
 
@@ -137,20 +151,20 @@ export interface Ctx<
 export interface Process<Disk, Memory, M extends Message = Message, S extends SystemTypes = AnySystem> {
   readonly name: string
   /**
-   * How long handling the message takes the node, µs; others that take time wait their turn behind it. 0: no time, and
-   * no waiting. Left out: nothing takes time.
+   * Time in µs that the node needs to handle the message. Messages with a nonzero service time queue behind each other;
+   * a message with 0 is handled without queueing. If omitted, all messages are handled instantly.
    */
   serviceUs?(message: M, settings: SettingsOf<S>): number
-  /** An empty disk: at the first start, or in the place of one that was lost. */
+  /** Returns an empty disk, for the first boot or (`isReplacement`) to replace a lost disk. */
   format(isReplacement?: boolean): Disk
-  /** Start or restart with what the disk kept: makes the memory anew and arms the first timers. */
+  /** Starts or restarts the node from its disk. Sets the initial timers and returns fresh memory. */
   boot(disk: Readonly<Disk>, ctx: Ctx<Disk, M, S>): Memory
   onMessage(state: NodeState<Disk, Memory>, from: NodeId, message: M, ctx: Ctx<Disk, M, S>): void
   onTimer(state: NodeState<Disk, Memory>, timer: TimerName<S>, ctx: Ctx<Disk, M, S>): void
   onOrder?(state: NodeState<Disk, Memory>, order: Order, ctx: Ctx<Disk, M, S>): void
-  /** Its plan is another now. */
+  /** Called when `ctx.plan` has changed. */
   onPlan?(state: NodeState<Disk, Memory>, ctx: Ctx<Disk, M, S>): void
-  /** A sync finished: everything written before it is durable. */
+  /** Called when a sync completes. All writes made before the sync was requested are now durable. */
   onSynced?(state: NodeState<Disk, Memory>, ctx: Ctx<Disk, M, S>): void
 }
 

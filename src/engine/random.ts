@@ -1,18 +1,18 @@
-// Chance comes from named streams, one per purpose and entity ("latency n1→n2", "election n3"). Each is seeded by
-// the run's seed and its own name, so one more fault, node or client shifts no other stream's draws.
+// Named random streams, one per purpose and entity ("latency n1→n2", "election n3"). Each is seeded from the run's seed
+// and its own name, so adding a fault, node or client does not shift the draws of any other stream.
 //
-// The numbers of a stream stand in one table with those of all others, and are moved on there as seedrandom's alea
-// does it. A thousand clients have many thousands of streams: each on its own is far from all the rest in memory.
+// The generator is seedrandom's Alea. The state of all streams is stored in one table for memory locality, because a
+// thousand clients have many thousands of streams.
 
 import { type DiceVersion, LATEST_DICE } from './dice.ts'
 import { type Seeding, type StreamState, seedingOf, TWO_TO_MINUS_32 } from './seeding.ts'
 
-/** Gives the next number in [0, 1). */
+/** Returns the next number in [0, 1). */
 export type Stream = () => number
 
 export interface SavedStream extends StreamState {
   readonly name: string
-  /** How many numbers it has given. */
+  /** Number of values drawn so far. */
   readonly drawn: number
 }
 
@@ -33,7 +33,7 @@ export class Streams {
   readonly dice: DiceVersion
   private readonly seeded: Seeding
   private readonly places = new Map<string, number>()
-  /** c, s0, s1, s2 and the number of draws of every stream. */
+  /** Five entries per stream: c, s0, s1, s2 and the number of draws. */
   private table = new Float64Array(FIRST_STREAMS * WIDTH)
 
   constructor(seed: string, dice: DiceVersion, saved: readonly SavedStream[]) {
@@ -43,7 +43,7 @@ export class Streams {
     for (const stream of saved) this.add(stream.name, stream, stream.drawn)
   }
 
-  /** The stream of that name; opened at its start, or where it was restored to. */
+  /** Returns the named stream, which continues from its current or restored position. */
   open(name: string): Stream {
     const at = this.place(name)
     return () => this.next(at)
@@ -53,12 +53,15 @@ export class Streams {
     return this.next(this.place(name))
   }
 
-  /** The place of that stream, for `next`. */
+  /** Returns the named stream's handle (its table offset) for `next`, creating the stream on first use. */
   place(name: string): number {
     return this.places.get(name) ?? this.add(name, this.seeded(name), 0)
   }
 
-  /** Alea: s0 is multiplied, the carry c added, and what is whole in that is carried on. */
+  /**
+   * One Alea step: multiplies s0 and adds the carry c. The integer part is the new carry, and the fraction is the
+   * result.
+   */
   next(at: number): number {
     const { table } = this
     const t = 2091639 * table[at + 1]! + table[at]! * TWO_TO_MINUS_32
@@ -71,7 +74,9 @@ export class Streams {
     return t - carry
   }
 
-  /** The nth number of a stream, where the one at `ahead` has just given its nth. Those in between are skipped. */
+  /**
+   * Returns the nth number of stream `at`, where n is the draw count of stream `ahead`. Earlier numbers are skipped.
+   */
   inStepWith(ahead: number, at: number): number {
     const { table } = this
     while (table[at + DRAWN]! < table[ahead + DRAWN]! - 1) this.next(at)

@@ -1,11 +1,11 @@
-// State as a checkpoint holds it. It is a deep copy as in clone.ts, but a long list is held in chunks, and a chunk of frozen
-// items is shared with every other copy that has the same: logs and histories grow at their end, so most of them is.
+// The checkpoint representation of state: a deep copy in which long lists are split into chunks. A chunk of frozen
+// items is shared between all copies that contain it. Logs and histories grow by appending, so most chunks are shared.
 
 import { isMutable, mapped, mappedItems } from './clone.ts'
 
 const CHUNK = 128
 
-/** Stands in the place of a long list. No state has a key with a blank in front. */
+/** The saved form of a long list. The key starts with a space so that it cannot collide with a key of real state. */
 interface Chunked {
   readonly ' chunks': readonly Chunk[]
 }
@@ -15,7 +15,9 @@ interface Chunk {
   readonly isFrozen: boolean
 }
 
-/** The latest chunk that began with an item. What it gives is compared before it is used, so no run depends on it. */
+/**
+ * Cache of the latest chunk starting with a given item. Hits are verified before use, so the cache cannot affect a run.
+ */
 const chunkFrom = new WeakMap<object, Chunk>()
 
 export function save(value: unknown): unknown {
@@ -27,7 +29,7 @@ export function save(value: unknown): unknown {
   return { ' chunks': chunks } satisfies Chunked
 }
 
-/** A copy of what was saved, which may be changed. */
+/** Returns a mutable copy of a saved value. */
 export function load(saved: unknown): unknown {
   if (!isMutable(saved)) return saved
   if (Array.isArray(saved)) return mappedItems(saved, load)

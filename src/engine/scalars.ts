@@ -1,5 +1,5 @@
-// Plain values one behind the other, each in as few bytes as it needs: most are small numbers and well-known texts. A value
-// is a varint (seven bits a byte, the eighth says that more follow) whose lowest two bits say what kind it is.
+// A compact sequence of scalars, most of which are small integers or interned strings. Each value is a varint (seven
+// data bits per byte plus a continuation bit) whose lowest two bits are a type tag.
 
 import { Column, IN_PAGE, PAGE_ROWS } from './pages.ts'
 
@@ -7,11 +7,11 @@ const NATURAL = 0
 const NEGATIVE = 1
 const TEXT = 2
 const OTHER = 3
-/** Whole numbers below this fit into 32 bits with their kind. */
+/** Integers below this limit fit into 32 bits together with their tag. */
 const SMALL = 1 << 30
 const MAX_BYTES = 5
 
-/** Of the kind OTHER. Eight bytes follow FLOAT; an array is kept as its length, added to ARRAY. */
+/** Values for the tag OTHER. FLOAT is followed by eight bytes. An array is stored as ARRAY plus its length. */
 const NULL = 0
 const FALSE = 1
 const TRUE = 2
@@ -21,7 +21,7 @@ const ARRAY = 4
 const float = new Float64Array(1)
 const floatBytes = new Uint8Array(float.buffer)
 
-/** Strings by number, both ways. They are only ever added, so runs that begin alike use the same. */
+/** String interning table. It is append-only, so runs with a common prefix can share it. */
 export class Texts {
   private readonly ids = new Map<string, number>()
   private readonly list: string[] = []
@@ -40,9 +40,9 @@ export class Texts {
   }
 }
 
-/** Its length is in bytes. */
+/** A column of varint-encoded scalars. `length` is in bytes. */
 export class Scalars extends Column<Uint8Array> {
-  /** Where `read` goes on. */
+  /** Byte offset of the next `read`. */
   cursor = 0
   private readonly texts: Texts
 
@@ -51,13 +51,15 @@ export class Scalars extends Column<Uint8Array> {
     this.texts = texts
   }
 
-  /** A record becomes null. */
+  /** Appends a value. Records are stored as null, and arrays as their length only. */
   push(value: unknown): void {
     if (typeof value === 'number' && (value & (SMALL - 1)) === value) this.put(NATURAL, value)
     else this.pushOther(value)
   }
 
-  /** The value at the cursor, which moves on. An array has its length, and null for each item. */
+  /**
+   * Reads the value at the cursor and advances the cursor. An array has its original length but is filled with null.
+   */
   read(): unknown {
     const code = this.take()
     const kind = code & 3
@@ -71,7 +73,7 @@ export class Scalars extends Column<Uint8Array> {
     return float[0]!
   }
 
-  /** Puts the cursor so many values behind a place. */
+  /** Moves the cursor to byte offset `at`, then skips `skipped` values. */
   seek(at: number, skipped = 0): this {
     this.cursor = at
     for (let i = 0; i < skipped; i++)
@@ -79,7 +81,7 @@ export class Scalars extends Column<Uint8Array> {
     return this
   }
 
-  /** Others that begin with the same values. */
+  /** Returns a copy-on-write fork with the same values. */
   fork(): Scalars {
     return new Scalars(this.texts).beginAs(this)
   }

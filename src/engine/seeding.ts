@@ -1,11 +1,10 @@
-// Where a stream of chance begins: at a hash of the run's seed and its own name, so that streams of similar names have
-// nothing in common. Version 1 of the dice leaves the hashing to seedrandom's alea, which is nearly linear in the last
-// characters.
+// Seeds each random stream from a hash of the run's seed and the stream's name, so that streams with similar names are
+// independent. Version 1 uses the hash built into seedrandom's Alea, which is nearly linear in the last characters.
 
 import alea from 'seedrandom/lib/alea.js'
 import type { DiceVersion } from './dice.ts'
 
-/** Where a stream of alea stands. */
+/** The state of an Alea generator. */
 export interface StreamState {
   readonly c: number
   readonly s0: number
@@ -13,7 +12,7 @@ export interface StreamState {
   readonly s2: number
 }
 
-/** Gives the beginning of the stream of that name. */
+/** Returns the initial state of the named stream. */
 export type Seeding = (name: string) => StreamState
 
 export function seedingOf(dice: DiceVersion, seed: string): Seeding {
@@ -29,7 +28,7 @@ type Words = readonly [number, number, number, number]
 
 const START: Words = [0x243f6a88, 0x85a308d3, 0x13198a2e, 0x03707344]
 
-/** 128 bits, of which each depends on every character and on every bit of `from`. */
+/** A 128-bit hash in which every bit depends on every character of `text` and every bit of `from`. */
 function hash(text: string, from: Words): Words {
   let [a, b, c, d] = from
   for (let i = 0; i < text.length; i++) {
@@ -43,7 +42,7 @@ function hash(text: string, from: Words): Words {
   return spread(e, f, g, h)
 }
 
-/** Every word takes in all others; none is lost, as the sums can be undone. */
+/** Mixes each word with all the others. The step is invertible, so no entropy is lost. */
 function spread(a: number, b: number, c: number, d: number): Words {
   const sum = (a + b + c + d) | 0
   return [sum, (b + sum) | 0, (c + sum) | 0, (d + sum) | 0]

@@ -1,4 +1,5 @@
-// The alea file of seedrandom alone: its main entry also pulls in five other generators and node:crypto.
+// Types for seedrandom's Alea module alone. The package's main entry would also pull in five other generators and
+// node:crypto.
 
 declare module 'seedrandom/lib/alea.js' {
   import type { StreamState } from './seeding.ts'

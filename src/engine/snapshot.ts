@@ -1,5 +1,5 @@
-// A world as a plain value, and back. A snapshot shares what is immutable (log entries, messages, finished
-// operations), so taking one costs as much as the state that can still change.
+// Saves a world as a plain value and restores it. A snapshot shares immutable data (log entries, messages, finished
+// operations), so its cost is proportional to the mutable state.
 
 import { clone } from './clone.ts'
 import { type DiskState, saveDisk } from './disk.ts'
@@ -16,7 +16,7 @@ import type { StateSize } from './stateSize.ts'
 import { refreshLinks, sentOnLinks } from './transport.ts'
 import type { World } from './world.ts'
 
-/** One queue entry. Where it waits: in the queue, aside (held), or in a paused node's inbox. */
+/** One pending event. `place` says whether it is in the queue, in the held list or in a paused node's inbox. */
 interface SavedEvent {
   readonly atUs: number
   readonly place: 'queue' | 'held' | 'inbox'
@@ -63,7 +63,7 @@ export interface Snapshot {
   readonly stateSize: StateSize
   readonly sizeCheckRow: number
   readonly print: readonly [number, number]
-  /** What the streams are seeded by: the run's seed, or that of other dice since. */
+  /** The seed of the random streams: the run's seed, or the one derived by the latest `dice` intervention. */
   readonly seed: string
   readonly streams: readonly SavedStream[]
   readonly sentOn: SentOn
@@ -73,7 +73,7 @@ export interface Snapshot {
   readonly disturbedUs: number
   readonly faultImpacts: Readonly<Record<string, FaultImpact>>
   readonly events: readonly SavedEvent[]
-  /** State is in the form of saved.ts: read it through `nodeIn`. */
+  /** Disk and memory are stored in chunked form. Read them through `snapshotNode`. */
   readonly nodes: readonly SavedNode[]
   readonly history: unknown
   readonly violations: readonly Violation[]
@@ -138,7 +138,7 @@ export function restoreWorld(world: World, saved: Snapshot): void {
   refreshLinks(world)
 }
 
-/** A node of a snapshot, to be looked at. */
+/** Returns a node of the snapshot with its disk and memory unpacked for reading. */
 export function nodeIn({ nodes }: Snapshot, index: number): SavedNode | undefined {
   const node = nodes[index]
   return node && { ...node, disk: load(node.disk), memory: load(node.memory) }
@@ -188,7 +188,7 @@ function saveEvents(world: World): SavedEvent[] {
   return events
 }
 
-/** Void entries and those of disarmed timers carry nothing. */
+/** False for cancelled entries and disarmed timers, which need not be saved. */
 function isLive(world: World, slot: number): boolean {
   const { queue } = world
   if (queue.kind[slot] === VOID) return false

@@ -18,10 +18,13 @@ export const MAX_TRACE_ROWS = 50_000_000
 
 export const REDUCE_STATE_ADVICE = 'Lower the request rate, the fan-out or the queue sizes.'
 
-/** In events. Each item appended or sent in a batch counts too, because one event can create 100,000 items. */
+/**
+ * Minimum number of events between size checks. Each item appended or sent in a batch also counts, because one event
+ * can create 100,000 items.
+ */
 export const MIN_CHECK_INTERVAL = 30_000
 const MAX_CHECK_INTERVAL = 200_000
-/** An appended item weighs more, because every reader of the log may track it. */
+/** An appended log item counts as this many events, because every reader of the log may track it. */
 export const EVENTS_PER_APPEND = 8
 const EVENTS_PER_VISIT = 16
 /** Short lists, such as the partitions of a log, can be too uneven to sample. */
@@ -42,7 +45,7 @@ export function isRunTooLarge(error: unknown): error is Error {
   return (error as { readonly code?: unknown } | null)?.code === LIMIT_CODE
 }
 
-/** Logs and ledgers grow steadily in a healthy run, by less than this. */
+/** Upper bound on how fast logs and ledgers grow in a healthy run. */
 const STEADY_BYTES_PER_EVENT = 400
 let ceilingBytes = MAX_STATE_BYTES
 
@@ -80,7 +83,7 @@ export function checkStateSize(world: World): void {
     world.rows + Math.min(MAX_CHECK_INTERVAL, MIN_CHECK_INTERVAL + EVENTS_PER_VISIT * estimator.visits)
 }
 
-/** Items in a message's lists. Frozen ones, such as log entries, exist already and are left out. */
+/** Counts the items in a message's array fields. Frozen items, such as log entries, are shared and are not counted. */
 export function batchedItems(message: unknown): number {
   const fields = message as Readonly<Record<string, unknown>>
   let items = 0
@@ -121,7 +124,7 @@ class SizeEstimator {
   /** Frozen values are shared, for example between the logs of replicas, and count once. */
   private readonly counted = new Set<object>()
 
-  /** `weight` is the number of values that this sample stands for. */
+  /** Estimates the size of a value in bytes. `weight` is the number of values that this sample represents. */
   bytesOf(value: unknown, weight = 1, isInFrozen = false): number {
     if (typeof value !== 'object' || value === null || this.counted.has(value)) return 0
     const isFrozen = isInFrozen || Object.isFrozen(value)
@@ -140,7 +143,7 @@ class SizeEstimator {
   }
 }
 
-/** A power of two, so that lists with the same items sample the same ones. */
+/** The sampling stride. It is a power of two, so that lists with the same items sample the same ones. */
 function strideFor(length: number): number {
   let stride = 1
   while (length > MAX_UNSAMPLED_ITEMS && stride * SAMPLES_PER_LIST < length) stride *= 2

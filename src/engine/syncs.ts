@@ -1,5 +1,6 @@
-// Making writes durable takes time. One sync runs at a time and covers all writes asked for when it began; messages
-// sent meanwhile wait for the sync that covers them, so that nothing is promised before it is on disk.
+// Simulated fsync. One sync runs at a time and covers the writes for which a sync had been requested when it started.
+// Messages sent in the meantime wait for the sync that covers them, so that a node never acknowledges state that is not
+// yet durable.
 
 import { dropFirst, markDurable } from './disk.ts'
 import { sample } from './distribution.ts'
@@ -15,7 +16,10 @@ export function askSync(world: World, node: Node): void {
   if (disk.asked > disk.synced && disk.syncing === 0) beginSync(world, node)
 }
 
-/** One draw per sync, whatever the disk makes of it. It ends in an event of its own, also if it takes no time. */
+/**
+ * Starts a sync. It always consumes one random draw, even under a disk fault, and always completes in a separate event,
+ * even if it takes no time.
+ */
 function beginSync(world: World, node: Node): void {
   const disk = node.diskState
   disk.syncing = disk.asked
@@ -31,13 +35,15 @@ function beginSync(world: World, node: Node): void {
   queue.push(world.nowUs + durationUs, world.seq++, slot)
 }
 
-/** The writes that a lying or a slow disk was asked to sync. */
+/** Attributes the writes of the current sync to the lying-disk or slow-disk fault. */
 function countAsked(world: World, node: Node): void {
   const { syncing, synced } = node.diskState
   countWrites(world, faultOn(world, node, node.isLying ? 'lyingDisk' : 'slowDisk'), node, syncing - synced)
 }
 
-/** What was waiting for this sync leaves; if more was asked for meanwhile, the next sync begins. */
+/**
+ * Sends the messages that were waiting for this sync, and starts the next sync if one was requested in the meantime.
+ */
 export function completeSync(world: World, node: Node): void {
   const disk = node.diskState
   disk.synced = disk.syncing

@@ -18,13 +18,13 @@ export interface SystemTypes {
   readonly truth: unknown
 }
 
-/** The same values in the order in which they are recorded, and by name. */
+/** The parameters of a note or violation: positional in `params` (in recording order) and named in `fields`. */
 export interface Signature {
   readonly params: readonly (Scalar | undefined)[]
   readonly fields: object
 }
 
-/** A system as the engine and the lab see it: they run every system, and know the types of none. */
+/** The system type used by the engine and the lab, which run every system without knowing its types. */
 // biome-ignore lint/suspicious/noExplicitAny: only `any` is compatible with every system in both directions
 export type AnySystem = any
 

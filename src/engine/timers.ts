@@ -1,5 +1,5 @@
-// A node's timers by name, one live deadline each. A timer that is set later than its queue entry leaves the entry
-// where it is and is moved on when the entry comes up: election timers are re-armed far more often than they fire.
+// Named timers, each with at most one deadline. Postponing a timer leaves its queue entry in place, and the entry is
+// rescheduled when it is popped. This is cheaper because election timers are reset far more often than they fire.
 
 import { TIMER, VOID } from './eventQueue.ts'
 import { countTimer, faultOn } from './faultImpact.ts'
@@ -16,7 +16,7 @@ export function clearTimer(node: Node, name: string): void {
   node.timers[node.timerIndex(name)]!.isArmed = false
 }
 
-/** Arms a timer for a moment of simulated time. */
+/** Arms a timer for the absolute simulated time `dueUs`. */
 export function armTimer(world: World, node: Node, index: number, dueUs: number): void {
   const timer = node.timers[index]!
   timer.isArmed = true
@@ -42,7 +42,10 @@ function enqueue(world: World, node: Node, index: number, timer: Timer): void {
   queue.push(timer.dueUs, timer.seq, timer.slot)
 }
 
-/** A timer's entry that came up too early, or for nothing. False if it is due and something else holds it up. */
+/**
+ * Handles a popped entry whose timer was cleared or postponed. Returns false if the timer is due and is deferred for
+ * another reason.
+ */
 export function settleEarly(world: World, timer: Timer, slot: number, atUs: number): boolean {
   if (!timer.isArmed) {
     timer.isQueued = false

@@ -1,5 +1,5 @@
-// What happened, in columns: a row an event, a row a message, a row a note. Typed arrays and interned strings, so
-// that a million events stay cheap. Every row names the row that caused it. The trace knows no protocol.
+// The record of a run, as three columnar tables: events (rows), messages and notes. Typed arrays and interned strings
+// keep a million events cheap. Every row refers to the row that caused it. The trace is protocol-independent.
 
 import { fail } from './assert.ts'
 import { firstWhere } from './firstWhere.ts'
@@ -26,7 +26,7 @@ export interface TraceMessage {
   readonly ref: MessageRef
   readonly from: NodeId
   readonly to: NodeId
-  /** Scalars as sent; arrays have their length but no items; records are left out. */
+  /** The recorded message. Scalars are as sent, arrays keep only their length, and records are null. */
   readonly message: Message
   readonly sentRow: number
   readonly sentUs: number
@@ -35,11 +35,11 @@ export interface TraceMessage {
   readonly endRow: number
   readonly fate: 'flying' | 'delivered' | 'lost'
   readonly reason: LossReason | null
-  /** Id of the fault that killed it, if one did. */
+  /** Id of the fault that dropped the message, or null. */
   readonly fault: string | null
 }
 
-/** Codes of the kinds of row; the order of ROW_KINDS. */
+/** Row kind codes, in the order of ROW_KINDS. */
 export const ROW_BOOT = 0
 export const ROW_DELIVER = 1
 export const ROW_LOST = 2
@@ -47,7 +47,7 @@ export const ROW_TIMER = 3
 export const ROW_SYNCED = 4
 export const ROW_INTERVENTION = 5
 
-/** Fates: lost for the nth reason is LOST + n. */
+/** Message fate codes. A lost message has LOST plus the index of its reason in LOSS_REASONS. */
 const FLYING = 0
 const DELIVERED = 1
 const LOST = 2
@@ -59,9 +59,9 @@ const rowPage = () => ({
   kind: new Uint8Array(PAGE_ROWS),
   node: new Uint16Array(PAGE_ROWS),
   cause: new Int32Array(PAGE_ROWS),
-  /** The message that is delivered or lost; for other kinds the label. */
+  /** The message id for deliver and lost rows. For other rows, the interned label. */
   what: new Int32Array(PAGE_ROWS),
-  /** Its first note. */
+  /** Index of the row's first note. */
   note: new Int32Array(PAGE_ROWS),
 })
 
@@ -73,17 +73,20 @@ const messagePage = () => ({
   fate: new Uint8Array(PAGE_ROWS),
   fault: new Int32Array(PAGE_ROWS),
   shape: new Uint16Array(PAGE_ROWS),
-  /** Where its values begin: the three below, and then its own fields. */
+  /** Offset of the message's values: WAITED, LATENCY and NTH, followed by its own fields. */
   fields: new Int32Array(PAGE_ROWS),
 })
 
-/** Places among the values of a message: rows it waited for the disk, µs under way, its number on its link. */
+/**
+ * Positions within a message's values: rows spent waiting for a sync, latency in µs, sequence number on the link, and
+ * the first message field.
+ */
 const [WAITED, LATENCY, NTH, FIELDS] = [0, 1, 2, 3]
 
 const notePage = () => ({
   node: new Uint16Array(PAGE_ROWS),
   code: new Int32Array(PAGE_ROWS),
-  /** Where its parameters begin. */
+  /** Offset of the note's first parameter. */
   params: new Int32Array(PAGE_ROWS),
 })
 
@@ -98,7 +101,7 @@ export class Trace {
   private shapes = new Shapes()
   private values = new Scalars(this.texts)
   private noteParams = new Scalars(this.texts)
-  /** Changed times of arrival by message, which truncating takes back. */
+  /** Changed arrival times by message id. Each change records its row so that `truncate` can undo it. */
   private reschedules = new Map<number, readonly { readonly row: number; readonly dueUs: number }[]>()
 
   readonly nodeIds: readonly NodeId[]
@@ -107,7 +110,7 @@ export class Trace {
     this.nodeIds = nodeIds
   }
 
-  // Writing: the world calls these as things happen.
+  // Recording methods, called by the world.
 
   row(atUs: number, kind: number, node: number, cause: number, which: number, label: string): void {
     const page = this.rowPages.of(this.rows)
@@ -133,7 +136,10 @@ export class Trace {
     if (d !== undefined) noteParams.push(d)
   }
 
-  /** A message leaves in `row`; `by` is the row that sent it, which a disk may have kept waiting. */
+  /**
+   * Records a message transmitted in `row`. `by` is the row that sent it, which is earlier if the message waited for a
+   * sync.
+   */
   sent(
     id: number,
     from: number,
@@ -174,7 +180,7 @@ export class Trace {
     if (fault !== null) page.fault[id & IN_PAGE] = this.texts.idOf(fault)
   }
 
-  /** A held or hand-delivered message arrives at another time than it was sent for. */
+  /** Records a new arrival time for a message that was held or manually delivered. */
   rescheduled(id: number, dueUs: number): void {
     this.reschedules.set(id, [...(this.reschedules.get(id) ?? []), { row: this.rows - 1, dueUs }])
   }
@@ -193,12 +199,12 @@ export class Trace {
     return this.rowPages.of(row).node[row & IN_PAGE]!
   }
 
-  /** Row that caused it; -1 for a root: the start, or a person. */
+  /** The row that caused this row, or -1 for a root event (the first boot or an intervention). */
   cause(row: number): number {
     return this.rowPages.of(row).cause[row & IN_PAGE]!
   }
 
-  /** Number of the message delivered or lost; -1 for other kinds. */
+  /** Id of the message delivered or lost in this row, or -1 for other kinds of row. */
   message(row: number): number {
     const { kind, what } = this.rowPages.of(row)
     return isOfMessage(kind[row & IN_PAGE]!) ? what[row & IN_PAGE]! : -1
@@ -214,7 +220,7 @@ export class Trace {
       : this.shapes.of(shape[id & IN_PAGE]!).type
   }
 
-  /** Index of the row's first note; the next row's first note ends them. */
+  /** Index of the row's first note. Its notes end at `notesFrom(row + 1)`. */
   notesFrom(row: number): number {
     return row < this.rows ? this.rowPages.of(row).note[row & IN_PAGE]! : this.noteCount
   }
@@ -233,7 +239,7 @@ export class Trace {
     return this.texts.textOf(this.notePages.of(i).code[i & IN_PAGE]!)
   }
 
-  /** Index of the node it is about; -1 for a note of the observer. */
+  /** Index of the node that recorded the note, or -1 for an observer note. */
   noteNodeAt(i: number): number {
     const node = this.notePages.of(i).node[i & IN_PAGE]!
     return node === NO_NODE ? -1 : node
@@ -269,9 +275,9 @@ export class Trace {
     }
   }
 
-  // Single columns of a message, for those who read many of them: no object is made.
+  // Accessors for single columns of a message. They allocate nothing, which matters for scans.
 
-  /** Indexes into `nodeIds`. */
+  /** `senderOf` and `receiverOf` return indexes into `nodeIds`. */
   senderOf(id: number): number {
     return this.messagePages.of(id).from[id & IN_PAGE]!
   }
@@ -284,12 +290,12 @@ export class Trace {
     return this.messagePages.of(id).sentRow[id & IN_PAGE]!
   }
 
-  /** Row of the event that sent it; it left later if it had to wait for the disk. */
+  /** Row of the event that sent the message. Earlier than `sentRow` if the message waited for a sync. */
   sentBy(id: number): number {
     return this.sentRow(id) - this.numberAt(id, WAITED)
   }
 
-  /** Row in which it was delivered or lost; -1 while in flight. */
+  /** Row in which the message was delivered or lost, or -1 while it is in flight. */
   endRow(id: number): number {
     return this.messagePages.of(id).endRow[id & IN_PAGE]!
   }
@@ -298,18 +304,18 @@ export class Trace {
     return this.messagePages.of(id).fate[id & IN_PAGE]! >= LOST
   }
 
-  /** When it was to arrive. */
+  /** The message's scheduled arrival time, after any rescheduling. */
   dueUs(id: number): number {
     return this.reschedules.get(id)?.at(-1)?.dueUs ?? this.atUs(this.sentRow(id)) + this.numberAt(id, LATENCY)
   }
 
-  /** A field of it that holds a number; NaN where there is none of that name. */
+  /** A numeric field of the message, or NaN if the field is missing or not a number. */
   numberIn(id: number, key: string): number {
     const place = this.shapes.of(this.messagePages.of(id).shape[id & IN_PAGE]!).keys.indexOf(key)
     return place < 0 ? Number.NaN : this.numberAt(id, FIELDS + place)
   }
 
-  /** Number of the first message that left in this row or later. */
+  /** Id of the first message transmitted in this row or later. */
   firstSentFrom(row: number): number {
     return firstWhere(this.messages, (id) => this.sentRow(id) >= row)
   }
@@ -319,7 +325,7 @@ export class Trace {
     return firstWhere(this.rows, (row) => this.atUs(row) > us) - 1
   }
 
-  /** The trace of another run whose first rows are the same: it shares them, and goes on on its own. */
+  /** Returns an independent trace that shares the first `rows` rows copy-on-write. */
   fork(rows: number): Trace {
     const fork = new Trace(this.nodeIds)
     fork.texts = this.texts
@@ -337,7 +343,7 @@ export class Trace {
     return fork
   }
 
-  /** Forgets everything from `rows` on, and that messages then in flight ever arrived. */
+  /** Removes all rows from `rows` on. Messages that were in flight at that point are marked as in flight again. */
   truncate(rows: number): void {
     if (rows >= this.rows) return
     this.unschedule(rows)
@@ -350,13 +356,16 @@ export class Trace {
     this.rowPages.truncate(rows)
   }
 
-  /** Bytes held by the columns; of pages in `seen`, which other traces hold as well, only once. */
+  /**
+   * Total size of the columns in bytes. Skips pages in `seen` and adds the rest to it, so that shared pages are counted
+   * once.
+   */
   bytes(seen: Set<object> = new Set()): number {
     const tables = [this.rowPages, this.messagePages, this.notePages, this.values, this.noteParams]
     return tables.reduce((sum, table) => sum + table.bytes(seen), 0)
   }
 
-  /** Where the parameters of a note begin; of the one after the last, where they end. */
+  /** Offset of a note's first parameter. For the index past the last note, the end of all parameters. */
   private paramsFrom(note: number): number {
     return note < this.noteCount ? this.notePages.of(note).params[note & IN_PAGE]! : this.noteParams.length
   }

@@ -1,5 +1,5 @@
-// Messages from the moment they are sent to the moment they arrive or die. A message's fate is decided when it is
-// sent, except at a wall: a cut stands in the middle of its link and stops what reaches it while it stands.
+// Message transport, from sending to delivery or loss. A message's fate is decided when it is sent, except for
+// partitions: a cut sits at the midpoint of its link and drops the messages that reach it while it is active.
 
 import { fail } from './assert.ts'
 import { farUs } from './distance.ts'
@@ -13,7 +13,7 @@ import { batchedItems } from './stateSize.ts'
 import type { LossReason } from './trace.ts'
 import type { World } from './world.ts'
 
-/** A process sends: the message leaves now, or when the syncs asked for before it are finished. */
+/** Transmits the message now, or, if `waitsForDisk` is set, once all previously requested syncs have completed. */
 export function send(world: World, node: Node, to: NodeId, message: Message, waitsForDisk: boolean): void {
   const receiver = world.indexOf[to]
   if (receiver === undefined || receiver === node.index) fail(`${node.id} cannot send to ${to}`)
@@ -24,7 +24,9 @@ export function send(world: World, node: Node, to: NodeId, message: Message, wai
   else transmit(world, node.index, receiver, message, world.row)
 }
 
-/** It leaves now; `cause` is the event that sent it, which a disk may have kept waiting. */
+/**
+ * Puts the message on the link now. `cause` is the row that sent it, which is earlier if the message waited for a sync.
+ */
 export function transmit(world: World, from: number, to: number, message: Message, cause: number): void {
   const link = linkBetween(world, from, to)
   const nth = link.nth++
@@ -47,7 +49,7 @@ export function transmit(world: World, from: number, to: number, message: Messag
   }
 }
 
-/** Fills a slot with a message that is on its way; the caller queues it. */
+/** Allocates and fills a slot for an in-flight message and records it in the trace. The caller must queue the slot. */
 export function launch(
   world: World,
   from: number,
@@ -73,13 +75,13 @@ export function launch(
   return slot
 }
 
-/** It dies half way, or meets the wall there. */
+/** Schedules a LOSE or WALL event at the midpoint of the message's flight. */
 function doom(world: World, slot: number, kind: number, latencyUs: number): void {
   world.queue.kind[slot] = kind
   world.queue.push(world.nowUs + Math.floor(latencyUs / 2), world.seq++, slot)
 }
 
-/** The network delivers it twice: the copy takes half as long again. */
+/** Queues a duplicate of the message with 1.5 times the latency. */
 function double(world: World, slot: number, link: LinkState, latencyUs: number): void {
   const { queue } = world
   const dueUs = world.nowUs + latencyUs + Math.floor(latencyUs / 2) + 1
@@ -90,7 +92,7 @@ function double(world: World, slot: number, link: LinkState, latencyUs: number):
   if (link.duplicateBy !== null) countMessage(world, link.duplicateBy, queue.message[copy]!)
 }
 
-/** The message in the slot is gone; the current row says so. */
+/** Drops the message in the slot and records the loss in the current row. */
 export function lose(world: World, slot: number, reason: LossReason, fault: string | null): void {
   if (fault !== null) countMessage(world, fault, world.queue.message[slot]!)
   world.trace?.lost(world.queue.message[slot]!, world.row, reason, fault)
@@ -103,7 +105,7 @@ export function linkBetween(world: World, from: number, to: number): LinkState {
   return link
 }
 
-/** Links are opened when first used: most pairs of a large system never talk. */
+/** Links are created on first use, because most pairs of nodes in a large system never communicate. */
 function openBetween(world: World, from: number, to: number): LinkState {
   const [sender, receiver] = [world.nodes[from]!.id, world.nodes[to]!.id]
   const sent = world.sentOn[from]?.[to] ?? 0
@@ -115,8 +117,8 @@ function openBetween(world: World, from: number, to: number): LinkState {
     farUs(world.spec.nodes[from]!, world.spec.nodes[to]!),
   )
   if (sent === 0) {
-    // Nodes adapt to a heal just before the links do. A link that they are the first to use is healed already.
-    // Healing all links first would be simpler, but would change the fingerprints of saved runs.
+    // On a heal, node handlers run just before the links are refreshed, so a link that they are the first to use must
+    // start out healed. Refreshing all links first would be simpler, but would change the fingerprints of saved runs.
     configureLink(link, { network: world.network, faults: world.faults })
     link.conditions = world.conditions
   }
@@ -128,7 +130,7 @@ function openBetween(world: World, from: number, to: number): LinkState {
 /** How many messages each link has carried. */
 export function sentOnLinks(world: World): SentOn {
   const sent = world.sentOn.slice()
-  // Neither loop visits what is missing.
+  // Both arrays are sparse, and `forEach` skips the holes.
   world.links.forEach((links, from) => {
     const counts = { ...sent[from] }
     links.forEach(({ nth }, to) => {
@@ -139,7 +141,7 @@ export function sentOnLinks(world: World): SentOn {
   return sent
 }
 
-/** Faults or settings have changed: so do the links. */
+/** Invalidates the cached link parameters after the faults or settings have changed. */
 export function refreshLinks(world: World): void {
   world.isHolding = world.held.length > 0 || world.faults.some(({ command }) => command.kind === 'hold')
   const { network, conditions } = world
@@ -149,13 +151,13 @@ export function refreshLinks(world: World): void {
   if (!isSame || network !== conditions.network) world.conditions = { network, faults }
 }
 
-/** Half way, where a cut stands. */
+/** The time at which the message reaches the midpoint of its link, where cuts take effect. */
 export function middleUs(world: World, slot: number): number {
   const sentUs = world.queue.sentUs[slot]!
   return sentUs + Math.floor((world.queue.dueUs[slot]! - sentUs) / 2)
 }
 
-/** Every message under way, wherever it waits, in the order of sending. */
+/** All in-flight messages (queued, held or in a paused node's inbox), in the order in which they were sent. */
 export function flights(world: World): readonly Flight[] {
   const found: Flight[] = []
   const see = (slot: number) => {

@@ -35,7 +35,7 @@ import { flights, linkBetween, lose } from './transport.ts'
 
 export interface WorldSpec {
   readonly seed: string
-  /** The latest when left out. */
+  /** The random stream version. Defaults to the latest. */
   readonly dice?: DiceVersion
   readonly nodes: readonly (Located & {
     readonly id: NodeId
@@ -44,14 +44,14 @@ export interface WorldSpec {
     readonly plan?: Plan
   })[]
   readonly settings: Settings
-  /** Rules left out from the start. */
+  /** Protocol rules that are disabled from the start. */
   readonly broken: readonly string[]
   readonly network: (settings: Settings) => NetworkOptions
   readonly disk: (settings: Settings) => { readonly sync: Distribution }
   // biome-ignore lint/suspicious/noExplicitAny: an observer's state is its own
   readonly observer: Observer<any> | null
   readonly interventions: readonly Intervention[]
-  /** For readers of the run: the names of the values that each note and each violation records. */
+  /** Parameter names for each note code and guarantee id, for code that reads the trace. */
   readonly fieldNames?: Record<
     'notes' | 'guarantees',
     Readonly<Record<string, readonly string[] | undefined>>
@@ -63,13 +63,13 @@ export interface WorldOptions {
   readonly faultListener?: FaultListener | null
 }
 
-/** An order given to a paused node: it hears it when it goes on. */
+/** An order given to a paused node, to be handled when the node resumes. */
 export interface DeferredOrder {
   readonly id: string
   readonly order: Order
 }
 
-/** Begins a world at time 0 with every node about to boot. */
+/** Creates a world at time 0 with every node about to boot. */
 export function createWorld(spec: WorldSpec, options: WorldOptions = {}): World {
   return new World(spec, options)
 }
@@ -87,20 +87,20 @@ export class World {
 
   nowUs = 0
   seq = 0
-  /** Events so far; the current one is `row`. */
+  /** Number of events so far. `row` is the index of the current one. */
   rows = 0
   row = -1
-  /** Events that have happened at exactly `nowUs`. */
+  /** Number of events that have run at exactly `nowUs`. */
   eventsAtNow = 0
   nextIntervention = 0
-  /** Infinity when there is none left. */
+  /** Time of the next intervention, or Infinity if there is none. */
   interventionUs: number
   messages = 0
-  /** Estimated at the latest size check; the next is due at `sizeCheckRow` events. */
+  /** The estimate from the latest size check. The next check runs when `rows` reaches `sizeCheckRow`. */
   stateSize: StateSize = { bytes: 0, mutableBytes: 0 }
   sizeCheckRow = MIN_CHECK_INTERVAL
   streams: Streams
-  /** By index of the sender, and of the receiver. Most pairs of a large system have none. */
+  /** Sparse table of the links used so far, indexed by sender and then by receiver. */
   links: LinkState[][] = []
   /** How many messages each link had carried when the world was restored. */
   sentOn: SentOn = []
@@ -110,10 +110,10 @@ export class World {
   conditions: Conditions
   sync: Distribution
   faults: readonly ActiveFault[] = []
-  /** When a person last did something other than to tell a node something. */
+  /** Time of the last intervention other than a `tell`. */
   disturbedUs = 0
   faultImpacts: Record<string, FaultImpact> = {}
-  /** Slots of messages held by a person. */
+  /** Slots of messages held by a `hold` fault or individually by the user. */
   held: number[] = []
   isHolding = false
   history: Operation[] = []
@@ -146,7 +146,10 @@ export class World {
     this.truth = spec.observer?.start(this.nodes) ?? null
   }
 
-  /** Every node that runs that process, in order. Asked for by each node of it: there may be a thousand. */
+  /**
+   * Ids of all nodes that run the process, in topology order. Cached, because each of up to a thousand nodes may call
+   * this.
+   */
   group(process: string): readonly NodeId[] {
     let ids = this.groups.get(process)
     if (ids === undefined) {
@@ -156,18 +159,18 @@ export class World {
     return ids
   }
 
-  /** Runs the next event or intervention at or before the limit; false when there is none. */
+  /** Runs the next event or intervention at or before `limitUs`. Returns false if there is none. */
   step(limitUs = Number.POSITIVE_INFINITY): boolean {
     return this.next(limitUs)
   }
 
-  /** No event happens before this moment; null when none will ever. */
+  /** A lower bound on the time of the next event, or null if nothing is scheduled. */
   nextUs(): number | null {
     const us = Math.min(this.queue.topUs(), this.interventionUs)
     return us === Number.POSITIVE_INFINITY ? null : us
   }
 
-  /** Runs all that happens up to and including `us`, and stands there. Gives the number of events. */
+  /** Runs all events up to and including `us`, then advances the clock to `us`. Returns the number of events run. */
   advanceTo(us: number): number {
     const before = this.rows
     while (this.next(us));
@@ -175,13 +178,13 @@ export class World {
     return this.rows - before
   }
 
-  /** Changes what is still to come. The new list must begin with the interventions that have already happened. */
+  /** Replaces the future interventions. The new list must begin with those that have already been applied. */
   reschedule(interventions: readonly Intervention[]): void {
     this.interventions = inOrder(interventions)
     this.interventionUs = this.interventions[this.nextIntervention]?.atUs ?? Number.POSITIVE_INFINITY
   }
 
-  /** Sixteen hexadecimal digits over every event so far. */
+  /** The hash of all events so far, as sixteen hexadecimal digits. */
   fingerprint(): string {
     return this.print.toString()
   }
@@ -190,7 +193,7 @@ export class World {
     return snapshotWorld(this)
   }
 
-  /** Puts this world where the snapshot was taken. The interventions before that point must be the same. */
+  /** Restores a snapshot. This world's interventions up to that point must match those of the snapshot's run. */
   restore(snapshot: Snapshot): void {
     restoreWorld(this, snapshot)
   }
@@ -204,7 +207,7 @@ export class World {
     return armed.map(({ name, setUs, dueUs }) => ({ name, setUs, dueUs }))
   }
 
-  /** Writes that a crash would destroy, and the leading items of each log that it would leave. */
+  /** The number of writes that a crash would lose, and for each log the number of leading items that would survive. */
   unsynced(id: NodeId): {
     readonly writes: number
     readonly syncedLengths: Readonly<Record<string, number>>
@@ -216,7 +219,9 @@ export class World {
     }
   }
 
-  /** An event begins: it has a row, and the fingerprint knows of it. `which` tells the message or timer apart. */
+  /**
+   * Starts an event: allocates its row and adds it to the fingerprint. `which` is the message id or timer index, or -1.
+   */
   beginRow(atUs: number, kind: number, node: number, cause: number, which: number, label: string): void {
     if (atUs !== this.nowUs) this.moveTo(atUs)
     this.row = this.rows++
@@ -246,7 +251,7 @@ export class World {
     this.nowUs = us
   }
 
-  /** The next event at or before the limit; false when there is none. */
+  /** Runs the next event or intervention at or before `limitUs`. Returns false if there is none. */
   private next(limitUs: number): boolean {
     const { queue } = this
     for (;;) {
@@ -263,7 +268,10 @@ export class World {
     }
   }
 
-  /** The queue's first entry, at `topUs`, is not earlier than the next intervention: is it the intervention's turn? */
+  /**
+   * True if the next intervention runs before the first queue entry, which is due at `topUs`. Requires `topUs >=
+   * interventionUs`.
+   */
   private isInterventionDue(topUs: number): boolean {
     const next = this.interventions[this.nextIntervention]
     if (next === undefined || topUs > next.atUs) return next !== undefined
@@ -277,7 +285,7 @@ export class World {
     applyIntervention(this, intervention)
   }
 
-  /** Makes one queue entry happen; false if it was deferred or out of date, and nothing happened. */
+  /** Runs one queue entry. Returns false if the entry was deferred or stale, so that no event ran. */
   private happen(slot: number, atUs: number): boolean {
     const kind = this.queue.kind[slot]!
     if (kind === DELIVER) return this.deliver(slot, atUs)

@@ -1,4 +1,4 @@
-// The engine's words that pictures and frames use as they are, so that the page need not reach into the engine.
+// Re-exports the engine types that pictures and frames use, so that the UI does not import from the engine.
 
 export type { Distribution } from '../engine/distribution.ts'
 export type {

@@ -1,4 +1,5 @@
-// What clients were told: events that are acknowledged, and reads against what had been acknowledged when they began.
+// Checks the replies that clients received: records acknowledged events, and compares each read with the events
+// acknowledged before it began.
 
 import { nodeNamed, type Operation } from '../../../src/kit/index.ts'
 import type { Finished } from '../protocol/client.ts'
@@ -37,7 +38,7 @@ function onEnded(
   } else if (offset > 0) onTold(truth, world, offset, memo, report)
 }
 
-/** Somebody has seen so many events: whoever showed them may not forget them. */
+/** Records that a reader has seen `upTo` events. The node that served them must not lose them. */
 function onShown(
   truth: Truth,
   world: WorldView,
@@ -51,7 +52,7 @@ function onShown(
     if (upTo > truth.length) report.violate('shownStays', 'The writer', upTo, truth.length)
     truth.shownUpTo = Math.min(Math.max(truth.shownUpTo, upTo), truth.length)
   } else if (invokedUs > memo.shownSinceUs) {
-    // Asked later than that, it was answered from the model that is there now.
+    // The read began after the current model was started, so that model served it.
     memo.shownUpTo = Math.max(memo.shownUpTo, upTo)
     checkShown(memo, from, nodeNamed(world, from, 'projector').disk, report)
   }
@@ -63,7 +64,10 @@ function onTold(truth: Truth, world: WorldView, offset: number, memo: ClientMemo
   else if (truth.told[offset - 1]! < 0) truth.told[offset - 1] = world.nowUs
 }
 
-/** What is missing of what others were told is stale; what its events do not make is wrong. */
+/**
+ * Classifies a read. It is wrong if its value is not the fold of the events it covers, and stale if it misses
+ * acknowledged events.
+ */
 function judgeRead(
   truth: Truth,
   world: WorldView,
@@ -92,7 +96,9 @@ function judgeRead(
   report.note('staleRead', client, `${key}=${value}`, missing.length, behindUs)
 }
 
-/** Events of the account that the answer lacks, and that their clients had been told of before it was asked for. */
+/**
+ * The numbers of the account's events that were acknowledged before the read began, but are missing from its result.
+ */
 function missingIn(
   truth: Truth,
   world: WorldView,

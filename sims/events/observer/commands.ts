@@ -1,4 +1,4 @@
-// What became of clients' commands in the writer's log: lost, applied twice, or accepted without the funds.
+// Finds the client commands that were lost, applied twice, or accepted despite insufficient funds.
 
 import { completionOf, type Incidents, incidentsAt, type Operation } from '../../../src/kit/index.ts'
 import { effectOf } from '../protocol/log.ts'

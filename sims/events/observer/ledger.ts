@@ -1,4 +1,4 @@
-// When each harm first happened, and which command each client operation sent.
+// Records when each anomaly first occurred, and which command each client operation sent.
 
 import type { EventRef, NodeView, WorldView } from '../../../src/kit/index.ts'
 import type { ClientMemory } from '../protocol/client.ts'
@@ -11,13 +11,13 @@ export interface Stamped extends EventRef {
 }
 
 export interface Ledger {
-  /** The writer's log, with when each event was appended. */
+  /** The writer's log, with the trace row and time at which each event was appended. */
   readonly log: Stamped[]
-  /** Events that a crash removed from it, with that crash. */
+  /** Events that a crash removed from the log, with the trace row and time of that crash. */
   readonly dropped: Stamped[]
-  /** By operation id: the client's number for it. */
+  /** The client's request number, by operation id. */
   readonly requestNumbers: number[]
-  /** Since when some read model has skipped or repeated an event; null while none has. */
+  /** When a read model first skipped an event (or, below, repeated one). Null while no current model has. */
   skippedSince: EventRef | null
   repeatedSince: EventRef | null
 }

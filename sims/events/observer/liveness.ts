@@ -1,5 +1,5 @@
-// When nothing is broken a projector that lacks events goes on taking them in. It may be slower than the writer, and then
-// it never has them all; but it may not stand still.
+// The liveness check: without faults, a projector that is behind must keep applying events. It may be slower than the
+// writer and never catch up, but it must not stall.
 
 import { atFarthest } from '../../../src/kit/index.ts'
 import { whyMayStall } from '../guaranteeLimits.ts'
@@ -11,7 +11,9 @@ import type { Truth } from './truth.ts'
 const LOOK_EVERY_US = 100_000
 const SLACK_US = 1_000_000
 
-/** Some questions, with the longest work on a batch and some messages and syncs. */
+/**
+ * How long a projector may make no progress: three fetch timeouts, two full batches, 20 messages and syncs, plus slack.
+ */
 function patienceUs(world: WorldView): number {
   const { fetchUs, batch, applyUs, latencyMaxUs, diskSyncUs } = atFarthest(world).settings
   return SLACK_US + 3 * fetchUs + 2 * batch * applyUs + 20 * (latencyMaxUs + diskSyncUs)

@@ -1,5 +1,5 @@
-// What is in a read model against what the log says: events that are missing, events that took effect twice, and balances
-// that are not what its events make.
+// Checks each read model against the log, for missing events, events applied twice, and balances that are not the fold
+// of its events.
 
 import { type Balances, type Event, eventsFrom, folded, isSame, NOTHING } from '../protocol/log.ts'
 import { addedTo, flawsOf, type ReadModel, type Stretch } from '../protocol/readModel.ts'
@@ -25,7 +25,9 @@ export function watchModel(
   watchProgress(memo, world, disk, memory)
 }
 
-/** What readers are shown goes back only when the model is begun anew: by order, or because its disk was lost. */
+/**
+ * The state visible to readers may regress only when the model restarts from empty: on a rebuild, or after a lost disk.
+ */
 function watchShown(
   memo: ModelMemo,
   { nowUs }: WorldView,
@@ -52,7 +54,10 @@ function watchRebuild(memo: ModelMemo, { nowUs }: WorldView, { isRebuilding, mod
   memo.rebuildSinceUs = -1
 }
 
-/** What was not promised when the model was begun, or at any time since, is not asked of it before it is begun anew. */
+/**
+ * Records which unsafe settings were in effect since the model was started. A guarantee that they suspend stays
+ * suspended until the next rebuild.
+ */
 function watchSettings(memo: ModelMemo, { settings }: WorldView, { generation }: ReadModel): void {
   const { commit, looksAtNumber } = settings
   const before = generation === memo.generation ? memo : freshModel()
@@ -61,7 +66,7 @@ function watchSettings(memo: ModelMemo, { settings }: WorldView, { generation }:
   memo.sawBlind = before.sawBlind || !looksAtNumber
 }
 
-// Its balances.
+// Balances.
 
 function checkFold(memo: ModelMemo, world: WorldView, id: string, model: ReadModel, report: Report): void {
   const { made, generation, balances, upTo } = model
@@ -76,7 +81,7 @@ function checkFold(memo: ModelMemo, world: WorldView, id: string, model: ReadMod
   if (!isSame(memo.expected, balances)) report.violate(generation === 0 ? 'isFold' : 'rebuildsSame', id, upTo)
 }
 
-/** The events of these stretches as they stand in the log; null if it has not got all of them. */
+/** The log's events in these ranges, or null if any range extends past the end of the log. */
 function eventsIn(world: WorldView, stretches: readonly Stretch[]): readonly Event[] | null {
   const log = logIn(world)
   if (stretches.some(([, to]) => to > log.length)) return null
@@ -88,7 +93,7 @@ export function logIn({ nodes }: Pick<WorldView, 'nodes'>): readonly Event[] {
   return disk?.log ?? []
 }
 
-/** The log is shorter than it was: nobody may show what is not in it any more. */
+/** Called after the log has shrunk. No read model may contain an event that is no longer in the log. */
 export function checkNoneAhead({ models }: Truth, world: WorldView, length: number, report: Report): void {
   for (const { id, process, disk } of world.nodes) {
     if (process !== 'projector') continue
@@ -99,7 +104,7 @@ export function checkNoneAhead({ models }: Truth, world: WorldView, length: numb
   }
 }
 
-// What is missing or there twice.
+// Missing and duplicate events.
 
 function checkFlaws(
   memo: ModelMemo,
@@ -141,7 +146,7 @@ function watchProgress(
   memo.movedUs = nowUs
 }
 
-/** What the balances in a model should be, of all events up to one. */
+/** The correct balances after the first `upTo` events. */
 export function shouldBe(world: WorldView, upTo: number): Balances {
   return folded(logIn(world).slice(0, upTo))
 }

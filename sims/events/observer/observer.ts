@@ -1,5 +1,4 @@
-// Checks the promises after every event: the log and what the writer makes of it, what is in each read model, and what
-// clients were told.
+// Checks the guarantees after every event: the log and the writer's state, each read model, and the replies to clients.
 
 import { balanceIn, effectOf, isSame, NOTHING } from '../protocol/log.ts'
 import type { WriterDisk } from '../protocol/writer.ts'
@@ -53,7 +52,7 @@ function watchWriter(truth: Truth, world: WorldView, view: NodeView<'writer'>, r
     report.violate('stateIsFold', view.id, upTo, truth.length)
 }
 
-/** A crash took events that the disk did not have yet. */
+/** Recomputes the observer's state after a crash dropped unsynced events from the log. */
 function startOver(truth: Truth, world: WorldView, disk: WriterDisk, report: Report): void {
   const { length } = disk.log
   const told = truth.told.findIndex((us, i) => i >= length && us >= 0)
@@ -65,7 +64,7 @@ function startOver(truth: Truth, world: WorldView, disk: WriterDisk, report: Rep
   const kept = truth.told.slice(0, length)
   const keys = Object.keys(truth.balances)
   Object.assign(truth, { length: 0, balances: NOTHING, commands: {}, told: [] })
-  // What it was found to be before it was lost has been reported then.
+  // Violations in the surviving events were already reported when they were appended.
   const silent: Report = { violate() {}, note() {} }
   for (let n = 1; n <= length; n++) addEvent(truth, world, disk, n, silent)
   truth.told = kept
@@ -80,7 +79,7 @@ function addEvent(truth: Truth, { nowUs }: WorldView, { log }: WriterDisk, n: nu
   if (earlier !== undefined) report.violate('onceOnly', client, earlier, n)
   truth.commands[command] = n
   truth.length = n
-  // What was there from the start, clients know of.
+  // Events in the initial log count as acknowledged.
   truth.told.push(nowUs === 0 ? 0 : -1)
   const effect = effectOf(event)
   if (effect === 0) return

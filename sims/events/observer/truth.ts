@@ -1,5 +1,5 @@
-// What the observer knows and no node can: what is really in each model, which events clients were told of and when, and
-// what reads should have shown.
+// The observer's global state: the actual contents of each read model, when each event was acknowledged, and which
+// reads were stale or wrong.
 
 import type { NodeId, WrongAnswer } from '../../../src/kit/index.ts'
 import type { Balances } from '../protocol/log.ts'
@@ -9,25 +9,28 @@ import type { Ledger } from './ledger.ts'
 export interface ModelMemo {
   generation: number
   made: readonly Stretch[]
-  /** What its events make, and what its balances should be. */
+  /** The fold of the events that the model applied, which its balances must equal. */
   expected: Balances
   offset: number
   step: string
-  /** Events up to its offset that are missing, and applications too many. */
+  /** `lost` counts events up to the offset that were never applied. `twice` counts duplicate applications. */
   lost: number
   twice: number
-  /** What settings have said since the model was begun: the offset first, the offset last, events applied unlooked at. */
+  /**
+   * Whether these settings were in effect since the model was started: offset committed first, offset committed last,
+   * no deduplication.
+   */
   sawBefore: boolean
   sawAfter: boolean
   sawBlind: boolean
-  /** It contains events that the log has since lost. */
+  /** The model contains events that the log has since lost. */
   hasOrphans: boolean
-  /** Since when readers are shown this model and no other, and how many events the latest of them was shown. */
+  /** When this model began serving reads, and the highest event number that a reader has seen from it. */
   shownSinceUs: number
   shownUpTo: number
-  /** When it last came further, or had nothing to do. */
+  /** When the projector last made progress or had nothing to do. */
   movedUs: number
-  /** When the rebuild under way began; -1 for none. How long the longest took; -1 for none. */
+  /** The start time of the current rebuild, and the duration of the longest rebuild. Both are -1 if there is none. */
   rebuildSinceUs: number
   rebuildUs: number
 }
@@ -36,7 +39,10 @@ export interface ClientMemo {
   bornUs: number
   operation: number
   finished: number
-  /** The last event that it had been told of in this life: now, and when its operation began. */
+  /**
+   * The last event acknowledged to this client since it booted: now (`own`), and when its current operation began
+   * (`floor`).
+   */
   own: number
   floor: number
 }
@@ -47,19 +53,19 @@ export interface Wrong extends WrongAnswer {
 
 export interface Truth {
   readonly ledger: Ledger
-  /** How many events the log has, what they make, and by "c1.5" which of them came of a command. */
+  /** The log's length, the balances it folds to, and the event number of each command, keyed like "c1.5". */
   length: number
   balances: Balances
   commands: Record<string, number>
-  /** By place in the log, from 0: when its client was told of the event; -1 if it was not. */
+  /** By zero-based log position: when the event was acknowledged to its client, or -1 if it was not. */
   told: number[]
   /** Acknowledged events that the writer's disk lost. */
   lostAfterAck: number
-  /** How many events the writer has shown a reader. */
+  /** The highest event number that a read at the writer has reflected. */
   shownUpTo: number
   models: Record<NodeId, ModelMemo>
   clients: Record<NodeId, ClientMemo>
-  /** Reads answered. */
+  /** The number of successful reads. */
   reads: number
   wrong: Wrong[]
   nextLookUs: number

@@ -1,5 +1,6 @@
-// A client: one operation at a time. Commands go to the writer, reads to a read model or to the writer. Without an answer it
-// asks again with the same number; whether the question was lost or the answer, it cannot tell.
+// The client, with one operation in flight at a time. Commands go to the writer, and reads to a read model or the
+// writer. On timeout it retries with the same request number, because it cannot tell whether the request or the reply
+// was lost.
 
 import {
   type Completion,
@@ -21,37 +22,37 @@ export interface Task {
   readonly key: string
   /** 0 for reads. */
   readonly amount: number
-  /** What a read asks for; null for what the settings say. */
+  /** The consistency level of a read, or null to use the setting. */
   readonly level: Level | null
-  /** The read model to ask; null for the nearest. */
+  /** The read model to query, or null for the nearest. */
   readonly to: NodeId | null
 }
 
-/** The operation that ended last, for the observer. */
+/** The most recently finished operation, for the observer. */
 export interface Finished {
   readonly operation: number
-  /** How many events its answer took in, or where it stands in the log. */
+  /** For a read, the number of events that the result reflects. For a write, its position in the log. */
   readonly offset: number
-  /** Who answered; empty if nobody did. */
+  /** The node that replied, or an empty string if none did. */
   readonly from: NodeId
 }
 
 export interface ClientMemory extends RetryingMemory<Task> {
-  /** When this life began: a client that restarts is a new one. */
+  /** The boot time. A restarted client counts as a new client. */
   readonly bornUs: number
   /** Number of the latest operation. */
   n: number
   level: Level
-  /** Whom it asked last. */
+  /** The node that the last request was sent to. */
   server: NodeId
   finished: Finished | null
-  /** The offset of its last write: its token. */
+  /** The offset of the client's last write: its read-your-writes token. */
   written: number
-  /** Balances that it was shown. */
+  /** The last balance read for each account. */
   shown: Readonly<Record<string, number>>
 }
 
-/** Who is told that the account has too little has been answered. */
+/** A refusal for insufficient funds counts as a reply. */
 export const isAnswered: IsAnswer = ({ outcome, result }) =>
   outcome === 'ok' || (outcome === 'fail' && result === REFUSED)
 
@@ -64,7 +65,7 @@ export const client = retryingClient<EventsSystem, Task>({
   format: () => ({}),
   boot: (ctx) => ({
     bornUs: ctx.now(),
-    // Numbers begin above all that were used before a crash.
+    // Start from the clock, so that request numbers exceed all those used before a crash.
     n: ctx.now(),
     level: 'model',
     server: '',
@@ -119,7 +120,7 @@ function begin({ memory }: State, task: Task, ctx: ClientCtx): Request {
   return f === 'read' ? { f, key, value: null, level: memory.level } : { f, key, value: amount }
 }
 
-/** Each client has another read model that is nearest. */
+/** Picks the node for the first attempt. Clients are spread across the read models. */
 function serverFor({ f, to }: Task, level: Level, ctx: ClientCtx): NodeId {
   const models = ctx.nearest('projector')
   if (f !== 'read' || level === 'writer' || models.length === 0) return ctx.group('writer')[0]!
@@ -132,7 +133,10 @@ function send({ memory }: State, { f, key, amount }: Task, ctx: ClientCtx): void
   else ctx.send(server, { type: 'Command', n, f, key, amount, shown: shown[key] ?? null })
 }
 
-/** A read that names no model asks the next one. If no model has its own writes yet, the writer has. */
+/**
+ * The node for a retry. A read with no fixed target moves to the next read model. A read-your-writes read also tries
+ * the writer, which always has the client's writes.
+ */
 function nextServer({ server, level }: ClientMemory, { f, to }: Task, ctx: ClientCtx): NodeId {
   if (f !== 'read' || level === 'writer' || to !== null) return server
   const models = ctx.group('projector')

@@ -1,28 +1,28 @@
-// The log: what has happened, in order, and what follows from it. Everything else in this system is a fold of it. It counts
-// from 1; only this file knows that the array counts from 0.
+// The event log and the functions that derive state from it. All other state in this system is a fold over the log.
+// Events are numbered from 1, and only this file converts to array indices.
 
 import type { NodeId } from '../../../src/kit/index.ts'
 
-/** Something that has happened to an account. A refusal is an event too: it is what the client was told. Frozen. */
+/** An immutable event on an account. A refusal is also an event, because it records the reply to the client. */
 export interface Event {
-  /** Its number, from 1: where it stands in the log. */
+  /** The event's position in the log, from 1. */
   readonly n: number
   readonly kind: 'deposited' | 'withdrawn' | 'refused'
   readonly key: string
   readonly amount: number
-  /** Who asked for it, and the client's number of the command. */
+  /** The client that sent the command. `request` is that client's request number. */
   readonly client: NodeId
   readonly request: number
-  /** When it was decided, by the writer's clock. */
+  /** The time of the decision, on the writer's clock. */
   readonly atUs: number
 }
 
-/** What accounts hold. An account that is not named holds nothing. */
+/** Balances by account. A missing account has a balance of 0. */
 export type Balances = Readonly<Record<string, number>>
 
 export const NOTHING: Balances = Object.freeze({})
 
-/** What an event adds to its account. */
+/** The amount by which an event changes its account's balance. */
 export function effectOf({ kind, amount }: Event): number {
   return kind === 'refused' ? 0 : kind === 'deposited' ? amount : -amount
 }
@@ -31,19 +31,19 @@ export function balanceIn(balances: Balances, key: string): number {
   return balances[key] ?? 0
 }
 
-/** Balances after some more events, in their order. */
+/** The balances after applying `events` in order to `from`. */
 export function folded(events: readonly Event[], from: Balances = NOTHING): Balances {
   const balances: Record<string, number> = { ...from }
   for (const event of events) balances[event.key] = balanceIn(balances, event.key) + effectOf(event)
   return balances
 }
 
-/** The event at a place, from 1; undefined where there is none. */
+/** The event at 1-based position `n`, or undefined if there is none. */
 export function eventAt(log: readonly Event[], n: number): Event | undefined {
   return log[n - 1]
 }
 
-/** Events from a place on, at most so many. */
+/** Up to `most` events, starting at position `n`. */
 export function eventsFrom(log: readonly Event[], n: number, most: number): readonly Event[] {
   return log.slice(n - 1, n - 1 + most)
 }
@@ -54,7 +54,7 @@ export function isSame(a: Balances, b: Balances): boolean {
   return isIn(a, b) && isIn(b, a)
 }
 
-/** "no x−20": short enough for a cell. */
+/** Text short enough for a log cell, such as "no x−20" for a refusal. */
 export function shortText(event: Event): string {
   return event.kind === 'refused' ? `no ${eventText({ ...event, kind: 'withdrawn' })}` : eventText(event)
 }

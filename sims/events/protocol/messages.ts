@@ -1,20 +1,20 @@
-// What the writer, the projectors and the clients say to each other.
+// Messages between the writer, the projectors and the clients.
 
 import type { Event } from './log.ts'
 
-/** A client wants something to happen. */
+/** A client's request to change an account. */
 export interface Command {
   readonly type: 'Command'
-  /** The client's number for it; the same in every retry. */
+  /** The client's request number, which is the idempotency key. Retries reuse it. */
   readonly n: number
   readonly f: 'deposit' | 'withdraw'
   readonly key: string
   readonly amount: number
-  /** What the client was last shown of the account; null if it never looked. */
+  /** The balance that the client last read for this account, or null if it never read one. */
   readonly shown: number | null
 }
 
-/** It has happened, or was refused: at this place in the log. */
+/** The reply to a command: whether it was applied or refused, and the offset of its event in the log. */
 export interface Decided {
   readonly type: 'Decided'
   readonly n: number
@@ -26,7 +26,7 @@ export interface Read {
   readonly type: 'Read'
   readonly n: number
   readonly key: string
-  /** Not to be answered before this many events are in the answer. */
+  /** The reply must reflect at least this many events. */
   readonly after: number
 }
 
@@ -35,18 +35,18 @@ export interface Shown {
   readonly n: number
   readonly key: string
   readonly value: number
-  /** How many events the answer takes in. */
+  /** The number of events that the reply reflects. */
   readonly upTo: number
 }
 
-/** A projector wants what follows. The writer keeps the question until there is something. */
+/** A projector's request for the next events. A long poll: the writer holds it until there are events to send. */
 export interface Fetch {
   readonly type: 'Fetch'
-  /** Number of the question; the same when it is asked again. */
+  /** The request number. Retries reuse it. */
   readonly n: number
   readonly from: number
   readonly most: number
-  /** Answered at once, if need be with nothing: it only wants to know how long the log is. */
+  /** Requests an immediate reply, even an empty one, so that the projector learns the log's length. */
   readonly isFirst: boolean
 }
 
@@ -55,7 +55,7 @@ export interface Events {
   readonly n: number
   readonly from: number
   readonly events: readonly Event[]
-  /** How many events the log has. */
+  /** The length of the log. */
   readonly end: number
 }
 

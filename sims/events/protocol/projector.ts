@@ -1,16 +1,14 @@
-// A projector: the query side. It follows the log, applies event after event to its read model, and answers reads from it.
-// Nothing in the model is its own: it can be dropped at any time and made anew from the log, from its first event on.
+// A projector: the query side. It consumes the log, applies each event to its read model, and serves reads from that
+// model. The model is derived data: it can be dropped at any time and rebuilt from the first event.
 //
-// It remembers how far it has come: its offset. The offset and the model are two writes. If the offset goes to disk first
-// and a crash comes before the model, the events between are never applied: at most once. If the model goes first, they are
-// applied again: at least once. What is applied exactly once is one of two: both in one record, or a model that knows the
-// number of its last event and passes over what it has ("effectively once": Helland 2012; Kreps et al., KIP-98).
+// The projector's offset records its progress. The offset and the model are two writes. If the offset reaches disk
+// first, a crash between them skips events (at most once). If the model reaches disk first, the events are applied
+// again (at least once). Exactly-once processing needs either both writes in one record, or a model that stores the
+// number of its last event and skips duplicates ("effectively once": Helland 2012; Kreps et al., KIP-98).
 //
-// One batch of events at a time: ask, wait for the answer, apply, bring it to disk, ask for what follows. A question that is
-// not answered in time is asked again, under its number; an answer to another question, or one that begins elsewhere than
-// where it has come to, is ignored.
-//
-// How to read on: rebuild.ts, dropping the model; reads.ts, readers; writer.ts, whom it asks; log.ts, what all are made of.
+// It processes one batch at a time: fetch, wait for the reply, apply, sync to disk, fetch the next. A fetch that times
+// out is retried with the same number. A reply to another fetch, or one that does not start right after the offset, is
+// ignored.
 
 import type { Process } from '../system.ts'
 import type { Event } from './log.ts'
@@ -34,7 +32,7 @@ export const projector: Process<ProjectorDisk, ProjectorMemory> = {
 
   boot(disk, ctx) {
     const memory: ProjectorMemory = {
-      // Numbers begin above all that were used before a crash.
+      // Start from the clock, so that request numbers exceed all those used before a crash.
       n: ctx.now(),
       isAsking: false,
       isFirst: true,
@@ -74,9 +72,9 @@ export const projector: Process<ProjectorDisk, ProjectorMemory> = {
   },
 }
 
-// Asking for events.
+// Fetching events.
 
-/** Asks for what follows, unless it is where it was to stop. */
+/** Fetches the next batch, unless the projector has reached its stop offset. */
 function goOn(state: State, ctx: ProjectorCtx): void {
   const { disk, memory } = state
   if (isRebuilt(state)) endRebuild(state, ctx)
@@ -116,7 +114,7 @@ function onEvents(state: State, m: Events, ctx: ProjectorCtx): void {
   goOn(state, ctx)
 }
 
-// Taking events in.
+// Applying events.
 
 function take(state: State, events: readonly Event[], ctx: ProjectorCtx): void {
   const { memory } = state
@@ -132,14 +130,14 @@ function beginApplying({ memory }: State, ctx: ProjectorCtx): void {
   ctx.setTimer('apply', memory.pending.length * ctx.settings.applyUs)
 }
 
-/** Where the offset is meanwhile, for the note. */
+/** The note text that says when the offset is committed, by commit mode. */
 const OFFSET = {
   before: 'offsetBefore',
   after: 'offsetAfter',
   together: 'offsetTogether',
 } as const
 
-/** The work is done; now the disk is to have it. */
+/** Runs once the processing time has elapsed: applies the pending batch and writes the model to disk. */
 function apply(state: State, ctx: ProjectorCtx): void {
   const { disk, memory } = state
   if (memory.step !== 'applying') return
@@ -165,7 +163,7 @@ function commitOffset(state: State, ctx: ProjectorCtx): void {
   afterWrites(state, ctx)
 }
 
-/** Goes on when everything is on disk, which it may be already. */
+/** Syncs the disk, and continues immediately if nothing is left to sync. */
 function afterWrites(state: State, ctx: ProjectorCtx): void {
   ctx.sync()
   if (ctx.isSynced) onAllOnDisk(state, ctx)
@@ -182,7 +180,7 @@ function onAllOnDisk(state: State, ctx: ProjectorCtx): void {
   goOn(state, ctx)
 }
 
-/** It takes nothing in any more, and goes on answering reads. What is under way is finished. */
+/** Stops consuming after the current batch. The projector keeps serving reads. */
 function stop({ disk, memory }: State, ctx: ProjectorCtx): void {
   if (disk.isRebuilding || disk.stopAt !== null) return ctx.note('mayNotStop', disk.offset)
   const stopAt = memory.pending.at(-1)?.n ?? disk.offset
@@ -193,7 +191,7 @@ function stop({ disk, memory }: State, ctx: ProjectorCtx): void {
   ctx.clearTimer('fetch')
 }
 
-/** It stood still, and is to follow the log again. */
+/** Resumes consuming after a stop. */
 function follow(state: State, ctx: ProjectorCtx): void {
   const { disk, memory } = state
   if (disk.stopAt === null) return ctx.note('followsAlready')

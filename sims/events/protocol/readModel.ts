@@ -1,24 +1,24 @@
-// A read model: what events made of the accounts, and which ones. It is one record on a projector's disk, so that the
-// balances and the number of the last event in them are never apart.
+// A read model: the account balances, and the events that produced them. It is a single record on the projector's disk,
+// so the balances and the number of the last applied event are always written atomically.
 
 import { type Balances, type Event, folded, NOTHING } from './log.ts'
 
-/** Numbers of events, first and last. */
+/** An inclusive range of event numbers. */
 export type Stretch = readonly [from: number, to: number]
 
 export interface ReadModel {
   readonly balances: Balances
-  /** Number of the last event in it; 0 for none. */
+  /** The number of the last applied event, or 0 for none. */
   readonly upTo: number
-  /** The events that made it, as they were applied. No projector reads this: it is for whoever looks from outside. */
+  /** The applied events, in order of application. For the observer and the views only: the projector never uses it. */
   readonly made: readonly Stretch[]
-  /** How often it was begun anew. */
+  /** The number of times the model has been rebuilt. */
   readonly generation: number
 }
 
 export const EMPTY: ReadModel = { balances: NOTHING, upTo: 0, made: [], generation: 0 }
 
-/** The model after these events, whether or not it has them already. */
+/** The model after applying these events, without deduplication. */
 export function withEvents(model: ReadModel, events: readonly Event[]): ReadModel {
   if (events.length === 0) return model
   const last = events.at(-1)!.n
@@ -36,12 +36,15 @@ function withStretch(made: readonly Stretch[], next: Stretch): readonly Stretch[
   return [...made.slice(0, -1), [last[0], next[1]]]
 }
 
-/** How often an event went into the model. */
+/** How many times event `n` was applied to the model. */
 export function timesIn({ made }: Pick<ReadModel, 'made'>, n: number): number {
   return made.filter(([from, to]) => from <= n && n <= to).length
 }
 
-/** Stretches applied after the first of these had been made into the second; null if it was begun anew or set back. */
+/**
+ * The ranges applied between the `before` and `now` states of a model. Null if the model was rebuilt or rolled back in
+ * between.
+ */
 export function addedTo(before: readonly Stretch[], now: readonly Stretch[]): readonly Stretch[] | null {
   const last = before.length - 1
   if (last < 0) return now
@@ -56,7 +59,10 @@ export function addedTo(before: readonly Stretch[], now: readonly Stretch[]): re
   return grown > end ? [[end + 1, grown], ...more] : more
 }
 
-/** The first number, up to one, that is in none of the stretches, how many there are, and how many were applied too often. */
+/**
+ * Counts the events up to `upTo` that were never applied, and the duplicate applications. Also returns the first event
+ * number of each kind, or 0.
+ */
 export function flawsOf(
   made: readonly Stretch[],
   upTo: number,

@@ -1,5 +1,5 @@
-// Reads of a read model: answered with what it shows, at once; or, if the reader wants its own write to be in it, when it
-// has come that far.
+// Serves reads from a read model. A read is answered immediately, unless it requires the client's own write. Then it
+// waits until the model has applied that event.
 
 import type { NodeId } from '../../../src/kit/index.ts'
 import { balanceIn } from './log.ts'
@@ -15,7 +15,7 @@ export function onRead(state: State, client: NodeId, { n, key, after }: Read, ct
   ctx.note('waitsFor', client, key, after, upTo)
 }
 
-/** The model has come further. */
+/** Answers the waiting reads whose required events have now been applied. */
 export function releaseReads(state: State, ctx: ProjectorCtx): void {
   const { memory, disk } = state
   const { upTo } = shownBy(disk)
@@ -25,7 +25,9 @@ export function releaseReads(state: State, ctx: ProjectorCtx): void {
   for (const read of ready) show(state, read, ctx)
 }
 
-/** Leaves when what it shows is on disk: what a crash takes back nobody must have seen. */
+/**
+ * The reply is sent only once the state it reflects is on disk, so that no reader sees data that a crash could undo.
+ */
 function show({ disk }: State, { client, n, key }: Parked, ctx: ProjectorCtx): void {
   const { balances, upTo } = shownBy(disk)
   const value = balanceIn(balances, key)

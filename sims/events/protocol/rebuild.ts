@@ -1,11 +1,12 @@
-// Dropping a read model and making it anew from the log: because it was wrong, because it is to be another one, or to see
-// what was so at some event. Readers are shown what there is of it; or, built beside, the old one until the new is ready.
+// Drops a read model and rebuilds it from the log: to repair it, to change its shape, or to see the state as of an
+// earlier event. During the rebuild, readers see the partial model or, in 'beside' mode, the old one until the new one
+// is ready.
 
 import { EMPTY } from './readModel.ts'
 import { releaseReads } from './reads.ts'
 import { isAtStop, type ProjectorCtx, type State } from './state.ts'
 
-/** Forgets everything that can be had again. Who calls this brings it to disk. */
+/** Discards all state that can be derived from the log. The caller must sync the disk. */
 export function rebuild(state: State, stopAt: number | null, ctx: ProjectorCtx): void {
   const { disk, memory } = state
   const { model } = disk
@@ -22,13 +23,13 @@ export function rebuild(state: State, stopAt: number | null, ctx: ProjectorCtx):
   Object.assign(memory, { pending: [], step: 'dropping', isAsking: false, isFirst: true, goal: -1 })
 }
 
-/** It has everything that the log had when the rebuild began, or is where it was to stop. */
+/** Whether the rebuild has reached the log's length as of its start, or its stop offset. */
 export function isRebuilt({ disk, memory }: State): boolean {
   if (!disk.isRebuilding) return false
   return isAtStop(disk) || (memory.goal >= 0 && disk.offset >= memory.goal)
 }
 
-/** Whatever is shown from now on is the new one. */
+/** Switches reads to the new model. */
 export function endRebuild(state: State, ctx: ProjectorCtx): void {
   ctx.note('rebuilt', state.disk.offset)
   ctx.write('isRebuilding', false)

@@ -1,4 +1,4 @@
-// What a projector keeps: on disk the read model and how far it has come; in memory the events it is about.
+// A projector's state: the read model and the offset on disk, and the current batch in memory.
 
 import type { NodeId, NodeState } from '../../../src/kit/index.ts'
 import type { Commit } from '../settings.ts'
@@ -8,16 +8,16 @@ import type { ReadModel } from './readModel.ts'
 
 export interface ProjectorDisk {
   readonly model: ReadModel
-  /** The committed offset: after a start it goes on with the event behind this one. */
+  /** The committed offset. After a restart, the projector resumes with the next event. */
   readonly offset: number
-  /** What readers are shown while another model is built beside it; null: they are shown the model itself. */
+  /** The old model, which serves reads during a side-by-side rebuild. If null, `model` serves them. */
   readonly old: ReadModel | null
   readonly isRebuilding: boolean
-  /** The event at which it is to stop; null: it follows the log. */
+  /** The event number at which to stop, or null to keep following the log. */
   readonly stopAt: number | null
 }
 
-/** A read that waits until the model has as many events as its reader wants. */
+/** A read that waits until the model has applied `after` events. */
 export interface Parked {
   readonly client: NodeId
   readonly n: number
@@ -26,19 +26,19 @@ export interface Parked {
 }
 
 export interface ProjectorMemory {
-  /** Number of the latest question to the writer. */
+  /** The number of the latest fetch request. */
   n: number
   isAsking: boolean
-  /** It has been told how long the log is since it started or was told to rebuild. */
+  /** True until the projector has learned the log's length after a boot or the start of a rebuild. */
   isFirst: boolean
-  /** Events that are being taken in, and what of it is under way. */
+  /** The batch being processed. `step` is its current stage. */
   pending: readonly Event[]
   step: 'idle' | 'committing' | 'applying' | 'storing' | 'dropping'
-  /** How this batch is committed, whatever the settings become meanwhile. */
+  /** The commit mode of this batch, fixed even if the setting changes meanwhile. */
   commit: Commit
-  /** How long the log is, as it was last told. */
+  /** The log's length, as last reported by the writer. */
   end: number
-  /** A rebuild is over when it has come this far; -1 while that is not known. */
+  /** The offset at which a rebuild is complete, or -1 until it is known. */
   goal: number
   reads: Parked[]
 }
@@ -50,12 +50,12 @@ export function commitOf(ctx: ProjectorCtx): Commit {
   return ctx.broken.offsetFirst === true ? 'before' : ctx.settings.commit
 }
 
-/** What readers are shown. */
+/** The model that serves reads. */
 export function shownBy({ model, old }: ProjectorDisk): ReadModel {
   return old ?? model
 }
 
-/** It was to stop somewhere, and is there. */
+/** Whether the projector has a stop offset and has reached it. */
 export function isAtStop({ stopAt, offset }: ProjectorDisk): boolean {
   return stopAt !== null && offset >= stopAt
 }

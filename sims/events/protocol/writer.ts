@@ -1,13 +1,13 @@
-// The writer: the command side. It decides what may happen by its own state, appends what has happened to its log, and
-// answers when the disk has it. Its state is a fold of the log and nothing else: after a crash it is made anew from the
-// last snapshot and the events behind it (Young, "CQRS Documents", 2010).
+// The writer: the command side. It validates each command against its own state, appends the resulting event to its
+// log, and replies once the event is on disk. Its state is purely a fold of the log: after a crash it is rebuilt from
+// the last snapshot and the later events (Young, "CQRS Documents", 2010).
 //
-// Events have numbers without gaps. A command carries the client's number, which goes into the event, so that a command
-// that comes twice makes one event: what was decided is found in the log and told again. A refusal is an event as well,
-// or a copy of the command that the network kept back might be granted later.
+// Events are numbered without gaps. Each event stores the client's request number, so a duplicate command produces no
+// second event: the writer finds the original result in the log and repeats it. A refusal is also an event. Otherwise a
+// delayed copy of the command could be accepted later.
 //
-// Projectors ask for events from a number on. A question that is ahead of the log is kept until there is something; only
-// what the disk has leaves the writer, for what a crash takes back must not have been seen by others.
+// Projectors fetch events from a given number onward. A fetch beyond the end of the log is held until there are new
+// events. Only synced events are sent, so that no other node sees an event that a crash could undo.
 
 import type { NodeId, NodeState } from '../../../src/kit/index.ts'
 import type { Ctx, Process } from '../system.ts'
@@ -23,13 +23,13 @@ import {
 } from './log.ts'
 import type { Command, Fetch, Read } from './messages.ts'
 
-/** A client's last command, and where in the log it was decided. */
+/** A client's last command, and the log offset of its event. */
 export interface LastCommand {
   readonly request: number
   readonly offset: number
 }
 
-/** The write model: what all events up to one have made. */
+/** The write model: the fold of the first `upTo` events. */
 export interface WriteModel {
   readonly balances: Balances
   readonly last: Readonly<Record<NodeId, LastCommand>>
@@ -43,7 +43,7 @@ export interface WriterDisk {
 
 export interface WriterMemory {
   model: WriteModel
-  /** Questions of projectors that are ahead of the log. */
+  /** Fetches that are waiting for new events, by projector. */
   waiting: Record<NodeId, Fetch>
 }
 
@@ -98,7 +98,10 @@ function onCommand(state: State, from: NodeId, m: Command, ctx: WriterCtx): void
   append(state, eventOf(state, from, m, ctx), ctx)
 }
 
-/** What is, or what the client believes, decides. */
+/**
+ * Validates a command against the write model and returns its event. With the `trustsReadModel` bug, it uses the
+ * balance that the client last read.
+ */
 function eventOf({ disk, memory }: State, client: NodeId, m: Command, ctx: WriterCtx): Event {
   const { key, amount, n: request } = m
   const isTrusting = ctx.broken.trustsReadModel === true && m.shown !== null
@@ -121,7 +124,7 @@ function append(state: State, event: Event, ctx: WriterCtx): void {
   }
   if (ctx.broken.shipsUnsynced === true) shipAll(state, ctx)
   if (ctx.broken.answersBeforeSync === true) tell(state, event.client, event.request, event.n, ctx)
-  // What is sent after this leaves when the event is on disk.
+  // Messages sent after this call are held until the event is on disk.
   ctx.sync()
   if (ctx.broken.answersBeforeSync !== true) tell(state, event.client, event.request, event.n, ctx)
   shipAll(state, ctx)

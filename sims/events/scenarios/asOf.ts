@@ -1,4 +1,4 @@
-// The log has all that ever was, so what was so at any event can be made again.
+// Time travel: the log holds the full history, so the state as of any event can be rebuilt.
 
 import { withFields } from '../../../src/kit/index.ts'
 import type { Scenario, Story } from '../system.ts'
@@ -19,7 +19,7 @@ import {
   withdraw,
 } from './cluster.ts'
 
-/** The four changes are the first events of the log, in their order. */
+/** Whether the log holds exactly the four changes that the captions describe, in order. */
 function isAsTold(story: Story): boolean {
   const changes = logOf(story).map(({ kind, amount }) =>
     kind === 'deposited' ? amount : kind === 'withdrawn' ? -amount : 0,

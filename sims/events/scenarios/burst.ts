@@ -1,4 +1,5 @@
-// Events come faster than a projector takes them in. The log keeps them: writes do not feel it, and reads grow old.
+// Events arrive faster than a projector can apply them. The log buffers them, so writes are unaffected and reads become
+// stale.
 
 import { count, duration, withFields } from '../../../src/kit/index.ts'
 import type { Scenario, Story, StoryNote } from '../system.ts'
@@ -7,10 +8,10 @@ import { staleReads } from './tradeoffs.ts'
 
 const OVER_MS = 800
 
-/** There and back, and a sync or two. */
+/** The latency limit for a fast write: one round trip plus one or two disk syncs. */
 const QUICK_US = 45 * MS
 
-/** By how many events r1 was behind when it took some, at most. */
+/** The maximum number of events that r1 still lacked after a fetch. */
 function mostBehind(story: Story): number {
   return story.notes
     .filter((note) => note.code === 'takes')

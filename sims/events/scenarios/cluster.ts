@@ -1,4 +1,4 @@
-// What scenarios of the log have in common: who takes part, what there is at the start, and the usual interventions.
+// Shared parts of the event log scenarios: topology, initial state and common interventions.
 
 import {
   type Intervention,
@@ -33,7 +33,7 @@ export {
   tell,
 } from '../../../src/kit/index.ts'
 
-/** The writer, read models and idle clients; the first client reads the first model, the second the second. */
+/** The writer, read models and idle clients. c1 reads from the first model, c2 from the second. */
 export function topology(projectors: number, clients: number, log: readonly Event[] = []): ScenarioNode[] {
   const models = numberedNodes('r', projectors, 'projector')
   const people = numberedNodes('c', clients, 'client')
@@ -47,7 +47,7 @@ export function topology(projectors: number, clients: number, log: readonly Even
   ]
 }
 
-/** So many deposits of earlier days, on three accounts in turn. */
+/** An initial log of `events` deposits, spread round robin over three accounts. */
 export function history(events: number): readonly Event[] {
   return Array.from({ length: events }, (_, i) => ({
     n: i + 1,
@@ -82,26 +82,26 @@ export function drop(id: string, atMs: number, from: string, to: string, nth: nu
   return { id, atUs: atMs * MS, do: { kind: 'message', act: 'drop', message: { from, to, nth } } }
 }
 
-/** Syncs take so long that a crash fits between two of them. */
+/** Syncs are slow enough for a crash to fall between two of them. */
 export const SLOW_DISK = { ...STEADY, diskSyncUs: 20 * MS, applyUs: 10 * MS } as const
 
-// Asking a story.
+// Story queries.
 
 export function logOf(story: Story): readonly Event[] {
   return nodeNamed(story, 'w', 'writer').disk.log
 }
 
-/** What a read model shows of x just after the event. */
+/** The balance of x that a read model serves just after `row`. */
 export function balanceAt(story: Story, model: string, row: Row): number {
   return shownBy(story.node(model, row, 'projector').disk).balances.x ?? 0
 }
 
-/** What x is by all events of the log, just after the event. */
+/** The balance of x according to the whole log just after `row`. */
 export function balanceInLog(story: Story, row: Row): number {
   return folded(story.node('w', row, 'writer').disk.log).x ?? 0
 }
 
-/** What a read model has on disk when an intervention comes: how far it says that it is, and how far its balances are. */
+/** A read model's disk state at an intervention: its committed offset, and the last event applied to its balances. */
 export function progressAt(story: Story, intervention: string, model: string) {
   const row = story.intervention(intervention)
   if (row === null) return null
@@ -109,7 +109,9 @@ export function progressAt(story: Story, intervention: string, model: string) {
   return { row, offset, upTo: balances.upTo }
 }
 
-/** An intervention that makes a client ask for something at once. */
+/**
+ * The note of the client request that an intervention triggered, or null if the request did not start on the same row.
+ */
 export function asked(
   story: Story,
   intervention: string,
@@ -119,7 +121,7 @@ export function asked(
   return story.first('deposits', isThen) ?? story.first('withdraws', isThen) ?? story.first('reads', isThen)
 }
 
-/** What a read model shows of x at the end. */
+/** The balance of x that a read model serves at the end of the run. */
 export function shownAt(story: Story, id: string): number {
   return shownBy(nodeNamed(story, id, 'projector').disk).balances.x ?? 0
 }
@@ -128,7 +130,7 @@ export function offsetAt(story: Story, id: string): number {
   return nodeNamed(story, id, 'projector').disk.offset
 }
 
-/** How long it took to be answered; 0 if it was not. */
+/** The operation's latency, or 0 if it did not complete. */
 export function tookUs(one: Operation | null): number {
   return one === null || one.completedUs === null ? 0 : one.completedUs - one.invokedUs
 }

@@ -1,5 +1,6 @@
-// The offset and what the events made are two writes. A crash between them loses an event or applies one twice, by which of
-// them was first; one record, or a look at the number, does neither. The same crash in three stories.
+// The offset and the read model are two writes. A crash between them loses an event or applies it twice, depending on
+// which came first. One atomic record, or deduplication by event number, avoids both. Three stories show the same
+// crash.
 
 import { type ToldMoment, withFields } from '../../../src/kit/index.ts'
 import type { Beat, Scenario, Story } from '../system.ts'
@@ -23,10 +24,10 @@ import {
 } from './cluster.ts'
 import { balances, occurrences } from './tradeoffs.ts'
 
-/** Whatever goes to disk first is there by then, and what goes second is not. */
+/** At this time the first of the two writes is on disk, and the second is not. */
 const CRASH_MS = 180
 
-/** In one record, nothing is there yet; and an offset that goes first is. */
+/** At this time an atomic record is not on disk yet, but an offset that is committed first is. */
 const EARLY_MS = 165
 
 function interventions(crashMs: number) {
@@ -55,7 +56,7 @@ const first: Beat = {
   say: '{node} deposits {amount}. This will be event 1 of the log.',
 }
 
-/** What r1 has on disk when it crashes: its offset, and the last event in its balances. */
+/** Finds the row of r1's crash, provided that its disk then has this offset and this last applied event. */
 function crashWith(offset: number, upTo: number) {
   return (story: Story) => {
     const disk = progressAt(story, 'crash', 'r1')
@@ -72,7 +73,7 @@ function restartWith(offset: number, upTo: number) {
     )
 }
 
-/** The last read, if it shows another balance than the log has: with the balance that it should show. */
+/** The last read, with the correct balance as `expected`. Null if that read agrees with the log. */
 function wrongRead(story: Story): ToldMoment | null {
   const shown = story.last('isShown')
   const right = shown === null ? null : balanceInLog(story, shown.row)

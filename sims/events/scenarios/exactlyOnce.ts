@@ -1,4 +1,4 @@
-// Two clients, two lost messages: a request and an answer. Both see the same, which is nothing.
+// Two clients each lose a message: one a request, the other a reply. Both observe the same timeout.
 
 import { count } from '../../../src/kit/index.ts'
 import type { Scenario, Story } from '../system.ts'
@@ -19,13 +19,13 @@ import {
 const eventsOf = (story: Story, client: string) =>
   logOf(story).filter((event) => event.client === client).length
 
-/** A client has to ask again before it is told anything. */
+/** Whether the client had to retry before it received an acknowledgement. */
 function isSilent(story: Story, client: string): boolean {
   const again = story.first('retries', by(client))
   return again !== null && (story.first('isDone', by(client))?.row ?? again.row) >= again.row
 }
 
-/** Its request was taken before it asked again. */
+/** Whether the client's request was appended to the log before the client retried. */
 function isInLog(story: Story, client: string): boolean {
   const row =
     story.first('appends', ({ fields }) => fields.client === client)?.row ?? Number.POSITIVE_INFINITY

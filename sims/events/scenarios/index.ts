@@ -1,4 +1,4 @@
-// The stories about the log and what is made from it, in the order in which they are best read.
+// The event log stories, in recommended reading order.
 
 import type { Scenario } from '../system.ts'
 import { asOf } from './asOf.ts'

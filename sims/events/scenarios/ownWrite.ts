@@ -1,4 +1,4 @@
-// The write is done, and one's own read does not show it. A token of where the write stands in the log cures that.
+// A write succeeds, but the client's next read does not show it. A token with the write's log offset fixes that.
 
 import { duration } from '../../../src/kit/index.ts'
 import type { Scenario, Story } from '../system.ts'

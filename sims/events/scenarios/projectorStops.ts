@@ -1,4 +1,4 @@
-// Command query responsibility segregation: the side that writes does not need the side that reads.
+// Command query responsibility segregation (CQRS): the write side keeps working when a read model stops.
 
 import type { Scenario, Story, StoryNote } from '../system.ts'
 import {
@@ -18,7 +18,10 @@ import {
 } from './cluster.ts'
 import { occurrences, staleReads } from './tradeoffs.ts'
 
-/** c1 asks for more than it has just been shown, and c2 has added enough. */
+/**
+ * c1's withdrawal request, provided that it exceeds the stale balance c1 read and c2's deposit covers it. Otherwise
+ * null.
+ */
 function wantsMore(story: Story): StoryNote | null {
   const withdrawal = asked(story, 'take')
   const isShort = resultOf(story, 'c1', 1) === 100 && isOk(story, 'c2', 0)

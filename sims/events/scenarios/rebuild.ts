@@ -1,5 +1,5 @@
-// A read model has nothing of its own: it is dropped and made again from the log. What that costs is time, and what readers
-// are shown meanwhile.
+// A read model is derived data, so it can be dropped and rebuilt from the log. The costs are the rebuild time and the
+// partial results that readers see meanwhile.
 
 import { count } from '../../../src/kit/index.ts'
 import type { Scenario, Story } from '../system.ts'
@@ -23,7 +23,7 @@ const EVENTS = 240
 const during = (story: Story) => Number(operation(story, 'c1', 1)?.result)
 const end = (story: Story) => story.first('rebuilt', by('r1'))
 
-/** r1 is at it when this intervention comes. */
+/** Whether r1 is rebuilding at the time of this intervention. */
 function isRebuilding(story: Story, intervention: string): boolean {
   const row = story.intervention(intervention)
   return row !== null && story.node('r1', row, 'projector').disk.isRebuilding

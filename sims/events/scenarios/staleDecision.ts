@@ -1,4 +1,4 @@
-// A read model is for looking. Whoever decides by it decides by the past.
+// Validating a command against a stale read model can overdraw an account.
 
 import { count, type ToldMoment, withFields } from '../../../src/kit/index.ts'
 import type { Scenario, Story, StoryNote } from '../system.ts'
@@ -20,7 +20,7 @@ import {
   withdraw,
 } from './cluster.ts'
 
-/** r1 has applied all that it missed, with what it shows then. */
+/** The row at which r1 has caught up with the log, with its balance at that point. Null if it never catches up. */
 function caughtUp(story: Story): ToldMoment | null {
   const again = story.first('follows', ({ node }) => node === 'r1')
   const isLast = ({ node, fields }: StoryNote<'applies'>) =>

@@ -1,4 +1,4 @@
-// The cards of the writer and the read models: balances, the end of the log, and how far each model has got.
+// The cards of the writer and the read models: balances, the tail of the log, and each model's progress.
 
 import {
   counted,
@@ -33,7 +33,7 @@ function findEvent({ log, dropped }: Source, n: number): Event | undefined {
   return dropped.some(({ event }) => event.n === n) ? undefined : eventAt(log, n)
 }
 
-/** At most six characters. */
+/** The text of a log cell, at most six characters. */
 export function cellText(event: Event): string {
   return event.kind === 'refused' ? 'denied' : eventText(event)
 }
@@ -148,7 +148,10 @@ function listWrongKeys({ disk, memory }: Projector, source: Source): string[] {
   })
 }
 
-/** It stays on the card after the event has left the visible end of the log. */
+/**
+ * Describes skipped or repeated events, or returns null. The text stays on the card after the event scrolls out of the
+ * visible log tail.
+ */
 function describeFlaw({ disk, memory }: Projector, source: Source): string | null {
   const { lost, firstLost, twice, firstTwice } = flawsNow(disk, memory)
   const name = (n: number) => {

@@ -1,4 +1,5 @@
-// What the writer and each read model show of an account: who is behind, and who has lost something or has it twice.
+// Compares each account's balance across the writer and the read models, to show which are behind and which have lost
+// or repeated an event.
 
 import { agreementOn, type Copy, type KeyPicture } from '../../../src/kit/index.ts'
 import { logIn } from '../observer/modelChecks.ts'
@@ -24,7 +25,7 @@ export function keysShown(view: PictureView): readonly KeyPicture[] {
       return { node: id, name: text, text, tone: 1 + Math.abs(balanceIn(balances, key)) / 10 }
     })
     const of = (node: string) => showing.find(({ id }) => id === node)!
-    // Of two that differ one may only lack events; who has one twice lacks nothing.
+    // A copy counts as behind only if it lacks an event that the other has. Applying an event twice does not count.
     const lacks = (one: Copy, other: Copy) =>
       own.some((n) => timesIn(of(one.node), n) === 0 && timesIn(of(other.node), n) > 0)
     const shown = agreementOn(key, copies, lacks, [])

@@ -1,4 +1,4 @@
-// What a node sees of itself: its own card, without the marks that need the state of other nodes.
+// A node's local view: its own card, without the marks that depend on other nodes' state.
 
 import type { Knowing } from '../../../src/kit/index.ts'
 import type { EventsSystem } from '../system.ts'

@@ -1,4 +1,4 @@
-// How far read models are behind the log: by events, and by the age of the first event that they lack.
+// Read model lag, measured in events and as the age of the oldest event not yet applied.
 
 import { type Event, eventAt } from '../protocol/log.ts'
 import { shownBy } from '../protocol/state.ts'
@@ -20,7 +20,7 @@ export function durableLength({ nodes }: Pick<PictureView, 'nodes'>): number {
   return nodes.find((node) => node.process === 'writer')?.syncedLengths.log ?? 0
 }
 
-/** Events that are on the writer's disk: only those can leave it. */
+/** The events that are synced to the writer's disk. Only these are sent to projectors. */
 export function durableLog({ nodes }: Pick<PictureView, 'nodes'>): readonly Event[] {
   const writer = nodes.find((node) => node.process === 'writer')
   if (writer === undefined) return []
@@ -28,7 +28,7 @@ export function durableLog({ nodes }: Pick<PictureView, 'nodes'>): readonly Even
   return log.slice(0, writer.syncedLengths.log ?? 0)
 }
 
-/** What readers are shown counts. */
+/** The lag of each projector, measured on the model that serves its reads. */
 export function lagsIn(view: PictureView): readonly Lag[] {
   const log = durableLog(view)
   return projectorsIn(view).map((projector) => lagOf(projector, log, view.nowUs))

@@ -1,5 +1,5 @@
-// The log, and under it what each read model has of it: an event that is missing is a gap, one that took effect twice says
-// so, and a bar stands after the committed offset.
+// The log table: the writer's log, with a row for each read model below it. A missing event is a gap, a duplicate is
+// tagged with its count, and a bar marks the committed offset.
 
 import { type CellPicture, hueOf, type TablePicture, type TableRowPicture } from '../../../src/kit/index.ts'
 import { type Event, eventAt, shortText } from '../protocol/log.ts'
@@ -8,7 +8,7 @@ import { shownBy } from '../protocol/state.ts'
 import type { PictureView } from '../system.ts'
 import { type Projector, projectorsIn } from './lag.ts'
 
-/** Columns that the table shows; earlier events are counted. */
+/** The maximum number of events shown. Earlier events appear only as a count. */
 const MAX_COLUMNS = 40
 
 export function logTable(view: PictureView): TablePicture {

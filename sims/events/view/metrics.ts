@@ -1,5 +1,4 @@
-// What this system is measured by: how far each read model lags, how stale reads were, what was lost or applied twice,
-// and how long a rebuild took.
+// This system's metrics: read model lag, read staleness, events lost or applied twice, and rebuild time.
 
 import { answersTo, count, duration, harm, type Metric, within } from '../../../src/kit/index.ts'
 import { lostCommands } from '../observer/commands.ts'
@@ -46,7 +45,7 @@ function lagMetrics({ id, events, us }: Lag): readonly Metric[] {
   return [count(`${id} lag (events)`, events), duration(`${id} lag`, us)]
 }
 
-/** Of all models; one that is under way has taken so long so far. */
+/** The longest rebuild across all read models. A rebuild in progress counts with its elapsed time. */
 function rebuild({ models }: Truth, nowUs: number): readonly Metric[] {
   const memos = Object.values(models)
   const open = memos.filter(({ rebuildSinceUs }) => rebuildSinceUs >= 0)

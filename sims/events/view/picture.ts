@@ -1,4 +1,4 @@
-// The system as pictures: cards for the writer and the read models, clients, and the log with what each model has of it.
+// Draws the system: cards for the writer, the read models and the clients, and the log table.
 
 import { CLIENT, type DrawnNode, type Operation, told, waiting } from '../../../src/kit/index.ts'
 import { logIn } from '../observer/modelChecks.ts'

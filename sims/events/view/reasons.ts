@@ -1,4 +1,4 @@
-// Why a read model is stale or wrong, and why the writer lacks events, for as long as that lasts.
+// Explains why a read model is stale or wrong, or why the writer lacks events, while the condition lasts.
 
 import { absence, canTalk, counted } from '../../../src/kit/index.ts'
 import { whyMayDouble, whyMayLose } from '../guaranteeLimits.ts'

@@ -1,5 +1,5 @@
-// What a projector is about, and what moves it from one to another, as data: drawn beside the run with the live ones lit.
-// The sweeps hold every change to it.
+// A projector's state machine as data. It is drawn beside the run with the current states highlighted, and the sweep
+// tests check every observed transition against it.
 
 import type { ChartPicture } from '../../../src/kit/index.ts'
 import { isAtStop } from '../protocol/state.ts'
@@ -11,7 +11,7 @@ export interface Move {
   readonly from: Role
   readonly to: Role
   readonly event: string
-  /** null: it happens and is not drawn, because an arrow from everywhere says nothing. */
+  /** Null for a valid transition that is not drawn, because arrows from every state would only add clutter. */
   readonly label: string | null
 }
 
@@ -53,7 +53,7 @@ const TITLES: Readonly<Record<Role, string>> = {
   down: 'Down',
 }
 
-/** Standing still and being down appear when they are there to be seen. */
+/** The stopped and down states appear only while some projector is in them. */
 export function chartOf(projectors: readonly NodeView<'projector'>[], before: NodeView | null): ChartPicture {
   const isSeen = (role: Role) => projectors.some((node) => roleOf(node) === role)
   const roles: readonly Role[] = [

@@ -1,5 +1,5 @@
-// What did not happen, and why: a client without an answer, a read model without an event, and a read that did not show
-// what its client had written.
+// "Why not" explanations: a client with no reply, a read model that lacks an event, and a read that missed its client's
+// own write.
 
 import {
   type Fact,
@@ -32,7 +32,7 @@ export function whyNot(view: PictureView): readonly WhyNotQuestion[] {
   ]
 }
 
-// Answers that do not come.
+// Missing replies.
 
 function answerOf(view: PictureView, { id, client }: Operation): Answer {
   const { memory } = nodeNamed(view, client, 'client')
@@ -74,7 +74,7 @@ function whyUnanswered(view: PictureView, client: string, { server, n }: ClientM
   return [`${client}’s request or ${server}’s response was lost, and ${client} cannot tell which`]
 }
 
-// Events that a read model does not have.
+// Events missing from a read model.
 
 function lackQuestions(view: PictureView, projector: Projector): readonly WhyNotQuestion[] {
   const { id, disk } = projector
@@ -124,7 +124,7 @@ function lackFacts(view: PictureView, { id, disk }: Projector, n: number): reado
   ]
 }
 
-// Reads that did not show what their client had written.
+// Reads that missed their client's own write.
 
 function staleQuestions(view: PictureView): readonly WhyNotQuestion[] {
   const { truth } = view

@@ -1,4 +1,5 @@
-// English for what the writer, projectors, clients and the observer note. Each decision says why.
+// The English text for the notes of the writer, projectors, clients and observer. The note for a decision gives its
+// reason.
 
 import {
   CLIENT_NOTES,
@@ -67,7 +68,7 @@ export const notes = {
   'isShown(key, value, server)': '{server} tells {node} that {key} is {value}',
   'queued(length)': '{node} queues the request until its previous one completes. Queue length: {length}',
 
-  // The world
+  // The observer
   'truth(key, value)': 'According to the log, {key} is now {value}',
   'staleRead(client, shown, count, behindUs)':
     '{client} read {shown}, a stale value: it lacks {count:events}, acknowledged up to {behindUs:ms} before',
@@ -111,7 +112,7 @@ export const words = defineWords({ notes, reasons, rules, timers })
 
 const inHue = (hue: Hue) => () => ({ style: 'follows', hue }) as const
 
-/** A read model has another hue on its lane while it is rebuilt, and none while it is stopped. */
+/** A read model's lane has a different hue while it rebuilds, and no hue while it is stopped. */
 export const lane: Sim['lane'] = noteReader<EventsSystem['notes']>(words).matchNotes({
   writerStarts: inHue(1),
   starts: inHue(2),

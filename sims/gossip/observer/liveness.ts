@@ -1,5 +1,5 @@
-// Checks that no member keeps a wrong belief for longer than the protocol allows. Time counts from the last change to that
-// belief or the last intervention, and nothing is judged while a fault other than a crash is active.
+// Checks that no member keeps a wrong entry for longer than the protocol allows. Time counts from the last change to
+// that entry or the last intervention. The check is skipped while any fault other than a crash is active.
 
 import { atFarthest, nodesRunning } from '../../../src/kit/index.ts'
 import type { Report, World } from '../system.ts'

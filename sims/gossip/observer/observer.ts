@@ -1,4 +1,5 @@
-// Compares what members believe with what is really so, and measures what the difference costs clients.
+// Compares the members' lists with the actual state of the cluster, and measures the effect of stale entries on
+// clients.
 
 import * as kit from '../../../src/kit/index.ts'
 import { overrides } from '../protocol/membership.ts'
@@ -6,20 +7,22 @@ import type { ClientMemory, Entry, MemberMemory, Report, System, World } from '.
 import { type Claim, type Source, traceEntry } from './claims.ts'
 import { checkLiveness } from './liveness.ts'
 
-/** What the observer last saw of a running member. */
+/** The observer's last snapshot of a running member. */
 interface Seen extends Pick<MemberMemory, 'changeCount' | 'sentCount' | 'periodCount'> {
   entries: Record<kit.NodeId, Entry>
   changedUs: Record<kit.NodeId, number>
   orderedUs: number
-  /** By member: where this one's latest accusation of it came from. */
+  /** By accused member: the source of this member's latest accusation of it. */
   sources: Record<kit.NodeId, Source>
 }
 
-/** The delays count from the crash, and are null until they are over. */
+/**
+ * A crash and its detection. The delays count from the crash, and are null until detection or dissemination completes.
+ */
 export interface Crash {
   readonly member: kit.NodeId
   readonly atUs: number
-  /** How many running members list it as dead. */
+  /** The number of running members that list the crashed member as dead. */
   informed: number
   detectedAfterUs: number | null
   spreadAfterUs: number | null
@@ -99,7 +102,7 @@ function observeMember(
     periodCount: 0,
   }
   const seen = truth.members[id]
-  // A period ends in an event of its own, so a change that comes with it is the result of a probe.
+  // A period ends in its own event, so a list change in that same event must come from a failed probe.
   const isProbed = memory.periodCount !== seen.periodCount
   truth.messages += memory.sentCount - seen.sentCount
   truth.periods += memory.periodCount - seen.periodCount

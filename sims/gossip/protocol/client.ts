@@ -52,12 +52,12 @@ export const client = kit.retryingClient<System, Task>({
   },
 })
 
-/** The member whose reply it is waiting for. */
+/** The member whose reply the client is waiting for. */
 export function awaitedBy({ isLookingUp, registry, target }: ClientMemory): kit.NodeId {
   return isLookingUp || target === null ? registry : target
 }
 
-/** If the previous lookup got no reply, it asks the next member. */
+/** Requests the instance list. Moves on to the next member if the previous lookup got no reply. */
 function lookUp(memory: ClientMemory, ctx: Ctx): void {
   const members = ctx.group('member')
   if (memory.isLookingUp) memory.registry = members[(members.indexOf(memory.registry) + 1) % members.length]!

@@ -24,14 +24,14 @@ export const member: Process<object, MemberMemory, Message, System> = {
     const { periodUs, syncEveryUs } = ctx.settings
     const everyone = ctx.group('member')
     const isRestart = ctx.now() > 0
-    // Members are not synchronized. One that restarts asks a peer for the current list at once.
+    // Members are not synchronized. A restarted member requests the current list from a peer immediately.
     ctx.setTimer('period', periodUs * (0.1 + ctx.random('period offset')))
     ctx.setTimer('sync', isRestart ? 0 : syncEveryUs * (0.5 + ctx.random('sync offset') / 2))
     if (isRestart) ctx.note('restarts')
     return {
       members: Object.fromEntries(everyone.map((id) => [id, createEntry(id, 'alive', 0)])),
       transmissions: {},
-      // A late ack from before a crash must not match.
+      // Start from the clock, so that a late ack from before a crash cannot match.
       seq: ctx.now(),
       awaited: [],
       isOrdered: false,
@@ -64,7 +64,7 @@ export const member: Process<object, MemberMemory, Message, System> = {
       ctx.setTimer('sync', ctx.settings.syncEveryUs)
     } else onSuspicionTimeout(memory, timer.slice('suspect '.length), ctx)
   },
-  // The current period is cut short, so its probe proves nothing and is dropped.
+  // A probe ordered by the user cuts the current period short, so the pending probe proves nothing and is dropped.
   onOrder({ memory }, { name, target }, ctx) {
     if (name === 'probe' && ctx.peers.includes(String(target))) startPeriod(memory, String(target), ctx)
     else ctx.note('orderUnknown', name)
@@ -97,7 +97,7 @@ function pickTargets(memory: MemberMemory, ordered: NodeId | null, ctx: Ctx): No
   return memory.upcoming.splice(0, 1)
 }
 
-/** Moves up to `count` random candidates out of the list. */
+/** Removes up to `count` random candidates from the list and returns them. */
 function sample(candidates: NodeId[], count: number, purpose: string, ctx: Ctx): NodeId[] {
   const picked: NodeId[] = []
   while (picked.length < count && candidates.length > 0)

@@ -19,7 +19,7 @@ export function overrides(a: Entry, b: Entry): boolean {
   return (a.incarnation - b.incarnation || PRECEDENCE[a.status] - PRECEDENCE[b.status]) > 0
 }
 
-/** A probe of this member has failed. */
+/** Handles a failed probe of `member`: suspects it, or declares it dead if suspicion is off. */
 export function suspect(memory: MemberMemory, member: NodeId, ctx: Ctx): void {
   const { status, incarnation } = memory.members[member]!
   if (status !== 'alive') return ctx.note('stillSilent', member, status)
@@ -61,7 +61,10 @@ function suspectedStatus(ctx: Ctx): Status {
   return ctx.settings.suspicionUs === 0 ? 'dead' : 'suspect'
 }
 
-/** The updates for one message, least spread first. An accused recipient always hears of it, so that it can refute. */
+/**
+ * The updates to piggyback on one message, least transmitted first. An accused recipient always gets its own entry, so
+ * that it can refute.
+ */
 export function takeUpdates(
   { members, transmissions }: MemberMemory,
   to: NodeId,
@@ -83,7 +86,9 @@ export function takeUpdates(
   return updates
 }
 
-/** Peers take turns, dead ones included: after a partition, nothing else would reconnect the two sides. */
+/**
+ * Syncs with the peers round robin, including dead ones: after a partition, nothing else would reconnect the two sides.
+ */
 export function startSync(memory: MemberMemory, ctx: Ctx): void {
   const peers = ctx.broken.neverContactsDead === true ? livePeers(memory, ctx) : ctx.peers
   if (peers.length === 0) return

@@ -37,7 +37,7 @@ const declaredDead = (story: Story) =>
     ? findNote(story, 'declaresDead', { node: 'n1', member: 'n4' })
     : null
 
-/** The ping is dropped half way. */
+/** The row at which n1's ping to n4 is dropped in flight, or null. */
 function pingDropped(story: Story): kit.Row | null {
   const pinged = findNote(story, 'pings', { node: 'n1', member: 'n4' })
   return isCut(story) && pinged?.atUs === PROBE_MS * kit.MS ? story.at(pinged.atUs + 10 * kit.MS) : null

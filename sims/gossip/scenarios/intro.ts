@@ -29,7 +29,10 @@ const unanswered = (story: Story) =>
 const knownBy = (story: Story, count: number) =>
   detected(story) && findNote(story, 'spreads', { count, total: SIZE - 1 })
 
-/** The note, if that member got the news by gossip rather than from its own probe. */
+/**
+ * The note in which the `count`-th member learns of the crash. Null unless it learned by gossip rather than from its
+ * own probe.
+ */
 function gossipedTo(story: Story, count: number): kit.ToldMoment | null {
   const spread = isSwim(story) ? knownBy(story, count) : null
   return spread && story.first('hears', ({ row }) => row === spread.row)

@@ -11,7 +11,7 @@ const isCaching = ({ settings }: Story) => Number(settings.cacheTtlUs) > 0
 const allKnow = (story: Story) =>
   firstFalsePositive(story) === null ? findNote(story, 'spreads', { member: 'n3', count: 2 }) : null
 
-/** The first request that is sent to the crashed n3 after `fromUs` times out. */
+/** The timeout of the first request sent to the crashed n3 after `fromUs`, or null. */
 function timesOut(story: Story, fromUs: number): kit.StoryNote | null {
   const sent = story.first('misrouted', ({ fields }) => fields.member === 'n3', fromUs)
   return sent && story.first('givesUp', ({ fields }) => fields.member === 'n3', sent.atUs)

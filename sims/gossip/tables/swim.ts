@@ -8,7 +8,7 @@ import type { MemberMemory } from '../system.ts'
 const PERIOD_US = 200 * kit.MS
 const LOSS = 0.05
 const HELPERS = 3
-/** Full syncs are out of the way, and no suspect is declared dead, so the cluster keeps its size. */
+/** Full syncs are effectively disabled, and no suspect is ever declared dead, so the cluster keeps its size. */
 const SETTINGS = {
   probing: 'random',
   periodUs: PERIOD_US,
@@ -52,7 +52,7 @@ function createCluster(
   })
 }
 
-/** n1 crashes just as all members start a period. */
+/** The number of periods until n1 is first suspected, if it crashes just as all members start a period. */
 function periodsUntilSuspected(size: number, seed: number): number {
   const nodes = kit.numberedNodes('n', size, 'member').map(({ id }) => id)
   const align: kit.Intervention = {

@@ -13,7 +13,7 @@ const STATES: Readonly<Record<Status, NonNullable<kit.PartValue['state']>>> = {
   suspect: 'pending',
   dead: 'stale',
 }
-/** The order of a list, so that a card with room for only a few entries shows those that matter. */
+/** The sort order of entries, so that a card with room for only a few shows the most important ones. */
 const URGENCY: Readonly<Record<Status, number>> = { suspect: 0, dead: 1, alive: 2 }
 
 export function listedAs({ members }: MemberMemory, status: Status): kit.NodeId[] {

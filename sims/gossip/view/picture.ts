@@ -1,4 +1,4 @@
-// SWIM as pictures: a card for each node, and a table of every member's list.
+// Draws the system: a card for each node, and a table of every member's list.
 
 import * as kit from '../../../src/kit/index.ts'
 import type { PictureView } from '../system.ts'

@@ -1,4 +1,4 @@
-// Why a member is suspected, listed as dead or still trusted, and why a client uses an instance that cannot answer.
+// Explains why a member is listed as suspect, dead or still alive, and why a client uses an instance that cannot reply.
 
 import * as kit from '../../../src/kit/index.ts'
 import type { Source } from '../observer/claims.ts'
@@ -89,7 +89,7 @@ function explainDeaf({ id, memory: { members } }: Running, peers: readonly Runni
     : `${id} can send but hears no acks, so it accuses healthy peers. It never hears that it is accused, so it cannot refute`
 }
 
-/** One member speaks for a cut link, or for its side of a partition. */
+/** Explains a cut link or a partition. Only one member per link, or per side, shows the explanation. */
 function explainCut({ id, memory }: Running, peers: readonly Running[], view: PictureView): string | null {
   const isApart = (a: kit.NodeId, b: kit.NodeId): boolean => kit.isApart(view, a, b)
   const ids = peers.map((peer) => peer.id)
@@ -101,7 +101,7 @@ function explainCut({ id, memory }: Running, peers: readonly Running[], view: Pi
     return view.settings.indirectProbes > 0
       ? `Direct pings between ${id} and ${link} fail, but a probe still succeeds if a helper relays the ack`
       : `Indirect probes are off, so every probe between ${id} and ${link} fails. Refutations travel through other members`
-  // A member that is cut off from everyone has its own reason.
+  // A member that is cut off from all others gets a separate explanation.
   const behind = far.filter(
     (peer) => !bridged.includes(peer) && ids.some((other) => other !== peer && !isApart(peer, other)),
   )

@@ -1,5 +1,5 @@
-// What a scheme of placement promises, checked on every layout that is announced: against what the settings ask for,
-// not against what the layout says of itself.
+// Checks the guarantees of the placement scheme on every announced layout. The checks use the requested settings, not
+// the layout's own fields, which a disabled rule can change.
 
 import { FAIR_TOKENS } from '../guaranteeLimits.ts'
 import { copiesIn, keysOf, type Layout, ownersOf, placementOf, type View } from '../protocol/layout.ts'
@@ -11,7 +11,7 @@ import { schemeOf } from '../protocol/placement/schemes.ts'
 import type { Report } from '../system.ts'
 import type { Asked, Truth } from './truth.ts'
 
-/** What a node of weight 1 may own at most, in fair shares. */
+/** The maximum share of a node of weight 1 or more, as a multiple of its fair share. */
 const FAIR_AT_MOST = 2
 
 export function checkLayout(truth: Truth, view: View, asked: Asked, report: Report): void {
@@ -20,7 +20,7 @@ export function checkLayout(truth: Truth, view: View, asked: Asked, report: Repo
   if (before === now) return
   const keys = keysOf(now)
   if (before !== null) countMoves(truth, view.was ?? before, now, keys, report)
-  // Between two epochs that nobody took up after each other a person may have dealt parts by hand.
+  // Compare consecutive epochs only: in a skipped epoch, the user may have reassigned partitions manually.
   if (before !== null && view.epoch === truth.epoch + 1) checkLeastMoved(before, now, keys, asked, report)
   checkFairShares(now, asked, report)
   checkLids(now, asked, report)
@@ -36,7 +36,7 @@ function countMoves(truth: Truth, was: Layout, now: Layout, keys: readonly strin
   report.note('changesHands', truth.moved, keys.length)
 }
 
-/** No key moves between two nodes that stay as they are, if that is what the scheme promises. */
+/** Checks that no key moves between two unchanged nodes, if the scheme guarantees minimal movement. */
 function checkLeastMoved(
   before: Layout,
   now: Layout,
@@ -54,7 +54,7 @@ function checkLeastMoved(
   }
 }
 
-/** Who came, who went, and who weighs something else. */
+/** The nodes that joined, left or changed their weight. */
 function changedMembers(before: Layout, now: Layout): ReadonlySet<string> {
   const weightIn = ({ members }: Layout, id: string) => members.find((member) => member.id === id)?.weight
   const ids = [...before.members, ...now.members].map(({ id }) => id)
@@ -79,7 +79,7 @@ function checkFairShares(now: Layout, asked: Asked, report: Report): void {
   })
 }
 
-/** Mirrokni et al.: no node holds more parts than its lid. */
+/** Bounded loads (Mirrokni et al.): no node may hold more partitions than its load limit. */
 function checkLids(now: Layout, asked: Asked, report: Report): void {
   if (asked.scheme !== 'bounded' || now.scheme !== 'bounded') return
   const lids = lidsOf(now.members, now.parts, asked.epsilon)
@@ -92,7 +92,7 @@ function checkLids(now: Layout, asked: Asked, report: Report): void {
   })
 }
 
-/** Copies stand on different domains as long as there are as many. */
+/** Checks that a key's replicas are in different failure domains, as far as there are enough domains. */
 function checkApart(now: Layout, keys: readonly string[], asked: Asked, report: Report): void {
   const copies = copiesIn(now)
   if (!asked.isSpread || copies < 2) return

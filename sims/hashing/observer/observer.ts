@@ -1,5 +1,5 @@
-// Checks the promises after every event: what clients were told against what is on the disks, and every view that is
-// announced against what its scheme promises.
+// Checks the guarantees after every event: acknowledged writes against the disks, and each announced view against the
+// guarantees of its placement scheme.
 
 import {
   ALL_COPIES_LOST,
@@ -69,7 +69,7 @@ export const observer: Observer = {
   },
 }
 
-/** Between two events a node may crash. */
+/** Copies a node's counters, and moves them into `past` when it crashes, so that the totals survive the crash. */
 function watchTally({ tallies, past }: Truth, node: number, memory: Partial<Tally> | null): void {
   const own = tallies[node]!
   for (const what of COUNTED) {
@@ -80,7 +80,7 @@ function watchTally({ tallies, past }: Truth, node: number, memory: Partial<Tall
 
 const COUNTED = ['takenBytes', 'forwarded', 'hits', 'reads'] as const
 
-/** What all nodes have ever counted, whatever became of them. */
+/** A counter's total over all nodes, including counts from before crashes. */
 export function totalOf({ tallies, past }: Truth, what: (typeof COUNTED)[number]): number {
   return tallies.reduce((sum, own) => sum + own[what], past[what])
 }
@@ -92,8 +92,9 @@ function isStore({ nodes }: Truth): boolean {
 // Views.
 
 /**
- * A layout is checked against the settings it was planned with. Moving a part by hand, finishing a move and recovering
- * a view all reuse an earlier plan; the directory applies newer settings at its next tick.
+ * Records the settings that each layout was planned with, so that it is checked against those. Reassigning a partition
+ * manually, finishing a rebalancing and recovering a view all reuse an earlier plan. The directory applies newer
+ * settings at its next tick.
  */
 function watchDirectory(truth: Truth, world: WorldView, { disk }: NodeView<'directory'>): void {
   const { view } = disk
@@ -131,7 +132,7 @@ function watchNode(
   memo.up = view.up
   memo.born = disk.born
   memo.epoch = epoch
-  // Copies go only with a node's power, its disk, or a view that says they are others' now.
+  // A replica can lose data only through a crash, a lost disk or a new view, so checking on those changes is enough.
   checkAllKept(truth, world, report)
   if (truth.layout === null || (truth.wipes === 0 && epoch <= 1)) return
   for (const key of listLostKeys(world.nodes, truth.layout)) {
@@ -150,14 +151,14 @@ function watchDepartures({ departures }: Truth, world: WorldView, map: View | nu
   }
 }
 
-/** A member that finds itself removed without having left asks for its place back. */
+/** Records when a member finds that it was removed without having left, at which point it asks to rejoin. */
 function watchMembership(truth: Truth, nowUs: number, { id, disk }: NodeView<'store'>, memo: NodeMemo): void {
   const isIn = disk.view !== null && isMember(disk.view.now, id)
   if (memo.isMember && !isIn && disk.view !== null && !disk.hasLeft) truth.rejoinUs[id] = nowUs
   memo.isMember = isIn
 }
 
-/** One view an epoch: then all who go by it agree on every key. */
+/** Checks that each epoch has exactly one view, so that all nodes in that epoch agree on the owners of every key. */
 function watchView(truth: Truth, world: WorldView, view: View | null, node: string, report: Report): void {
   if (view === null || !knowsPlaces(view.now)) return
   const name = `e${view.epoch}`
@@ -173,7 +174,7 @@ function watchView(truth: Truth, world: WorldView, view: View | null, node: stri
   truth.epoch = view.epoch
 }
 
-// Views never change, so each is read once.
+// Views are immutable, so each one is hashed only once.
 const PRINTS = new WeakMap<View, number>()
 
 function printOf(view: View): number {
@@ -184,9 +185,11 @@ function printOf(view: View): number {
   return print
 }
 
-// What clients were told.
+// Replies to clients.
 
-/** The order of writes, said a second time: a store that compares wrongly is not judged by its own comparison. */
+/**
+ * The order of writes. Deliberately reimplemented here, so that a bug in the store's own comparison cannot hide itself.
+ */
 function isLater(a: Rec | null, b: Rec | null): boolean {
   if (a === null || b === null) return a !== null
   return a.version > b.version || (a.version === b.version && a.tag > b.tag)
@@ -199,7 +202,7 @@ function checkAllKept(truth: Truth, world: WorldView, report: Report): void {
   }
 }
 
-/** Nodes whose disk has this write of the key, or a newer one. */
+/** The number of nodes whose disk has this write of the key, or a newer one. */
 function holdersOf({ nodes }: WorldView, key: string, rec: Rec): number {
   let holders = 0
   for (const { process, disk } of nodes)
@@ -207,7 +210,9 @@ function holdersOf({ nodes }: WorldView, key: string, rec: Rec): number {
   return holders
 }
 
-/** It is nobody's fault if as many disks were lost as had it. */
+/**
+ * Records a lost write. It is not a violation if as many disks were lost as held the write when it was acknowledged.
+ */
 function lose(truth: Truth, world: WorldView, key: string, acked: Acked, report: Report): void {
   const { operation, rec, holders, wipes } = acked
   const text = `${key}=${rec.value}`
@@ -225,12 +230,12 @@ function watchClient(
   const { memory } = view
   if (memory === null) return
   const { finished, task } = memory
-  // Caches go by no view: there, what clients go by is what has been announced.
+  // Caches have no views, so in a cache tier the clients' views are checked instead.
   if (!isStore(truth)) watchView(truth, world, memory.view, view.id, report)
   if (finished !== null && finished.operation !== memo.finished) {
     memo.finished = finished.operation
     const operation = world.history[finished.operation]!
-    // What a client answers itself begins and ends in one event.
+    // A read from the client-side cache begins and ends in the same event.
     if (memo.operation !== operation.id) setFloor(truth, { ...operation, names: finished.names }, memo)
     onEnded(truth, world, operation, finished, memo, report)
   }
@@ -239,7 +244,10 @@ function watchClient(
   setFloor(truth, task, memo)
 }
 
-/** What a read is to find at least. Names that a post was not written under before lack what it had then. */
+/**
+ * Records the oldest write that a read may return. A salted name can lack writes that were made before it came into
+ * use.
+ */
 function setFloor(
   { acked }: Truth,
   { f, key, names }: Pick<Task, 'key' | 'names'> & Pick<Operation, 'f'>,
@@ -281,7 +289,7 @@ function onAcked(
   for (const each of f === 'both' ? names : [key]) report.note('truth', each, Number(value))
 }
 
-/** A read may tell nothing older than what some client had been told of before it began. */
+/** A read must not return anything older than the last write acknowledged before it began. */
 function checkFresh(
   truth: Truth,
   world: WorldView,
@@ -308,7 +316,10 @@ function markStale(truth: Truth, world: WorldView, { id, result }: Operation, ex
   markWrong(truth, world, answer, allowedBecause(whyNotFresh(world.settings)))
 }
 
-/** Reads are sure to meet a write if all layouts since were such, no disk was lost, and nobody asked for less. */
+/**
+ * Whether this read is guaranteed to see the write: every layout since had overlapping quorums, no disk was lost, and
+ * no setting weakens freshness.
+ */
 function isPromised(truth: Truth, world: WorldView, { invokedUs }: Operation, floor: Acked): boolean {
   const { clientCacheUs } = world.settings
   const isLoose = truth.layout === null || !isOverlapping(truth.layout) || truth.loose !== floor.loose

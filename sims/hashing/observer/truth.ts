@@ -1,18 +1,17 @@
-// What the observer knows and no node can: which writes clients were told of, whether disks were lost since, and what
-// each epoch was announced to be.
+// The observer's global state: acknowledged writes, disks lost since then, and the view announced for each epoch.
 
 import type { EventRef, WrongOperation } from '../../../src/kit/index.ts'
 import type { Layout } from '../protocol/layout.ts'
 import type { Rec } from '../protocol/state.ts'
 import type { StoreSettings } from '../settings.ts'
 
-/** The newest write of a key that its client was told of. */
+/** The newest acknowledged write of a key. */
 export interface Acked {
   readonly rec: Rec
   readonly operation: number
-  /** How many nodes had it when the client was told. */
+  /** The number of nodes that held the write when it was acknowledged. */
   readonly holders: number
-  /** How many disks had been lost by then, and how many layouts announced under which a read may miss a write. */
+  /** The values of `Truth.wipes` and `Truth.loose` when the write was acknowledged. */
   readonly wipes: number
   readonly loose: number
 }
@@ -24,12 +23,12 @@ export interface NodeMemo {
   isMember: boolean
 }
 
-/** What a node counts in its memory, and forgets in a crash. */
+/** A node's in-memory counters, which a crash resets. */
 export interface Tally {
-  /** Of a store: what it took over from others, and requests that it handed on. */
+  /** For a storage node: bytes received in rebalancing, and requests forwarded. */
   takenBytes: number
   forwarded: number
-  /** Of a cache: reads answered from memory, and all. */
+  /** For a cache: reads served from memory, and all reads. */
   hits: number
   reads: number
 }
@@ -39,49 +38,56 @@ export function emptyTally(): Tally {
 }
 
 export interface ClientMemo {
-  /** Operations under way and ended, by their ids in the history; -1 for none. */
+  /** The history ids of the current operation and the last finished one, or -1 for none. */
   operation: number
   finished: number
-  /** What the names that are read had at least when the operation began. */
+  /** The last write acknowledged before the current read began, or null. */
   floor: Acked | null
-  /** It was written under another name of the post, which the name that is read need not have. */
+  /** Whether `floor` was written under a different salted name, so that the name being read need not have it. */
   isOtherName: boolean
 }
 
-/** What the settings asked of placement when a view was made. */
+/** The placement settings that were in effect when a view was planned. */
 export type Asked = Pick<StoreSettings, 'scheme' | 'tokens' | 'epsilon' | 'isSpread' | 'apart'>
 
 export interface Truth {
-  /** By index of the node; null for nodes of another kind. */
+  /** By node index. Null for nodes of another kind. */
   nodes: (NodeMemo | null)[]
   clients: (ClientMemo | null)[]
-  /** What each node has counted in this life, and what all had in those that are over. */
+  /** Each node's counters since its last boot. `past` sums the counters from before all crashes. */
   tallies: Tally[]
   past: Tally
   acked: Record<string, Acked>
-  /** Disks lost so far, and layouts announced under which a read may miss a write. */
+  /** The number of disks lost so far, and of announced layouts whose quorums do not overlap. */
   wipes: number
   loose: number
-  /** By "e" and the number: what the epoch's view says. */
+  /** The hash of each epoch's view, keyed by "e" plus the epoch. */
   views: Record<string, number>
-  /** The epoch on the directory's disk; and by "e" and the number, what was asked when it came there. */
+  /**
+   * The epoch on the directory's disk. `asked` holds the settings that each epoch was planned with, keyed by "e" plus
+   * the epoch.
+   */
   planned: number
   asked: Record<string, Asked & { readonly plan: string }>
-  /** When nodes last were to answer for keys on their way that there is nothing; -1 for never. */
+  /**
+   * The last time at which the `meanwhile` setting was 'miss' (reads of moving keys return nothing), or -1 for never.
+   */
   missUs: number
   /** The latest epoch announced, and its layout. */
   epoch: number
   layout: Layout | null
   /** The layout before the latest change; null if there has been none. */
   before: Layout | null
-  /** Of the latest change of layout: keys whose first node is another, all keys, and the least that had to move. */
+  /**
+   * For the latest layout change: the keys whose primary changed, all keys, and the minimum fraction that had to move.
+   */
   moved: number
   keys: number
   ideal: number
   /** Keys that changed owner, summed over all changes. */
   totalMoved: number
   firstKeyLoss: EventRef | null
-  /** Keys that once had no copy left, even if a client has written them since. */
+  /** Keys that at some point had no replica left, even if a client has rewritten them since. */
   everLost: Record<string, true>
   /** Nodes that have been in any cluster map. */
   everMember: Record<string, true>

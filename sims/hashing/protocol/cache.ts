@@ -1,6 +1,6 @@
-// A cache: a node that remembers what the database has, as memcached does. It knows no views and asks nobody but the
-// database; whoever asks it for a key gets what it has, and what it has not it fetches. A write goes through to the
-// database. When it crashes it has forgotten everything, and nothing is lost but time.
+// An in-memory cache in front of the database, like memcached. It has no cluster view and talks only to the database.
+// It serves any key, and loads missing ones from the database. Writes are write-through. A crash empties the cache but
+// loses no data.
 
 import type { NodeId, NodeState } from '../../../src/kit/index.ts'
 import type { Ctx, Process } from '../system.ts'
@@ -8,7 +8,7 @@ import type { Get, Loaded, Put } from './messages.ts'
 import { counted, type Pace, STILL } from './pace.ts'
 import { countServed, type Rec, recordOf } from './state.ts'
 
-/** A client that waits for the database. */
+/** A client request that is waiting for the database. */
 export interface Miss {
   readonly op: number
   readonly request: Get | Put
@@ -20,7 +20,7 @@ export interface CacheMemory {
   lastOp: number
   served: number
   servedPace: Pace
-  /** Reads answered from memory, and all. */
+  /** Reads served from memory (`hits`), and all reads (`reads`). */
   hits: number
   reads: number
   hitPace: Pace
@@ -30,7 +30,7 @@ export interface CacheMemory {
 type State = NodeState<object, CacheMemory>
 type CacheCtx = Ctx<object>
 
-/** More requests than this do not wait for the database; their clients ask again. */
+/** The limit on requests waiting for the database. The oldest are dropped, and their clients retry. */
 const MAX_MISSES = 200
 
 export const cache: Process<object, CacheMemory> = {
@@ -66,7 +66,7 @@ export const cache: Process<object, CacheMemory> = {
       case 'Ping':
         return ctx.send(from, { type: 'Pong' })
       case 'View':
-        // It has no use for views, but the directory need not tell it again.
+        // A cache ignores views, but acknowledges them so that the directory stops resending.
         return ctx.send(from, { type: 'ViewSeen', epoch: message.epoch })
       default:
         return ctx.note('notForMe', from, message.type)
@@ -116,7 +116,7 @@ function onLoaded({ memory }: State, m: Loaded, ctx: CacheCtx): void {
   answer(miss.request, recordOf(m), ctx)
 }
 
-/** epoch 0: a cache does not know any. */
+/** Replies to the client with epoch 0, because a cache has no view. */
 function answer({ type, n, key, client }: Get | Put, rec: Rec, ctx: CacheCtx): void {
   if (type === 'Get') ctx.send(client, { type: 'Got', n, key, epoch: 0, ...rec })
   else ctx.send(client, { type: 'Done', n, key, version: rec.version, epoch: 0 })

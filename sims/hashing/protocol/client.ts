@@ -1,6 +1,6 @@
-// A client: it works out by its own view who has the key, and asks there. One operation at a time, asked again with the
-// same number until it is answered. A write first asks for the newest version and then writes the next one under a tag
-// of its own: sent again it is the same write, and a copy that comes late is older than what came after it.
+// The client routes each request to the key's owner according to its own view (cluster map). It runs one operation at a
+// time, and retries with the same request number. A write first reads the latest version, then writes the next version
+// with a unique tag. A retry is therefore idempotent, and a delayed duplicate cannot overwrite a later write.
 
 import { type NodeId, type Order, ownValue, think } from '../../../src/kit/index.ts'
 import type { Process } from '../system.ts'
@@ -25,7 +25,7 @@ export const client: Process<object, ClientMemory> = {
     return {
       view: null,
       located: {},
-      // Numbers begin above all that were used before a crash.
+      // Start from the clock, so that request numbers exceed all those used before a crash.
       n: ctx.now(),
       task: null,
       queue: [],
@@ -85,7 +85,10 @@ function onView({ memory }: State, view: View, ctx: ClientCtx): void {
   if (isFirst || isCountedAnew) ask(task, memory, ctx)
 }
 
-/** A node knows less than this client. What a client was not told either it cannot hand on. */
+/**
+ * Sends this client's view to a node with an older one. Skipped under the directory scheme, where clients lack the
+ * partition table.
+ */
 function answerAskView({ memory }: State, from: NodeId, epoch: number, ctx: ClientCtx): void {
   const { view } = memory
   if (view === null || view.epoch <= epoch || view.now.scheme === 'directory') return
@@ -98,7 +101,7 @@ function onViewTimer({ memory }: State, ctx: ClientCtx): void {
   ctx.setTimer('view', ctx.settings.clientTimeoutUs)
 }
 
-/** Whoever answers knows a newer view: it is asked for it. */
+/** If a reply carries a newer epoch, requests that view from the sender. */
 function compareEpoch({ memory }: State, from: NodeId, epoch: number, ctx: ClientCtx): void {
   const known = memory.view?.epoch ?? 0
   if (epoch <= known) return
@@ -123,7 +126,7 @@ function taskOf(order: Order, ctx: ClientCtx): Task | null {
   return keyTask(name, String(key), Number(value), ctx)
 }
 
-/** A read asks for one of a salted key's names, a write goes to all of them. */
+/** For a salted key, a read goes to one random salted name, and a write goes to all of them. */
 function keyTask(f: 'read' | 'write', key: string, value: number, ctx: ClientCtx): Task {
   const { salts, readFrom } = ctx.settings
   const length = Math.min(salts, MAX_SALTS)
@@ -147,7 +150,7 @@ function keyTask(f: 'read' | 'write', key: string, value: number, ctx: ClientCtx
   }
 }
 
-/** One after the other, and nothing holds them together: if the second cannot be written the first has been. */
+/** A non-atomic write of two keys in sequence. If the second write fails, the first remains. */
 function pairTask(key: string, other: string, value: number, ctx: ClientCtx): Task {
   const task = keyTask('write', key, value, ctx)
   return { ...task, f: 'both', key: pairName(key, other), names: [key], next: other }
@@ -162,7 +165,7 @@ function queryTask(of: string, ctx: ClientCtx): Task {
   return { ...task, f: 'query', step: 'scan', names: [], start: 0 }
 }
 
-/** One at a time: the next begins when this one has ended. */
+/** Starts the task, or queues it until the current operation ends. */
 function accept(state: State, task: Task, ctx: ClientCtx): void {
   const { memory } = state
   if (memory.task === null) return begin(state, task, ctx)
@@ -187,13 +190,13 @@ function rememberedNow({ memory }: State, { f, key }: Task, ctx: ClientCtx): Rem
   return f === 'read' && isOn && known !== undefined && known.untilUs > ctx.now() ? known : null
 }
 
-/** The cache in front: what this client has read a moment ago it does not ask for again. */
+/** Completes a read from the client-side cache, without a request. */
 function fromMemory(state: State, { value, version, tag }: Remembered, ctx: ClientCtx): void {
   ctx.note('remembers', state.memory.task!.key, value)
   end(state, 'ok', value, version, tag, ctx)
 }
 
-/** Sends what is still to be asked. */
+/** Sends the task's outstanding requests, and resets the retry timer. */
 function ask(task: Task, memory: ClientMemory, ctx: ClientCtx): void {
   const { view, n } = memory
   ctx.setTimer('retry', ctx.settings.clientTimeoutUs)
@@ -213,7 +216,10 @@ function ask(task: Task, memory: ClientMemory, ctx: ClientCtx): void {
   }
 }
 
-/** A query is asked of every node that may have something, and is as slow as the slowest of them. */
+/**
+ * Scatter-gather: sends the query to every node that may hold matching keys. It completes when the slowest node
+ * replies.
+ */
 function askAll(task: Task, view: View, n: number, ctx: ClientCtx): void {
   const query: QueryBy = task.key === 'recent' ? 'recent' : 'user'
   const nodes = nodesFor(view.was ?? view.now, query, task.key)
@@ -224,12 +230,15 @@ function askAll(task: Task, view: View, n: number, ctx: ClientCtx): void {
     if (task.heard[node] === undefined) ctx.send(node, { type: 'Scan', n, query, of: task.key, ...by })
 }
 
-/** What nodes count by different views cannot be added up. Runs with the first dice were recorded when it was. */
+/**
+ * Whether a query must use a single view, because counts made under different views cannot be summed. False for runs
+ * recorded with random stream version 1, which predate this rule.
+ */
 function isOneViewAQuery({ dice }: ClientCtx): boolean {
   return dice !== 1
 }
 
-// Answers.
+// Replies.
 
 function onGot(state: State, from: NodeId, m: Got, ctx: ClientCtx): void {
   compareEpoch(state, from, m.epoch, ctx)
@@ -243,7 +252,10 @@ function onGot(state: State, from: NodeId, m: Got, ctx: ClientCtx): void {
   end(state, 'ok', m.value, m.version, m.tag, ctx)
 }
 
-/** The next version is above that of every name the key has: names come and go. */
+/**
+ * Collects the version of each salted name. The new version must exceed all of them, because the set of names can
+ * change.
+ */
 function onVersion(task: Task, from: NodeId, m: Got, memory: ClientMemory, ctx: ClientCtx): void {
   task.heard[m.key] = m.version
   ctx.note('knowsVersion', m.key, m.version, from)
@@ -296,7 +308,7 @@ function onScanned(state: State, from: NodeId, m: Scanned, ctx: ClientCtx): void
   end(state, 'ok', total, 0, '', ctx)
 }
 
-/** No answer: another node that keeps the key, or the same again. */
+/** On timeout, retries at the key's next replica (or the same one), or gives up at the retry limit. */
 function onRetry(state: State, ctx: ClientCtx): void {
   const { memory } = state
   const { task } = memory
@@ -332,7 +344,7 @@ function end(
   if (next !== undefined) begin(state, next, ctx)
 }
 
-// Operations it sends by itself.
+// The automatic workload.
 
 function onWorkload(state: State, ctx: ClientCtx): void {
   const { workloadReads, workloadQueries, queryBy } = ctx.settings

@@ -1,4 +1,4 @@
-// What a client remembers: the view it goes by, and the operation under way. Nothing of it survives a crash.
+// A client's state: its cluster view and the operation in progress. None of it survives a crash.
 
 import type { NodeId, NodeState } from '../../../src/kit/index.ts'
 import type { Ctx } from '../system.ts'
@@ -6,28 +6,28 @@ import type { View } from './layout.ts'
 
 export interface Task {
   readonly f: 'read' | 'write' | 'both' | 'query'
-  /** A post; two posts as "post:010+post:011"; or what a query is about: "recent", "user:07". */
+  /** A post, a pair of posts such as "post:010+post:011", or a query subject such as "recent" or "user:07". */
   readonly key: string
   readonly value: number
-  /** What is asked for or written: the key, or names that it is salted with. */
+  /** The names to read or write: the key itself, or its salted names. */
   names: readonly string[]
-  /** The second of two posts, while the first is being written. */
+  /** In a two-key write, the second key while the first is being written. Otherwise null. */
   next: string | null
-  /** Asking for the newest version or for the value; writing it; counting over many nodes. */
+  /** 'get' reads the latest version or the value, 'put' writes, and 'scan' counts across nodes. */
   step: 'get' | 'put' | 'scan'
-  /** The version that is written. */
+  /** The version being written. */
   version: number
-  /** Names that are written, or nodes that have counted and what. */
+  /** The replies so far: a version or an acknowledgement by name, or a count by node for a query. */
   heard: Record<string, number>
-  /** The nodes that a query asks, once that is known. */
+  /** The nodes that a query is sent to, or null until they are chosen. */
   nodes: readonly NodeId[] | null
-  /** Which of a key's nodes is asked first: a share of their number. */
+  /** Selects the replica to try first, as a fraction of the replica count in [0, 1). */
   readonly start: number
   attempts: number
   operation: number
 }
 
-/** The operation that ended last: its id in the history, and which version of which names it read or wrote. */
+/** The most recently finished operation: its id in the history, and the names and version that it read or wrote. */
 export interface Finished {
   readonly operation: number
   readonly names: readonly string[]
@@ -35,7 +35,7 @@ export interface Finished {
   readonly tag: string
 }
 
-/** What it has read, and may answer itself from for a while. */
+/** An entry of the client-side cache, valid until `untilUs`. */
 export interface Remembered {
   readonly value: number
   readonly version: number
@@ -45,17 +45,17 @@ export interface Remembered {
 
 export interface ClientMemory {
   view: View | null
-  /** Where parts of the keys are, as the directory has said: by "p" and the part. */
+  /** Partition owners looked up at the directory, keyed by "p" plus the partition number. */
   located: Readonly<Record<string, NodeId>>
   /** Number of the latest operation. */
   n: number
   task: Task | null
   queue: Task[]
   finished: Finished | null
-  /** How many nodes its latest query asked; 0 if it has asked none. */
+  /** The number of nodes that the latest query was sent to, or 0 if there was no query. */
   shards: number
   remembered: Readonly<Record<string, Remembered>>
-  /** Counts the values it makes by itself. */
+  /** A counter for generating unique workload values. */
   made: number
 }
 

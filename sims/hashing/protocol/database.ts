@@ -1,5 +1,5 @@
-// The database behind caches: it has everything, and every request costs it more time than it costs a cache. It takes
-// one at a time, so when caches lose what they had it is what everybody waits for.
+// The database behind the caches. It holds all keys and serves one request at a time, more slowly than a cache. It
+// becomes the bottleneck when the caches lose their contents.
 
 import type { NodeId, NodeState } from '../../../src/kit/index.ts'
 import type { Ctx, Process } from '../system.ts'
@@ -8,9 +8,9 @@ import { counted, type Pace, STILL } from './pace.ts'
 import { FIRST, type Rec, recordOf } from './state.ts'
 
 export interface DatabaseDisk {
-  /** What has been written; everything else is as it was at the start. */
+  /** The keys written during the run. All others have their initial value. */
   readonly data: Readonly<Record<string, Rec>>
-  /** The number of each client's last write. */
+  /** The request number of each client's last write. */
   readonly last: Readonly<Record<NodeId, number>>
 }
 
@@ -45,7 +45,7 @@ function recordAt({ disk }: NodeState<DatabaseDisk, DatabaseMemory>, { key }: Lo
   return disk.data[key] ?? FIRST
 }
 
-/** The same write again has no further effect, nor has an old copy of one. */
+/** Applies a write, unless it is a duplicate or older than the client's last write. */
 function save(state: NodeState<DatabaseDisk, DatabaseMemory>, m: Save, ctx: Ctx<DatabaseDisk>): void {
   const { data, last } = state.disk
   const { client, n, key, value } = m

@@ -1,6 +1,7 @@
-// The directory: the one that decides who is a member and how keys are placed. It puts each view on its disk before it
-// announces it, numbers them by epochs, and tells everybody again until they say that they have it. While it is down
-// nothing changes; keys are found all the same, unless they are placed by its own table, which clients must ask for.
+// The directory decides membership and key placement. It numbers views (cluster maps) by epoch, syncs each one to disk
+// before announcing it, and resends it until every node and client acknowledges it. While the directory is down the
+// view cannot change. Clients can still route requests, except under the directory scheme, where they need its
+// partition table.
 
 import type { NodeId, NodeState, Order } from '../../../src/kit/index.ts'
 import type { Ctx, Process } from '../system.ts'
@@ -11,23 +12,23 @@ import type { Member } from './placement/placement.ts'
 import { splitAt } from './placement/ranges.ts'
 import { planLayout } from './plan.ts'
 
-/** A node that there is, whether it is a member or not. */
+/** A node that the directory knows of, whether or not it is currently a member. */
 export interface Seat extends Member {
   readonly isSpare: boolean
 }
 
 export interface DirectoryDisk {
-  /** Empty: every node there is, one to a host. */
+  /** If empty, defaults to all storage and cache nodes, each on its own host. */
   readonly seats: readonly Seat[]
   readonly view: View | null
 }
 
 export interface DirectoryMemory {
-  /** The latest epoch that each node and client says it has. */
+  /** The latest epoch that each node and client has acknowledged. */
   seen: Record<NodeId, number>
-  /** The latest epoch for which each member has all its keys. */
+  /** The latest epoch for which each member has received all its keys. */
   ready: Record<NodeId, number>
-  /** When each node last answered. */
+  /** When the last message from each node arrived. */
   heardUs: Record<NodeId, number>
   lastPingUs: number
 }
@@ -35,7 +36,7 @@ export interface DirectoryMemory {
 type State = NodeState<DirectoryDisk, DirectoryMemory>
 type DirectoryCtx = Ctx<DirectoryDisk>
 
-/** How often it looks at what is asked for, tells again who has not heard, and asks who is there. */
+/** The interval at which the directory applies changed settings, resends unacknowledged views and pings members. */
 const TICK_US = 200_000
 
 export const directory: Process<DirectoryDisk, DirectoryMemory> = {
@@ -48,7 +49,7 @@ export const directory: Process<DirectoryDisk, DirectoryMemory> = {
     const state = { disk, memory }
     if (ctx.now() === 0) ctx.write('seats', seatsOf(disk, ctx))
     if (ctx.now() === 0 && disk.view === null) announceFirst(state, ctx)
-    // A later life: what it knew is on its disk, or with the nodes.
+    // After a restart with an empty disk, recover the view from the nodes.
     else if (disk.view === null) for (const id of nodesOf(ctx)) ctx.send(id, { type: 'AskView', epoch: 0 })
     else tellEverybody(state, ctx)
     ctx.setTimer('tick', TICK_US)
@@ -138,7 +139,10 @@ function tell({ disk }: State, to: NodeId, epoch: number, ctx: DirectoryCtx): vo
 
 const WITHOUT = new WeakMap<View, View>()
 
-/** Clients are not given the directory's own table: they have to ask for what they need of it. */
+/**
+ * The view as sent to clients. Under the directory scheme it omits the partition table, so clients must look up each
+ * partition.
+ */
 export function withoutTable(view: View): View {
   if (view.now.scheme !== 'directory') return view
   let bare = WITHOUT.get(view)
@@ -150,7 +154,7 @@ export function withoutTable(view: View): View {
   return bare
 }
 
-/** Its own disk is empty, and a node remembers. */
+/** Adopts a newer view from a node, after the directory has lost its disk. */
 function recover(state: State, from: NodeId, view: View, ctx: DirectoryCtx): void {
   if (view.epoch <= (state.disk.view?.epoch ?? 0)) return
   ctx.write('view', view)
@@ -158,13 +162,13 @@ function recover(state: State, from: NodeId, view: View, ctx: DirectoryCtx): voi
   ctx.note('recovers', from, view.epoch)
 }
 
-// Changes.
+// Layout changes.
 
-/** While keys move, the layout they come from stays; only where they go is planned anew. */
+/** Announces a new layout. If a rebalancing is in progress, its source layout stays and only the target changes. */
 function change(state: State, now: Layout, ctx: DirectoryCtx): void {
   const { view } = state.disk
   if (view === null) return
-  // Caches hold nothing that would have to be moved.
+  // Caches hold no data that needs to be moved.
   const isCache = ctx.group('store').length === 0
   announce(
     state,
@@ -187,7 +191,7 @@ function letIn(state: State, id: NodeId, ctx: DirectoryCtx): void {
   changeMembers(state, inOrder([...view.now.members, memberOf(seat)], seats), ctx)
 }
 
-/** As many stay as a key has copies, whoever wants to go. */
+/** Removes members, unless that would leave fewer members than the replication factor. */
 function letGo(state: State, ids: readonly NodeId[], why: 'wish' | 'silent', ctx: DirectoryCtx): void {
   const { view } = state.disk
   if (view === null) return
@@ -199,13 +203,15 @@ function letGo(state: State, ids: readonly NodeId[], why: 'wish' | 'silent', ctx
   changeMembers(state, left, ctx)
 }
 
-/** In the order of the seats, so that who comes back takes the place it had. */
+/** Sorts members in their configured order, so that a returning node gets its old position. */
 function inOrder(members: readonly Member[], seats: readonly Seat[]): readonly Member[] {
   const place = (member: Member) => seats.findIndex(({ id }) => id === member.id)
   return [...members].sort((a, b) => place(a) - place(b))
 }
 
-/** All members have what the view gives them: the layout before is over. */
+/**
+ * Records that a member has received all its keys. Once all members have, announces a view without the previous layout.
+ */
 function onReady(state: State, from: NodeId, { epoch }: Ready, ctx: DirectoryCtx): void {
   const { memory, disk } = state
   memory.ready[from] = Math.max(memory.ready[from] ?? 0, epoch)
@@ -217,7 +223,7 @@ function onReady(state: State, from: NodeId, { epoch }: Ready, ctx: DirectoryCtx
   announce(state, { ...view, epoch: view.epoch + 1, was: null }, ctx)
 }
 
-/** Where a part of the keys is, by the table that only the directory has. */
+/** Replies with the owner of a partition, from the table that only the directory has. */
 function onLookup({ disk }: State, from: NodeId, { part }: Lookup, ctx: DirectoryCtx): void {
   const owner = disk.view?.now.deal?.owners[part]
   if (disk.view === null || owner === undefined) return ctx.note('noSuchPart', part, from)
@@ -225,7 +231,7 @@ function onLookup({ disk }: State, from: NodeId, { part }: Lookup, ctx: Director
   ctx.send(from, { type: 'Located', part, owner, epoch: disk.view.epoch })
 }
 
-// What it does by itself, and what it is told.
+// Periodic work and user orders.
 
 function tick(state: State, ctx: DirectoryCtx): void {
   const { disk, memory } = state
@@ -242,7 +248,9 @@ function tick(state: State, ctx: DirectoryCtx): void {
   lookForSilent(state, view, ctx)
 }
 
-/** What is asked for is not what is so; how parts are dealt follows from the rest. */
+/**
+ * Whether two layouts have different settings. The partition assignment is derived from those, so it is not compared.
+ */
 function isOtherwise(a: Layout, b: Layout): boolean {
   return (
     a.scheme !== b.scheme ||
@@ -264,7 +272,7 @@ function lookForSilent(state: State, view: View, ctx: DirectoryCtx): void {
   if (removeAfterUs === 0) return
   const wasAsking = ctx.now() - memory.lastPingUs < 2 * TICK_US
   memory.lastPingUs = ctx.now()
-  // Who has not been asked for a while cannot have answered.
+  // If pings have only just started or resumed, reset the timeouts: members had no chance to reply.
   if (!wasAsking) for (const { id } of view.now.members) memory.heardUs[id] = ctx.now()
   const silentUs = (id: NodeId) => ctx.now() - (memory.heardUs[id] ?? 0)
   const silent = view.now.members.filter(({ id }) => silentUs(id) > removeAfterUs).map(({ id }) => id)

@@ -1,16 +1,20 @@
-// Hinted handoff (Dynamo, SOSP 2007, §4.6): a write that one copy did not confirm is kept for it, and brought home when
-// it answers again. Hints count for no quorum; they only shorten the time in which a copy is behind.
+// Hinted handoff (Dynamo, SOSP 2007, §4.6): if a replica does not acknowledge a write, the coordinator stores a hint
+// and delivers it once the replica is reachable. Hints do not count toward a quorum. They only shorten the time for
+// which a replica is stale.
 
 import type { NodeId } from '../../../src/kit/index.ts'
 import { allOwners, ownersOf } from './layout.ts'
 import { type Hint, type Op, recordOf, type State, type StoreCtx } from './state.ts'
 
-/** How often a node tries to bring hints home. */
+/** The interval between attempts to deliver hints. */
 const TRY_EVERY_US = 250_000
-/** More than this it does not keep for others. */
+/** The maximum number of hints that a node stores. The oldest are dropped. */
 const MAX_HINTS = 200
 
-/** Operations that some copy has not confirmed for long enough are over; writes leave it a hint. */
+/**
+ * Expires operations that are past their deadline. A completed write leaves a hint for each replica that did not
+ * acknowledge it.
+ */
 export function onOpsTimer(state: State, ctx: StoreCtx): void {
   const { memory, disk } = state
   const over = memory.ops.filter(({ dueUs }) => dueUs <= ctx.now())
@@ -45,7 +49,7 @@ export function onHintsTimer({ disk }: State, ctx: StoreCtx): void {
   if (hints.length > 0) ctx.setTimer('hints', TRY_EVERY_US)
 }
 
-/** The node that a hint was for has stored it. */
+/** Deletes a hint after its target node has acknowledged it. */
 export function onHintStored({ disk, memory }: State, from: NodeId, id: number, ctx: StoreCtx): void {
   const left = disk.hints.filter((hint) => hint.id !== id || hint.to !== from)
   if (left.length === disk.hints.length) return ctx.note('lateAnswer', from)

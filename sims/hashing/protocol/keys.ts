@@ -1,9 +1,9 @@
-// What is stored: posts, numbered in the order in which they were written. Each belongs to a user, each user lives in a
-// region, and by which of these the posts are placed is a choice that decides both balance and what a query costs.
+// The stored data: posts, numbered in the order they were written. Each post belongs to a user, and each user to a
+// region. The choice of partition key determines both load balance and query cost.
 
 import type { Plan } from '../../../src/kit/index.ts'
 
-/** What of a post decides where it is placed. */
+/** The attribute of a post that serves as its partition key. */
 export type PartitionBy = 'post' | 'user' | 'region' | 'day'
 
 /** A query: all posts of a user, or the latest tenth of all posts. */
@@ -11,24 +11,24 @@ export type QueryBy = 'user' | 'recent'
 
 const POSTS_PER_USER = 5
 const DAYS = 10
-/** Copies under other names that a celebrity's post can be spread over. */
+/** The maximum number of salted names for the hot key. */
 export const MAX_SALTS = 8
 
 export function postName(index: number): string {
   return `post:${String(index).padStart(3, '0')}`
 }
 
-/** The number of a post; a salted name is that of the post it stands for. */
+/** The number of a post. A salted name has the number of its original post. */
 export function postIndex(key: string): number {
   return Number(key.slice(5, 8))
 }
 
-/** "post:033~2": the same post under another name, and so perhaps in another place. 0 is the post itself. */
+/** A salted name such as "post:033~2", which may hash to a different node. Salt 0 gives the original key. */
 export function salted(key: string, salt: number): string {
   return salt === 0 ? key : `${key}~${salt}`
 }
 
-/** "post:010+post:011": two posts that are to change together. */
+/** The name of a two-key write, such as "post:010+post:011". */
 export function pairName(key: string, other: string): string {
   return `${key}+${other}`
 }
@@ -37,12 +37,12 @@ export function pairOf(name: string): readonly string[] {
   return name.split('+')
 }
 
-/** The post that everybody wants to read, if there is a celebrity. */
+/** The hot key, if the workload has one. */
 export function celebrity(posts: number): string {
   return postName(Math.floor(posts / 3))
 }
 
-/** Every key that is there at the start: the posts, and the celebrity's other names. */
+/** All keys that exist at the start: the posts, and the salted names of the hot key. */
 export function allKeys(posts: number): readonly string[] {
   const names = Array.from({ length: posts }, (_, i) => postName(i))
   const others = Array.from({ length: MAX_SALTS - 1 }, (_, i) => salted(celebrity(posts), i + 1))
@@ -68,36 +68,40 @@ export function regionOf(key: string): string {
   return regionOfUser(userOf(key))
 }
 
-/** "user:07": six users of ten live in the first region, three in the second, one in the third. */
+/**
+ * The region of a user such as "user:07". 60% of users are in the first region, 30% in the second and 10% in the third.
+ */
 export function regionOfUser(user: string): string {
   const last = Number(user.slice(5)) % 10
   return last < 6 ? 'region:eu' : last < 9 ? 'region:us' : 'region:ap'
 }
 
-/** One of ten days, the last being today. */
+/** The day on which a post was written: one of ten, with today last. */
 export function dayOf(key: string, posts: number): string {
   return `day:${Math.min(DAYS - 1, Math.floor((postIndex(key) * DAYS) / posts))}`
 }
 
-/** The text that is hashed, or put in order, to place a key. */
+/** The partition key: the string that is hashed, or sorted, to place a key. */
 export function partitionText(key: string, by: PartitionBy, posts: number): string {
   if (by === 'user') return userOf(key)
   if (by === 'region') return regionOf(key)
   return by === 'day' ? dayOf(key, posts) : key
 }
 
-/** The number of the first post that a query for the latest ones is about. */
+/** The number of the first post that a "recent" query matches. */
 export function firstRecent(posts: number): number {
   return posts - Math.max(1, Math.floor(posts / DAYS))
 }
 
-/** Whether a query asks for this key. A salted name is asked for under its own only. */
+/** Whether a query matches this key. Salted names never match, so that each post counts once. */
 export function isAskedFor(key: string, query: QueryBy, of: string, posts: number): boolean {
   if (key.includes('~')) return false
   return query === 'user' ? userOf(key) === of : postIndex(key) >= firstRecent(posts)
 }
 
-/** Where ranges begin when a cluster starts: so many of them, if there are as many texts to tell them apart. */
+/**
+ * The start keys of up to `ranges` equally sized initial ranges. Fewer if there are not enough distinct partition keys.
+ */
 export function evenStarts(
   posts: number,
   by: PartitionBy,

@@ -1,5 +1,6 @@
-// Who keeps what: a layout says it by a scheme of placement, and a view is the layout that an epoch has, with the one
-// before while keys are on their way. Views are made by the directory, sent in messages and never changed.
+// Key ownership. A layout maps keys to nodes using a placement scheme. A view (cluster map) is the layout of one epoch,
+// plus the previous layout during rebalancing. Views are immutable: the directory creates them, and nodes pass them on
+// in messages.
 
 import type { NodeId } from '../../../src/kit/index.ts'
 import {
@@ -18,7 +19,7 @@ import type { Deal, Member, Placement, PlacementOptions, SchemeId } from './plac
 import { rangeOf } from './placement/ranges.ts'
 import { schemeOf } from './placement/schemes.ts'
 
-/** How many of a key's copies a write or a read waits for. */
+/** How many of a key's replicas a write or a read waits for. */
 export type Policy = 'one' | 'majority' | 'all'
 
 export interface Layout {
@@ -31,9 +32,9 @@ export interface Layout {
   readonly starts: readonly string[]
   readonly deal: Deal | null
   readonly copies: number
-  /** Copies on different domains only, as long as there are enough. */
+  /** Whether replicas are placed in different failure domains, as far as there are enough domains. */
   readonly isSpread: boolean
-  /** What they must not share; a host when left out. */
+  /** The failure domain level that replicas must not share. Defaults to 'host'. */
   readonly apart?: Apart
   readonly writes: Policy
   readonly reads: Policy
@@ -49,24 +50,24 @@ export function keysOf({ keys, posts }: Layout): readonly string[] {
 }
 
 export interface View {
-  /** The first is 1; a higher one takes the place of all lower ones. */
+  /** Starts at 1. A view with a higher epoch supersedes all lower ones. */
   readonly epoch: number
   readonly now: Layout
-  /** Who had the keys before, until all have what they should have now; null when that is so. */
+  /** The previous layout while a rebalancing is in progress, otherwise null. */
   readonly was: Layout | null
-  /** What the first view had: what was there at the start is found where it says. */
+  /** The layout of the first view, which determines where the initial data is stored. */
   readonly origin: Layout
 }
 
-/** A prime, and a hundred times more than there are nodes. */
+/** A prime that is at least 100 times the number of nodes. */
 const MAGLEV_ENTRIES = 2_039
 
 export function optionsOf({ tokens, parts, epsilon, salt, starts }: Layout): PlacementOptions {
   return { tokens, parts, epsilon, salt, starts, tableSize: MAGLEV_ENTRIES }
 }
 
-// Layouts never change, so what follows from one is worked out once. The tables are no state: without them all would
-// be the same, only slower.
+// Layouts are immutable, so results derived from them are memoized. These caches are not simulation state: they affect
+// only speed.
 const PLACEMENTS = new WeakMap<Layout, Placement>()
 const OWNERS = new WeakMap<Layout, Map<string, readonly NodeId[]>>()
 
@@ -79,7 +80,7 @@ export function placementOf(layout: Layout): Placement {
   return placement
 }
 
-/** The nodes that keep a key, the first one first. */
+/** The replicas of a key, primary first. */
 export function ownersOf(layout: Layout, key: string): readonly NodeId[] {
   const known = OWNERS.get(layout)?.get(key)
   if (known !== undefined) return known
@@ -95,7 +96,9 @@ function placedOwners(layout: Layout, key: string): readonly NodeId[] {
   return copies.map((index) => layout.members[index]!.id)
 }
 
-/** The text that decides where the key is. Another name of a post is placed by that name. */
+/**
+ * The partition key that determines where `key` is placed. Named keys and salted names are placed by their own text.
+ */
 export function placedText({ partitionBy, posts, keys }: Layout, key: string): string {
   return keys !== undefined || key.includes('~') ? key : partitionText(key, partitionBy, posts)
 }
@@ -104,19 +107,19 @@ export function hashOf({ salt }: Layout, text: string): number {
   return murmur3(text, salt)
 }
 
-/** Whether the node keeps the key, now or until it has been moved. */
+/** Whether the node is a replica of the key in the current layout or, during rebalancing, the previous one. */
 export function isOwner({ now, was }: View, node: NodeId, key: string): boolean {
   return ownersOf(now, key).includes(node) || (was !== null && ownersOf(was, key).includes(node))
 }
 
-/** Everybody who keeps the key, now or until it has been moved, each once. */
+/** The replicas of the key in the current and the previous layout, without duplicates. */
 export function allOwners({ now, was }: View, key: string): readonly NodeId[] {
   const owners = ownersOf(now, key)
   if (was === null) return owners
   return [...owners, ...ownersOf(was, key).filter((node) => !owners.includes(node))]
 }
 
-/** Which keys have another first owner, whatever it is that changed between the two. */
+/** Counts the keys whose primary differs between two layouts, whatever setting or membership change caused it. */
 export function movesOfLayouts(before: Layout, now: Layout): Moves {
   const keys = keysOf(now)
   return movesOf(
@@ -132,18 +135,18 @@ export function isMember({ members }: Layout, node: NodeId): boolean {
 
 // Quorums.
 
-/** How many of so many copies the policy waits for. */
+/** The quorum size under this policy, given the number of replicas. */
 export function needed(policy: Policy, copies: number): number {
   if (policy === 'one') return 1
   return policy === 'all' ? copies : Math.floor(copies / 2) + 1
 }
 
-/** How many copies a key has: fewer than asked for in a small cluster. */
+/** The effective replication factor: the configured one, capped at the number of members. */
 export function copiesIn({ copies, members }: Layout): number {
   return Math.min(copies, members.length)
 }
 
-/** Every read meets the last write, and of two writes one meets the other. */
+/** Whether every read quorum intersects every write quorum, and any two write quorums intersect. */
 export function isOverlapping(layout: Layout): boolean {
   const copies = copiesIn(layout)
   const writes = needed(layout.writes, copies)
@@ -151,15 +154,19 @@ export function isOverlapping(layout: Layout): boolean {
 }
 
 /**
- * How many of a key's former owners a new one must have heard in the new epoch. They take no more requests of the old
- * one, so what was written is among what they have, and nobody reads the old way any more.
+ * How many of a key's previous replicas a new replica must hear from in the new epoch. Those nodes reject requests from
+ * the old epoch, so they include every acknowledged write, and no read or write quorum can form in the old epoch any
+ * more.
  */
 export function fence(was: Layout): number {
   const copies = copiesIn(was)
   return copies - Math.min(needed(was.writes, copies), needed(was.reads, copies)) + 1
 }
 
-/** Whether also who keeps a key must catch up: it may lack more than the new quorums allow for. */
+/**
+ * Whether replicas that keep a key must catch up too. True if the old write quorum allowed more stale replicas than the
+ * new one does.
+ */
 export function mustAllCatchUp(was: Layout, now: Layout): boolean {
   const lacking = (layout: Layout) => copiesIn(layout) - needed(layout.writes, copiesIn(layout))
   return lacking(was) > lacking(now)
@@ -167,17 +174,20 @@ export function mustAllCatchUp(was: Layout, now: Layout): boolean {
 
 // Queries over many keys.
 
-/** Clients of a directory are given its members, and must ask it where a part is. */
+/**
+ * Whether the layout is enough to locate keys. False for a client's copy under the directory scheme, which lacks the
+ * partition table.
+ */
 export function knowsPlaces({ deal }: Layout): boolean {
   return deal === null || deal.owners.length > 0
 }
 
-/** The nodes that must be asked for everything that a query is about. */
+/** The nodes that a query must be sent to in order to cover all matching keys. */
 export function nodesFor(layout: Layout, query: QueryBy, of: string): readonly NodeId[] {
   const everyone = layout.members.map(({ id }) => id)
   if (!knowsPlaces(layout)) return everyone
   if (query === 'user' && layout.partitionBy === 'user') return [firstOwner(layout, of)]
-  // Where a user lives is known to whoever asks for the user.
+  // The client can derive a user's region from the user id.
   if (query === 'user' && layout.partitionBy === 'region') return [firstOwner(layout, regionOfUser(of))]
   if (query === 'user') return everyone
   if (layout.partitionBy === 'day') return [firstOwner(layout, lastDay(layout))]
@@ -195,7 +205,7 @@ function lastDay({ posts }: Layout): string {
   return partitionText(postName(posts - 1), 'day', posts)
 }
 
-/** A copy that nobody can change, all the way down; what is so already is shared. */
+/** A deeply frozen copy. Parts that are already frozen are shared. */
 export function frozen<T>(value: T): T {
   if (typeof value !== 'object' || value === null || Object.isFrozen(value)) return value
   if (Array.isArray(value)) return Object.freeze(value.map(frozen)) as T

@@ -1,21 +1,25 @@
-// What a node knows of who keeps what. A view of a higher epoch takes the place of the one before, wherever it comes
-// from; a message of a later epoch waits until the view is here, and one of an earlier epoch is answered with it.
+// A node's handling of views (cluster maps). A view with a higher epoch replaces the current one, whoever sent it. A
+// message from a later epoch is held until that view arrives. A message from an earlier epoch is rejected, and the
+// sender gets the current view.
 
 import type { NodeId } from '../../../src/kit/index.ts'
 import { isMember, isOwedKeys, isOwner, keysOf, ownersOf, takesOver, type View } from './layout.ts'
 import type { ReplicaMessage, Scan, StoreMessage } from './messages.ts'
 import { FIRST, keep, type State, type StoreCtx } from './state.ts'
 
-/** How long a node waits for an answer about membership before it asks again. */
+/** The retry interval for membership requests. */
 const ASK_AGAIN_US = 150_000
-/** More than this are not kept for a view that does not come; who sent them asks again. */
+/**
+ * The maximum number of messages held for a view that has not arrived. Further ones are dropped, and their senders
+ * retry.
+ */
 const MAX_PARKED = 100
 
 export function directoryOf(ctx: StoreCtx): NodeId {
   return ctx.group('directory')[0]!
 }
 
-/** A node that starts asks what it has missed. */
+/** On a restart, requests any newer view from the directory. */
 export function begin(disk: State['disk'], ctx: StoreCtx): void {
   if (disk.view !== null) ctx.note('restarted', disk.view.epoch, Object.keys(disk.data).length)
   if (ctx.now() > 0) askForView(disk, ctx)
@@ -26,14 +30,14 @@ function askForView({ view }: State['disk'], ctx: StoreCtx): void {
   ctx.setTimer('view', ASK_AGAIN_US)
 }
 
-/** Nobody has told this node anything yet, or it is not where it wants to be. */
+/** Retries if the node has no view yet, or if its join or leave request has not taken effect. */
 export function onViewTimer(state: State, ctx: StoreCtx): void {
   const { view, hasLeft } = state.disk
   if (view === null) askForView(state.disk, ctx)
   else if (hasLeft === isMember(view.now, ctx.id)) wish(state, ctx)
 }
 
-/** Asks the directory to be let in or out; again until the view says so. */
+/** Asks the directory to add or remove this node, and retries until the view reflects that. */
 export function wish({ disk }: State, ctx: StoreCtx): void {
   const wants = disk.hasLeft ? 'out' : 'in'
   ctx.note('wishes', wants)
@@ -41,19 +45,22 @@ export function wish({ disk }: State, ctx: StoreCtx): void {
   ctx.setTimer('view', ASK_AGAIN_US)
 }
 
-/** A person tells the node to join or to leave. */
+/** Handles a user's order to join or leave. */
 export function onWish(state: State, wants: 'in' | 'out', ctx: StoreCtx): void {
   ctx.write('hasLeft', wants === 'out')
   wish(state, ctx)
 }
 
-/** True if the view is new: then what depends on it must be made anew. */
+/**
+ * Adopts the view if it is newer, and acknowledges it. Returns true if it was new, in which case the caller must
+ * rebuild any state derived from the view.
+ */
 export function hearView(state: State, view: View, ctx: StoreCtx): boolean {
   const { disk } = state
   const known = disk.view?.epoch ?? 0
   const isNew = view.epoch > known
   if (isNew) adopt(state, view, ctx)
-  // Sent after the sync: who has seen a view does not forget it.
+  // Sync before acknowledging, so that an acknowledged view survives a crash.
   ctx.sync()
   ctx.send(directoryOf(ctx), { type: 'ViewSeen', epoch: Math.max(known, view.epoch) })
   return isNew
@@ -72,12 +79,12 @@ function adopt(state: State, view: View, ctx: StoreCtx): void {
     drop(state, view, hintUnclaimed(state, moving, view, ctx), ctx)
   const isIn = isMember(view.now, ctx.id)
   ctx.clearTimer('view')
-  // Taken for dead, but not told to leave: it wants its place back.
+  // The node was removed as unresponsive without having asked to leave, so it asks to rejoin.
   if (wasMember && !isIn && !state.disk.hasLeft) wish(state, ctx)
   else if (isIn === state.disk.hasLeft) ctx.setTimer('view', ASK_AGAIN_US)
 }
 
-/** What was there before the story begins. A disk that was lost later stays empty. */
+/** Loads the node's share of the initial data. A disk that is lost later stays empty. */
 function load(state: State, { origin }: View, ctx: StoreCtx): void {
   ctx.write('born', ctx.now() + 1)
   const mine = keysOf(origin).filter((key) => ownersOf(origin, key).includes(ctx.id))
@@ -91,8 +98,8 @@ function load(state: State, { origin }: View, ctx: StoreCtx): void {
 }
 
 /**
- * A node asks for keys only if it takes over one that the store was created with. A key that a client added can belong to
- * a node that never asked, so it is kept and handed over as a hint. Returns those keys.
+ * A node pulls keys only if it takes over one of the initial keys. A key that a client added may therefore belong to a
+ * node that never pulled. Such keys are retained and delivered as hints. Returns those keys.
  */
 function hintUnclaimed(
   { disk }: State,
@@ -118,7 +125,7 @@ function hintUnclaimed(
   return hints.map(({ key }) => key)
 }
 
-/** Everybody has what is theirs: what is no longer this node's can go. */
+/** After rebalancing, deletes the keys that this node no longer owns. */
 function drop({ disk }: State, view: View, unclaimed: readonly string[], ctx: StoreCtx): void {
   const keys = Object.keys(disk.data)
   const kept = keys.filter(
@@ -132,8 +139,9 @@ function drop({ disk }: State, view: View, unclaimed: readonly string[], ctx: St
 }
 
 /**
- * Whether a message of another node, or a query, is of this node's epoch. One of a later epoch is kept and the view asked
- * for; one of an earlier epoch is refused, with the view. So no quorum is ever put together from two epochs.
+ * Whether a message from another node, or a query, has this node's epoch. A message from a later epoch is held while
+ * the node requests that view. One from an earlier epoch is rejected, and the sender gets the current view. A quorum
+ * therefore never spans two epochs.
  */
 export function isOfEpoch(
   state: State,
@@ -153,7 +161,7 @@ export function isOfEpoch(
   return false
 }
 
-/** Keeps the message until the view is here, and asks its sender for it, who must have it. */
+/** Holds the message until its view arrives, and requests that view from the sender, which must have it. */
 export function park({ disk, memory }: State, from: NodeId, message: StoreMessage, ctx: StoreCtx): void {
   const epoch = disk.view?.epoch ?? 0
   if (memory.parked.length < MAX_PARKED) memory.parked.push({ from, message })
@@ -161,13 +169,15 @@ export function park({ disk, memory }: State, from: NodeId, message: StoreMessag
   ctx.send(from, { type: 'AskView', epoch })
 }
 
-/** Tells somebody the view, if it is newer than theirs. */
+/** Sends this node's view to `to`, if it is newer than `epoch`. */
 export function tellView({ disk }: State, to: NodeId, epoch: number, ctx: StoreCtx): void {
   if (disk.view === null || disk.view.epoch <= epoch) return
   ctx.send(to, { type: 'View', epoch: disk.view.epoch, view: disk.view })
 }
 
-/** Where keys on their way are waited for. */
+/**
+ * Whether requests for incoming keys must wait: the `meanwhile` setting is 'wait', and the transfer is not finished.
+ */
 export function isWaiting({ memory }: State, ctx: StoreCtx): boolean {
   return ctx.settings.meanwhile === 'wait' && memory.pull !== null && !memory.pull.isReady
 }

@@ -1,5 +1,5 @@
-// Every message of the store. Requests carry the epoch of the view they were made by: that is how two who disagree
-// about who keeps what find out.
+// The messages of the store. Requests carry the epoch of the sender's view, which is how nodes detect that their views
+// differ.
 
 import type { NodeId } from '../../../src/kit/index.ts'
 import type { QueryBy } from './keys.ts'
@@ -7,7 +7,7 @@ import type { View } from './layout.ts'
 
 // Membership.
 
-/** What the directory announces, and what anyone hands on who knows more. */
+/** A view, announced by the directory or forwarded to a node that has an older one. */
 export interface ViewMessage {
   readonly type: 'View'
   readonly epoch: number
@@ -19,13 +19,13 @@ export interface ViewSeen {
   readonly epoch: number
 }
 
-/** "Is there a view newer than mine?" */
+/** Requests a view newer than `epoch`. */
 export interface AskView {
   readonly type: 'AskView'
   readonly epoch: number
 }
 
-/** A node wants to be a member, or no longer. */
+/** A node's request to join or leave the cluster. */
 export interface Wish {
   readonly type: 'Wish'
   readonly wants: 'in' | 'out'
@@ -39,7 +39,7 @@ export interface Pong {
   readonly type: 'Pong'
 }
 
-/** A client asks the directory where a part of the keys is. */
+/** A client's request to the directory for the owner of a partition. */
 export interface Lookup {
   readonly type: 'Lookup'
   readonly part: number
@@ -52,7 +52,7 @@ export interface Located {
   readonly epoch: number
 }
 
-// Clients and nodes. A request that a node hands on keeps the client's name and counts its steps.
+// Between clients and nodes. A forwarded request retains the client's id and counts its hops.
 
 export interface Get {
   readonly type: 'Get'
@@ -75,7 +75,7 @@ export interface Put {
   readonly epoch: number
 }
 
-/** version 0: there is nothing. */
+/** The reply to a Get. Version 0 means that the key was not found. */
 export interface Got {
   readonly type: 'Got'
   readonly n: number
@@ -94,13 +94,13 @@ export interface Done {
   readonly epoch: number
 }
 
-/** A query: how many posts match among those that a node is the first to keep? */
+/** A query: counts the matching posts for which the recipient is the primary. */
 export interface Scan {
   readonly type: 'Scan'
   readonly n: number
   readonly query: QueryBy
   readonly of: string
-  /** Of the view by which it is asked. Runs with the first dice were recorded without it. */
+  /** The epoch of the client's view. Absent in runs recorded with random stream version 1. */
   readonly epoch?: number
 }
 
@@ -108,11 +108,11 @@ export interface Scanned {
   readonly type: 'Scanned'
   readonly n: number
   readonly count: number
-  /** As it was asked. */
+  /** Echoes the epoch of the Scan. */
   readonly epoch?: number
 }
 
-// Among the nodes that keep a key.
+// Between the replicas of a key.
 
 export interface Read {
   readonly type: 'Read'
@@ -130,7 +130,7 @@ export interface ReadReply {
   readonly epoch: number
 }
 
-/** op 0 wants no answer: a copy that was found to be old is mended. Below 0: a hint comes home. */
+/** A replica write. `op` is 0 for a read repair, which gets no reply, and negative for a hint delivery. */
 export interface Store {
   readonly type: 'Store'
   readonly op: number
@@ -147,9 +147,9 @@ export interface Stored {
   readonly epoch: number
 }
 
-// Moving keys. Who is to have them asks those who had them.
+// Rebalancing. New owners pull keys from the previous owners.
 
-/** "Which keys do you have that are mine now?" */
+/** Requests a digest of the recipient's keys that now belong to the sender. */
 export interface Ask {
   readonly type: 'Ask'
   readonly epoch: number
@@ -182,7 +182,7 @@ export interface Data {
   readonly records: readonly (Item & { readonly value: number })[]
 }
 
-/** A member has all that the view gives it. */
+/** Reports that a member has received all its keys for this epoch. */
 export interface Ready {
   readonly type: 'Ready'
   readonly epoch: number
@@ -190,14 +190,14 @@ export interface Ready {
 
 // Caches and the database behind them.
 
-/** A cache has not got the key. */
+/** A cache's read from the database, after a miss. */
 export interface Load {
   readonly type: 'Load'
   readonly op: number
   readonly key: string
 }
 
-/** A write goes through the cache. The client's number makes it take effect once. */
+/** A write-through from a cache. The client's request number makes it idempotent. */
 export interface Save {
   readonly type: 'Save'
   readonly op: number
@@ -207,7 +207,7 @@ export interface Save {
   readonly n: number
 }
 
-/** What the database holds now. */
+/** The database's reply to a Load or a Save: the key's current record. */
 export interface Loaded {
   readonly type: 'Loaded'
   readonly op: number

@@ -1,5 +1,5 @@
-// How often something happens lately, in two numbers: what this quarter of a second has had so far, and what the one
-// before had in all. Whoever counts remembers nothing else.
+// A constant-size rate counter. It stores two counts: events in the current quarter second, and events in the previous
+// one.
 
 export interface Pace {
   readonly quarter: number
@@ -17,24 +17,24 @@ export function counted(pace: Pace, nowUs: number): Pace {
   return { quarter, count: 1, before: lastQuarter(pace, nowUs) }
 }
 
-/** What the quarter of a second before the one that runs has had. */
+/** The number of events in the previous quarter second. */
 export function lastQuarter(pace: Pace, nowUs: number): number {
   const behind = quarterOf(nowUs) - pace.quarter
   if (behind === 0) return pace.before
   return behind === 1 ? pace.count : 0
 }
 
-/** The quarter that runs and the one before it. */
+/** The number of events in the current and the previous quarter second. */
 export function lately(pace: Pace, nowUs: number): number {
   return lastQuarter(pace, nowUs) + (pace.quarter === quarterOf(nowUs) ? pace.count : 0)
 }
 
-/** Of a node's memory, which it has lost if it is down. */
+/** The number of requests that a node served recently. 0 if it is down, because a crash clears its memory. */
 export function servedLately(memory: { readonly servedPace: Pace } | null, nowUs: number): number {
   return memory === null ? 0 : lately(memory.servedPace, nowUs)
 }
 
-/** Over the quarter that runs and the one before it; null at the very start. */
+/** The rate over the current and the previous quarter second. Null at time 0. */
 export function perSecond(pace: Pace, nowUs: number): number | null {
   const sinceUs = Math.max(0, (quarterOf(nowUs) - 1) * QUARTER_US)
   return nowUs === sinceUs ? null : (lately(pace, nowUs) * 1_000_000) / (nowUs - sinceUs)

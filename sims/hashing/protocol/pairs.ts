@@ -1,14 +1,14 @@
-// Two posts that are to change together, written one after the other by a client that holds nothing. If they are on two
-// nodes the first can be done and the second not; making them one is what transactions are for.
+// Two-key writes. The client writes the keys in sequence, without locks. If they are on different nodes, the first
+// write can succeed and the second fail. Making them atomic would need a transaction.
 
 import type { Operation } from '../../../src/kit/index.ts'
 import type { NodeView } from '../system.ts'
 import { pairOf } from './keys.ts'
 
-/** Pairs of which one post has been written and the other has not, and nobody is about to. */
+/** The abandoned two-key writes that were applied to exactly one of their keys. */
 export function halfDone(nodes: readonly NodeView[], history: readonly Operation[]): readonly Operation[] {
   const disks = nodes.filter((node) => node.process === 'store').map(({ disk }) => disk)
-  // An acknowledged pair was written whole, even if one of its keys has been overwritten since.
+  // An acknowledged pair was fully written, even if one of its keys has been overwritten since.
   const isGivenUp = ({ f, outcome }: Operation) => f === 'both' && outcome === 'unknown'
   return history.filter((operation) => {
     if (!isGivenUp(operation)) return false
@@ -19,7 +19,7 @@ export function halfDone(nodes: readonly NodeView[], history: readonly Operation
   })
 }
 
-/** Operations on one post that no pair was about: what a checker of single keys can judge. */
+/** The single-key operations on keys that no two-key write touched. Only these can be checked key by key. */
 export function singles(history: readonly Operation[]): readonly Operation[] {
   const paired = new Set(history.flatMap(({ f, key }) => (f === 'both' ? pairOf(key) : [])))
   return history.filter(({ f, key }) => (f === 'read' || f === 'write') && !paired.has(key))

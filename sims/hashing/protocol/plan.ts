@@ -1,4 +1,4 @@
-// What the directory makes of the settings: the layout that is asked for. Rules that are left out are left out here.
+// Builds the layout that the settings call for. Disabled placement rules take effect here.
 
 import type { Plan } from '../../../src/kit/index.ts'
 import type { StoreSettings } from '../settings.ts'
@@ -8,16 +8,16 @@ import type { Member } from './placement/placement.ts'
 import { schemeOf } from './placement/schemes.ts'
 
 interface Asked {
-  /** Shards have as many `copies` as replicas, whatever the setting says. */
+  /** With explicit shards, `plan.copies` is the shard size and overrides the setting. */
   readonly plan?: Plan
   readonly settings: StoreSettings
   readonly broken: Readonly<Record<string, boolean>>
 }
 
-/** More than any node will ever hold: no lid at all. */
+/** An epsilon so large that the load limit never applies. */
 const NO_LID = 1_000
 
-/** `before` is what is so; parts are dealt from how they were dealt there. */
+/** Plans a layout. `before` is the current layout, whose partition assignment is the starting point. */
 export function planLayout(
   asked: Asked,
   members: readonly Member[],
@@ -50,7 +50,9 @@ export function planLayout(
   return { ...layout, deal: dealFor(layout, before) }
 }
 
-/** Parts stay with who has them as long as they are the same parts. */
+/**
+ * The partition assignment. It builds on the previous one, unless the scheme, partition count or partition key changed.
+ */
 function dealFor(layout: Layout, before: Layout | null): Layout['deal'] {
   const { deal } = schemeOf(layout.scheme)
   if (deal === null) return null

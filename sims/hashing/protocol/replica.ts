@@ -1,5 +1,5 @@
-// What a node that keeps a copy does for the one that answers the client: it reads, or it stores and says so when that
-// is on its disk.
+// A replica's handling of requests from the coordinator: it serves reads, and acknowledges writes once they are on
+// disk.
 
 import type { NodeId } from '../../../src/kit/index.ts'
 import { isOfEpoch } from './membership.ts'
@@ -18,7 +18,7 @@ export function onRead(state: State, from: NodeId, m: Read, ctx: StoreCtx): void
   })
 }
 
-/** An older record than one's own is not kept, and yet stored: what is there has taken its place. */
+/** A record older than the stored one is ignored but still acknowledged, because the newer record supersedes it. */
 export function onStore(state: State, from: NodeId, m: Store, ctx: StoreCtx): void {
   if (!isOfEpoch(state, from, m, ctx)) return
   const kept = keep(state, [{ key: m.key, rec: recordOf(m) }], ctx)

@@ -1,8 +1,8 @@
-// What clients ask. A node that keeps the key answers for all its copies: it asks the others, and when enough have
-// said, it tells the client. One that does not keep it hands the request on to who does, by its own view.
+// Client requests. A replica of the key acts as the coordinator: it contacts the other replicas, and replies to the
+// client once it has a quorum. Any other node forwards the request to the key's primary according to its own view.
 //
-// While keys move, enough of those who had the key and enough of those who are to have it must say: whoever goes by
-// the one layout meets whoever goes by the other.
+// During rebalancing, a request needs a quorum of both the old and the new replicas, so that it overlaps with requests
+// under either layout.
 
 import type { NodeId } from '../../../src/kit/index.ts'
 import { allOwners, isOwner, type Layout, needed, ownersOf, type View } from './layout.ts'
@@ -22,9 +22,12 @@ import {
   type StoreCtx,
 } from './state.ts'
 
-/** A request is handed on so often; nodes that disagree must not play ball with it. */
+/** Limits forwarding, so that nodes with different views cannot bounce a request forever. */
 const MAX_HOPS = 3
-/** After this long whoever has not said anything is left a hint, and is no longer waited for. */
+/**
+ * After this long, plus a round trip, the coordinator stops waiting for replicas and stores hints for those that missed
+ * a write.
+ */
 const LINGER_US = 80_000
 
 export function onRequest(state: State, from: NodeId, request: Get | Put, ctx: StoreCtx): void {
@@ -54,7 +57,7 @@ function notMine(state: State, view: View, request: Get | Put, ctx: StoreCtx): v
   ctx.send(owner, { ...request, hops: hops + 1, epoch: view.epoch })
 }
 
-/** From what this node has, asking nobody. */
+/** Serves the request from local data only, without contacting other replicas. */
 function answerAlone(state: State, request: Get | Put, ctx: StoreCtx): void {
   const { key, n, client } = request
   const epoch = state.disk.view?.epoch ?? 0
@@ -70,7 +73,7 @@ function answerAlone(state: State, request: Get | Put, ctx: StoreCtx): void {
   ctx.send(client, { type: 'Got', n, key, epoch, ...(found ?? { ...NOTHING, value: null }) })
 }
 
-/** Begins to answer for all copies. */
+/** Starts a quorum operation, with this node as the coordinator. */
 export function coordinate(state: State, view: View, request: Get | Put, ctx: StoreCtx): void {
   const { memory } = state
   const { key } = request
@@ -88,13 +91,13 @@ export function coordinate(state: State, view: View, request: Get | Put, ctx: St
   if (owners.includes(ctx.id)) hearMyself(state, op, ctx)
   for (const owner of owners) if (owner !== ctx.id) askOwner(op, owner, ctx)
   progress(state, view, op, ctx)
-  // Whoever is the first to wait winds the clock for all.
+  // One timer covers all pending operations, so only the first one sets it.
   if (memory.ops.length === 1 && memory.ops[0] === op) ctx.setTimer('ops', LINGER_US + 2 * ctx.farthestUs)
 }
 
-/** All who have the key or are to have it. */
+/** The replicas to contact: those of both the old and the new layout. */
 function askedOwners(view: View, key: string, type: 'Get' | 'Put', ctx: StoreCtx): readonly NodeId[] {
-  // The rule that is broken here: what is written during a move goes to the new node as well.
+  // With this rule disabled, writes during rebalancing do not reach the new owners.
   const isForgetful = ctx.broken.forgetsDuringMove === true && view.was !== null && type === 'Put'
   return isForgetful ? ownersOf(view.was!, key) : allOwners(view, key)
 }
@@ -138,7 +141,7 @@ function onAnswer(state: State, from: NodeId, m: ReadReply | Stored, rec: Rec | 
   progress(state, view, op, ctx)
 }
 
-/** Answers the client when enough copies have said, and forgets the operation when all have. */
+/** Replies to the client once a quorum has responded, and removes the operation once all replicas have. */
 function progress(state: State, view: View, op: Op, ctx: StoreCtx): void {
   if (!op.isAnswered && isEnough(view, op, ctx)) {
     op.isAnswered = true
@@ -176,7 +179,7 @@ function answer({ request, best, epoch, heard }: Op, ctx: StoreCtx): void {
   ctx.send(client, { type: 'Got', n, key, epoch, ...(best ?? { ...NOTHING, value: null }) })
 }
 
-/** Read repair: copies that turned out to be old are given the newest. */
+/** Read repair: sends the newest record to the replicas that returned an older one. */
 function mend(state: State, { request, heard, best, epoch }: Op, ctx: StoreCtx): void {
   if (best === null) return
   const { key } = request
@@ -188,7 +191,7 @@ function mend(state: State, { request, heard, best, epoch }: Op, ctx: StoreCtx):
   }
 }
 
-/** The keys that were waited for are here. */
+/** Serves the requests that were waiting for incoming keys, once the transfer is complete. */
 export function answerWaiting(state: State, ctx: StoreCtx): void {
   const { waiting } = state.memory
   if (waiting.length === 0 || isWaiting(state, ctx)) return
@@ -196,7 +199,7 @@ export function answerWaiting(state: State, ctx: StoreCtx): void {
   for (const { from, message } of waiting) onRequest(state, from, message, ctx)
 }
 
-/** The view has changed: what is not answered is asked again, by the new one. */
+/** After a view change, restarts all unanswered operations under the new view. */
 export function restartOps(state: State, view: View, ctx: StoreCtx): void {
   const { memory } = state
   const unanswered = memory.ops.filter((op) => !op.isAnswered)

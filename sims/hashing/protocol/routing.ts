@@ -1,12 +1,15 @@
-// Whom a client asks for a key: a node that keeps it by the client's view, or, where only the directory knows, whoever
-// the directory has named.
+// Client-side routing: a request goes to a replica according to the client's view or, under the directory scheme, to
+// the node that the directory returned.
 
 import type { NodeId } from '../../../src/kit/index.ts'
 import type { ClientCtx, ClientMemory, Task } from './clientState.ts'
 import { allOwners, hashOf, placedText, type View } from './layout.ts'
 import { partOf } from './placement/bounded.ts'
 
-/** The node to ask; null if the directory must be asked first. Each attempt takes the next one that keeps the key. */
+/**
+ * The node to send the request to, or null if there is no view or a directory lookup is needed first. Each retry moves
+ * to the next replica.
+ */
 export function targetOf(
   { view, located }: ClientMemory,
   key: string,

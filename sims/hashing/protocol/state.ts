@@ -1,4 +1,4 @@
-// What a node of the store keeps, on disk and in memory, and what of the settings it goes by.
+// A storage node's state, on disk and in memory, and helpers to access it.
 
 import type { NodeId, NodeState } from '../../../src/kit/index.ts'
 import type { Ctx } from '../system.ts'
@@ -6,15 +6,15 @@ import type { View } from './layout.ts'
 import type { Get, Item, Put, StoreMessage } from './messages.ts'
 import { counted, type Pace, STILL } from './pace.ts'
 
-/** What a key holds. Frozen. Of two, the one of the higher version is newer; the tag decides between equals. */
+/** An immutable record for a key. The higher version is newer, and the tag breaks ties. */
 export interface Rec {
   readonly version: number
-  /** Names the write: its client and number. */
+  /** Identifies the write by its client and request number. */
   readonly tag: string
   readonly value: number
 }
 
-/** A copy that is meant for another node, until that one is back. */
+/** A write stored for an unreachable replica, until it can be delivered. */
 export interface Hint {
   readonly id: number
   readonly to: NodeId
@@ -23,46 +23,48 @@ export interface Hint {
 }
 
 export interface Disk {
-  /** When the disk was first used, plus one; 0 for an empty one. */
+  /** The time at which the disk was first used, plus one. 0 for a blank disk. */
   readonly born: number
   readonly view: View | null
   readonly data: Readonly<Record<string, Rec>>
   readonly hints: readonly Hint[]
-  /** It was told to leave, and is not to ask for its place again. */
+  /** The node was told to leave, so it must not ask to rejoin. */
   readonly hasLeft: boolean
 }
 
-/** A request of a client that this node answers for all copies. */
+/** A client request that this node is coordinating. */
 export interface Op {
   readonly id: number
   readonly request: Get | Put
   readonly epoch: number
-  /** Newest that any copy has; for a write, what is being written. */
+  /** For a read, the newest record seen so far. For a write, the record being written. */
   best: Rec | null
-  /** What each copy has said: its record, or null for nothing. A write has only those that have stored it. */
+  /**
+   * Each replica's reply: its record, or null if it has none. For a write, only the replicas that have acknowledged.
+   */
   heard: Record<NodeId, Rec | null>
   isAnswered: boolean
-  /** When it is looked at again: hints are left for who is silent. */
+  /** The deadline, after which replicas that have not acknowledged a write get a hint. */
   dueUs: number
 }
 
-/** What a former owner has of what is to be this node's. */
+/** The progress of a transfer from one previous owner. */
 export interface Source {
-  /** null until it has said. */
+  /** The source's digest, or null until it arrives. */
   items: readonly Item[] | null
-  /** Keys asked for and not come yet. */
+  /** Keys that were requested and have not arrived yet. */
   asked: readonly string[]
 }
 
 export interface Pull {
   readonly epoch: number
   readonly sources: Record<NodeId, Source>
-  /** How often in a row it has asked again without hearing anything. */
+  /** The number of consecutive retries without a reply, for exponential backoff. */
   silences: number
   isReady: boolean
 }
 
-/** A message of a later epoch, kept until its view is here; or a request that waits for its key. */
+/** A held message: one from a later epoch that waits for its view, or a request that waits for its key. */
 export interface Parked<M = StoreMessage> {
   readonly from: NodeId
   readonly message: M
@@ -70,13 +72,15 @@ export interface Parked<M = StoreMessage> {
 
 export interface Memory {
   ops: Op[]
-  /** Numbers of operations begin above those of an earlier life. */
+  /** The last operation id. It starts from the clock, so that ids exceed all those used before a crash. */
   lastOp: number
   pull: Pull | null
   parked: Parked[]
-  /** Requests for keys that have not come yet, where reads wait for them. */
+  /** Requests that wait for keys still being transferred, when `meanwhile` is 'wait'. */
   waiting: Parked<Get | Put>[]
-  /** Since it started: requests served, requests handed on, keys taken over and their bytes, hints brought home. */
+  /**
+   * Counters since the last boot: requests served, requests forwarded, keys and bytes received, and hints delivered.
+   */
   served: number
   servedPace: Pace
   forwarded: number
@@ -104,7 +108,7 @@ export function freshMemory(nowUs: number): Memory {
   }
 }
 
-/** A request that this node answers or hands on. */
+/** Counts a request that this node serves or forwards. */
 export function countServed(memory: Pick<Memory, 'served' | 'servedPace'>, nowUs: number): void {
   memory.served++
   memory.servedPace = counted(memory.servedPace, nowUs)
@@ -112,7 +116,7 @@ export function countServed(memory: Pick<Memory, 'served' | 'servedPace'>, nowUs
 
 export const NOTHING: Rec = Object.freeze({ version: 0, tag: '', value: 0 })
 
-/** What every key holds before anybody has written it. */
+/** The initial record of every preloaded key. */
 export const FIRST: Rec = Object.freeze({ version: 1, tag: '', value: 0 })
 
 export function isNewer(a: Item | Rec | null, b: Item | Rec | null): boolean {
@@ -128,7 +132,7 @@ export function dataAt({ data }: Disk, key: string): Rec | null {
   return data[key] ?? null
 }
 
-/** Puts records on disk that are newer than what is there. Gives how many were. */
+/** Writes the records that are newer than the stored ones, and returns their number. */
 export function keep(
   { disk }: State,
   records: readonly { readonly key: string; readonly rec: Rec }[],
@@ -141,7 +145,7 @@ export function keep(
   return newer.length
 }
 
-/** What is promised from now on leaves when everything written so far is durable. */
+/** Syncs the disk. Messages sent after this call are held until all earlier writes are durable. */
 export function persist(ctx: StoreCtx): void {
   if (ctx.broken.answersBeforeSync !== true) ctx.sync()
 }

@@ -1,34 +1,26 @@
-// A store whose keys are spread over nodes: each node keeps some of them, and which is worked out, not looked up. After
-// DeCandia et al., "Dynamo: Amazon's Highly Available Key-value Store", SOSP 2007, with moves between memberships as
-// Lamport, Malkhi and Zhou's "Vertical Paxos" (PODC 2009) and Cassandra's pending ranges have them.
+// A sharded key-value store in which a key's location is computed, not looked up. It follows DeCandia et al., "Dynamo:
+// Amazon's Highly Available Key-value Store", SOSP 2007. Membership changes follow Lamport, Malkhi and Zhou's "Vertical
+// Paxos" (PODC 2009) and Cassandra's pending ranges.
 //
-// A scheme of placement (placement/) says for every key which nodes keep it, from the list of members alone. Who is a
-// member, one directory decides; it numbers its views by epochs and announces them in messages. So two nodes, or two
-// clients, may go by different views for a while, and nothing must go wrong because of it.
+// A placement scheme computes the replicas of every key from the member list alone. A single directory decides
+// membership, numbers its views (cluster maps) by epoch, and announces them in messages. Nodes and clients can
+// therefore use different views for a while, and the protocol must stay correct when they do.
 //
-// A client asks a node that keeps the key by the client's own view. A node that does not keep it hands the request on
-// by its own view; one that does asks the other copies, and answers when enough have said. Of n copies a write waits
-// for w and a read for r, and with r + w > n every read meets the last write. Copies talk only within one epoch: a
-// message of an earlier one is refused and answered with the view, one of a later one waits until the view is here.
+// A client sends a request to a replica of the key according to its own view. A node that is not a replica forwards the
+// request according to its view. A replica acts as the coordinator: it contacts the other replicas and replies once it
+// has a quorum. Of n replicas, a write waits for w and a read for r. With r + w > n, every read sees the last write.
+// Replicas communicate only within one epoch. A message from an earlier epoch is rejected, and the sender gets the
+// current view. A message from a later epoch is held until that view arrives.
 //
-// When the membership or the scheme changes, keys must move. The new view names the layout before and the layout now.
-// From then on a write needs enough copies of both, and so does a read. Every member asks the former ones which of
-// their keys are its own now, and takes what it lacks, a few keys at a time, while it serves requests; that costs
-// both sides time. When it has all, it says so to the directory, and when all members have said so, the next view
-// has no layout before. Only then does anyone delete what is no longer theirs. A change that comes meanwhile replaces
-// the layout to be, never the one that was.
+// When the membership or the scheme changes, keys must move. The new view contains both the old and the new layout, and
+// reads and writes need a quorum in each. Every member asks the previous members which of their keys it now owns, and
+// fetches the missing ones in small batches while it serves requests. Transfers take time on both nodes. A member that
+// has all its keys reports to the directory. Once all have reported, the next view drops the old layout, and only then
+// do nodes delete the keys they no longer own. A change during rebalancing replaces the target layout, never the old
+// one.
 //
-// A write that one copy did not confirm is kept for it as a hint, and brought home later. A read mends copies that
-// turn out to be old.
-//
-// How to read on:
-//   placement/      nine ways to say who keeps a key     layout.ts       layouts, views, quorums
-//   messages.ts     what is sent                         state.ts        what a node keeps
-//   membership.ts   views, epochs                        directory.ts    who decides
-//   requests.ts     answering a client                   replica.ts      keeping a copy
-//   transfer.ts     moving keys                          hints.ts        writes that come home
-//   client.ts       who asks                             cache.ts        nodes that only remember
-//   observer.ts     what is promised                     rules.ts        the rules that can be left out
+// A write that a replica did not acknowledge is stored as a hint and delivered later. A read repairs the stale replicas
+// that it finds.
 
 import type { NodeId } from '../../../src/kit/index.ts'
 import type { Process } from '../system.ts'
@@ -45,7 +37,7 @@ import { beginPull, onAsk, onData, onDigest, onPullTimer, onWant } from './trans
 export const store: Process<Disk, Memory> = {
   name: 'store',
 
-  /** Requests take time, and so does every key that is moved, at both ends. What is said about views takes none. */
+  /** Requests take time, and so does each transferred key, on both nodes. Membership messages take none. */
   serviceUs(message, settings) {
     const { serviceUs, recordBytes, bytesPerSecond } = settings
     if (message.type === 'Want' || message.type === 'Data')
@@ -71,7 +63,7 @@ export const store: Process<Disk, Memory> = {
   onMessage(state, from, message, ctx) {
     receive(state, from, message, ctx)
     answerWaiting(state, ctx)
-    ctx.sync() // whatever was written and not promised to anyone goes to disk as well
+    ctx.sync() // Also sync writes that no reply depends on.
   },
 
   onTimer(state, timer, ctx) {
@@ -128,7 +120,7 @@ function receive(state: State, from: NodeId, message: StoreMessage, ctx: StoreCt
   }
 }
 
-/** What depends on the view is made anew, and what was kept for it is heard. */
+/** On a new view, restarts the transfer and the pending operations, and then processes the held messages. */
 function onView(state: State, { view }: ViewMessage, ctx: StoreCtx): void {
   if (!hearView(state, view, ctx)) return
   const { memory } = state
@@ -141,8 +133,8 @@ function onView(state: State, { view }: ViewMessage, ctx: StoreCtx): void {
 }
 
 /**
- * Counts what matches, of the keys that this node is the first to keep: so every post is counted once, as long as all who
- * count go by one view.
+ * Counts the matching keys for which this node is the primary. Each post is counted exactly once, provided that all
+ * nodes use the same view.
  */
 function onScan(state: State, from: NodeId, message: Scan, ctx: StoreCtx): void {
   const { view, data } = state.disk

@@ -1,8 +1,9 @@
-// Moving keys. A member of a new view asks everybody who was a member before for what is now its own: first for a list,
-// then, a few keys at a time, for what it lacks. Any message may be lost: it asks again, and what it has got it has.
+// Key transfer during rebalancing. A member of a new view pulls its new keys from all previous members: first a digest,
+// then the missing keys in small batches. Any message may be lost, so requests are retried, and keys already received
+// are not fetched again.
 //
-// Who is asked in the new epoch takes no request of an old one any more. So when enough of a key's former owners have
-// given their lists, every write that a client was told of is on one of them, or goes to the new owners as well.
+// A node that has replied in the new epoch rejects requests from older epochs. So once enough of a key's previous
+// replicas have sent their digests, every acknowledged write is either on one of them or also goes to the new replicas.
 
 import type { NodeId } from '../../../src/kit/index.ts'
 import { copiesIn, fence, isMember, isOwedKeys, type Layout, takesOver, type View } from './layout.ts'
@@ -19,12 +20,15 @@ import {
   type StoreCtx,
 } from './state.ts'
 
-/** Without an answer for this long a node asks again: and longer where keys take long, or nobody has answered before. */
+/**
+ * The base retry timeout. It is extended by the round trip and the batch transfer time, and backs off after each
+ * timeout.
+ */
 const ASK_AGAIN_US = 200_000
-/** Twice as long every time, but not longer than that times this. */
+/** The timeout doubles on each retry, up to this factor. */
 const MAX_PATIENCE = 16
 
-/** A view came: this node gathers what is its own now. */
+/** Starts pulling the keys that this node owns in a new view. */
 export function beginPull(state: State, view: View, ctx: StoreCtx): void {
   const { memory } = state
   memory.pull = null
@@ -39,7 +43,10 @@ export function beginPull(state: State, view: View, ctx: StoreCtx): void {
   checkReady(state, view, ctx)
 }
 
-/** Asking for what is still on its way would only make it later. */
+/**
+ * Sets the retry timer. It allows for transfer time, because requesting a batch that is still in flight would only
+ * delay it.
+ */
 function windClock({ silences }: Pull, ctx: StoreCtx): void {
   const { chunkKeys, recordBytes, bytesPerSecond } = ctx.settings
   const chunkUs = Math.floor((chunkKeys * recordBytes * 1_000_000) / bytesPerSecond)
@@ -47,7 +54,7 @@ function windClock({ silences }: Pull, ctx: StoreCtx): void {
   ctx.setTimer('pull', times * (ASK_AGAIN_US + 2 * ctx.farthestUs + 4 * chunkUs))
 }
 
-// Who had the keys.
+// The sending side: previous owners.
 
 export function onAsk(state: State, from: NodeId, m: Ask, ctx: StoreCtx): void {
   if (!isOfEpoch(state, from, m, ctx)) return
@@ -58,7 +65,7 @@ export function onAsk(state: State, from: NodeId, m: Ask, ctx: StoreCtx): void {
     .filter((key) => takesOver(was, now, from, key))
     .map((key): Item => ({ key, version: data[key]!.version, tag: data[key]!.tag }))
   ctx.note('listsKeys', items.length, from)
-  // What it lists it must not lose: the list leaves when all of it is on disk.
+  // Sync first, so that a crash cannot lose a key that the digest lists.
   ctx.sync()
   ctx.send(from, { type: 'Digest', epoch: m.epoch, count: items.length, items: Object.freeze(items) })
 }
@@ -73,7 +80,7 @@ export function onWant(state: State, from: NodeId, m: Want, ctx: StoreCtx): void
   ctx.send(from, { type: 'Data', epoch: m.epoch, count: records.length, records: Object.freeze(records) })
 }
 
-// Who is to have them.
+// The receiving side: new owners.
 
 export function onDigest(state: State, from: NodeId, m: Digest, ctx: StoreCtx): void {
   const source = sourceOf(state, from, m.epoch)
@@ -114,12 +121,12 @@ function sourceOf({ memory }: State, from: NodeId, epoch: number): Source | null
   return memory.pull?.epoch === epoch ? (memory.pull.sources[from] ?? null) : null
 }
 
-/** What this one lists and we have not. */
+/** The items in a source's digest that this node lacks or has in an older version. */
 function missing({ disk }: State, { items }: Source): readonly Item[] {
   return (items ?? []).filter((item) => isNewer(item, dataAt(disk, item.key)))
 }
 
-/** Asks for the next few keys that nobody else has been asked for. */
+/** Requests the next batch of keys, skipping those already requested from another source. */
 function wantMore(state: State, from: NodeId, source: Source, ctx: StoreCtx): void {
   const pull = state.memory.pull!
   const elsewhere = new Set(Object.keys(pull.sources).flatMap((id) => pull.sources[id]!.asked))
@@ -132,7 +139,7 @@ function wantMore(state: State, from: NodeId, source: Source, ctx: StoreCtx): vo
   ctx.send(from, { type: 'Want', epoch: pull.epoch, count: keys.length, keys: source.asked })
 }
 
-/** Something did not come: asks again, and tells the directory again until the move is over. */
+/** Retries outstanding requests or, once this node is ready, resends Ready until the rebalancing ends. */
 export function onPullTimer(state: State, ctx: StoreCtx): void {
   const { memory, disk } = state
   const { pull } = memory
@@ -160,7 +167,9 @@ function silentSources({ memory }: State): readonly NodeId[] {
   return Object.keys(sources).filter((id) => sources[id]!.items === null)
 }
 
-/** Enough former owners of any key have given their list, and all of it is here. */
+/**
+ * Reports Ready once enough previous replicas of every key have sent their digest, and all listed keys have arrived.
+ */
 function checkReady(state: State, view: View, ctx: StoreCtx): void {
   const pull = state.memory.pull!
   if (pull.isReady || silentSources(state).length > slack(view.was!)) return
@@ -171,7 +180,7 @@ function checkReady(state: State, view: View, ctx: StoreCtx): void {
   ctx.send(directoryOf(ctx), { type: 'Ready', epoch: view.epoch })
 }
 
-/** So many former members may be silent: every key still has enough of its owners among the others. */
+/** How many previous members may fail to reply while every key still has a fencing quorum among the rest. */
 export function slack(was: Layout): number {
   return copiesIn(was) - fence(was)
 }

@@ -1,5 +1,5 @@
-// Which keys clients ask for by themselves: all alike, or, for a share of operations, where the crowd goes. Every
-// operation takes the same number of draws, whatever the crowd does.
+// Key selection for the automatic workload: uniform, or skewed to hot keys for a share of operations. Every operation
+// makes the same number of random draws, whatever the traffic pattern.
 
 import type { ClientCtx } from './clientState.ts'
 import { celebrity, firstRecent, namedKeys, postName } from './keys.ts'
@@ -16,7 +16,7 @@ export function drawKey(ctx: ClientCtx): string {
   return postName(from + Math.floor(place * (posts - from)))
 }
 
-/** The key that is salted, if any is. */
+/** Whether `key` is the workload's hot key, which is the only one that can be salted. */
 export function isCelebrity(key: string, ctx: ClientCtx): boolean {
   const { crowd, posts } = ctx.settings
   return crowd === 'celebrity' && key === celebrity(posts)

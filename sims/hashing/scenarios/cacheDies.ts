@@ -1,5 +1,5 @@
-// One of six caches is let go. Placed by modulo, nearly every key is looked for at another cache, which has not got it;
-// by a ring, only those of the one that went. The database behind them sees the difference.
+// One of six caches fails and is removed. With hash mod N, nearly every key maps to a different cache and misses. With
+// a ring, only the failed cache's keys do. The misses all go to the database.
 
 import { crash, isWaiting, MS, percent, promisesHold, share } from '../../../src/kit/index.ts'
 import type { Scenario, Story, StoryNote } from '../system.ts'
@@ -9,7 +9,7 @@ import { keysMoved, routingEntries } from './tradeoffs.ts'
 const GONE_MS = 800
 const SEEN_MS = GONE_MS + 200
 
-/** Of the reads that caches saw after one of them was gone, the share that they had to ask the database for. */
+/** The cache miss rate in the 200 ms after the cache is removed. */
 function missShare(story: Story): number {
   const since = ({ atUs }: { readonly atUs: number }) => atUs > GONE_MS * MS && atUs <= SEEN_MS * MS
   const misses = story.count('miss', since)

@@ -1,11 +1,11 @@
-// One post that everybody reads. However many points its node has on the ring, one key is on one node.
+// A hot key. Virtual nodes do not help, because a single key always maps to a single node.
 
 import { count, MS, nodeNamed, percent, promisesHold, share } from '../../../src/kit/index.ts'
 import { evenness } from '../protocol/placement/measure.ts'
 import type { Scenario, Story } from '../system.ts'
 import { busiestShare, endingWith, newOwners, set, topology, viewOf } from './cluster.ts'
 
-/** The busiest node's requests over the mean. */
+/** The busiest node's request count divided by the mean. */
 function busiest(story: Story): number {
   const { members } = viewOf(story).now
   const served = members.map(({ id }) => nodeNamed(story, id, 'store').memory?.served ?? 0)

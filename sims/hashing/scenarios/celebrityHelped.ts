@@ -1,22 +1,22 @@
-// What helps against a celebrity, tried one after the other on the same run: a lid on what a node keeps, more names for
-// the post, more copies of everything, and a cache in front.
+// Hot key mitigations, tried in sequence in one run: bounded loads, key salting, more replicas, and a client-side
+// cache.
 
 import type { ToldMoment } from '../../../src/kit/index.ts'
 import { MS, percent, promisesHold } from '../../../src/kit/index.ts'
 import type { Scenario, Story } from '../system.ts'
 import { busiestShare, endingWith, set, topology } from './cluster.ts'
 
-/** Each remedy has this long; the settings may need a fifth of a second to be taken up. */
+/** The first mitigation starts at `BEGIN_MS` and each lasts `EACH_MS`. A new setting can take 200 ms to take effect. */
 const BEGIN_MS = 400
 const EACH_MS = 500
 const at = (remedy: number) => BEGIN_MS + remedy * EACH_MS
 
-/** What the busiest node answers of all that was asked, when remedy so-and-so has been taken up. */
+/** The busiest node's share of requests while mitigation number `remedy` is in effect. */
 function during(story: Story, remedy: number): number {
   return busiestShare(story, at(remedy) + 260, at(remedy + 1))
 }
 
-/** When a remedy makes way for the next one: what the busiest node answered under it. */
+/** The row of the `next` intervention, with the busiest node's share under the mitigation that it ends. */
 function afterRemedy(story: Story, remedy: number, next: string): ToldMoment | null {
   const row = story.intervention(next)
   const share = during(story, remedy)

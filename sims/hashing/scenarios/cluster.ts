@@ -1,4 +1,4 @@
-// What scenarios of the store have in common: clusters with hosts or zones, orders, and claims.
+// Shared parts of the sharding scenarios: topologies with hosts or zones, interventions and story queries.
 
 import {
   type Intervention,
@@ -16,18 +16,18 @@ import { type Layout, ownersOf, type View } from '../protocol/layout.ts'
 import type { Story, StoryNote } from '../system.ts'
 
 export interface Cluster {
-  /** Members at the start: n1, n2 … */
+  /** The number of initial members, named n1, n2 and so on. */
   readonly nodes: number
-  /** Nodes that are there and are no members: they are numbered on. */
+  /** The number of running nodes that are not members yet. They are numbered after the members. */
   readonly spares?: number
   readonly clients: number
-  /** What each node fails with, where that is more than itself: "a", "a", "b", "b" … */
+  /** Each node's failure domain: "a", "a", "b", "b" and so on. By default, each node is its own domain. */
   readonly domains?: readonly string[]
-  /** What each node weighs, where that is not 1. */
+  /** Node weights by id. The default is 1. */
   readonly weights?: Readonly<Record<string, number>>
 }
 
-/** Nodes that keep keys, the directory, and clients. */
+/** Storage nodes, the directory and clients. */
 export function topology(cluster: Cluster): ScenarioNode[] {
   return [...keepers(cluster, 'store'), directory(cluster), ...numberedNodes('c', cluster.clients, 'client')]
 }
@@ -47,7 +47,7 @@ function keepers(cluster: Cluster, process: string): ScenarioNode[] {
   return seatsOf(cluster).map((seat) => ({ id: seat.id, process, written: writtenOf(seat) }))
 }
 
-/** Stories name their racks and hosts as options do: "a/rack 1/host 1". */
+/** Converts a node to its region and options in the cluster notation. Domains are written as "a/rack 1/host 1". */
 function writtenOf({ id, weight, domain, isSpare }: Seat): NonNullable<ScenarioNode['written']> {
   const [host, rack, region = null] = domain.split('/').reverse()
   const options = [isSpare && 'spare', weight !== 1 && `weight ${weight}`, rack, host !== id && host]
@@ -83,12 +83,12 @@ export function set(id: string, atMs: number, key: string, value: number | boole
   return { id, atUs: atMs * MS, do: { kind: 'set', key, value } }
 }
 
-/** Everything takes the node longer, and whatever else comes waits. */
+/** Makes the node take `eachMs` per message, so that other messages queue up. */
 export function slow(id: string, atMs: number, node: string, eachMs: number): Intervention {
   return { id, atUs: atMs * MS, do: { kind: 'slow', node, serviceUs: eachMs * MS } }
 }
 
-/** Tells the directory: to remove a node, to split a range, to weigh a node otherwise. */
+/** An order to the directory, such as removing a node, splitting a range or changing a weight. */
 export function direct(
   id: string,
   atMs: number,
@@ -98,7 +98,7 @@ export function direct(
   return tell(id, atMs, 'dir', { name, ...more })
 }
 
-// What stories are asked.
+// Story queries.
 
 export function viewOf(story: Story): View {
   const { view } = nodeNamed(story, 'dir', 'directory').disk
@@ -106,7 +106,7 @@ export function viewOf(story: Story): View {
   return view
 }
 
-/** How long answered operations took that were begun in a stretch of time, µs. */
+/** The latencies, in µs, of the successful operations that began in a time range. */
 export function latencies(
   { history }: Story,
   fromMs: number,
@@ -121,7 +121,7 @@ export function latencies(
 
 const ANSWERS: ReadonlySet<string> = new Set(['hasIt', 'wroteIt', 'found', 'wrote', 'foundNothing'])
 
-/** Of all that clients were answered in a stretch of time, or answered themselves, the share of the busiest node. */
+/** The busiest node's share of all requests served in a time range, including those served from client caches. */
 export function busiestShare({ notes }: Story, fromMs: number, untilMs: number): number {
   const counts: Record<string, number> = {}
   const now = notes.filter(({ atUs }) => atUs >= fromMs * MS && atUs < untilMs * MS)
@@ -131,18 +131,18 @@ export function busiestShare({ notes }: Story, fromMs: number, untilMs: number):
   return Math.max(0, ...answers) / (total + now.filter(({ code }) => code === 'remembers').length)
 }
 
-/** Of all keys, the share that the node is the first to keep. */
+/** The fraction of all keys for which the node is the primary. */
 export function shareOf(layout: Layout, id: string): number {
   const keys = allKeys(layout.posts)
   return keys.filter((key) => ownersOf(layout, key)[0] === id).length / keys.length
 }
 
-/** Keys that get another owner by the next layout that is announced after then. */
+/** The first note after `fromMs` that reports how many keys changed owner. */
 export function newOwners(story: Story, fromMs: number): StoryNote<'changesHands'> | null {
   return story.first('changesHands', undefined, fromMs * MS)
 }
 
-/** A moment late in the run, if it is still going on then, with what fills the sentence. */
+/** The moment at `atMs`, with `values` as the caption's parameters. Null if any value is not finite. */
 export function endingWith(story: Story, atMs: number, ...values: readonly number[]): ToldMoment | null {
   return values.every(Number.isFinite) ? { row: story.at(atMs * MS), params: values } : null
 }

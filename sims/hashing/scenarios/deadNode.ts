@@ -1,5 +1,5 @@
-// A node dies and is let go. With one point on the ring a node, everything it had falls to the next one; with a hundred,
-// to everybody.
+// A node fails and is removed. With one token per node, its successor takes over all its keys. With 100 tokens, they
+// spread over the other nodes.
 
 import { crash, MS, promisesHold, share } from '../../../src/kit/index.ts'
 import { movesOfLayouts } from '../protocol/layout.ts'
@@ -10,7 +10,7 @@ import { routingEntries, SINGLE_TOKEN, VIRTUAL_NODES } from './tradeoffs.ts'
 
 const DIE_MS = 400
 
-/** Who has what was n3's first, most first. */
+/** The flows of keys from `node` to their new primaries, largest first. */
 function heirs(story: Story, node: string): readonly Flow[] {
   const { origin, now } = viewOf(story)
   return movesOfLayouts(origin, now).flows.filter(({ from }) => from === node)
@@ -21,13 +21,13 @@ function busiestHeir(story: Story, node: string): number {
   return inherited === 0 ? 0 : (heirs(story, node)[0]?.keys ?? 0) / inherited
 }
 
-/** One point a node, and three copies of each key. */
+/** Whether the layout is a ring with one token per node and three replicas per key. */
 function isPlain(story: Story): boolean {
   const { scheme, tokens, copies } = viewOf(story).now
   return scheme === 'ring' && tokens === 1 && copies === 3
 }
 
-/** Six nodes, of which one crashes. What is told of it depends on how much it served. */
+/** The scenario in which `node`, one of six, crashes. The captions depend on how many keys it owned. */
 function failureOf(node: string): Omit<Scenario, 'id' | 'title' | 'blurb' | 'question'> {
   return {
     sim: 'hashing',
@@ -144,7 +144,10 @@ export const nodeFails: Scenario = {
 
 const { predict: _, ...unanswered } = failureOf('n3')
 
-/** By chance n3 is the first node of no key, so nobody has anything to take over: kept for links that name it. */
+/**
+ * Retired, and retained only for existing links. With this seed n3 is the primary of no key, so there is nothing to
+ * take over.
+ */
 export const deadNode: Scenario = {
   ...unanswered,
   id: 'hashing/dead-node',

@@ -1,5 +1,5 @@
-// A table can put any key anywhere, and somebody must be asked where that is. While the table's keeper is down nobody
-// finds anything new; where places are worked out, nobody notices.
+// A directory can place any key anywhere, but clients must look up its location. While the directory is down, new
+// lookups fail. With computed placement, clients do not notice the outage.
 
 import { count, crash, MS, nodeNamed, promisesHold, restart } from '../../../src/kit/index.ts'
 import type { Scenario, Story } from '../system.ts'
@@ -10,7 +10,7 @@ const DOWN_MS = 400
 const UP_MS = 900
 const END_MS = 1_300
 
-/** Operations begun in a stretch of time and answered, a second. */
+/** Goodput in req/s: the rate of successful operations that began in a time range. */
 function rate(story: Story, fromMs: number, untilMs: number): number {
   return (latencies(story, fromMs, untilMs).length * 1_000) / (untilMs - fromMs)
 }

@@ -1,5 +1,5 @@
-// Everybody reads and writes the latest posts, and ranges keep them side by side: the last node has all the heat. Cutting
-// its range in the middle hands the heat on as a whole; it must be cut where it is hot.
+// Most requests go to the latest posts, and range sharding puts those on one node. Splitting that range in the middle
+// only moves the hot spot. The split must divide the hot keys.
 
 import { count, MS, percent, promisesHold, share } from '../../../src/kit/index.ts'
 import { nodesFor } from '../protocol/layout.ts'
@@ -15,7 +15,10 @@ const before = (story: Story) => busiestShare(story, 50, FIRST_MS)
 const between = (story: Story) => busiestShare(story, FIRST_MS + 60, SECOND_MS)
 const after = (story: Story) => busiestShare(story, SECOND_MS + 60, END_MS)
 
-/** Ranges of posts in their order, and one of them gets most requests, before and after the first split. */
+/**
+ * Whether the run uses the story's range settings, and one node serves most requests both before and after the first
+ * split.
+ */
 function isHot(story: Story): boolean {
   const { scheme, crowd, posts, parts, partitionBy } = story.settings
   return (
@@ -29,7 +32,7 @@ function isHot(story: Story): boolean {
   )
 }
 
-/** Where a range is split, and who gets the second half. */
+/** The note of the split that an intervention caused: the split key and the new owner. */
 function splitAt(story: Story, intervention: string): StoryNote<'splits'> | null {
   const row = story.intervention(intervention)
   return story.first('splits', (note) => note.row === row)

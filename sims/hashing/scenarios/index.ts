@@ -1,4 +1,4 @@
-// The stories about placement, in the order in which they are best read. Sweeps take the first one's cluster.
+// The sharding stories, in recommended reading order. Sweeps use the first story's cluster.
 
 import type { Scenario } from '../system.ts'
 import { cacheDies } from './cacheDies.ts'

@@ -37,7 +37,7 @@ const PHASES = {
 
 type Phase = keyof typeof PHASES
 
-/** The moment at which a phase's keys have finished moving; null if this run has another layout then. */
+/** The moment at which a phase's keys have finished moving. Null if this run has a different layout at that point. */
 function settled(story: Story, phase: Phase): (ToldMoment & { readonly layout: Layout }) | null {
   const { fromMs, scheme, members, tokens } = PHASES[phase]
   const row = story.first('settles', undefined, fromMs * MS)?.row
@@ -46,7 +46,7 @@ function settled(story: Story, phase: Phase): (ToldMoment & { readonly layout: L
   return layout.members.map(({ id }) => id).join('') === members ? { row, layout } : null
 }
 
-/** The moment, if the phase's layout is still in effect then. */
+/** Returns `moment` if the phase's layout is in effect at that point, otherwise null. */
 function during(story: Story, phase: Phase, moment: ToldMoment | null): ToldMoment | null {
   const start = settled(story, phase)
   if (start === null || moment === null || moment.row < start.row) return null

@@ -1,4 +1,4 @@
-// A node joins at the busiest hour. Each key that moves costs both sides time, and meanwhile the requests wait.
+// A node joins at peak load. Each key transfer occupies both nodes, and client requests queue up meanwhile.
 
 import { duration, MS, promisesHold } from '../../../src/kit/index.ts'
 import type { Scenario, Story } from '../system.ts'
@@ -6,7 +6,7 @@ import { endingWith, join, latencies, mean, topology } from './cluster.ts'
 
 const JOIN_MS = 400
 
-/** Mean time to an answer while keys move, over that before. */
+/** The mean latency during rebalancing divided by the mean latency before it. */
 function hump(story: Story): number {
   const begins = (story.first('announces')?.atUs ?? 0) / MS
   const ends = Math.max(

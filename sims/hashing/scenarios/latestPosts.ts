@@ -1,5 +1,5 @@
-// A query for the latest posts. Hashing has spread them over all nodes, so all must be asked; kept in their order they
-// are next to each other.
+// A query for the latest posts. Hashing spreads them over all nodes, so the query must visit every shard. Range
+// sharding keeps them together.
 
 import { MS, promisesHold } from '../../../src/kit/index.ts'
 import type { Scenario, Story } from '../system.ts'

@@ -1,4 +1,4 @@
-// A node is away for a while. What is written meanwhile is kept for it by the nodes that wrote it, and brought home.
+// Hinted handoff: while a node is down, coordinators store the writes it misses and deliver them when it returns.
 
 import type { Row } from '../../../src/kit/index.ts'
 import { count, crash, duration, MS, nodeNamed, promisesHold, restart } from '../../../src/kit/index.ts'
@@ -10,7 +10,7 @@ const DOWN_MS = 250
 const UP_MS = 700
 const END_MS = 1_600
 
-/** Keys of n2 for which it has something older than another node. */
+/** The number of keys for which n2 has an older version than another replica. */
 function behind(story: Story): number {
   const { now } = viewOf(story)
   const versionOn = (id: string, key: string) => nodeNamed(story, id, 'store').disk.data[key]?.version ?? 0
@@ -20,7 +20,7 @@ function behind(story: Story): number {
   }).length
 }
 
-/** Writes that others keep for n2 just after an event. */
+/** The number of hints stored for n2 just after `row`. */
 function hintsFor(story: Story, row: Row | null): number {
   if (row === null) return 0
   const stores = story.nodes.filter((node) => node.process === 'store')

@@ -1,5 +1,5 @@
-// A read of a key that is between two nodes. Whether it is answered rightly is a choice: to ask who had the key, to wait
-// for it, or to look in one's own shelf and find nothing.
+// A read of a key that is being moved. The new owner can fetch it from the old owner, wait for it, or wrongly report it
+// as missing.
 
 import { count, isWaiting, MS, promisesHold, type Row } from '../../../src/kit/index.ts'
 import type { Scenario, Story } from '../system.ts'
@@ -8,12 +8,12 @@ import { join, latencies, topology } from './cluster.ts'
 const JOIN_MS = 300
 const NEW: ReadonlySet<string> = new Set(['n4', 'n5'])
 
-/** Does this client still wait for an answer? */
+/** Whether the client is still waiting for a reply at `row`. */
 function isAsking({ history }: Story, client: unknown, row: Row): boolean {
   return history.some((one) => one.client === client && isWaiting(one, row))
 }
 
-/** Reads that were told there is nothing. Every post has been there from the start. */
+/** The number of reads that returned "not found". All are wrong, because every post exists from the start. */
 function missed({ history }: Story): number {
   return history.filter(({ f, outcome, result }) => f === 'read' && outcome === 'ok' && result === null)
     .length

@@ -1,5 +1,5 @@
-// What of a post decides where it is: three choices, one after the other on the same run. A region is too coarse, a post
-// too fine, and a user is right for this query. For another query it would be another.
+// Three shard keys, tried in sequence in one run. For queries by user, region is too coarse, post is too fine, and user
+// fits. A different query would need a different key.
 
 import { MS, percent, promisesHold } from '../../../src/kit/index.ts'
 import { allKeys } from '../protocol/keys.ts'
@@ -12,7 +12,7 @@ const USER_MS = 1_100
 const END_MS = 1_800
 const POSTS = 100
 
-/** How many nodes queries asked that began in a stretch of time. */
+/** The number of shards contacted by each query that began in a time range. */
 function asked(story: Story, fromMs: number, untilMs: number): readonly number[] {
   return story.notes
     .filter((note) => note.code === 'asksAll')
@@ -24,7 +24,7 @@ function settledAt(story: Story, fromMs: number): number {
   return (story.first('settles', undefined, fromMs * MS)?.atUs ?? story.endUs) / MS
 }
 
-/** The fullest node's keys over the mean, when it was last told what to keep at the start. */
+/** The fullest node's initial key count divided by the mean. */
 function fullestAtStart(story: Story): number {
   const loaded = story.notes.filter((note) => note.code === 'loaded').map(({ fields }) => fields.count)
   return (Math.max(...loaded) * 6) / allKeys(POSTS).length

@@ -1,5 +1,5 @@
-// Three copies of each key, eight nodes on three hosts. A host dies with all its disks. Whether a key survives was decided
-// long before: by whether anybody had looked at where the next nodes on the ring stand.
+// Eight nodes on three hosts, with three replicas per key. One host fails with all its disks. Whether a key survives
+// depends on whether replica placement took hosts into account.
 
 import { breaks, count, MS, promisesHold } from '../../../src/kit/index.ts'
 import { allKeys } from '../protocol/keys.ts'
@@ -12,14 +12,14 @@ const OPENS_MS = 150
 const DIE_MS = 250
 const HOST_A = ['n1', 'n2', 'n3', 'n4']
 
-/** Keys that are on no disk. */
+/** The number of keys that are on no disk. */
 function gone(story: Story): number {
   const { now } = viewOf(story)
   const disks = story.nodes.filter((node) => node.process === 'store').map(({ disk }) => disk.data)
   return allKeys(now.posts).filter((key) => disks.every((data) => !(key in data))).length
 }
 
-/** Each key has one replica on each of the three hosts. */
+/** Whether each key has exactly one of its three replicas on host a. */
 function isApart(story: Story): boolean {
   const { origin } = viewOf(story)
   return (

@@ -1,5 +1,5 @@
-// Two posts of one user are to change together. On two nodes one can be written and the other not; on one node, which is
-// up or down, neither or both.
+// Two posts of one user should change together. On two nodes, one write can succeed while the other fails. On one node
+// that is either up or down, both succeed or both fail.
 
 import type { Intervention } from '../../../src/kit/index.ts'
 import { count, crash, MS, promisesHold } from '../../../src/kit/index.ts'
@@ -12,7 +12,10 @@ const DIE_MS = 150
 const PAIRS = 24
 const CLIENTS = 4
 
-/** For each user the first two posts, shared among the clients; each waits for the one before. */
+/**
+ * One two-key write per user, on that user's first two posts. The writes are spread over the clients, and each client
+ * runs its own in sequence.
+ */
 const pairs = Array.from(
   { length: PAIRS },
   (_, user): Intervention => ({

@@ -1,5 +1,5 @@
-// A node joins, and one client does not hear of it. The two clients ask different nodes for the same key, and both are
-// answered, because a node that does not keep a key hands the request on.
+// A node joins, and one client misses the new cluster map. The two clients route the same key to different nodes. Both
+// get replies, because a node forwards requests for keys it does not own.
 
 import { isolate, MS, promisesHold } from '../../../src/kit/index.ts'
 import type { Scenario } from '../system.ts'

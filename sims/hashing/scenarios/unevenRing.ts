@@ -1,4 +1,4 @@
-// Ten nodes with one point each on the ring. A hash spreads points at random, and random is not even.
+// Ten nodes with one token each. Hashing places the tokens at random, so the arcs are uneven.
 
 import { count, MS, promisesHold } from '../../../src/kit/index.ts'
 import { placementOf } from '../protocol/layout.ts'
@@ -11,20 +11,20 @@ import { routingEntries, SINGLE_TOKEN, VIRTUAL_NODES } from './tradeoffs.ts'
 
 const OPENS_MS = 100
 
-/** The fullest node's share of the ring over its fair share. */
+/** The fullest node's share of the ring divided by its fair share. */
 function fullest(story: Story): number {
   const { now } = viewOf(story)
   const ring = placementOf(now)
   return (isRing(ring) ? evenness(ringShares(ring), ring.members) : evennessOf(now)).maxOverMean
 }
 
-/** Of the ring and of the keys, as they are told. */
+/** The max/mean ratios of ring share and of key count, rounded for the caption. */
 function mostOf(story: Story): readonly [number, number] {
   const keys = evennessOf(viewOf(story).now).maxOverMean
   return [Math.round(10 * fullest(story)) / 10, Math.round(100 * keys) / 100]
 }
 
-/** A hash ring with one point a node. */
+/** Whether the layout is a hash ring with one token per node. */
 function isPlain(story: Story): boolean {
   const { scheme, tokens } = viewOf(story).now
   return scheme === 'ring' && tokens === 1

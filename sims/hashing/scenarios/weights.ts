@@ -1,5 +1,5 @@
-// One machine of five is much slower than the others and has as many keys. Given less weight it keeps fewer, and no key
-// moves but away from it.
+// One of five machines is much slower but owns as many keys as the others. Lowering its weight moves keys off it, and
+// no other keys move.
 
 import { duration, MS, percent, promisesHold, share } from '../../../src/kit/index.ts'
 import { movesOfLayouts } from '../protocol/layout.ts'
@@ -15,7 +15,7 @@ function shareOfN1(story: Story): { readonly before: number; readonly after: num
   return { before: shareOf(origin, 'n1'), after: shareOf(now, 'n1') }
 }
 
-/** No key moves between the other nodes. */
+/** Whether keys move, and all of them move off n1. */
 function isOnlyFromN1(story: Story): boolean {
   const { origin, now } = viewOf(story)
   const { flows } = movesOfLayouts(origin, now)

@@ -1,4 +1,4 @@
-// Nine nodes in three zones, three copies of each key on three hosts. Three hosts can still be one zone.
+// Nine nodes in three zones, with each key replicated on three hosts. Those three hosts can still be in the same zone.
 
 import { MS, percent, promisesHold, share } from '../../../src/kit/index.ts'
 import { allKeys } from '../protocol/keys.ts'
@@ -10,7 +10,7 @@ import { failedRequests } from './tradeoffs.ts'
 const DIE_MS = 300
 const ZONE_A = ['n1', 'n2', 'n3']
 
-/** Of all keys, the share that has at least so many of its three copies in zone a. */
+/** The fraction of keys that have at least `copies` of their three replicas in zone a. */
 function inZoneA(story: Story, copies: number): number {
   const { origin } = viewOf(story)
   const keys = allKeys(origin.posts)

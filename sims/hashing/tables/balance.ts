@@ -1,5 +1,5 @@
-// How even a ring is, and what a change of nodes moves, measured over many rings beside what theory says: a node with v
-// of nv points has a share that is Beta(v, (n-1)v) distributed, and a newcomer's share is 1/(n+1) on average.
+// Ring balance and key movement, measured over many rings and compared with theory. The share of a node with v of nv
+// tokens is Beta(v, (n-1)v) distributed, and a new node's share is 1/(n+1) on average.
 
 import type { Table, TableRow } from '../../../src/kit/index.ts'
 import { jump } from '../protocol/placement/jump.ts'
@@ -8,7 +8,7 @@ import { modulo } from '../protocol/placement/modulo.ts'
 import { DEFAULT_OPTIONS, type Member, type Scheme } from '../protocol/placement/placement.ts'
 import { placeOnRing, type Ring, ringShares } from '../protocol/placement/ring.ts'
 
-/** What the averages over many rings should be: for one point a node, 1 + 1/2 + … + 1/10. */
+/** The expected max/mean share, by tokens per node. For one token it is 1 + 1/2 + … + 1/10. */
 const FULLEST = { 1: 2.929, 10: 1.53, 100: 1.16 } as const
 const POINTS = [1, 10, 100] as const
 const NODES = 10
@@ -40,7 +40,7 @@ function ringWith(count: number, tokens: number, salt: number): Ring {
   return placeOnRing(nodes(count), { ...DEFAULT_OPTIONS, tokens, salt })
 }
 
-/** The salt makes each ring another one. */
+/** Samples a measurement over many rings, each with a different salt. */
 function overRings(rings: number, measure: (salt: number) => number): Sample {
   return sampleOf(Array.from({ length: rings }, (_, i) => measure(i + 1)))
 }
@@ -57,22 +57,25 @@ function ringRows(points: (typeof POINTS)[number], rings: number): TableRow[] {
       label: `sd over mean, ${each}`,
       measured: sd,
       published: Math.sqrt((NODES - 1) / (NODES * points + 1)),
-      // The error of a root is that of the square over twice the root.
+      // The error of a square root is the error of the square divided by twice the root.
       allowed: (3 * squares.error) / (2 * sd),
       unit: '',
     },
-    // The last two are published as averages, to two decimals.
+    // The values for 10 and 100 tokens are published as averages, to two decimals.
     row(`fullest over mean, ${each}`, fullest, FULLEST[points], points === 1 ? 0 : 0.02),
     row(`moved by an 11th node, ${each}`, moved, 1 / (NODES + 1), 0),
   ]
 }
 
-/** What the busiest heir takes of a dead node's keys: all of them if there was but one arc. */
+/**
+ * Samples the largest fraction of a failed node's keys that one node takes over. With one token per node, it is always
+ * 1.
+ */
 function heirs(points: number, rings: number): Sample {
   return overRings(rings, (salt) => heirOf(points, salt))
 }
 
-/** Every arc of the dead node goes to whoever has the next point. */
+/** The largest takeover fraction on one ring. Each arc of the failed node goes to the owner of the next token. */
 function heirOf(points: number, salt: number): number {
   const before = ringWith(NODES, points, salt)
   const after = placeOnRing(before.members.slice(1), { ...DEFAULT_OPTIONS, ...before.options }, before)
@@ -84,7 +87,7 @@ function heirOf(points: number, salt: number): number {
 function moveRow(label: string, keys: Keys, { place }: Scheme, published: number): TableRow {
   const [before, after] = [NODES, NODES + 1].map((count) => place(nodes(count), DEFAULT_OPTIONS, null))
   const measured = movesBetween(before!, after!, keys).moved / keys.hashes.length
-  // Keys are independent: a share of them has a binomial error.
+  // Keys are independent, so the fraction that moves has a binomial error.
   const allowed = 3 * Math.sqrt((published * (1 - published)) / keys.hashes.length)
   return { label, measured, published, allowed, unit: '' }
 }
@@ -108,7 +111,7 @@ function sampleOf(values: readonly number[]): Sample {
   return { mean, error: Math.sqrt(squares / (values.length - 1) / values.length) }
 }
 
-/** Three standard errors, and what the published figure is rounded by. */
+/** The tolerance is three standard errors plus the rounding of the published figure. */
 function row(label: string, { mean, error }: Sample, published: number, rounding: number): TableRow {
   return { label, measured: mean, published, allowed: 3 * error + rounding, unit: '' }
 }

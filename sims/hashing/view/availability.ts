@@ -1,4 +1,4 @@
-// Which keys no request can read or write under the faults in effect.
+// Finds the keys that no request can read or write under the current faults.
 
 import { counted, listNodes, type NodeId, nodesRunning } from '../../../src/kit/index.ts'
 import { allOwners, copiesIn, keysOf, type Layout, needed, ownersOf, type View } from '../protocol/layout.ts'
@@ -7,7 +7,7 @@ import type { PictureView } from '../system.ts'
 
 export interface Outage {
   readonly keys: ReadonlySet<string>
-  /** Follows "unavailable": "without C (needs 2 of 2 replicas)". */
+  /** The text that follows "unavailable", such as "without C (needs 2 of 2 replicas)". */
   readonly reason: string
 }
 

@@ -1,4 +1,4 @@
-// How evenly keys and requests lie on the nodes, beside what theory expects, and what the latest change moves.
+// Metrics for the balance of keys and requests compared with theory, and for the keys moved by the latest change.
 
 import { count, harm, type Metric, share } from '../../../src/kit/index.ts'
 import { listLostKeys } from '../observer/lostKeys.ts'
@@ -9,13 +9,13 @@ import { type Evenness, evenness, heirsShare, leastMoved } from '../protocol/pla
 import type { PictureView } from '../system.ts'
 import { isKeeper } from './picture.ts'
 
-/** The layout that is announced, and the one before the latest change; null if there has been none. */
+/** The current layout, and the one before the latest change. `before` is null if there has been no change. */
 export interface Change {
   readonly before: Layout | null
   readonly now: Layout
 }
 
-/** What everybody looks at first. */
+/** The headline metrics: keys moved and skew. */
 export function balanceMetrics({ nodes, nowUs }: PictureView, change: Change): readonly Metric[] {
   const { before, now } = change
   const moved = before === null ? null : movesOfLayouts(before, now)
@@ -38,7 +38,7 @@ export function balanceMetrics({ nodes, nowUs }: PictureView, change: Change): r
   ]
 }
 
-/** Of the keys that members are the first to keep. */
+/** The balance of keys across the members, counting each key at its primary. */
 export function evennessOf(layout: Layout): Evenness {
   const counts = new Map(layout.members.map(({ id }) => [id, 0]))
   for (const key of keysOf(layout)) {
@@ -48,7 +48,7 @@ export function evennessOf(layout: Layout): Evenness {
   return evenness([...counts.values()], layout.members)
 }
 
-/** Of the keys of a node that went, those that its busiest heir has now. */
+/** The largest fraction of a departed node's keys that one node took over. Empty if no node left. */
 function heirs({ before, now }: Change): readonly Metric[] {
   const went = (before?.members ?? []).filter(({ id }) => now.members.every((member) => member.id !== id))
   if (before === null || went.length === 0) return []
@@ -58,7 +58,7 @@ function heirs({ before, now }: Change): readonly Metric[] {
   ]
 }
 
-/** Standard deviation over mean of the keys that members are the first to keep. */
+/** The standard deviation over the mean of the members' primary key counts, measured and expected. */
 export function spreadMetrics(layout: Layout): readonly Metric[] {
   const expected = expectedSpread(layout, keysOf(layout).length)
   return [
@@ -70,8 +70,8 @@ export function spreadMetrics(layout: Layout): readonly Metric[] {
 const DRAWN: ReadonlySet<Layout['scheme']> = new Set(['ring', 'modulo', 'rendezvous', 'jump', 'maglev'])
 
 /**
- * Of shares that are Beta(v, (n-1)v) the square is (n-1)/(nv+1); that so many keys fall by chance adds (n-1)/K. null where
- * shares are dealt and not drawn, or differ by intention.
+ * The expected stddev/mean of key counts. Beta(v, (n-1)v) ring shares contribute (n-1)/(nv+1) to its square, and
+ * sampling K keys adds (n-1)/K. Null if shares are assigned rather than random, or are uneven by design.
  */
 export function expectedSpread(
   { scheme, members, tokens, partitionBy }: Pick<Layout, 'scheme' | 'members' | 'tokens' | 'partitionBy'>,
@@ -85,7 +85,7 @@ export function expectedSpread(
   return Math.sqrt(square * (1 - 1 / keys) + (n - 1) / keys)
 }
 
-/** What the move costs, where nodes keep what they have on disk. */
+/** The cost of rebalancing. Empty for a cache tier, which transfers nothing. */
 export function transferMetrics({ nodes, truth }: PictureView, change: Change): readonly Metric[] {
   if (nodes.every(({ process }) => process !== 'store')) return []
   return [
@@ -95,7 +95,7 @@ export function transferMetrics({ nodes, truth }: PictureView, change: Change): 
   ]
 }
 
-/** Of all copies that there are to be, those on nodes that did not keep the key before. */
+/** The number of replicas placed on nodes that did not hold the key before, out of all replicas. */
 function copiesMoved({ before, now }: Change): readonly Metric[] {
   if (before === null || Math.max(before.copies, now.copies) === 1) return []
   const keys = keysOf(now)
@@ -104,7 +104,10 @@ function copiesMoved({ before, now }: Change): readonly Metric[] {
   return [count('replicas on new nodes', come.length, all.length)]
 }
 
-/** Keys that are on no disk, and keys of which most copies are gone; while keys move, by the layout they come from. */
+/**
+ * Counts the keys that are on no disk, and the keys without a majority of their replicas. During rebalancing it uses
+ * the old layout.
+ */
 export function lossMetrics({ nodes }: PictureView, { now, was }: View): readonly Metric[] {
   const stores = nodes.filter((node) => node.process === 'store')
   if (stores.length === 0) return []

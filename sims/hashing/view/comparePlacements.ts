@@ -1,5 +1,5 @@
-// All schemes on the same keys and the same change, for clusters and numbers of keys that no run has: by the very
-// placement functions that the nodes of a run go by, a key at a time, and nothing estimated.
+// Compares all schemes on the same keys and the same change, at cluster sizes and key counts beyond those of a run.
+// Every key is placed by the same functions that the simulated nodes use, so nothing is estimated.
 
 import {
   type ArcsPicture,
@@ -21,7 +21,7 @@ import type { PictureView } from '../system.ts'
 import { viewIn } from './picture.ts'
 import { arcsIn, changeText } from './ringLayouts.ts'
 
-/** Keys by their number, so that a million of them need not be kept as texts. */
+/** Keys addressed by index, so that a million of them need not be stored as strings. */
 interface ManyKeys {
   readonly count: number
   readonly text: (i: number) => string
@@ -45,12 +45,12 @@ export const placing: Placing = (view, ask) => {
   return answer(scheme, options, before.placement, after.placement, keys)
 }
 
-/** The least that is asked for where a number makes no sense. */
+/** Rounds down, and clamps to the range from 1 to `most`. */
 function within(asked: number, most: number): number {
   return Math.max(1, Math.min(most, Math.floor(asked)))
 }
 
-// What is placed, and on whom.
+// Inputs: keys and members.
 
 function clustersFor(view: PictureView, now: Layout, { nodes, change }: PlacingAsk): Clusters | null {
   const members = nodes === null ? now.members : numbered(within(nodes, MAX.nodes))
@@ -63,7 +63,7 @@ function clustersFor(view: PictureView, now: Layout, { nodes, change }: PlacingA
   return before === null || isSame(before, now.members) ? null : { before, after: now.members }
 }
 
-/** Then the latest change was not one of nodes. */
+/** Whether both lists have the same ids and weights, meaning that the latest change was not a membership change. */
 function isSame(a: readonly Member[], b: readonly Member[]): boolean {
   const text = (members: readonly Member[]) => JSON.stringify(members.map(({ id, weight }) => [id, weight]))
   return text(a) === text(b)
@@ -84,7 +84,10 @@ function nextOf(members: readonly Member[]): Member {
   return memberNamed(number)
 }
 
-/** Parts must be enough for everybody, and Maglev's table a hundred times more than nodes. */
+/**
+ * Scales the options to the cluster: enough partitions for every node, and a Maglev table of at least 100 entries per
+ * node.
+ */
 function optionsFor(
   layout: Layout,
   { tokens }: PlacingAsk,
@@ -110,7 +113,7 @@ function startsOf(layout: Layout, { count, text }: ManyKeys, parts: number): rea
   return Array.from({ length: parts }, (_, i) => (i === 0 ? '' : text(Math.floor((i * count) / parts))))
 }
 
-// The hashes of the keys that were asked for last: asking of scheme after scheme needs the same ones.
+// Caches the most recently requested key hashes, because each scheme is run on the same keys.
 let latest: { readonly name: string; readonly keys: ManyKeys } | null = null
 
 function keysFor(layout: Layout, { keys: asked }: PlacingAsk): ManyKeys {
@@ -131,13 +134,13 @@ function keysOfRun(layout: Layout): ManyKeys {
   return { count: texts.length, text: (i) => texts[i]!, hashes }
 }
 
-// What comes of it.
+// Results.
 
-/** How many keys go from each node to each: rows are nodes before, columns nodes after. */
+/** A matrix of key counts: rows are the owners before the change, and columns the owners after it. */
 function flowsOf(before: Placement, after: Placement, { count, text, hashes }: ManyKeys, scheme: Scheme) {
   const width = after.members.length
   const flows = new Uint32Array(before.members.length * width)
-  // Only ranges read a key's text.
+  // Only range partitioning needs the key's text.
   const isByText = scheme.id === 'ranges'
   for (let i = 0; i < count; i++) {
     const key = isByText ? text(i) : ''
@@ -147,7 +150,7 @@ function flowsOf(before: Placement, after: Placement, { count, text, hashes }: M
 }
 
 interface Moved {
-  /** Names of everybody who is there before or after; the rest are indices into them. */
+  /** The ids of all members before or after the change. The other fields use indices into this list. */
   readonly ids: readonly string[]
   readonly membersBefore: readonly number[]
   readonly members: readonly number[]
@@ -217,7 +220,7 @@ function answer(
   }
 }
 
-/** Two placements may share columns, and an answer is given away. */
+/** Copies the arrays, because two placements may share them and the result is handed over to the caller. */
 function given(arcs: ArcsPicture | null): ArcsPicture | null {
   return arcs && { ...arcs, until: Uint32Array.from(arcs.until), owner: Uint16Array.from(arcs.owner) }
 }
@@ -243,13 +246,13 @@ function nodePicture(
   }
 }
 
-/** Everybody who is there before or after, in the order of the longer list. */
+/** The ids of all members before or after the change, in the order of the longer list. */
 function idsOf(before: readonly Member[], after: readonly Member[]): readonly string[] {
   const longer = before.length >= after.length ? before : after
   return [...new Set([...longer, ...before, ...after].map(({ id }) => id))]
 }
 
-/** The busiest heir's share of what those who went had held. */
+/** The largest fraction of the departed nodes' keys that any single node takes over. Null if they held none. */
 function heirOf({ moves, membersBefore, keysBefore }: Moved, stays: readonly boolean[]): number | null {
   const gone = membersBefore.filter((node) => !stays[node])
   const total = gone.reduce((sum, node) => sum + keysBefore[node]!, 0)

@@ -26,7 +26,7 @@ export interface Copy {
   readonly to?: NodeId
 }
 
-/** What no single node can know. */
+/** Facts from the observer that no single node can know. */
 export interface Verdicts {
   /** The latest cluster map, which says what a wiped disk should hold. Null if no disk was wiped. */
   readonly mapForWiped: View | null

@@ -14,7 +14,7 @@ export const decisions: readonly CodeOf<keyof typeof notes>[] = [
   'splits',
   'assigns',
 
-  // Wrong or missing answers
+  // Wrong or missing replies
   'missed',
   'answeredAlone',
   'foundNothing',

@@ -18,7 +18,7 @@ function nameKeys(keys: readonly string[]): string {
   return keys.length > 1 ? `${keys[0]}, ${keys.length - 1} more` : (keys[0] ?? 'no keys')
 }
 
-/** The sign of `op` tells replication from read repair and hinted handoff. */
+/** The sign of `op` distinguishes replication, read repair and hinted handoff. */
 function storeCaption({ op, key, value }: Store): string {
   return `${op > 0 ? 'replicate' : op === 0 ? 'repair' : 'hint'} ${key}=${value}`
 }

@@ -1,4 +1,4 @@
-// What the store is measured by: balance and movement, misses, what queries ask, and how long answers take.
+// The store's metrics: balance, key movement, misses, query fan-out and latency.
 
 import {
   type Answers,
@@ -21,7 +21,7 @@ import { balanceMetrics, lossMetrics, spreadMetrics, transferMetrics } from './b
 import { viewIn } from './picture.ts'
 import { beforeOf } from './ringPicture.ts'
 
-/** Operations of the last so many µs: a hump should be seen while it lasts. */
+/** The window for latency metrics. It is short, so that a spike is visible while it lasts. */
 const LATELY_US = 500_000
 const LATELY = 'last 500 ms'
 
@@ -35,7 +35,7 @@ function pairs({ nodes, history }: PictureView): readonly Metric[] {
     : []
 }
 
-/** What matters most first: on a narrow page the rest is told elsewhere. */
+/** Ordered by importance, because a narrow page shows only the first few inline. */
 function placementMetrics(all: PictureView): readonly Metric[] {
   const view = viewIn(all)
   if (view === null) return [...queries(all), ...latencies(all)]
@@ -51,13 +51,13 @@ function placementMetrics(all: PictureView): readonly Metric[] {
   ]
 }
 
-/** A query over many keys writes nothing. */
+/** Counts only single-key and two-key writes, not queries. */
 function writesAnswered({ history, nowUs }: PictureView): Metric {
   const writes = history.filter(({ f }) => f === 'write' || f === 'both')
   return answered('writes answered', answersTo(writes, nowUs))
 }
 
-/** What caches had, in all and lately, and what the database behind them is asked. */
+/** The overall and recent cache hit ratios, and the load on the database. */
 function hits({ nodes, nowUs, truth }: PictureView): readonly Metric[] {
   if (nodes.every(({ process }) => process !== 'cache')) return []
   const caches = nodes.flatMap(({ process, memory }) =>
@@ -79,7 +79,7 @@ function hits({ nodes, nowUs, truth }: PictureView): readonly Metric[] {
   ]
 }
 
-/** Reads that were told there is nothing, where everything that is read has been there from the start. */
+/** Counts reads that returned "not found", although every key that is read exists from the start. */
 function misses({ nodes, history }: PictureView): readonly Metric[] {
   if (nodes.every(({ process }) => process !== 'store')) return []
   const missed = history.filter((one) => one.f === 'read' && isDone(one) && one.result === null)
@@ -107,7 +107,7 @@ function latencies(view: PictureView): readonly Metric[] {
   return [within(`latency p50, ${LATELY}`, 0.5, answers), within(`latency p99, ${LATELY}`, 0.99, answers)]
 }
 
-/** Of operations that ended lately, or still wait. */
+/** Reply statistics for the matching operations that ended within the window or are still pending. */
 function answeredLately(
   { history, nowUs }: PictureView,
   isMeant: (operation: Operation) => boolean,

@@ -53,7 +53,10 @@ export function isKeeper<N extends { readonly process: string }>(
   return node.process === 'store' || node.process === 'cache'
 }
 
-/** Only named keys are few and short enough to list. With replicas, one node may hold all of them. */
+/**
+ * The number of card lines for key names. Only named keys are few and short enough to list. With replicas, one node may
+ * hold all of them.
+ */
 export function countKeyLines(names: readonly string[] | undefined, settings: StoreSettings): number {
   if (names === undefined) return 0
   return settings.copies > 1 ? 4 : 3
@@ -88,7 +91,7 @@ function isReportAwaited({ nodes }: PictureView, id: NodeId): boolean {
   return nodesRunning(nodes, 'directory').some(({ disk, memory }) => memory?.ready[id] !== disk.view?.epoch)
 }
 
-/** Messages that have arrived and wait to be handled. */
+/** The number of messages that have arrived at the node and are waiting to be handled. */
 function countQueued({ inFlight, nowUs }: PictureView, id: NodeId): number {
   return inFlight.filter(({ to, arrivesUs }) => to === id && arrivesUs < nowUs).length
 }

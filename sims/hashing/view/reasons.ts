@@ -1,4 +1,4 @@
-// The rule behind a lasting unusual state of a store, the directory or a client.
+// Explains why a store, the directory or a client is in a lasting abnormal state.
 
 import {
   canTalk,
@@ -57,7 +57,7 @@ function explainClientCut(
     : `${id}’s requests reach no node, so each one times out. The keys themselves are unaffected`
 }
 
-/** Where replies are only slow or sometimes lost, the length of the timeout is the cause of a failure. */
+/** If replies are merely delayed or occasionally lost, a failure is explained by the client's timeout. */
 function explainTimeout({ id, memory }: NodeView<'client'>, view: PictureView): string | undefined {
   if (memory === null || !view.faults.some(({ command }) => DELAYS.includes(command.kind))) return undefined
   const lastOutcome = view.history[memory.finished?.operation ?? -1]?.outcome ?? 'ok'
@@ -103,7 +103,7 @@ function explainMembership(
 ): string | undefined {
   if (disk.view === null) return undefined
   const { epoch, now } = disk.view
-  // Without a fault, the new map is only a moment away.
+  // Explain an outdated map only under a fault. Otherwise the new map is about to arrive.
   if (epoch < map.epoch && isMember(now, id) && faults.length > 0) {
     if (!isMember(map.now, id))
       return `Map ${map.epoch} removes ${id}, but ${id} has not received it and still has map ${epoch}`
@@ -157,7 +157,7 @@ function explainSlowness({ id, memory }: NodeView<'store'>, { faults }: PictureV
     : undefined
 }
 
-/** What the faults do to requests. One explanation is enough for all members that no client can reach. */
+/** Explains how the faults affect requests. All members that no client can reach share one explanation. */
 function explainFaults(view: PictureView, map: View): Map<NodeId, string> {
   if (view.faults.length === 0) return new Map()
   const members = map.now.members.map(({ id }) => id)
@@ -190,7 +190,7 @@ function explainAbsence(absent: NodeId[], entries: NodeId[], view: PictureView, 
     : `${need}, so it fails for a key that has ${fatal === 1 ? 'one' : fatal} of them on ${silent.join(fatal === 1 ? ' or ' : ', ')}`
 }
 
-/** Clients reach every member, but some members cannot reach each other. */
+/** Explains the case in which clients reach every member, but some members cannot reach each other. */
 function explainCutBetween(members: NodeId[], view: PictureView, { now, was }: View): Map<NodeId, string> {
   const cutFrom = (id: NodeId) => members.filter((other) => !canTalk(view, id, other))
   const id = members.reduce((worst, each) => (cutFrom(each).length > cutFrom(worst).length ? each : worst))

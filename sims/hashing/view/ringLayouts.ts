@@ -1,5 +1,5 @@
-// What follows from two layouts, the one before the latest change and the one after it: who owns what of the circle,
-// which keys have another owner, and what each of the other schemes would have made of the same keys and the same change.
+// Derives the ring picture from the layouts before and after the latest change: arc ownership, moved keys, and how each
+// other scheme would handle the same keys and the same change.
 
 import type { ArcsPicture, RingPicture, RingSchemePicture } from '../../../src/kit/index.ts'
 import { evenStarts } from '../protocol/keys.ts'
@@ -26,7 +26,7 @@ import type { Placement, SchemeId } from '../protocol/placement/placement.ts'
 import { isRing } from '../protocol/placement/ring.ts'
 import { placed, SCHEMES, schemeOf } from '../protocol/placement/schemes.ts'
 
-/** The parts of the picture that no event changes, only another layout. */
+/** The parts of the ring picture that depend only on the layouts. */
 export type Laid = Pick<
   RingPicture,
   | 'scheme'
@@ -41,10 +41,10 @@ export type Laid = Pick<
   | 'schemes'
 > & { readonly keys: readonly Omit<RingPicture['keys'][number], 'held'>[] }
 
-// Layouts never change, so that all of this is worked out once for each pair of them.
+// Layouts are immutable, so the result is memoized for each pair.
 const LAID = new WeakMap<Layout, { readonly before: Layout | null; readonly laid: Laid }>()
 
-/** `ids`: the nodes of the picture, in its order. */
+/** `ids` lists the nodes in the order in which the picture shows them. */
 export function laidOut(before: Layout | null, now: Layout, ids: readonly string[]): Laid {
   const known = LAID.get(now)
   if (known !== undefined && known.before === before) return known.laid
@@ -80,7 +80,9 @@ function layOut(before: Layout | null, now: Layout, ids: readonly string[]): Lai
 
 type Change = Pick<Layout, 'members' | 'scheme'>
 
-/** "n6 joins", "n2 and n3 leave", "n1 weighs 2", "keys are placed by modulo N"; null for anything else. */
+/**
+ * Describes a change of members, weights or scheme, such as "n6 joins" or "n2 and n3 leave". Null for any other change.
+ */
 export function changeText(before: Change, now: Change): string | null {
   const isIn = ({ members }: Change, id: string) => members.some((member) => member.id === id)
   const came = now.members.filter(({ id }) => !isIn(before, id)).map(({ id }) => id)
@@ -106,7 +108,7 @@ const BY_TEXT: Readonly<Record<Layout['partitionBy'], string>> = {
   day: 'its day',
 }
 
-/** With the same members and the same scheme. */
+/** Describes a change that leaves the members and the scheme the same. */
 function finerText(before: Layout, now: Layout): string {
   if (before.partitionBy !== now.partitionBy) return `${BY_TEXT[now.partitionBy]} is the shard key now`
   if (before.tokens !== now.tokens)
@@ -133,7 +135,7 @@ function arcsOf(layout: Layout, index: (id: string) => number): ArcsPicture | nu
   return arcsIn(layout.scheme, placementOf(layout), layout.parts, index)
 }
 
-/** Points of a ring, or equal parts; null where a scheme has neither. */
+/** The arcs to draw: one per token on a ring, or one per equal partition. Null if the scheme has neither. */
 export function arcsIn(
   scheme: SchemeId,
   placement: Placement,
@@ -154,7 +156,7 @@ export function arcsIn(
   return { until, owner, isWalked: scheme !== 'bounded' }
 }
 
-/** The share of the circle that a member may own at most, where the scheme says so. */
+/** The maximum fraction of the ring that a member may own. Null unless the scheme is bounded loads. */
 export function lidOf({ scheme, members, parts, epsilon }: Layout, id: string): number | null {
   const member = members.findIndex((one) => one.id === id)
   if (scheme !== 'bounded' || member < 0) return null

@@ -1,5 +1,5 @@
-// The ring: who should hold each key before and after the latest change, who really holds it, and which keys are in
-// transit, unavailable or lost.
+// The ring picture: each key's owners before and after the latest change, the nodes that actually hold it, and which
+// keys are in transit, unavailable or lost.
 
 import type {
   RingBehindPicture,
@@ -62,7 +62,10 @@ function locateKeys(
   })
 }
 
-/** A cache tier's map names no earlier layout, so the observer's latest one stands in until it has seen this map. */
+/**
+ * The layout before the latest change. A cache tier's map has no previous layout, so the observer's latest layout is
+ * used until the observer has seen this map.
+ */
 export function beforeOf({ nodes, truth }: PictureView, view: View): Layout | null {
   if (view.was !== null) return view.was
   const { epoch, layout, before } = truth
@@ -91,7 +94,7 @@ function nodePicture(
   }
 }
 
-/** Clients and nodes that go by an older view, where that makes a difference. */
+/** The clients and nodes whose outdated view routes at least one key differently. */
 function behindOf(
   { nodes }: PictureView,
   keepers: readonly Keeper[],
@@ -112,12 +115,12 @@ function viewOf({ process, disk, memory }: NodeView): View | null {
   return process === 'client' ? (memory?.view ?? null) : null
 }
 
-/** Clients are not given the directory's table, and say nothing of where a key is. */
+/** Whether this is a client's copy of a directory layout, which lacks the partition table and so locates no keys. */
 function isBare({ scheme, deal }: Layout): boolean {
   return scheme === 'directory' && deal?.owners.length === 0
 }
 
-/** Keys in messages under way, and in those that have come and wait their turn. */
+/** The keys being transferred: in messages that are in flight or queued at the recipient. */
 function flightsOf(
   { inFlight }: PictureView,
   keepers: readonly Keeper[],

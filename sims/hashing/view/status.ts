@@ -13,12 +13,12 @@ const MAX_LIST_LENGTH = 10
 export interface Surroundings {
   /** The version of the newest cluster map. */
   readonly latestEpoch: number
-  /** Messages that have arrived and wait to be handled. */
+  /** The number of messages that have arrived and are waiting to be handled. */
   readonly queued: number
   readonly verdicts: Verdicts
-  /** Until its timer repeats a request for keys, or its report to the directory. */
+  /** The time until the node retries its request for keys, or its report to the directory. */
   readonly retryInUs: number
-  /** The directory still waits for its report. */
+  /** Whether the directory is still waiting for this node's Ready report. */
   readonly isAwaited: boolean
 }
 
@@ -129,11 +129,11 @@ export function describeClientStatus(memory: ClientMemory, latestEpoch: number):
   const { epoch } = memory.view
   const problems = [describeTarget(memory), epoch < latestEpoch && `old map ${epoch}`].filter(Boolean)
   if (problems.length > 0) return problems.join(', ')
-  // Otherwise a write would be captioned above arrows that say "read".
+  // A write first reads the version. Without this note, its caption would contradict the "read" arrows.
   return memory.task?.f === 'write' && memory.task.step === 'get' ? 'reads version first' : null
 }
 
-/** Only for a request that is held up. Otherwise the arrows say whom the client asks. */
+/** Names the target of a delayed request. Null otherwise, because the arrows already show it. */
 function describeTarget(memory: ClientMemory): string | null {
   const { task } = memory
   if (task === null) return null
@@ -147,7 +147,7 @@ function describeTarget(memory: ClientMemory): string | null {
   return `retry at ${targetOf(memory, key, task) ?? 'the directory'}`
 }
 
-/** A list that would not fit on the line is counted instead. */
+/** Lists the ids, or gives only their count if the list would not fit on the line. */
 function listFew(ids: readonly NodeId[]): string {
   if (ids.length <= 2) return listNodes(ids)
   return ids.join(', ').length <= MAX_LIST_LENGTH ? ids.join(', ') : `${ids.length} nodes`

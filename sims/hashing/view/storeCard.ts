@@ -97,7 +97,9 @@ function describeRole({ id, disk: { view, hasLeft } }: NodeView<'store'>, latest
   return isIn || !hasLeft ? 'joining' : 'spare'
 }
 
-/** Whatever most decides which keys the member gets. */
+/**
+ * A member's role label: the attribute that most determines which keys it gets (shard, weight, domain or ring share).
+ */
 function describeMember(layout: Layout, id: NodeId, isOutdated: boolean): string {
   const index = layout.members.findIndex((member) => member.id === id)
   const { domain, shard } = layout.members[index]!

@@ -1,4 +1,4 @@
-// What did not happen, and why: the facts are read off the state, and the rule is the one that decides.
+// "Why not" explanations. Each lists facts from the current state, and the protocol rule that applies.
 
 import {
   type Fact,
@@ -24,12 +24,12 @@ import { isKeeper, viewIn } from './picture.ts'
 type Answer = WhyNotQuestion['answer']
 type Node<P = string> = PictureView['nodes'][number] & { readonly process: P }
 
-/** What matters most first: clients that wait, moves that do not end, and who keeps nothing. */
+/** In order of importance: waiting clients, unfinished rebalancing, and nodes without keys. */
 export function whyNot(view: PictureView): readonly WhyNotQuestion[] {
   return [...answerQuestions(view), ...moveQuestions(view), ...memberQuestions(view)]
 }
 
-// Why has a client no answer?
+// Why hasn't a client received a reply?
 
 function answerQuestions(view: PictureView): readonly WhyNotQuestion[] {
   return noAnswerQuestions(view.history, (operation) => noAnswer(view, operation))
@@ -54,7 +54,7 @@ function one(say: string, holds: boolean, rule: string | null): Answer {
   return { say, facts: [{ holds, text: say }], rule }
 }
 
-/** Each node whose word the operation needs, and what stands between. */
+/** One fact for each node whose reply the operation needs, saying what blocks it, if anything. */
 function nodeFacts(view: PictureView, { view: known }: ClientMemory, task: Task): readonly Fact[] {
   if (task.step === 'scan') {
     const silent = (task.nodes ?? []).filter((id) => task.heard[id] === undefined)
@@ -72,7 +72,7 @@ function nodeFacts(view: PictureView, { view: known }: ClientMemory, task: Task)
 
 function keepersOf(latest: View, { names }: Task): readonly NodeId[] {
   const key = names[0]!
-  // By its own table a directory knows, which a client's view does not have.
+  // A client's copy of a directory layout lacks the partition table, so the owners are unknown.
   return latest.now.scheme === 'directory' && latest.now.deal?.owners.length === 0
     ? []
     : allOwners(latest, key)
@@ -102,7 +102,7 @@ function retryFact(view: PictureView, client: NodeId, { attempts }: Task): reado
   return [{ holds: true, text: isLast ? `It gives up ${due}` : `It retries ${due}` }]
 }
 
-// Why do keys still move?
+// Why are keys still moving?
 
 function moveQuestions(view: PictureView): readonly WhyNotQuestion[] {
   const latest = viewIn(view)
@@ -146,7 +146,7 @@ function unreadySays(view: PictureView, { id, disk, memory }: Node<'store'>, epo
     : `${id} is still receiving keys in batches`
 }
 
-// Why does a node keep nothing?
+// Why does a node have no keys?
 
 function memberQuestions(view: PictureView): readonly WhyNotQuestion[] {
   const latest = viewIn(view)

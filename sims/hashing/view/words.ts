@@ -1,4 +1,5 @@
-// English for what nodes, clients, the directory and the observer note. Each decision says why.
+// The English text for the notes of nodes, clients, the directory and the observer. The note for a decision gives its
+// reason.
 
 import type { Words } from '../../../src/kit/index.ts'
 import { defineWords, noteReader, type Sim } from '../../../src/kit/index.ts'
@@ -74,7 +75,7 @@ export const notes = {
     'A client’s read finds that {owner} lacks the newest {key}, so {node} sends {owner} a copy from another replica',
   'counts(count, query, key)': '{node} counts {count} posts for the query {key}',
 
-  // Moving
+  // Rebalancing
   'listsKeys(count, to)': '{node} tells {to} that it has {count:keys} that belong to {to} now',
   'heardList(from, count, left)': '{from} has {count:keys} for {node}, which lacks {left} of them',
   'sendsKeys(count, to)': '{node} sends {count:keys} to {to}',
@@ -135,7 +136,7 @@ export const notes = {
   'savedBefore(key, client)':
     '{node} has executed this write of {key} by {client} before, so it has no effect',
 
-  // The world
+  // The observer
   'changesHands(moved, total)': '{moved} of {total} keys have a new owner in this cluster map',
   'truth(key, value)': '{key}={value} has been acknowledged: it is now the latest value',
 }

@@ -5,7 +5,10 @@ import { covers, type Level, type Range, type Row } from '../protocol/sql.ts'
 
 export type AnomalyKind = 'lost update' | 'non-repeatable read' | 'phantom read' | 'read skew' | 'write skew'
 
-/** It saw the first `asOf` commits that wrote anything. `rows` is the result of a SELECT; a write reads its key too. */
+/**
+ * A read that saw the first `asOf` commits that wrote anything. `rows` is the result of a SELECT, or null for a write,
+ * which implicitly reads its key.
+ */
 export type Read = Range & {
   readonly asOf: number
   readonly rows: readonly Row[] | null
@@ -16,13 +19,16 @@ export type Write = readonly [key: string, value: number | null, event: number]
 export interface Finished {
   readonly xid: number
   readonly level: Level
-  /** The trace row of its commit. Reads and writes have theirs too. */
+  /** The trace row of the commit. Each read and write records its own row too. */
   readonly event: number
   /** How many writing transactions had committed, including this one. */
   readonly position: number
   readonly reads: readonly Read[]
   readonly writes: readonly Write[]
-  /** No read-write dependency leads from it to a commit before this position. */
+  /**
+   * The position of the earliest commit that this transaction missed, or its own position if there is none. No
+   * read-write dependency leads to an earlier commit.
+   */
   readonly firstMissed: number
 }
 
@@ -30,7 +36,7 @@ export interface Anomaly {
   readonly kind: AnomalyKind
   /** The other transactions on the cycle, starting with one whose write was missed. */
   readonly others: readonly Finished[]
-  /** Of a lost update: the row that was overwritten. */
+  /** For a lost update, the key of the overwritten row. */
   readonly key?: string
 }
 
@@ -43,12 +49,14 @@ interface ChangedRead {
   readonly after: number | undefined
 }
 
-/** `reader` must come before `writer` in any serial order: a read-write dependency. */
+/**
+ * Whether `reader` missed a write of `writer`, and so must precede it in any serial order (a read-write dependency).
+ */
 export function misses({ reads }: Pick<Finished, 'reads'>, writer: Finished): boolean {
   return reads.some((read) => read.asOf < writer.position && writer.writes.some(([key]) => covers(read, key)))
 }
 
-/** `later` read or overwrote what `earlier` wrote. */
+/** Whether `later` read or overwrote what `earlier` wrote. */
 export function buildsOn(later: Finished, earlier: Finished): boolean {
   return earlier.writes.some(
     ([key]) =>
@@ -70,7 +78,10 @@ export function findChangedRead({ reads }: Finished, writer: Finished): ChangedR
   return null
 }
 
-/** A phantom is a row that appears, or that leaves a range. A row that is read by its key and then changes is not one. */
+/**
+ * Classifies a cycle with one read-write dependency. A phantom is a row that appears, or that leaves a range. A row
+ * that is read by its key and then changes is a non-repeatable read.
+ */
 function nameSingleCycle(changed: ChangedRead | null): AnomalyKind {
   if (changed === null) return 'read skew'
   const { second, before, after } = changed
@@ -91,7 +102,7 @@ export function findAnomaly(
   return cycle === null ? null : { kind: 'write skew', others: cycle }
 }
 
-/** Breadth first. The path leaves out its target. */
+/** A breadth-first search. The returned path excludes the target. */
 function findPath(
   starts: readonly Finished[],
   target: Finished,

@@ -1,4 +1,4 @@
-// Says how the transactions on a dependency cycle formed an anomaly: who read and wrote what.
+// Explains how the transactions on a dependency cycle formed an anomaly, in terms of their reads and writes.
 
 import { counted } from '../../../src/kit/index.ts'
 import { covers, formatRange, nameRange } from '../protocol/sql.ts'

@@ -1,5 +1,5 @@
-// Checks the database against a model of its own: a plain copy of the table after each commit. It reads the statements
-// and results that the store reports, and trusts none of its snapshots or locks.
+// Checks the database against an independent model: a plain copy of the table after each commit. It uses the statements
+// and results that the store reports, but not the store's snapshots or locks.
 
 import {
   type EventRef,
@@ -43,18 +43,18 @@ const UNCHECKED: Readonly<Record<Level, string | null>> = {
 interface Open {
   readonly xid: number
   readonly level: Level
-  /** The number of commits and the table at its first statement. */
+  /** The number of commits and the table contents at the transaction's first statement. */
   start: { readonly asOf: number; readonly table: readonly Row[] } | null
   readonly reads: Read[]
-  /** Its net changes; null until it has written. */
+  /** The transaction's net changes, or null until it has written. */
   writes: Write[] | null
   hasReusedKey: boolean
-  /** A transaction whose update it overwrote without having read it. */
+  /** Another transaction whose update this one overwrote without having read it. */
   overwritten: { readonly xid: number; readonly key: string } | null
-  /** Its commit request, once it has a commit record. */
+  /** The COMMIT request, once the transaction has a commit record. */
   commit: { readonly operation: number; readonly isSynchronous: boolean } | null
   waiting: { readonly holder: number; readonly sinceUs: number; hasAborted?: true } | null
-  /** Operation ids of its latest writes. */
+  /** The operation ids of the transaction's latest writes. */
   readonly writeRequests: number[]
 }
 
@@ -66,12 +66,12 @@ export interface Truth {
   table: readonly Row[]
   /** The transactions that wrote, in commit order. */
   commits: Commit[]
-  /** Those with a commit record come last, in log order. */
+  /** The open transactions. Those with a commit record come last, in log order. */
   open: Open[]
   window: Finished[]
   trimAtLength: number
   readonly anomalies: Record<AnomalyKind, Incidents>
-  /** Commits that a crash took back. */
+  /** Commits that were lost in a crash. */
   readonly lost: (EventRef & Commit & { readonly isOnLostDisk: boolean })[]
   /** The COMMIT statements that completed an anomaly. */
   readonly wrong: {
@@ -79,10 +79,10 @@ export interface Truth {
     readonly word: string
     readonly truth: string
     readonly explanation: string
-    /** What allowed it; null if it violates its isolation level. */
+    /** Why the anomaly was allowed, or null if it violates the isolation level. */
     readonly cause: string | null
   }[]
-  /** Why the latest unusual statements have their results. */
+  /** Explanations of the latest statements with unusual results. */
   readonly remarks: { readonly operation: number; readonly text: string }[]
   endedLockWaitUs: number
   /** Operation ids of the latest reads, writes and commits, in the order in which they took effect. */
@@ -166,7 +166,7 @@ function onEffect(truth: Truth, effect: Effect, world: WorldView, report: Report
   if (effect.kind === 'committed') onCommit(truth, open, world, report)
 }
 
-/** Null for a routine effect. */
+/** Explains a wait, an abort or a read of an old version. Null for a routine effect. */
 function explainEffect(truth: Truth, open: Open, effect: Effect, { history }: WorldView): string | null {
   const { xid, waiting, level, start } = open
   const listCommits = () => truth.window.filter(({ position }) => position > start!.asOf)
@@ -294,7 +294,10 @@ function onCommit(truth: Truth, open: Open, world: WorldView, report: Report): v
   truth.trimAtLength = MIN_WINDOW + 2 * truth.window.length
 }
 
-/** It is a harm at every level, and a violation if the weakest level on the cycle forbids it. */
+/**
+ * Records an anomaly. It harms clients at every level, but is a violation only if the weakest level on the cycle
+ * forbids it.
+ */
 function onAnomaly(
   truth: Truth,
   { xid, commit, level }: Open,

@@ -1,5 +1,5 @@
-// Why a statement aborted, waited or read an old version. The causes are gone once the transactions end, so the observer
-// writes them down when the statement runs.
+// Explains why a statement aborted, waited or read an old version. The causes are gone once the transactions end, so
+// the observer records them when the statement runs.
 
 import { covers, isWrite, nameRange, type Range, type SqlError, type Statement } from '../protocol/sql.ts'
 
@@ -14,7 +14,7 @@ export interface Abort {
   readonly victim: Party
   /** The statement that failed. */
   readonly statement: Statement
-  /** Those that committed after the victim's snapshot, in commit order. */
+  /** The transactions that committed after the victim's snapshot, in commit order. */
   readonly committed: readonly Party[]
   readonly open: readonly (Party & { readonly waiting: { readonly holder: number } | null })[]
 }

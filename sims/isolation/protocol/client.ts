@@ -30,7 +30,7 @@ interface OpenTransaction {
   readonly tasks: Task[]
   readonly rowsRead: Row[]
   wasLastReadEmpty: boolean
-  /** After an error, only ROLLBACK is accepted. */
+  /** Set after an error. Only ROLLBACK is accepted then. */
   isFailed: boolean
 }
 
@@ -93,7 +93,7 @@ function advance(memory: ClientMemory, ctx: ClientCtx): void {
   }
 }
 
-/** The inverse of what `advance` records. */
+/** Recovers the statement from a history operation. The inverse of what `advance` records. */
 export function statementOf({ f, key, value }: Operation): Statement {
   if (f === 'select') return { verb: f, key, lastKey: String(value), value: 0 }
   return statement(f as Verb, key, Number(value))
@@ -185,7 +185,7 @@ function fail(memory: ClientMemory, error: SqlError, ctx: ClientCtx): void {
     memory.queue.unshift(...transaction.tasks)
   } else if (isEnd(verb)) close(memory, ctx)
   else if (isApplication) {
-    // As after an exception, the rest of the transaction does not run.
+    // Skip the rest of the transaction, as an application would after an exception.
     const end = memory.queue.findIndex((task) => isEnd(task.statement.verb))
     memory.queue.splice(0, Math.max(0, end))
   }

@@ -1,5 +1,6 @@
-// The database server: sessions, the write-ahead log and group commit around the store. A connection is modelled with
-// request numbers, so a retransmitted statement runs only once, and with the server's boot time, so none survives a crash.
+// The database server: sessions, the write-ahead log and group commit around the store. Connections are modelled with
+// request numbers, so a retransmitted statement runs only once, and with the server's boot time, so no connection
+// survives a crash.
 
 import type { NodeId } from '../../../src/kit/index.ts'
 import { DEFAULT_ROWS } from '../settings.ts'
@@ -90,7 +91,7 @@ function recover(disk: Readonly<Disk>, ctx: DatabaseCtx): DatabaseMemory {
   }
 }
 
-/** Runs one event against the store, then logs and answers whatever it caused. */
+/** Runs one event against the store, then writes the log records and sends the replies for its effects. */
 function handle(disk: Readonly<Disk>, memory: DatabaseMemory, ctx: DatabaseCtx, run: () => void): void {
   const { store } = memory
   memory.step++
@@ -141,7 +142,7 @@ function commit(memory: DatabaseMemory, transaction: Transaction, ctx: DatabaseC
   if (transaction.writes.length === 0) return finishCommit(store, transaction)
   ctx.append('wal', { xid: transaction.xid, key: null, value: null })
   const { synchronousCommit, walWriterDelayUs } = ctx.settings
-  // Right after the setting is turned off, a commit must not overtake those that still wait.
+  // Just after synchronous commit is turned off, a new commit must not overtake those still waiting for an fsync.
   const isBehindOthers = store.active.some((other) => other !== transaction && other.isCommitting)
   if ((synchronousCommit && !ctx.broken.commitsBeforeFlush) || isBehindOthers) {
     ctx.note('commitLogged', transaction.xid)
@@ -174,7 +175,10 @@ function checkpoint(disk: Readonly<Disk>, memory: DatabaseMemory, ctx: DatabaseC
   memory.checkpointAtLength = open.length + RECORDS_PER_CHECKPOINT
 }
 
-/** Without this, a crashed or partitioned client would hold its locks forever. */
+/**
+ * Aborts the transactions of timed-out sessions. Otherwise a crashed or partitioned client would hold its locks
+ * forever.
+ */
 function closeDeadSessions(memory: DatabaseMemory, ctx: DatabaseCtx): void {
   memory.isSweepArmed = false
   for (const transaction of memory.store.active) {
@@ -221,7 +225,7 @@ function logSelect(xid: number, range: Range, rows: readonly Row[], ctx: Databas
   else ctx.note('searched', xid, nameRange(range), formatRows(rows))
 }
 
-/** Does nothing if the request has been answered, or the client has moved on. */
+/** Sends a statement's result. Does nothing if the request has been answered, or the client has sent a newer one. */
 function reply(
   { sessions, bootUs }: DatabaseMemory,
   { xid, session: to, request }: Pick<Effect, 'xid' | 'session' | 'request'>,

@@ -1,4 +1,5 @@
-// What the lessons share: Alice, Bob and a database, and captions that are shown only while the run follows their script.
+// Shared parts of the lessons: Alice, Bob and a database, and helpers that show a caption only while the run follows
+// the script.
 
 import {
   count,
@@ -50,10 +51,10 @@ export function takeTurns(...turns: readonly (readonly [Client, ...Order[]])[]):
   )
 }
 
-/** Finds the moment of a step; null if the run took another course. */
+/** Finds the trace row of a step, or null if the run diverged from the script. */
 export type Finder = (story: Story) => number | null
 
-/** Did Alice and Bob both begin at this level, with every rule in force that decides what it reads and writes? */
+/** Whether Alice and Bob both began at this level, with all rules that affect reads and writes enabled. */
 export function runsAt(story: Story, level: Level): boolean {
   const rules = ['readsUncommitted', 'noWriteConflictCheck', 'noRangeLocks'] as const
   const row = story.first('began', ({ fields }) => fields.client === 'bob')?.row ?? story.at(0)

@@ -1,4 +1,4 @@
-// "See as one node": the database's own card, or a session's. Everywhere else the database figure is drawn instead.
+// "See as one node": the database's own card, or a session's. All other views draw the database figure instead.
 
 import {
   CLIENT,
@@ -51,7 +51,7 @@ function databaseCard(store: Store): KnownNode {
   }
 }
 
-/** The committed value, and what the transaction that holds the lock has made of it. */
+/** Draws a row's committed value and, if the row is locked, the lock holder's uncommitted change. */
 function drawRow({ key, versions, lockedBy }: VersionedRow, store: Store): RowPicture[] {
   const isCommitted = (xid: number | null) => xid !== null && findTransaction(store, xid) === undefined
   const committed = versions.find(({ xmin, xmax }) => isCommitted(xmin) && !isCommitted(xmax))

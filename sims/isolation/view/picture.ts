@@ -1,4 +1,4 @@
-// A moment of a run as pictures: the nodes for the cluster stage, and sessions, row versions and log for the database figure.
+// Draws the system: the nodes for the cluster stage, and the sessions, row versions and log for the database figure.
 
 import {
   CLIENT,
@@ -27,7 +27,10 @@ import type { NodeView, PictureView } from '../system.ts'
 import { explainDamage, explainStatement, explainWait } from './reasons.ts'
 
 const MAX_STATEMENTS = 24
-/** Automatic transactions pile up versions behind an old snapshot. By hand, all are shown. */
+/**
+ * Limits the versions shown that no transaction can see, which automatic transactions pile up behind an old snapshot.
+ * Manual mode shows all of them.
+ */
 const MAX_UNSEEN_VERSIONS = 3
 const MAX_LOG_RECORDS = 8
 
@@ -78,8 +81,8 @@ export function picture(view: PictureView): ReturnType<Sim['picture']> {
 }
 
 /**
- * In the order in which they were sent, except that a commit comes after the statements that ran before it took effect.
- * Otherwise a read that overlaps the commit's fsync would seem to miss committed data.
+ * The latest statements in the order they were sent, except that a commit comes after the statements that ran before it
+ * took effect. Otherwise a read that overlaps the commit's fsync would seem to miss committed data.
  */
 function listStatements({ history, truth: { applied } }: PictureView): Operation[] {
   const sent = history.slice(-MAX_STATEMENTS)

@@ -1,4 +1,5 @@
-// Why a statement has its result, and the damage that stays explained after its statements have scrolled away.
+// Explains a statement's result, and keeps explaining lost commits and anomalies after their statements have scrolled
+// out of view.
 
 import { counted, type Operation } from '../../../src/kit/index.ts'
 import type { Truth } from '../observer/observer.ts'

@@ -1,4 +1,5 @@
-// The file: whether each write was made from what it replaces, by the newest holder, and stays once it was answered.
+// Checks the file: each write must be based on the version it replaces and come from the newest holder, and
+// acknowledged writes must survive.
 
 import { type Entry, fileIn } from '../protocol/storage.ts'
 import type { NodeView, Report, WorldView } from '../system.ts'

@@ -1,4 +1,5 @@
-// Every version the file ever had and the version it was made from, including versions that its disk has since lost.
+// Records every version of the file and the version it was computed from, including versions that the disk has since
+// lost.
 
 import type { EventRef, NodeView } from '../../../src/kit/index.ts'
 import type { ClientMemory } from '../protocol/client.ts'
@@ -7,9 +8,9 @@ import type { WorldView } from '../system.ts'
 
 export interface Version extends EventRef {
   readonly entry: Entry
-  /** Its position in the storage's log, from 1. */
+  /** The version's position in the storage's log, from 1. */
   readonly position: number
-  /** Index of the version it was made from; -1 for the empty file. */
+  /** The index of the version it was computed from, or -1 for the empty file. */
   readonly parent: number
 }
 
@@ -17,7 +18,7 @@ export interface Ledger {
   readonly versions: Version[]
   readonly truncations: (EventRef & { readonly length: number })[]
   length: number
-  /** By operation id: the client's number for the job. */
+  /** The client's job number, by operation id. */
   readonly jobNumbers: number[]
   /** There was a fault or packet loss, so a long wait is no longer just contention. */
   isDisrupted: boolean

@@ -1,5 +1,5 @@
-// Liveness: when nothing has been broken for long enough, who wants the lock is not kept waiting by somebody who is gone. While
-// something is broken, and for a while after that, nothing is judged.
+// The liveness check: after a long enough period without faults, a departed holder must not block workers that want the
+// lock. The check is skipped during a fault and for a while afterwards.
 
 import { atFarthest } from '../../../src/kit/index.ts'
 import type { LeaseSettings } from '../settings.ts'
@@ -10,7 +10,10 @@ const LOOK_EVERY_US = 50_000
 const SLACK_US = 1_000_000
 const MAX_WRITES = 3
 
-/** A lease, the pause after it, a whole job in between, and some messages, twice over. */
+/**
+ * The longest acceptable wait for a grant: twice a lease, the lock-delay and a whole job, plus message delays and
+ * slack.
+ */
 export function calmUs(settings: LeaseSettings): number {
   const { ttlUs, lockDelayUs, askEveryUs, workUs, gapUs, retryUs, diskSyncUs } = settings
   const messageUs = Math.max(settings.latencyMinUs, settings.latencyMaxUs) + diskSyncUs

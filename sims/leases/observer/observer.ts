@@ -1,4 +1,4 @@
-// Checks the promises after every event, looking only at the node that moved.
+// Checks the guarantees after every event, looking only at the node that handled it.
 
 import type { NodeView, Observer, Report, WorldView } from '../system.ts'
 import { jobName, watchFile } from './file.ts'
@@ -59,7 +59,7 @@ export const observer: Observer = {
   },
 }
 
-/** A run may begin with tokens that were given before it. */
+/** The newest token at the start. A run may begin with tokens already granted. */
 function firstToken(nodes: readonly NodeView[]): number {
   const tokens = nodes.filter((node) => node.process === 'lock').map(({ disk }) => disk.token)
   return Math.max(0, ...tokens)
@@ -78,10 +78,10 @@ function onWorker(
   if (memory === null) return
   checkCount(truth, view.id, memory, report)
   truth.toldVersion = Math.max(truth.toldVersion, memory.version)
-  // It works when it has been told what the file holds.
+  // A worker in the 'works' phase has read the file, so the storage has accepted its token.
   if (memory.phase === 'works') truth.toldToken = Math.max(truth.toldToken, memory.held?.token ?? 0)
   const { refusal } = memory
-  // By this event it gave up the token that was refused.
+  // Count a refusal only in the event in which the worker gave up the refused token.
   if (refusal === null || refusal.token !== before || memory.held !== null) return
   truth.refused++
   const { why, token, newest } = refusal

@@ -1,5 +1,5 @@
-// What the lock server has said, and whether it may have said so: a list of the leases in force, kept from its words and
-// with its clock, against which each new word is held.
+// Checks the lock server's actions. The observer keeps its own list of valid leases, built from those actions and the
+// server's clock, and checks each new grant or renewal against it.
 
 import type { LockDisk, Said } from '../protocol/lockServer.ts'
 import type { NodeView, Report, WorldView } from '../system.ts'
@@ -31,7 +31,7 @@ function hear(truth: Truth, world: WorldView, node: NodeView<'lock'>, said: Said
   }
 }
 
-/** A whole TTL after a restart nothing of before is in force, whatever the clock had said. */
+/** No earlier lease stays valid for more than one TTL after a restart, whatever the clock showed before. */
 function onStart(truth: Truth, { ttlUs }: LockDisk, { atUs }: Said): void {
   truth.expiredToken = 0
   for (const lease of truth.inForce) {
@@ -40,7 +40,7 @@ function onStart(truth: Truth, { ttlUs }: LockDisk, { atUs }: Said): void {
   }
 }
 
-/** Drops what has run out on the server's clock. */
+/** Drops the leases that have expired on the server's clock. */
 function over(truth: Truth, nowUs: number, clockUs: number): void {
   for (const { token, untilUs } of truth.inForce) if (untilUs <= clockUs) close(truth, token, nowUs, 'ranOut')
 }
@@ -59,13 +59,13 @@ function onGrant(truth: Truth, world: WorldView, node: NodeView<'lock'>, said: S
   if (truth.idle.sinceUs >= 0) truth.idle.us += world.nowUs - truth.idle.sinceUs
   truth.idle.sinceUs = -1
   granted(truth, { worker, token, atUs: world.nowUs, untilUs: said.untilUs })
-  // On a slow disk it may have run out before anybody heard of it, even if the clock has since been set back.
+  // With a slow disk, the lease may expire before its grant is sent, even if the clock has since been set back.
   if (said.untilUs <= said.atUs || token <= truth.expiredToken) return
   truth.inForce.push({ worker, token, untilUs: said.untilUs })
   begin(truth, { node: node.id, kind: 'given', token, fromUs: world.nowUs })
 }
 
-/** After a restart a lease may be taken up again that had run out, if it was the last. */
+/** After a restart, the newest lease can be restored even if it had expired. */
 function onRenewal(truth: Truth, world: WorldView, node: NodeView<'lock'>, said: Said, report: Report): void {
   const { worker, token, untilUs } = said
   over(truth, world.nowUs, said.atUs)
@@ -87,7 +87,10 @@ function judge({ inForce }: Truth, { worker, token, atUs }: Said, report: Report
   if (other !== undefined) report.violate('oneLease', worker, token, other.token, other.worker)
 }
 
-/** A lease that another let go of is still in force: its holder was not asked. */
+/**
+ * Ends the lease with this token. If a different worker released the lock, the holder's lease stays valid, because the
+ * holder was never told.
+ */
 function onEnd(truth: Truth, world: WorldView, { what, token }: Said): void {
   if (what === 'ranOut') truth.expiredToken = token
   close(truth, token, world.nowUs, what === 'released' ? 'letGo' : 'ranOut')

@@ -1,52 +1,55 @@
-// What the observer knows and no node does: which leases are in force, who believes that it holds the lock, for how long two
-// believed it at once, and what that cost.
+// The observer's global state: which leases are valid, which workers believe they hold the lock, how long two believed
+// so at once, and the resulting damage.
 
 import type { NodeId } from '../../../src/kit/index.ts'
 import type { Entry } from '../protocol/storage.ts'
 import type { Phase } from '../protocol/worker.ts'
 import type { Ledger } from './ledger.ts'
 
-/** A lease in force, by the word and the clock of the lock server. */
+/** A lease that is valid according to the lock server and its clock. */
 export interface InForce {
   readonly worker: NodeId
   readonly token: number
   untilUs: number
 }
 
-/** A grant, for the table: who was given the token, and what became of it. */
+/** A row of the grants table: which worker got the token, and what happened to the lease. */
 export interface Grant {
   readonly token: number
   readonly worker: NodeId
   readonly atUs: number
-  /** Its end, by the latest word and the clock of the lock server. */
+  /** The expiry after the latest renewal, on the lock server's clock. */
   untilUs: number
   writes: number
   lost: number
   refused: number
-  /** By the lock server. */
+  /** How the lease ended at the lock server: released or expired. Null if it has not ended. */
   end: 'letGo' | 'ranOut' | null
-  /** Its holder let go of it while it was in force: word of it may be on its way, or lost. */
+  /** Whether the holder released the lease while it was valid. The Release message may still be in flight, or lost. */
   isLetGo: boolean
 }
 
-/** Waiting for the lock, having it, having it by the server, or believing so after it was over. */
+/**
+ * 'asks': waiting for the lock. 'holds': the worker considers itself the holder. 'given': the server has granted the
+ * lease. 'believes': the worker still considers itself the holder after the lease ended.
+ */
 export type SpanKind = 'asks' | 'holds' | 'given' | 'believes'
 
 export interface Span {
   readonly node: NodeId
   readonly kind: SpanKind
-  /** 0 while it is only asked for. */
+  /** 0 while the worker is waiting for the lock. */
   readonly token: number
   readonly fromUs: number
-  /** -1 while it lasts. */
+  /** -1 while the span is open. */
   untilUs: number
 }
 
 export interface WorkerMemo {
   phase: Phase | 'down'
-  /** The token that it believes in; 0 for none. */
+  /** The token that the worker believes it holds, or 0 for none. */
   token: number
-  /** When it began to ask; -1 when it does not. */
+  /** When the worker began waiting for the lock, or -1 if it is not waiting. */
   asksSinceUs: number
 }
 
@@ -58,30 +61,36 @@ export interface Wrong {
 
 export interface Truth {
   readonly ledger: Ledger
-  /** By index of the node; null where it is no worker. */
+  /** By node index. Null for nodes that are not workers. */
   workers: (WorkerMemo | null)[]
-  /** A clock was set or ran at its own pace: from then on no two need agree. */
+  /** Whether any clock has jumped or drifted. From then on, clocks are not expected to agree. */
   areClocksApart: boolean
   inForce: InForce[]
   /** By worker: the token of a lease that the server restarted without waiting out. */
   forgotten: Record<NodeId, number>
-  /** Of what the lock server said, how much was looked at; -1 while it is down. */
+  /** How many of the lock server's actions have been checked, or -1 while it is down. */
   heard: number
   newestToken: number
   /** The latest token that was granted a second time; 0 for none. */
   reissuedToken: number
   /** The latest token that expired since the server started. Its grant may still be waiting for the disk. */
   expiredToken: number
-  /** When the lock was last given to anybody. */
+  /** When the lock was last granted. */
   grantedUs: number
   grants: Grant[]
   open: Span[]
   past: Span[]
-  /** Stretches in which several believed that they had it: how many, how long, and since when; -1: not now. */
+  /**
+   * Periods with several self-declared holders: their count, their total duration, and the start of the current one (-1
+   * for none).
+   */
   overlap: { count: number; us: number; sinceUs: number }
-  /** After the death of a holder nobody had it: how long in all, and since when. */
+  /**
+   * Periods in which the lock was unusable because its holder had crashed: the number of crashes, the total duration,
+   * and the start of the current one (-1 for none).
+   */
   idle: { deaths: number; us: number; sinceUs: number }
-  /** The latest waits for the lock that came to an end. */
+  /** The durations of the latest completed waits for the lock. */
   waits: number[]
   refused: number
   /** The latest request that the storage rejected for its token. */
@@ -97,14 +106,14 @@ export interface Truth {
   lastOverwrite: (Pick<Entry, 'worker' | 'token' | 'value'> & { readonly count: number }) | null
   /** Acknowledged writes that the storage's disk lost. */
   lostByDisk: number
-  /** Version of the file when a worker was last told that its write is done. */
+  /** The highest file version that the storage has reported to a worker. */
   toldVersion: number
-  /** The newest token under which the storage has answered a worker. */
+  /** The newest token for which the storage has replied to a worker. */
   toldToken: number
-  /** Entries of the log that were looked at. */
+  /** The number of storage log entries checked so far. */
   written: number
   value: number
-  /** By client and number: the operation of the job. */
+  /** The operation id of each job, keyed by client and job number. */
   jobs: Record<string, number>
   wrong: Wrong[]
   nextLookUs: number
@@ -118,7 +127,7 @@ export function begin(truth: Truth, span: Omit<Span, 'untilUs'>): void {
   truth.open.push({ ...span, untilUs: -1 })
 }
 
-/** Ends all that match. */
+/** Closes all open spans that match. */
 export function end(truth: Truth, nowUs: number, isMeant: (span: Span) => boolean): void {
   const over = truth.open.filter(isMeant)
   if (over.length === 0) return
@@ -142,7 +151,7 @@ export function grantOf(truth: Truth, token: number): Grant | undefined {
   return truth.grants.findLast((grant) => grant.token === token)
 }
 
-/** How long a stretch has taken that may still go on. */
+/** The total duration, including the period that is still open, if any. */
 export function soFar({ us, sinceUs }: { us: number; sinceUs: number }, nowUs: number): number {
   return us + (sinceUs < 0 ? 0 : nowUs - sinceUs)
 }

@@ -1,5 +1,5 @@
-// Who believes that it has the lock: since when, and whether another believes so too. A worker believes as long as it has
-// not noticed that its lease is over, and one that stands still notices nothing.
+// Tracks which workers believe they hold the lock, since when, and whether two do at once. A worker believes so until
+// it notices that its lease has expired, and a paused worker notices nothing.
 
 import type { WorkerMemory } from '../protocol/worker.ts'
 import type { NodeView, Report, WorldView } from '../system.ts'
@@ -48,7 +48,10 @@ function watchHolding(truth: Truth, nowUs: number, node: string, memo: WorkerMem
   if (token > 0) begin(truth, { node, kind: 'holds', token, fromUs: nowUs })
 }
 
-/** It is done, or it was refused and gives up: both tell the lock server. */
+/**
+ * Records whether the worker released a valid lease. It sends a Release both when it finishes and when the storage
+ * refuses its token.
+ */
 function noteLetGo(truth: Truth, token: number, memory: WorkerMemory | null): void {
   const grant = grantOf(truth, token)
   if (grant === undefined || memory === null) return
@@ -56,7 +59,7 @@ function noteLetGo(truth: Truth, token: number, memory: WorkerMemory | null): vo
   grant.isLetGo = isInForce && (memory.phase === 'idle' || memory.refusal?.token === token)
 }
 
-/** What a worker takes for the end of its lease must not be later than what the lock server does. */
+/** Checks that the worker's estimate of its lease's expiry is not later than the lock server's. */
 export function checkCount(
   truth: Truth,
   node: string,
@@ -68,7 +71,7 @@ export function checkCount(
   report.violate('countsShort', node, grant.token, held!.untilUs - grant.untilUs)
 }
 
-/** The lock is idle until it is given to somebody else, if it was in force. */
+/** If a worker crashes while its lease is valid, the lock counts as idle until the next grant. */
 function onDeath(truth: Truth, token: number, nowUs: number): void {
   if (!truth.inForce.some((lease) => lease.token === token)) return
   truth.idle.deaths++
@@ -87,7 +90,7 @@ function countOverlap({ overlap, workers }: Truth, nowUs: number): void {
   }
 }
 
-/** Belief that is not so: the lease is over, and the worker goes on. */
+/** Opens a 'believes' span for each worker that still acts as the holder after its lease has ended. */
 export function watchBelief(truth: Truth, nowUs: number): void {
   for (const { node, kind, token } of truth.open.filter((span) => span.kind === 'holds')) {
     const isSo = truth.inForce.some((lease) => lease.token === token && lease.worker === node)

@@ -1,5 +1,5 @@
-// A client: wants the file to count some more, asks one worker for it, always the same, and again under the same number until it
-// is answered. It remembers on its disk how many numbers it has used.
+// The client sends jobs that increment the counter in the file. It always uses the same worker, and retries with the
+// same job number. It stores its last job number on disk.
 
 import { type NodeId, type RetryingMemory, retryingClient } from '../../../src/kit/index.ts'
 import type { Ctx, LeasesSystem } from '../system.ts'
@@ -45,12 +45,12 @@ function workerFor(ctx: Ctx<ClientDisk>): NodeId {
   return shared(ctx.group('client'), ctx.nearest('worker'), ctx.id)
 }
 
-/** Clients share the workers there are. */
+/** Assigns clients to workers round robin. */
 function shared(clients: readonly NodeId[], workers: readonly NodeId[], client: NodeId): NodeId {
   return workers[clients.indexOf(client) % workers.length]!
 }
 
-/** The worker that this client asks. */
+/** The worker that this client sends its jobs to. */
 export function workerOf(
   nodes: readonly { readonly id: NodeId; readonly process: string }[],
   client: NodeId,

@@ -1,17 +1,14 @@
-// The lock server: gives one lock away for a time, with a number that grows. Read this file first.
+// The lock server: grants a single lock for a limited time, with an increasing token. Read this file first.
 //
-// A lease is a lock that runs out (Gray and Cheriton 1989): who has it may act until its time is over, and if it dies,
-// nobody has to do anything but wait. The server counts that time on its own clock, and the holder cannot know what this
-// clock says: so for a while two may believe that they have the lock. The server cannot prevent it. What it can do is to
-// number its grants (Burrows 2006: sequencers; Kleppmann 2016: fencing tokens), so that whatever is protected can tell
-// an older holder from a newer one, and refuse it.
+// A lease is a lock that expires (Gray and Cheriton 1989). The holder may act until it expires, and if the holder
+// crashes, the others only have to wait. The server measures the lease on its own clock, which the holder cannot read,
+// so two workers can briefly both believe that they hold the lock. The server cannot prevent that. But it can number
+// its grants (Burrows 2006: sequencers; Kleppmann 2016: fencing tokens), so that the protected resource can reject an
+// older holder.
 //
-// The server keeps on disk only the newest token and the TTL that went with it, and both are there before the answer
-// leaves. Leases it forgets in a crash: when it is back it waits out a TTL, for somebody may still have one. A lease
-// that ran out without being let go can be followed by a pause, the lock-delay of Chubby, in which nobody is given it.
-//
-// How to read on: worker.ts, who wants the lock; storage.ts, what it protects; client.ts, who wants something done;
-// promises.ts, what is promised and how to break it; observer/, who holds it and who believes so.
+// The server stores only the newest token and its TTL on disk, and syncs both before it replies. A crash loses the
+// leases, so after a restart the server waits one TTL, in case a lease is still valid. A lease that expires without
+// being released can be followed by a period in which the lock is not granted (Chubby's lock-delay).
 
 import type { NodeId, NodeState } from '../../../src/kit/index.ts'
 import { clockUs } from '../settings.ts'
@@ -19,23 +16,26 @@ import type { Ctx, Process } from '../system.ts'
 import type { Ask, Release, Renew } from './messages.ts'
 
 export interface LockDisk {
-  /** The newest that was given away. */
+  /** The newest token granted. */
   readonly token: number
-  /** How long that lease lasts; leases of before were over by then. */
+  /** The TTL of the newest lease. All earlier leases had ended when it was granted. */
   readonly ttlUs: number
 }
 
 export interface Lease {
   readonly worker: NodeId
-  /** The number of the request that it was given for. */
+  /** The number of the request that this lease was granted for. */
   readonly n: number
   readonly token: number
   readonly ttlUs: number
-  /** On the server's clock. */
+  /** The expiry time, on the server's clock. */
   readonly untilUs: number
 }
 
-/** What the server did in its latest event, for the observer: it cannot see the clock that it goes by. */
+/**
+ * An action of the lock server, recorded for the observer, which cannot read the server's clock. Times are on that
+ * clock.
+ */
 export interface Said {
   readonly what: 'starts' | 'granted' | 'renewed' | 'released' | 'ranOut' | 'opens'
   readonly worker: NodeId
@@ -46,14 +46,16 @@ export interface Said {
 
 export interface LockMemory {
   lease: Lease | null
-  /** Nobody is given it before this, on the server's clock; 0: it may be given. */
+  /** The lock is not granted before this time on the server's clock. 0 if it may be granted. */
   closedUntilUs: number
-  /** Why: it may have been given before a crash, or a holder was silent. */
+  /**
+   * Why the lock is withheld: a lease from before a restart may still be valid, or the lock-delay follows an expiry.
+   */
   closedFor: 'restart' | 'delay' | null
   said: Said[]
-  /** Counts all that was said since the start. */
+  /** The total number of entries added to `said` since boot. */
   saidCount: number
-  /** Grants that nobody hears of before their tokens are on disk. */
+  /** Grants whose replies are held until their tokens are on disk. */
   pending: Lease[]
 }
 
@@ -99,7 +101,10 @@ export const lock: Process<LockDisk, LockMemory> = {
   },
 }
 
-/** Ends what is over by the server's clock, and looks again when the next thing is due. */
+/**
+ * Ends the lease or the waiting period if it has expired on the server's clock, and sets the timer for the next
+ * deadline.
+ */
 function lookAtClock({ memory }: LockState, ctx: LockCtx): void {
   const nowUs = clockUs(ctx)
   const { lease } = memory
@@ -149,7 +154,7 @@ function onAsk(state: LockState, from: NodeId, m: Ask, ctx: LockCtx): void {
   grant(state, from, m, ctx)
 }
 
-/** A new token for every grant, on disk before anybody hears of it. */
+/** Grants the lock with a new token, which is synced to disk before the reply is sent. */
 function grant({ disk, memory }: LockState, worker: NodeId, { n, atUs }: Ask, ctx: LockCtx): void {
   const { ttlUs } = ctx.settings
   const token = disk.token + 1
@@ -168,7 +173,7 @@ function grant({ disk, memory }: LockState, worker: NodeId, { n, atUs }: Ask, ct
   ctx.setTimer('expiry', ttlUs)
 }
 
-/** Its answer was lost or late: the same lease, from now on. */
+/** Handles a retried request whose reply was lost or late: grants the same lease again, with its TTL restarted. */
 function extend({ memory }: LockState, lease: Lease, { n, atUs }: Ask, ctx: LockCtx): void {
   const { worker, token, ttlUs } = lease
   const longer = { ...lease, untilUs: clockUs(ctx) + ttlUs }
@@ -179,7 +184,7 @@ function extend({ memory }: LockState, lease: Lease, { n, atUs }: Ask, ctx: Lock
   ctx.send(worker, { type: 'Granted', n, token, ttlUs, atUs })
 }
 
-/** The TTL of a lease is the one it was given with: after a restart the server waits that long. */
+/** A renewal uses the lease's original TTL, because that is how long the server would wait after a restart. */
 function onRenew(state: LockState, from: NodeId, { token, atUs }: Renew, ctx: LockCtx): void {
   const { memory } = state
   const lease = memory.lease ?? broughtBack(state, from, token, ctx)
@@ -196,8 +201,8 @@ function onRenew(state: LockState, from: NodeId, { token, atUs }: Renew, ctx: Lo
 }
 
 /**
- * A lease that was forgotten in a crash: who brings the last token that was given is the last who was given it, and while the
- * server waits nobody has been given it since.
+ * Restores a lease that was lost in a crash, or returns null. A worker that presents the newest token was the last
+ * holder, and the lock has not been granted during the wait after the restart.
  */
 function broughtBack({ disk, memory }: LockState, worker: NodeId, token: number, ctx: LockCtx): Lease | null {
   if (memory.closedFor !== 'restart' || token !== disk.token) return null
@@ -208,7 +213,7 @@ function broughtBack({ disk, memory }: LockState, worker: NodeId, token: number,
   return { worker, n: 0, token, ttlUs: disk.ttlUs, untilUs }
 }
 
-/** Only who has it can let it go: the token is compared, not the name. */
+/** Only the holder can release the lock. It is identified by its token, not its id. */
 function onRelease(state: LockState, from: NodeId, { token }: Release, ctx: LockCtx): void {
   const { memory } = state
   const lease = memory.lease ?? broughtBack(state, from, token, ctx)

@@ -1,9 +1,9 @@
-// The messages between clients, workers, the lock server and the storage. Times that a worker puts into a request come
-// back in the answer, so that it can count a lease from when it asked and not from when it heard.
+// The messages between clients, workers, the lock server and the storage. Replies echo the time in a worker's request,
+// so that the worker can count its lease from when it sent the request, not from when the reply arrived.
 
 import type { NodeId } from '../../../src/kit/index.ts'
 
-/** A client wants the file to count so many more. `n` numbers the jobs of a client. */
+/** A client's request to add `count` to the file. `n` is the client's job number. */
 export interface Job {
   readonly type: 'Job'
   readonly client: NodeId
@@ -17,7 +17,7 @@ export interface Done {
   readonly value: number
 }
 
-/** May I have the lock? `n` is the same as long as the same is wanted; `atUs` is the clock of who asks. */
+/** A request for the lock. Retries reuse `n`. `atUs` is the send time on the worker's clock. */
 export interface Ask {
   readonly type: 'Ask'
   readonly n: number
@@ -32,11 +32,11 @@ export interface Granted {
   readonly atUs: number
 }
 
-/** Not now: another has it, or nobody may have it yet. */
+/** A refusal: another worker holds the lock, or the server is in a waiting period. */
 export interface Held {
   readonly type: 'Held'
   readonly n: number
-  /** Who has it; empty while the server waits out a time. */
+  /** The holder, or an empty string during a waiting period. */
   readonly by: NodeId
   readonly leftUs: number
 }
@@ -54,7 +54,7 @@ export interface Renewed {
   readonly atUs: number
 }
 
-/** That lease is over. */
+/** The reply to a renewal of a lease that has ended. */
 export interface Lost {
   readonly type: 'Lost'
   readonly token: number
@@ -77,7 +77,7 @@ export interface Value {
   readonly version: number
 }
 
-/** The `k`th write of a job: the whole file anew, made from what it held at version `base`. */
+/** The `k`th write of a job. It replaces the whole file with a value computed from version `base`. */
 export interface Write {
   readonly type: 'Write'
   readonly token: number

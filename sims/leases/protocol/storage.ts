@@ -1,33 +1,33 @@
-// The storage keeps one file, a number, and every write is the whole file anew. It knows nothing of the lock: what it can
-// do is to remember the newest token that anybody brought, and to refuse who comes with an older one.
+// The storage holds one file containing a number, and every write replaces the whole file. It knows nothing about the
+// lock. It only remembers the newest token it has seen and rejects requests with an older one.
 //
-// A read counts as much as a write. Who reads is about to write what it made of it, and from then on a write of an older
-// holder would be lost under it: so the token of a read is remembered too, before it is answered.
+// Reads are fenced as well as writes. A reader is about to write a value based on its read, which would overwrite any
+// write that an older holder makes in between. So the token of a read is persisted before the reply is sent.
 //
-// A write has a name: the client, the number of its job, and its place in the job. What was done is not done again, by
-// whomever and under whatever token it is asked for: so a worker that never heard may ask again, and old copies do no harm.
+// Each write has an idempotency key: the client, the job number and the write's index in the job. A write is applied
+// only once, regardless of worker and token, so retries and delayed duplicates are harmless.
 
 import type { NodeId, NodeState } from '../../../src/kit/index.ts'
 import type { Ctx, Process } from '../system.ts'
 import type { Read, Refused, Write } from './messages.ts'
 
-/** One write, as it was taken. Its place in the log is its version, from 1. */
+/** An accepted write. Its 1-based position in the log is its version. */
 export interface Entry {
   readonly token: number
   readonly worker: NodeId
   readonly client: NodeId
   readonly n: number
   readonly k: number
-  /** The version it was made from. */
+  /** The version that the write was based on. */
   readonly base: number
   readonly value: number
 }
 
 export interface StorageDisk {
   readonly log: readonly Entry[]
-  /** The newest that anybody brought. */
+  /** The newest fencing token seen in any request. */
   readonly token: number
-  /** By client: its last write. */
+  /** Each client's last write, for deduplication. */
   readonly last: Readonly<Record<NodeId, { readonly n: number; readonly k: number }>>
 }
 
@@ -57,7 +57,7 @@ export const storage: Process<StorageDisk, StorageMemory> = {
   onTimer() {},
 }
 
-/** What the file holds. */
+/** The current value of the file. */
 export function fileIn({ log }: Pick<StorageDisk, 'log'>): number {
   return log.at(-1)?.value ?? 0
 }
@@ -109,7 +109,10 @@ function remember({ memory }: State, token: number, ctx: StorageCtx): void {
   ctx.write('token', token)
 }
 
-/** When it is on disk. What it holds now is part of the answer: of a write that was done before, more may have come. */
+/**
+ * Acknowledges a write once it is on disk. The reply carries the current value and version, because newer writes may
+ * have followed the original of a duplicate.
+ */
 function answer({ disk }: State, to: NodeId, { token, k }: Write, ctx: StorageCtx): void {
   if (ctx.broken.answersBeforeSync !== true) ctx.sync()
   ctx.send(to, { type: 'Written', token, k, value: fileIn(disk), version: disk.log.length })

@@ -1,12 +1,12 @@
-// A worker does jobs, one at a time, and each under the lock: it asks for the lock until it is given it, reads the file,
-// works, looks at its clock, writes, and so on until the job is done; then it lets the lock go.
+// A worker runs one job at a time, under the lock. It requests the lock until it is granted and reads the file. Then it
+// works, checks its lease and writes, repeating until the job is done. Finally it releases the lock.
 //
-// It counts its lease from when it asked, on its own clock, so it never counts longer than the lock server, unless one
-// of the two clocks is wrong. But between its look at the clock and its write anything may happen to it: a garbage
-// collection, a page that has to be fetched, a message that waits in a network. When it goes on it cannot know.
+// The worker times its lease on its own clock, from when it sent the request. So its lease never outlasts the lock
+// server's unless one of the two clocks is wrong. But anything can delay it between the lease check and the write
+// (garbage collection, a page fault, a message delayed in the network), and it cannot detect that delay.
 //
-// When it hears that it has lost the lock, it asks anew and does the rest of the job: writes have names, so what was done
-// is not done twice. And whatever happened, it lets go of the token that it had, as a `finally` does.
+// When it learns that it has lost the lock, it requests the lock again and finishes the job. Writes have idempotency
+// keys, so none is applied twice. It also releases its token after a failure, as a `finally` block would.
 
 import type { NodeId, NodeState } from '../../../src/kit/index.ts'
 import { clockUs } from '../settings.ts'
@@ -15,28 +15,28 @@ import type { Granted, Held, Job, LeaseMessage, Lost, Refused, Renewed, Value, W
 
 export type Phase = 'idle' | 'asks' | 'reads' | 'works' | 'poised' | 'writes'
 
-/** What the worker takes to be its lease. */
+/** The lease that the worker believes it holds. */
 export interface Holding {
   readonly token: number
-  /** On its own clock. */
+  /** The expiry time, on the worker's own clock. */
   readonly untilUs: number
 }
 
 export interface WorkerMemory {
   phase: Phase
   job: Job | null
-  /** Writes of the job that are done. */
+  /** The number of completed writes in the current job. */
   k: number
   queue: Job[]
-  /** Number of the request for the lock. */
+  /** The sequence number of the current lock request. */
   n: number
   held: Holding | null
-  /** The file as it knows it. */
+  /** The file's value as last seen by this worker. */
   value: number
   version: number
-  /** Why it was last refused; null when it has written since. */
+  /** The storage's last rejection, or null if a write has succeeded since. */
   refusal: { readonly why: Refused['why']; readonly token: number; readonly newest: number } | null
-  /** By client: the last job that was done, and what the file held then. */
+  /** For each client, its last finished job and the file's value at that time. */
   done: Record<NodeId, { readonly n: number; readonly value: number }>
 }
 
@@ -53,7 +53,7 @@ export const worker: Process<object, WorkerMemory> = {
 
   boot(_disk, ctx) {
     if (ctx.now() > 0) ctx.note('workerStarts')
-    // Numbers begin above all that were used before a crash.
+    // Start request numbers above any that were used before a crash.
     const fresh = { n: ctx.now(), held: null, value: 0, version: 0, refusal: null, done: {} }
     return { phase: 'idle', job: null, k: 0, queue: [], ...fresh }
   },
@@ -109,7 +109,7 @@ function onJob({ memory }: State, job: Job, ctx: WorkerCtx): void {
   const underWay = memory.job === null ? memory.queue : [memory.job, ...memory.queue]
   if (underWay.some(({ client, n }) => client === job.client && n === job.n))
     return ctx.note('jobKnown', job.client, job.n)
-  // A client waits for one job at a time: whatever else it had asked for it has given up, or forgotten in a crash.
+  // A client waits for one job at a time, so it has abandoned its earlier jobs or lost them in a crash.
   memory.queue = [...memory.queue.filter(({ client }) => client !== job.client), job]
   if (memory.phase === 'idle') ctx.setTimer('next', 0)
   ctx.note('takesJob', job.client, job.count)
@@ -148,7 +148,7 @@ function onHeld({ memory }: State, m: Held, ctx: WorkerCtx): void {
   else ctx.note('isToldHeld', m.by)
 }
 
-/** A grant that it does not want any more it gives back: nobody need wait until it runs out. */
+/** A grant that is no longer needed is released at once, so that other workers need not wait for it to expire. */
 function onGranted({ memory }: State, m: Granted, ctx: WorkerCtx): void {
   if (memory.held?.token === m.token) return lengthen(memory, memory.held, m, ctx)
   if (memory.phase !== 'asks' || m.n !== memory.n) {
@@ -175,7 +175,7 @@ function onRenewed({ memory }: State, m: Renewed, ctx: WorkerCtx): void {
   lengthen(memory, memory.held, m, ctx)
 }
 
-/** Answers may come in another order than they were asked for. */
+/** Never shortens the lease, because replies can arrive out of order. */
 function lengthen(
   memory: WorkerMemory,
   { token, untilUs }: Holding,
@@ -185,7 +185,10 @@ function lengthen(
   memory.held = { token, untilUs: Math.max(untilUs, endOf(m, ctx)) }
 }
 
-/** Nobody knows how long the answer was on its way: it counts from when it asked. */
+/**
+ * The lease's expiry time on the worker's clock. It counts from when the request was sent, because the reply's delay is
+ * unknown.
+ */
 function endOf({ atUs, ttlUs }: Granted | Renewed, ctx: WorkerCtx): number {
   return ttlUs + (ctx.broken.countsFromAnswer === true ? clockUs(ctx) : atUs)
 }
@@ -196,7 +199,7 @@ function onLost(state: State, m: Lost, ctx: WorkerCtx): void {
   startOver(state, ctx)
 }
 
-/** What it was about to do is dropped; the rest of the job is done under another grant. */
+/** Abandons the current step and requests the lock again for the rest of the job. */
 function startOver(state: State, ctx: WorkerCtx): void {
   for (const timer of TIMERS) ctx.clearTimer(timer)
   state.memory.held = null
@@ -228,7 +231,7 @@ function work(memory: WorkerMemory, ctx: WorkerCtx): void {
   ctx.setTimer('work', ctx.settings.workUs)
 }
 
-/** The look at the clock, and then the write: two moments. */
+/** Checks the lease and schedules the write. These are separate events, so a pause can fall between them. */
 function look(state: State, ctx: WorkerCtx): void {
   const { memory } = state
   const { checksClock, gapUs } = ctx.settings

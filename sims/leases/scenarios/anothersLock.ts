@@ -1,4 +1,5 @@
-// Who comes late lets go of a lock that is another's by now: the release that does not compare, known as a plain DEL.
+// Lesson: a late release frees a lock that another worker now holds, because the server does not compare tokens (a
+// plain DEL in Redis).
 
 import type { Scenario, Story } from '../system.ts'
 import {

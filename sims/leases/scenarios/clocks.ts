@@ -1,5 +1,5 @@
-// Clocks do not save a lock: between a look at the clock and the write there is room for a pause, and a clock that is set
-// ends a lease that its holder has every reason to count on.
+// Two lessons on why clocks cannot make a lock safe: a process can pause between checking its lease and writing, and a
+// clock jump can expire a lease that its holder still considers valid.
 
 import { type ToldMoment, withFields } from '../../../src/kit/index.ts'
 import type { Scenario, Story } from '../system.ts'
@@ -22,12 +22,12 @@ import {
 } from './cluster.ts'
 import { doubleHolders, increments, occurrences, wastedWork } from './tradeoffs.ts'
 
-/** Between the look and the write of w1, in every seed. */
+/** Falls between w1's lease check and its write, for every seed. */
 const AFTER_LOOK_MS = 163
 const BEFORE_LOOK_MS = 130
 const RESUME_MS = 900
 
-/** It happens after w1 has checked its clock, and before it writes. */
+/** True if the intervention happens after w1 has checked its lease and before it writes. */
 function isBetween(story: Story, intervention: string): boolean {
   const row = story.intervention(intervention)
   return row !== null && story.node('w1', row - 1, 'worker').memory?.phase === 'poised'
@@ -136,7 +136,10 @@ export const lookAtTheClock: Scenario = {
 
 const SET_MS = 115
 
-/** The lease of w1 ends on the server's clock before it has lasted as long as it should: how long, and how long it should. */
+/**
+ * The moment at which w1's lease expires on the server before its TTL has elapsed, with the actual duration and the
+ * TTL. Null if the lease does not expire early.
+ */
 function ranOutEarly(story: Story): ToldMoment | null {
   const over = of(story, 'runsOut', 'w1')
   const granted = of(story, 'grants', 'w1')

@@ -1,4 +1,4 @@
-// What scenarios of the lock have in common: who takes part, the usual interventions, and how a story is asked.
+// Shared helpers for the lock scenarios: topology, common interventions and story queries.
 
 import {
   type Intervention,
@@ -18,10 +18,10 @@ import type { Beat, LeasesSystem, NoteCode, Story, StoryNote } from '../system.t
 
 export { breaks, isOk, MS, nodeNamed, operation, promisesHold, STEADY } from '../../../src/kit/index.ts'
 
-/** The lock has been given before: the next tokens are 33 and 34, as in the drawing that made them known. */
+/** The lock server's initial disk. The next tokens are 33 and 34, as in Kleppmann's fencing diagram. */
 const BEFORE: LockDisk = { token: 32, ttlUs: 0 }
 
-/** One lock server, workers and as many clients, and the file. */
+/** One lock server, one storage node, and one client per worker. */
 export function topology(workers: number): ScenarioNode[] {
   return [
     { id: 'lock', process: 'lock', disk: { ...BEFORE } },
@@ -44,42 +44,45 @@ export function on(
   return { id, atUs: atMs * MS, do: { kind, node } }
 }
 
-/** A rule that the scenario leaves out is in force after all. */
+/** An intervention that re-enables, from time 0, a rule that the scenario disables. */
 export function inForce(rule: LeasesSystem['rule']): Intervention {
   return { id: 'rule', atUs: 0, do: { kind: 'rule', rule, broken: false } }
 }
 
-// Asking a story.
+// Story queries.
 
 export function fileAt(story: Story): number {
   return fileIn(nodeNamed(story, 'file', 'storage').disk)
 }
 
-/** Does this worker believe just after the event that it holds the lock? */
+/** True if the worker believes that it holds the lock just after the given row. */
 export function believes(story: Story, worker: string, row: Row): boolean {
   return story.node(worker, row, 'worker').memory?.held != null
 }
 
-/** A fault on a worker, told if the worker believes then that it holds the lock: with its token. */
+/**
+ * The moment of a fault on a worker, with the worker's token. Null unless the worker believes that it holds the lock at
+ * that time.
+ */
 export function onHolder(story: Story, intervention: string, worker: string): ToldMoment | null {
   const row = story.intervention(intervention)
   const held = row === null ? null : story.node(worker, row - 1, 'worker').memory?.held
   return row === null || held == null ? null : withFields({ row, node: worker }, { token: held.token })
 }
 
-/** The write of a worker under which an update of another is lost. */
+/** The worker's first write that overwrites another worker's update, or null. */
 export function lostUpdate(story: Story, worker: string): StoryNote<'stores'> | null {
   const rows = story.violations.filter(({ invariant }) => invariant === 'noLostUpdate').map(({ row }) => row)
   return story.first('stores', ({ row, fields }) => fields.worker === worker && rows.includes(row))
 }
 
-/** Every story begins with a client that wants the number in the file to grow. */
+/** The usual opening step: a client requests an increment of the counter in the file. */
 export const isAsked: Beat = {
   at: (story) => of(story, 'wants', 'c1'),
   say: '{node} asks worker {worker} to add {count} to a counter in a shared file. {worker} needs the lock first.',
 }
 
-/** The first note of a code about that worker, said by it or of it. */
+/** The first note with this code that the node emitted or that names it as `worker`. */
 export function of<Code extends NoteCode>(
   story: Story,
   code: Code,
@@ -91,7 +94,7 @@ export function of<Code extends NoteCode>(
   return story.first(code, isAbout, fromUs)
 }
 
-/** From asking for the lock to having it; null if it never had it. */
+/** The time from the worker's first lock request until it first acquires the lock, or null if it never does. */
 export function waitUs(story: Story, worker: string): number | null {
   const asked = of(story, 'asks', worker)
   const had = of(story, 'holds', worker)

@@ -1,4 +1,5 @@
-// The holder dies, and everybody waits until its lease is over. A shorter TTL makes that shorter, and takes the slow for dead.
+// Lesson: the holder crashes, and the other workers wait until its lease expires. A shorter TTL shortens the wait, but
+// mistakes slow holders for dead ones.
 
 import { by, count, withFields } from '../../../src/kit/index.ts'
 import type { Scenario, Story, StoryNote } from '../system.ts'
@@ -25,7 +26,7 @@ const waitedOfw2 = (story: Story) => waitUs(story, 'w2') ?? 0
 const leasesLost = (story: Story) => story.count('leaseOut', by('w2')) + story.count('hearsLost', by('w2'))
 const isTakenForDead = (story: Story) => leasesLost(story) > 0
 
-/** w2 hears that the lock is taken, while its holder is down. */
+/** The first time the server refuses w2's request because w1, which is down, holds the lock. */
 function firstRefusal(story: Story): StoryNote<'isHeld'> | null {
   return story.first(
     'isHeld',

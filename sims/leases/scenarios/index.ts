@@ -1,4 +1,4 @@
-// The stories, in the order in which they are best met.
+// The lock lessons, in the recommended order.
 
 import type { Scenario } from '../system.ts'
 import { anothersLock } from './anothersLock.ts'

@@ -1,5 +1,5 @@
-// A holder stands still for longer than its lock lasts, and goes on as if nothing had been. Twice: at a storage that takes what
-// comes, and at one that compares tokens. After Kleppmann 2016.
+// Two lessons in which the holder pauses for longer than its lease and then resumes unaware: one with storage that
+// accepts every write, and one with storage that checks fencing tokens. Based on Kleppmann 2016.
 
 import { withFields } from '../../../src/kit/index.ts'
 import type { Beat, Scenario, Story } from '../system.ts'
@@ -26,7 +26,7 @@ import { doubleHolders, fencedWrites, increments, occurrences } from './tradeoff
 const PAUSE_MS = 130
 const RESUME_MS = 900
 
-/** Both runs are the same up to the write that comes late. */
+/** Both runs are identical up to the late write. */
 const COMMON: Pick<
   Scenario,
   'sim' | 'topology' | 'settings' | 'interventions' | 'seed' | 'durationUs' | 'opensAt'
@@ -47,7 +47,7 @@ const COMMON: Pick<
 
 const lateWrite = (story: Story) => of(story, 'writes', 'w1', RESUME_MS * MS)
 
-/** Both took the lock to be theirs when the second was given it. */
+/** Claim: w1 and w2 both believed that they held the lock when w2 acquired it. */
 const believedBoth = {
   text: 'w1 still believes it holds the lock, and sends its write',
   holds: (story: Story) => {

@@ -1,4 +1,5 @@
-// The lock server has forgotten everything but one number. That number, and some patience, are enough.
+// Lesson: a restarted lock server has forgotten the holder. It stays safe by keeping the last token on disk and waiting
+// out the old lease.
 
 import type { Row } from '../../../src/kit/index.ts'
 import type { Scenario, Story } from '../system.ts'
@@ -22,7 +23,7 @@ const BACK_MS = 160
 
 const letGoUs = (story: Story) => of(story, 'isLetGo', 'w1')?.atUs ?? 0
 
-/** The lock server goes down while w1 believes that it holds the lock, or will hear so. */
+/** The row of the lock server's crash, or null unless the server has a lease for w1 at that time. */
 function serverCrash(story: Story): Row | null {
   const row = story.intervention('crash')
   return row !== null && story.node('lock', row - 1, 'lock').memory!.lease?.worker === 'w1' ? row : null

@@ -1,12 +1,12 @@
-// The number that keeps an older holder out is kept by the storage, and the storage can crash. Then the number must be on its
-// disk, like the file itself.
+// Lesson: the storage uses the newest fencing token to reject old holders. The storage can crash, so that token must be
+// on disk, like the file itself.
 
 import type { Scenario, Story } from '../system.ts'
 import { add, bothCounted, breaks, MS, of, on, onHolder, promisesHold, STEADY, topology } from './cluster.ts'
 import { fencedWrites, increments } from './tradeoffs.ts'
 
 const RESUME_MS = 900
-/** Of the first lease in the story. */
+/** The token of the first lease in this lesson. */
 const FIRST_TOKEN = 33
 
 const refused = (story: Story) => story.first('refusesToken')

@@ -25,7 +25,7 @@ interface Scene extends Pick<PictureView, 'nowUs' | 'settings' | 'broken'> {
 }
 
 const WRITES_SHOWN = 2
-/** An overwritten write stays on the card while it is among this many latest writes. */
+/** An overwritten write stays on the card as long as it is among this many most recent writes. */
 const WRITES_SEARCHED = 10
 
 export function drawServer(node: Server, scene: Scene): DrawnNode {
@@ -83,7 +83,7 @@ function drawWorker(node: Node<'worker'>, scene: Scene): DrawnNode {
     held !== null &&
     truth?.inForce.some(({ worker, token }) => worker === id && token === held.token) === false
   const copy = held !== null && memory?.phase !== 'reads' ? memory : null
-  // Once its write is on the way, the newer version may be its own.
+  // Once the worker's write is in flight, the newer version may be its own.
   const isOutdated =
     copy !== null && copy.version < (truth?.written ?? 0) && (isStale || copy.phase !== 'writes')
   return {
@@ -156,7 +156,9 @@ function drawStorage(node: Node<'storage'>, scene: Scene): DrawnNode {
   }
 }
 
-/** The latest accepted writes, the newest first. A recent overwrite keeps the last line. */
+/**
+ * The latest accepted writes, newest first. After a recent lost update, the last line shows one of the writes involved.
+ */
 function drawWrites({ disk: { log }, syncedLengths }: Node<'storage'>): NodePart {
   const latest = log.slice(-WRITES_SEARCHED)
   const rows = latest.map((entry, i): RowPicture => {
@@ -177,7 +179,8 @@ function drawWrites({ disk: { log }, syncedLengths }: Node<'storage'>): NodePart
       .slice(0, i)
       .some((earlier, j) => entry.base < log.length - latest.length + j + 1 && !isSameWrite(entry, earlier)),
   )
-  // Next to a later, valid write, the overwritten one would put the blame on that write.
+  // If a valid write has followed, show the overwriting write. Showing the overwritten one would make the valid write
+  // look responsible.
   const culprit = overwrite < rows.length - 1 ? rows[overwrite] : undefined
   const [newest, ...older] = rows.reverse()
   const second = culprit ?? older.find(({ state }) => state === 'lost') ?? older[0]

@@ -1,5 +1,5 @@
-// Who has the lock, as bars on the lanes: the lock server's own account, what each worker believes, and, stippled, where
-// a worker believes what is not so any more.
+// Lock ownership as bars on the node lanes: the lock server's record, each worker's belief, and (stippled) the periods
+// in which a worker wrongly believes that it still holds the lock.
 
 import { type HoldPicture, hueOf } from '../../../src/kit/index.ts'
 import type { Span, SpanKind } from '../observer/truth.ts'

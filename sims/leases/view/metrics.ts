@@ -1,5 +1,5 @@
-// What a lock with a TTL costs, and what it is worth: for how long two believed that they have it, what that did to the file,
-// how long one waits for it, and how long nobody has it when its holder is dead.
+// Metrics of the lock: time with two holders, lost updates, lock wait times, and how long the lock goes unused after
+// its holder crashes.
 
 import { type Answers, count, duration, harm, type Metric, within } from '../../../src/kit/index.ts'
 import { soFar, type Truth } from '../observer/truth.ts'
@@ -21,13 +21,16 @@ export function metrics(view: PictureView): readonly Metric[] {
   ]
 }
 
-/** Of so many stretches, all together; the last may still go on. */
+/** The total duration of `times` periods. The last one may still be in progress. */
 function lasting(title: string, times: number, stretch: Truth['overlap' | 'idle'], nowUs: number): Metric {
   const metric = duration(title, times === 0 ? null : soFar(stretch, nowUs))
   return stretch.sinceUs < 0 ? metric : { ...metric, isSoFar: true }
 }
 
-/** Who asks still waits; who died asking waits no more. */
+/**
+ * Completed lock waits, and the waits of workers that are still requesting the lock. A worker that crashed while
+ * waiting is not counted.
+ */
 function waitsIn({ waits, open }: Truth, nowUs: number): Answers {
   const asking = open.filter(({ kind }) => kind === 'asks').map(({ fromUs }) => nowUs - fromUs)
   const inOrder = (times: readonly number[]) => [...times].sort((a, b) => a - b)

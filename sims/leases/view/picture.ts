@@ -1,4 +1,5 @@
-// The lock as pictures: a card for each server, clients with what they wait for, and the history of the tokens.
+// The picture of the lock system: a card for each server, the clients with their pending requests, and the token
+// history.
 
 import { CLIENT, type DrawnNode, waiting } from '../../../src/kit/index.ts'
 import type { NodeView, PictureView } from '../system.ts'

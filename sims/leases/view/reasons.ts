@@ -1,4 +1,4 @@
-// The rule behind each unusual state of the lock server, a worker or the storage, for as long as that state lasts.
+// Explains each unusual state of the lock server, a worker or the storage for as long as that state lasts.
 
 import { canTalk, counted, isCut, milliseconds, type NodeId } from '../../../src/kit/index.ts'
 import { grantOf } from '../observer/truth.ts'
@@ -6,7 +6,7 @@ import type { PictureView } from '../system.ts'
 
 type Node<P = string> = PictureView['nodes'][number] & { readonly process: P }
 
-/** How long an incident stays explained after it is over. */
+/** How long the explanation of an incident stays visible after the incident ends. */
 const INCIDENT_SHOWN_US = 10_000_000
 const DELAYS: readonly string[] = ['latency', 'slow', 'slowDisk', 'reorder', 'hold', 'loss']
 
@@ -88,7 +88,7 @@ function findNode({ nodes }: PictureView, process: string): NodeId | undefined {
   return nodes.find((node) => node.process === process)?.id
 }
 
-/** Lost data stays explained for the rest of the run. */
+/** The explanation of lost data stays visible for the rest of the run. */
 function explainStorage({ id }: Node<'storage'>, { truth, nowUs }: PictureView): string | null {
   const { lastOverwrite, lostByDisk, lastFenced } = truth
   if (lastOverwrite !== null) {

@@ -1,6 +1,6 @@
-// The parts that a worker plays and what moves it from one to another, as data: drawn beside the run with the live ones lit. It
-// loses the lock from everywhere, and never without hearing of it: until then it stays where it is. The sweeps hold
-// every change to this.
+// A worker's state machine as data, drawn beside the run with the current states highlighted. A worker can lose the
+// lock in any state, but changes state only when it learns of the loss. The sweeps check every transition against this
+// chart.
 
 import type { ChartPicture } from '../../../src/kit/index.ts'
 import type { Phase } from '../protocol/worker.ts'
@@ -12,7 +12,7 @@ export interface Move {
   readonly from: Role
   readonly to: Role
   readonly event: string
-  /** null: it happens and is not drawn, because an arrow from everywhere says nothing. */
+  /** Null for a transition that is not drawn, because an arrow from every state would add no information. */
   readonly label: string | null
 }
 
@@ -50,7 +50,7 @@ export function roleOf({ memory }: Pick<NodeView<'worker'>, 'memory'>): Role {
   return memory?.phase ?? 'down'
 }
 
-/** Crashes appear when they are there to be seen. */
+/** The state chart of the workers. The Down state appears only while a worker is down. */
 export function chartOf(workers: readonly NodeView<'worker'>[], before: NodeView | null): ChartPicture {
   const roles = (Object.keys(TITLES) as Role[]).filter(
     (role) => role !== 'down' || workers.some((node) => roleOf(node) === role),

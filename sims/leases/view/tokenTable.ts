@@ -1,4 +1,4 @@
-// The tokens side by side: to whom each was given, what its holder makes of it, and what was written under it.
+// The token table: for each token, the worker it was granted to, that worker's view of it, and the writes made with it.
 
 import { type CellPicture, hueOf, type TablePicture, type TableRowPicture } from '../../../src/kit/index.ts'
 import type { Grant, Truth } from '../observer/truth.ts'
@@ -8,7 +8,7 @@ import { roleOf, TITLES } from './roleChart.ts'
 
 type Node<P = string> = PictureView['nodes'][number] & { readonly process: P }
 
-/** Columns that a table shows; earlier tokens are counted. */
+/** The table shows only this many tokens. Earlier ones appear as a count. */
 const MAX_COLUMNS = 40
 
 export function tokenTable(view: PictureView): TablePicture {

@@ -1,4 +1,4 @@
-// What did not happen, and why: who wants the lock and does not get it, whose write was refused, and which client has no answer.
+// "Why not?" explanations: why a worker does not get the lock, why a write was rejected, and why a client has no reply.
 
 import {
   type Fact,
@@ -36,7 +36,7 @@ function one(say: string, holds = false, rule: string | null = null): Answer {
   return { say, facts: [{ holds, text: say }], rule }
 }
 
-// The write that was refused.
+// Rejected writes.
 
 function refusedQuestion(
   view: PictureView,
@@ -82,7 +82,7 @@ function olderVersion(file: NodeId, newest: number): Answer {
   )
 }
 
-// The lock that is not given.
+// Workers waiting for the lock.
 
 function lockQuestion(view: PictureView, id: NodeId, { phase }: WorkerMemory): readonly WhyNotQuestion[] {
   if (phase !== 'asks') return []
@@ -90,7 +90,7 @@ function lockQuestion(view: PictureView, id: NodeId, { phase }: WorkerMemory): r
   return [{ id: `lock ${id}`, ask, about: { node: id }, answer: lockAnswer(view, id) }]
 }
 
-/** What stands between, the plainest first. */
+/** Explains why the worker does not get the lock, checking the simplest causes first. */
 function lockAnswer(view: PictureView, id: NodeId): Answer {
   const server = idOf(view, 'lock')
   const own = haltOf(view, id)
@@ -136,7 +136,7 @@ function heldAnswer(view: PictureView, server: NodeId, id: NodeId, again: readon
   }
 }
 
-// The client that waits.
+// Clients waiting for a reply.
 
 function clientAnswer(view: PictureView, client: NodeId): Answer {
   const id = workerOf(view.nodes, client)

@@ -1,4 +1,5 @@
-// English for what the lock server, the workers, the storage and the clients note. Each refusal says why.
+// Text templates for the notes of the lock server, the workers, the storage and the clients. Every rejection states its
+// reason.
 
 import { CLIENT_NOTES, defineWords } from '../../../src/kit/index.ts'
 

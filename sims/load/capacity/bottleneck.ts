@@ -12,7 +12,10 @@ import type { Usage } from './resources.ts'
 
 type Symptoms = Pick<LoadPoint, 'errorRate' | 'backlog'>
 
-/** Queue lengths fluctuate, so slight growth counts only in front of something saturated. As shares of arrivals. */
+/**
+ * Growth thresholds, as fractions of arrivals. Queue lengths fluctuate, so slight growth counts only in front of a
+ * saturated resource.
+ */
 const CLEAR_GROWTH = 0.05
 const SLIGHT_GROWTH = 0.005
 const MIN_GROWTH_ITEMS = 10
@@ -61,7 +64,10 @@ export function rankComponents(
   })
 }
 
-/** Errors come from what users wait for; a backlog comes from what drains it. Anything else ranks last. */
+/**
+ * Returns the ranking function. Errors are blamed on components that users wait for, and a backlog on the components
+ * that drain it. All others rank last.
+ */
 function weigherFor(nodes: readonly NodeView[], { errorRate, backlog }: Symptoms): (usage: Usage) => number {
   const isFailing = errorRate > MAX_ERROR_RATE
   const from = backlog === null || isFailing ? usersOf(nodes) : [backlog.box]

@@ -5,11 +5,14 @@ import { leaderTitle, listShards } from '../database/status.ts'
 import type { NodeView } from '../system.ts'
 import type { Usage } from './resources.ts'
 
-/** As shares of the busiest server's utilization: the others' mean in an uneven component, and a server that is hot too. */
+/**
+ * Fractions of the busiest server's utilization. A component is uneven if the other servers' mean is below
+ * `UNEVEN_SHARE`. A server is hot if it reaches `HOT_SHARE`.
+ */
 const UNEVEN_SHARE = 0.75
 const HOT_SHARE = 0.9
 
-/** `usage` is of one resource of one component. */
+/** `usage` must describe one resource of one component. */
 export function findImbalance(
   nodes: readonly NodeView[],
   usage: readonly Usage[],

@@ -1,4 +1,4 @@
-// Watches a run for one window: counters at both ends, and samples of what has no counter.
+// Measures a run over one window. Counters are read at both ends, and values without a counter are sampled.
 
 import { boxPlan } from '../../../src/design/plan.ts'
 import type { LoadRun } from '../../../src/kit/index.ts'
@@ -8,11 +8,11 @@ import { isServer } from '../parts/roles.ts'
 import type { NodeView } from '../system.ts'
 import { gauges } from '../view/gauges.ts'
 
-/** Slots that a request holds while it waits for other components too. */
+/** A limited pool of slots. A request holds its slot even while it waits for other components. */
 interface Slots {
   readonly box: string
   readonly resource: 'threads' | 'connection pool' | 'partitions' | 'consumers'
-  /** Set where each server of `box` has one set of them. */
+  /** Set if each server of `box` has its own pool. */
   readonly server?: string
   readonly size: number
   readonly inUse: () => number
@@ -33,15 +33,15 @@ interface Admissions {
 export interface Measurement {
   readonly nodes: readonly NodeView[]
   readonly seconds: number
-  /** Rows of gauges. */
+  /** The gauge rows at the start and at the end of the window. */
   readonly before: readonly number[]
   readonly after: readonly number[]
-  /** By node. */
+  /** Indexed by node. */
   readonly admissions: readonly Admissions[]
   readonly occupancy: readonly Occupancy[]
 }
 
-/** A prime, so that samples do not fall in step with evenly spaced requests. */
+/** A prime, so that sampling does not synchronize with evenly spaced requests. */
 const SAMPLES = 2003
 
 export function measureWindow(run: LoadRun, windowUs: number): Measurement {
@@ -114,7 +114,9 @@ function slotsOf(node: NodeView, nodes: readonly NodeView[]): readonly Slots[] {
   return slots
 }
 
-/** A worker idles for a round trip between two jobs. While jobs are waiting, that time is no spare capacity. */
+/**
+ * A worker idles for a round trip between two jobs. While jobs are waiting, that time does not count as spare capacity.
+ */
 function consumerSlotsOf(node: NodeView, nodes: readonly NodeView[]): readonly Slots[] {
   const { box, workers: size, threads } = boxPlan(node)
   if (node.process !== 'worker' || threads > 0) return []

@@ -8,13 +8,15 @@ import { downstreamOf } from './callGraph.ts'
 import type { Measurement, Occupancy } from './measurement.ts'
 
 export interface Usage extends Pick<ComponentLoad, 'box' | 'resource' | 'utilization'> {
-  /** Set where each server of `box` has the resource for itself. */
+  /** Set if each server of `box` has its own instance of the resource. */
   readonly server?: string
-  /** Ranks resources: the utilization, or more for one that rejects bursts before it is fully used. */
+  /**
+   * The ranking score: the utilization, or a higher value for a resource that rejects bursts before it is fully used.
+   */
   readonly pressure: number
 }
 
-/** Rejections that take up a good part of the 1% error budget. */
+/** A rejection rate above this uses a significant part of the 1% error budget. */
 const REJECTING_SHARE = 0.004
 /** Slots also fill up when something behind them is saturated, so saturated workers outrank them. */
 const MAX_SLOT_PRESSURE = 0.93
@@ -67,7 +69,7 @@ function limiterUsage(
 }
 
 function slotUsage({ fullShare, ...slots }: Occupancy): Usage {
-  // A full pool rejects calls. Requests wait for the other slots.
+  // A full connection pool rejects calls. For the other kinds of slot, requests wait instead.
   const pressure = pressureOf(slots.utilization, slots.resource === 'connection pool' ? fullShare : 0)
   return { ...slots, pressure: MAX_SLOT_PRESSURE * Math.min(1, pressure) }
 }

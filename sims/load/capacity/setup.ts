@@ -9,7 +9,10 @@ type Nodes = readonly ScenarioNode[]
 const MIN_WARM_UP_US = 5 * S
 const MIN_WINDOW_US = 10 * S
 const MAX_PHASE_US = 3600 * S
-/** Enough to resolve an error rate of 1%. Requests that fan out into many jobs are too costly for that. */
+/**
+ * Enough requests to measure an error rate of 1%. Fewer are used if each request fans out into many jobs, which is
+ * costly to simulate.
+ */
 const WINDOW_REQUESTS = 3000
 const MIN_WINDOW_REQUESTS = 100
 const MAX_WINDOW_JOBS = 100_000
@@ -21,7 +24,7 @@ export function loadOf(nodes: Nodes): number {
   return nodes.reduce((sum, node) => sum + numberIn(node, 'rate'), 0)
 }
 
-/** Each group of users keeps its share of the load. */
+/** Scales the total request rate to `perS`. Each group of users keeps its share of the load. */
 export function withLoad(nodes: Nodes, perS: number): Nodes {
   const factor = perS / loadOf(nodes)
   return nodes.map((node) =>

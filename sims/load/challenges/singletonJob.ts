@@ -7,7 +7,7 @@ const RUNNER = '1 worker, 200ms, constant service time'
 
 const elected = (options: string) => `${CLOCK} -> runner x2 (${RUNNER}, leader election, ${options}) -> db`
 
-/** A leader has been chosen by then, and is halfway through a run. */
+/** By this time a leader has been elected and is halfway through running the job. */
 const WARMUP_S = 2.5
 
 export const challenge: Challenge = {

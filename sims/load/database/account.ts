@@ -1,4 +1,4 @@
-// What "What happened" says about replicated databases: why a shard can go on after a fault, or what it waits for.
+// "What happened" text for replicated databases: why a shard stays available after a fault, or what it is waiting for.
 
 import type { ShardPlan } from '../../../src/design/plan.ts'
 import {

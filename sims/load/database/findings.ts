@@ -1,4 +1,4 @@
-// What replicated databases add to the outcome.
+// Outcome findings for replicated databases.
 
 import { boxPlan } from '../../../src/design/plan.ts'
 import type { Detail, Findings, OutcomeView } from '../../../src/kit/index.ts'
@@ -12,7 +12,7 @@ export function recordOf({ nodes, truth }: View, { members }: ShardStatus) {
   return truth.ledger.shards[nodes.indexOf(members[0]!)]!
 }
 
-/** Unlike `ShardStatus.leader`, it may be down or deposed. */
+/** The shard's most recent leader. Unlike `ShardStatus.leader`, that server may be down or deposed. */
 export function latestLeader(view: View, shard: ShardStatus): Server | null {
   return (view.nodes[recordOf(view, shard).leader] as Server | undefined) ?? null
 }
@@ -39,7 +39,10 @@ export function databaseDetails(view: View): readonly Detail[] {
   ]
 }
 
-/** Of the requests to a sharded database, plain or replicated. With several, the most uneven one counts. */
+/**
+ * The busiest shard's share of the requests to a sharded database, plain or replicated. With several such databases,
+ * the most uneven one is used. Null if there is none.
+ */
 function findHottestShare({ nodes, truth }: View): number | null {
   const databases = new Map<string, Map<number, number>>()
   nodes.forEach((node, i) => {

@@ -17,16 +17,16 @@ export interface Operation extends HostedRequest {
   readonly job: number
 }
 
-/** One event on one server. */
+/** The context for handling one event on one database server. */
 export interface Host {
   readonly memory: DatabaseMemory
-  /** As the protocol sees it. */
+  /** The node's state as the hosted protocol sees it. */
   readonly state: NodeState<unknown, unknown>
   readonly scope: Scope
   readonly ctx: LoadCtx
 }
 
-/** As a connection limit does, this bounds the requests that wait for replicas. */
+/** Bounds the number of requests that wait for replicas, like a connection limit. */
 const MAX_OPERATIONS = 1_000
 const READER = 'reader'
 
@@ -51,7 +51,7 @@ export function needsLeader({ about }: Pick<Job, 'about'>, { protocol, settings 
   return settings.reads !== 'anywhere' || isWrite(about) || about?.tags?.swap !== undefined
 }
 
-/** A job that writes no key leaves its record under key 0. */
+/** The key that the request writes. A job without a key is recorded under key 0. */
 function writtenKey({ about }: Job): number {
   return about!.writes ? about!.key! : 0
 }
@@ -66,7 +66,10 @@ function submit({ memory, state, scope }: Host, operation: Operation): void {
   protocol.server.onMessage(state, operation.session, protocol.toMessage(operation, scope), scope)
 }
 
-/** The highest token is a key like any other. Its entry precedes the write, so no failover keeps only the write. */
+/**
+ * Checks the request's fencing token. The highest token is stored as an ordinary key. Its log entry precedes the write,
+ * so a failover cannot retain the write without the token.
+ */
 function checkFence(host: Host, job: Job): boolean {
   const fence = job.about!.tags?.fence
   if (fence === undefined) return true
@@ -77,7 +80,10 @@ function checkFence(host: Host, job: Job): boolean {
   return passesFence(job, highest, host.ctx)
 }
 
-/** An idempotency key is a session of its own, so the protocol's exactly-once table recognizes it after a failover too. */
+/**
+ * Submits a write to the replicated log. Each idempotency key is its own client session, so the protocol's
+ * deduplication table recognizes it even after a failover.
+ */
 function writeToLog(host: Host, at: number, key: string, value: number | null): void {
   const { memory, state, scope, ctx } = host
   const log = scope.protocol.log!
@@ -89,7 +95,7 @@ function writeToLog(host: Host, at: number, key: string, value: number | null): 
     : `${from}@${callEpoch}/${about!.connection}`
   const serial = hasKey ? 1 : c
   const executed = log.session(state.memory, session)?.sequenceNum ?? -1
-  // A copy that the network delayed. The protocol would ignore it without a reply.
+  // This is a duplicate that the network delayed. The protocol would ignore it without a reply.
   if (executed > serial) return fail(host, at, 'expired')
   if (hasKey && executed === serial) ctx.note('knownKey', n)
   const index = log.entriesOn(state.disk).length + 1
@@ -98,7 +104,10 @@ function writeToLog(host: Host, at: number, key: string, value: number | null): 
   if (value === null && log.entriesOn(state.disk).length >= index) propose(host, job, version, session)
 }
 
-/** A hybrid logical clock in milliseconds: later than what the write replaces, and unique to this coordinator. */
+/**
+ * Submits a quorum write. Its version is a hybrid logical clock in milliseconds: greater than the version it replaces,
+ * and unique to this coordinator.
+ */
 function writeToQuorum(host: Host, { job, key }: Operation, found: number): void {
   const { memory, scope, ctx } = host
   const { members } = scope.shard
@@ -119,7 +128,7 @@ function propose({ memory, ctx }: Host, job: Job, version: number, session: stri
   )
 }
 
-/** Several requests wait for one reply if they have the same idempotency key. */
+/** Handles the protocol's reply. Requests with the same idempotency key all wait for the same reply. */
 export function onReply(host: Host, session: string, reply: HostedReply): void {
   const { operations } = host.memory
   const isAnswered = (each: Operation) => each.serial === reply.serial && each.session === session
@@ -148,7 +157,10 @@ function succeed(host: Host, operation: Operation, found: number): void {
   answer(memory, operation.job, ctx)
 }
 
-/** What a leader reads outranks every version of an earlier term, or a cache would hold on to a lost write. */
+/**
+ * The version to report to the caller. A leader's read reports a version above those of all earlier terms. Otherwise a
+ * cache would keep serving a lost write.
+ */
 function versionOf(
   { memory, state, scope }: Host,
   { job, session, value }: Operation,

@@ -1,5 +1,5 @@
-// The context of a hosted protocol: it sees only its own shard and its own settings. What it sends to a client is kept
-// for the host, which answers the request.
+// The context of a hosted protocol, which sees only its own shard and settings. Messages that the protocol sends to a
+// client are collected for the host, which replies to the request.
 
 import { boxPlan, type ShardPlan } from '../../../src/design/plan.ts'
 import type { Ctx, Json, Message, NodeId, Plan, Scalar, Settings } from '../../../src/kit/index.ts'
@@ -108,7 +108,7 @@ export class Scope implements Ctx {
     return this.invoke()
   }
 
-  // The rest is the node's own.
+  // The remaining members delegate to the node's own context.
 
   get dice(): Ctx['dice'] {
     return this.host.dice

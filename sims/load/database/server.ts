@@ -1,5 +1,5 @@
-// A node of a replicated database. In front it is a server like any other, with a queue, workers and a service time.
-// Behind that runs the unchanged process of a replication protocol, which owns the disk.
+// A node of a replicated database. To callers it is an ordinary server, with a queue, workers and a service time.
+// Behind that it runs the unmodified process of a replication protocol, which owns the disk.
 
 import type { AnyProcess, Ctx, NodeState } from '../../../src/kit/index.ts'
 import { answerProbe, type Leadership, noLeadership, setTerm, turnAway } from '../parts/leadership.ts'
@@ -14,9 +14,9 @@ import { Scope } from './scope.ts'
 
 export interface DatabaseMemory extends ServiceMemory, Leadership {
   protocol: unknown
-  /** Requests whose work ended in this event. */
+  /** Requests whose service time ended in this event. */
   processed: number[]
-  /** Those that wait for the protocol's reply. */
+  /** Operations that are waiting for the protocol's reply. */
   operations: Operation[]
   serial: number
   clock: number
@@ -103,7 +103,10 @@ function updateTerm({ memory, state, scope, ctx }: Host): void {
   setTerm(memory, term > 0 && log!.canServe?.(state, scope as never) !== false ? term : 0, ctx)
 }
 
-/** A server that has lost its role may never reply, so its callers are sent on to its successor. */
+/**
+ * Handles the protocol's replies and starts new operations. A deposed leader may never reply, so its pending operations
+ * fail with `moved`, which sends callers to the new leader.
+ */
 function afterEvent(event: Host): void {
   const { memory, scope } = event
   updateTerm(event)

@@ -1,4 +1,4 @@
-// The state of each replicated database at one moment: who leads, and how far its replicas are behind.
+// The current state of each replicated database: its leader and its replication lag.
 
 import { boxPlan, type ShardPlan } from '../../../src/design/plan.ts'
 import { majoritySize, type NodeId } from '../../../src/kit/index.ts'
@@ -10,15 +10,18 @@ export type Server = NodeView<DatabaseName>
 
 export interface ShardStatus {
   readonly box: string
-  /** "db", or "shard 2 of db". */
+  /** For example "db" or "shard 2 of db". */
   readonly name: string
   readonly plan: ShardPlan
   readonly members: readonly Server[]
-  /** Of the servers that are up and believe that they lead, the one with the highest term. It may be paused or cut off. */
+  /**
+   * The server with the highest term among those that are up and believe they are the leader. It may be paused or
+   * partitioned.
+   */
   readonly leader: Server | null
 }
 
-/** In the order of components and shards. */
+/** Lists all shards, ordered by component and then by shard. */
 export function listShards(nodes: readonly NodeView[]): readonly ShardStatus[] {
   const servers = nodes.filter(isReplicated)
   const firsts = servers.filter((node) => boxPlan(node).shard!.members[0] === node.id)
@@ -62,7 +65,10 @@ interface ManagerState {
   } | null
 }
 
-/** `inSync` has the primary first, and is null until the manager has a configuration. */
+/**
+ * The state of the shard's failover manager, or null if it has none. `inSync` lists the primary first, and is null
+ * until the manager has a configuration.
+ */
 export function managerOf(nodes: readonly NodeView[], { manager }: ShardPlan) {
   const node = nodes.find(({ id }) => id === manager) as Server | undefined
   if (node === undefined) return null
@@ -96,7 +102,7 @@ export function countNeeded({ protocol, members, settings }: ShardPlan): number 
   return settings.acks === 'one' ? 2 : 1
 }
 
-/** How many leading entries of the source's log the replica has too. */
+/** The length of the log prefix that the replica shares with the source. */
 export function countMatching({ protocol }: ShardPlan, source: Server, replica: Server): number {
   const log = PROTOCOLS[protocol].log!
   let index = Math.min(log.entriesOn(source.disk).length, log.entriesOn(replica.disk).length)

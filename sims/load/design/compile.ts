@@ -1,4 +1,4 @@
-// Grammar 2 for designs: from text to nodes that can run, with everything there is to say about them.
+// Compiles a design in grammar 2 from text into runnable nodes, with its warnings and notes.
 
 import {
   completeDesign,
@@ -26,7 +26,7 @@ import { wireDesign } from './wiring.ts'
 
 export interface Compiled {
   readonly parsed: ParsedDesign
-  /** Completed, and before slicing. */
+  /** The design after completion and before slicing. */
   readonly wired: Wired
   readonly sliceLabel: string | null
   readonly notices: readonly Notice[]
@@ -79,7 +79,7 @@ export function compileNodes(text: string): NodesReading {
   return nodes.ok ? { ...nodes, notices } : nodes
 }
 
-/** For a scenario's own text, which is known to be valid. */
+/** Compiles a built-in scenario's design. Throws if the text is invalid. */
 export function designNodes(text: string): readonly ScenarioNode[] {
   const nodes = compileNodes(text)
   if (!nodes.ok) throw new Error(`assertion failed: ${text}: ${nodes.error}`)
@@ -96,7 +96,7 @@ function findProblem(wired: Wired, estimates: Estimates): Problem | null {
 
 const MAX_FIXES = 5
 
-/** The suggestion is offered only if it runs. */
+/** Builds the error for a problem. A suggested fix is included only if the fixed design can run. */
 function refuse({ error, component = '', fix }: Problem, { spans }: ParsedDesign, text: string): Refusal {
   const refusal: Refusal = { ok: false, error, ...(spans.get(component) ?? { from: 0, to: text.length }) }
   for (let design = fix, fixes = 0; design !== undefined && fixes < MAX_FIXES; fixes++) {

@@ -16,7 +16,7 @@ export function isReplicated(component: Component): boolean {
   return databaseOf(component).replication.protocol !== 'none'
 }
 
-/** What its capacity grows with: its shards or its active servers. */
+/** The number of units that the component's capacity scales with: shards or active servers. */
 export function countUnits(component: Component): number {
   return isReplicated(component) ? databaseOf(component).shards : isElected(component) ? 1 : component.count
 }
@@ -27,7 +27,10 @@ export function countNodes(component: Component): number {
   return shards * (component.count + (replication.protocol === 'primary-replica' ? 1 : 0))
 }
 
-/** A replicated database has db-1, db-2 and db-manager, or with shards db-s1-1, db-s1-2 and db-s1-manager. */
+/**
+ * The nodes of a replicated database are named db-1, db-2 and db-manager, or with shards db-s1-1, db-s1-2 and
+ * db-s1-manager.
+ */
 export function listNodes(component: Component): DesignNode[] {
   const { shards, replication, regions } = databaseOf(component)
   if (replication.protocol === 'none')
@@ -79,7 +82,10 @@ function settingsOf(replication: Replication): Settings {
   }
 }
 
-/** The time that a write from this region spends between regions and waiting for replicas, while the first node leads. */
+/**
+ * The time that a write from `origin` spends on cross-region round trips and waiting for replicas, assuming that the
+ * first node is the leader.
+ */
 export function writeDelayUs(
   component: Component,
   origin: string | null,

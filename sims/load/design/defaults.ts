@@ -1,5 +1,5 @@
-// The value of every option that a design does not set, and the plan field that each option becomes. Defaults are those
-// of grammar 1, except where a component would not otherwise do its job.
+// The default of every option, and the plan field that each option maps to. Defaults match grammar 1, except where a
+// component would not work with them.
 
 import {
   BETWEEN_ZONES_US,
@@ -78,7 +78,7 @@ const PLAN_FIELDS: Readonly<Record<string, string>> = {
 
 type Fields = Readonly<Record<string, unknown>>
 
-/** `template`, with the options that it has a field for. */
+/** A copy of `template` with the options applied. Options that have no field in the template are ignored. */
 export function toPlan<Plan extends Fields>(template: Plan, options: Options): Plan {
   const plan: Record<string, unknown> = { ...template }
   for (const [key, value] of Object.entries(options)) {
@@ -128,7 +128,7 @@ const LONG_TTL_US = 3_600 * S
 /** Short enough that requests in flight can still reach the origin within the default timeout. */
 const INLINE_CACHE_CHECKS = { healthCheckUs: 200_000, unhealthyThreshold: 2 }
 const LOOKUP_TIMEOUT_US = 50_000
-/** All servers get traffic again only when none is healthy. */
+/** A panic threshold so low that unhealthy servers get traffic only when none is healthy. */
 const LAST_RESORT_PANIC = 0.005
 
 export interface Wired {
@@ -136,7 +136,7 @@ export interface Wired {
   readonly wires: readonly Wire[]
 }
 
-/** Every option of a component, set or not. */
+/** The effective value of every option of a component, including defaults. */
 export function optionsInEffect(component: Component, wired: Wired): Options {
   const { kind, options } = component
   const wires = wiresFrom(wired.wires, component)
@@ -187,14 +187,17 @@ function workloadDefaults(users: Component, { wires }: Wired): Options {
   return {
     ...('concurrentUsers' in options && options.concurrentUsers !== 0 && { rate: 0 }),
     ...(needsKeys && { keys: IMPLIED_WORKLOAD.keys }),
-    // "100 keys" in front of a cache has always meant a read-only workload.
+    // For compatibility, "100 keys" in front of a cache means a read-only workload.
     ...(needsKeys && (needsWrites || !('keys' in options)) && { writes: impliedWrites(reached) }),
-    // A job that must run on one server has an effect every time.
+    // Every run of a singleton job is a write.
     ...(reached.some(isElected) && { writes: 1 }),
   }
 }
 
-/** Every write causes a miss. To reach the hit rates that a design states, writes may use up only half of the misses. */
+/**
+ * The default share of writes. Every write causes a miss, so writes are limited to half of the misses that the design's
+ * hit rates allow.
+ */
 function impliedWrites(reached: readonly Component[]): number {
   const missRate = reached.reduce((rate, { options }) => rate * (1 - Number(options.hitRate ?? 0)), 1)
   return Math.min(IMPLIED_WORKLOAD.writes, Number((missRate / 2).toPrecision(2)))
@@ -224,7 +227,7 @@ export function distanceUs(design: Design, a: string, b: string): number {
   return isNearby ? BETWEEN_ZONES_US : defaultDistanceUs(a, b, REGION_DISTANCE_US)
 }
 
-/** To the farthest server. */
+/** The round-trip time from the caller to its farthest target server. */
 export function roundTripUs({ from, targets }: Wire, design: Design): number {
   const there = targets.flatMap(({ placement }) => placement)
   return (
@@ -264,7 +267,10 @@ export function routingDefaults(wire: Wire, design: Design): Options {
   }
 }
 
-/** Every option of a call, set or not. A balancer's targets share their options, except for the weight. */
+/**
+ * The effective value of every option of a call, including defaults. A balancer's targets share all options except the
+ * weight.
+ */
 export function callOptionsInEffect(wire: Wire, connection: Connection, design: Design): Options {
   const { from, role, connections } = wire
   const defaults = fromPlan(
@@ -285,7 +291,7 @@ export function callOptionsInEffect(wire: Wire, connection: Connection, design: 
   }
 }
 
-/** Targets without a weight divide what the others leave. */
+/** Targets without a weight split the remaining share equally. */
 function remainingShare(connections: readonly Connection[]): number {
   const shares = connections.flatMap(({ options }) => ('share' in options ? [Number(options.share)] : []))
   return Number(

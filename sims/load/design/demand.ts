@@ -1,5 +1,5 @@
-// Back-of-the-envelope arithmetic: the requests per second that reach each component, and how long a call takes. It
-// errs on the hopeful side, so that a warning based on it is certain.
+// Back-of-the-envelope estimates of the request rate at each component and the latency of each call. They are
+// optimistic, so that a warning based on them is never a false alarm.
 
 import {
   type Component,
@@ -15,7 +15,7 @@ import { callOptionsInEffect, distanceUs, optionsInEffect, roundTripUs, type Wir
 import { originOf, type Wire, wiresFrom, wiresTo } from './wiring.ts'
 
 export interface Demand {
-  /** Per second. */
+  /** Reads and writes per second. */
   readonly reads: number
   readonly writes: number
   readonly keys: number
@@ -23,7 +23,7 @@ export interface Demand {
 }
 
 const NO_DEMAND: Demand = { reads: 0, writes: 0, keys: 0, fanOut: 1 }
-/** More keys change the result little, and take long to add up. */
+/** Summing over more keys is slow and barely changes the result. */
 const MAX_SUMMED_KEYS = 5_000
 
 export function totalOf({ reads, writes }: Demand): number {
@@ -34,7 +34,7 @@ function scale(demand: Demand, reads: number, writes: number = reads): Demand {
   return { ...demand, reads: demand.reads * reads, writes: demand.writes * writes }
 }
 
-/** Zipf's law, as in parts/about.ts: the shares of the most popular keys. */
+/** The request shares of the most popular keys, under the same Zipf distribution that the workload uses. */
 function keyShares(keys: number): number[] {
   const weights = Array.from({ length: Math.min(keys, MAX_SUMMED_KEYS) }, (_, i) => 1 / (i + 1))
   const sum = weights.reduce((all, weight) => all + weight, 0)
@@ -56,12 +56,14 @@ export class Estimates {
     return Number(this.options.get(component)![key] ?? 0)
   }
 
-  /** All servers together; null for a component that does no work. */
+  /** The total capacity of all servers in req/s, or null for a component that does no work. */
   capacityOf(component: Component): number | null {
     return this.number(component, 'capacity') * countUnits(component) * this.serversPerUnit(component) || null
   }
 
-  /** How many servers' worth of capacity a shard has. Replicas add only to that for reads, if they serve them. */
+  /**
+   * A shard's capacity as a multiple of one server's. Replicas add only read capacity, and only if they serve reads.
+   */
   serversPerUnit(component: Component): number {
     const { replication } = databaseOf(component)
     if (replication.protocol === 'quorum') return replication.nodes / replication.n
@@ -70,7 +72,7 @@ export class Estimates {
     return totalOf(demand) / Math.max(demand.writes, demand.reads / replication.replicas) || 1
   }
 
-  /** Null without a limit, or with one per user. */
+  /** The component's total rate limit in req/s, or null if it has none or the limit is per user. */
   limitOf(component: Component): number | null {
     const isShared = wiresFrom(this.wired.wires, component).some(
       ({ connections }) => connections[0]!.options.sharedLimit,
@@ -84,7 +86,7 @@ export class Estimates {
 
   demandOf(component: Component): Demand {
     if (this.demands.has(component)) return this.demands.get(component)!
-    // A cycle adds nothing.
+    // This placeholder ends the recursion if the design has a cycle.
     this.demands.set(component, NO_DEMAND)
     const inflows =
       component.kind === 'users'
@@ -103,7 +105,7 @@ export class Estimates {
     return demand
   }
 
-  /** The steady state: a key misses once after each write and once per TTL. */
+  /** The steady-state hit rate: a key misses once after each write and once per TTL. */
   hitRateOf(cache: Component, demand: Demand = this.demandOf(cache)): number {
     const entries = this.number(cache, 'entries') * cache.count || demand.keys
     const expiries = S / this.number(cache, 'ttlUs')
@@ -127,7 +129,7 @@ export class Estimates {
     return Math.max(1 / countUnits(store), ...loads.values())
   }
 
-  /** The mean time of a call without queueing, where every cache hits. */
+  /** The mean latency of a call, assuming no queueing and no cache misses. */
   latencyUs(wire: Wire): number {
     const isFar =
       wire.targets.every(({ placement }) => placement.length === 1) &&
@@ -139,7 +141,10 @@ export class Estimates {
     )
   }
 
-  /** Of a write to a replicated database, from the caller's worst region; 0 if the call carries none. */
+  /**
+   * The latency of a write to a replicated database from the caller's worst region, or 0 if the call makes no such
+   * writes.
+   */
   writeLatencyUs(wire: Wire): number {
     const target = wire.targets[0]!
     if (!isReplicated(target) || this.flowOf(wire, target).writes === 0) return 0

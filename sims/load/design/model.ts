@@ -1,4 +1,4 @@
-// Describes a design for an editor: every component and call with all of its options, set or not.
+// Describes a design for the editor: every component and call with all of its options, including defaults.
 
 import {
   COMPONENT_GROUPS,

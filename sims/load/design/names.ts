@@ -1,10 +1,13 @@
-// Finds the words in a name that promise a topology or a protection which the design does not have.
+// Finds words in a component's name that imply a topology or a protection which the design does not have.
 
 import { type Component, databaseOf, isCacheKind, isQueueKind, wordsOf } from '../../../src/design/index.ts'
 import { isAutoscaled } from './defaults.ts'
 import type { Wire } from './wiring.ts'
 
-/** What is missing and what to write; false if nothing is. `wires` are the calls that it makes or receives. */
+/**
+ * Returns what is missing and how to add it, or false if nothing is missing. `wires` are the component's incoming and
+ * outgoing calls.
+ */
 type Check = (component: Component, wires: readonly Wire[]) => string | false
 
 const advise = ({ name }: Component, fact: string, option: string) => `${fact}. Write “${name} ${option}”`
@@ -101,7 +104,7 @@ const CLAIMS = (
   ] satisfies [string, Check][]
 ).map(([words, check]) => ({ pattern: new RegExp(`(?:^|-)(${words})(?=-|$)`), check }))
 
-/** A "failover manager" acts on something else. */
+/** Names such as "failover manager" describe what the component does to others, so they are not checked. */
 const AGENT = /-(?:manager|controller|monitor|coordinator|agent|operator)s?$/
 
 export function findEmptyClaims(component: Component, wires: readonly Wire[]): string[] {

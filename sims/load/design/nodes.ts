@@ -114,7 +114,7 @@ function buildPlan(component: Component, region: string | null, wired: Wired): P
   }
 }
 
-/** A field appears only where it makes a difference, so other designs keep the plans of grammar 1. */
+/** These fields are included only if they have an effect, so that other designs get the same plans as in grammar 1. */
 function pickOptionalFields({ options: { hitRate, latencyUs, versionCheck } }: Component): Plan {
   return {
     ...(versionCheck === false && { versionCheck }),
@@ -166,7 +166,7 @@ function buildCall(wire: Wire, region: string | null, wired: Wired): CallPlan {
   )
   const { operations = 'all' } = options[0]!
   const isWeighted = role === 'balanced' && connections.some((connection) => 'share' in connection.options)
-  // One balancer spreads the load over all regions. Every other caller stays in its own while it can.
+  // A single-region balancer spreads the load over all regions. Every other caller prefers its own region.
   const prefersLocal =
     regionCountOf(wire) > 1 &&
     (!ownsKeys || groups.length > 0) &&

@@ -1,4 +1,4 @@
-// Says how a design's arrows were interpreted, and which defaults apply.
+// Notes that explain how a design's arrows were interpreted and which defaults apply.
 
 import {
   formatQuantity,
@@ -54,7 +54,7 @@ const explainCalls: Rule = ({ component, name, outgoing, wired: { wires } }) => 
   ]
 }
 
-/** Several arrows from the users are often meant as a split of the traffic. */
+/** Several arrows from the users are often meant to split the traffic, but every request follows all of them. */
 const explainPaths: Rule = ({ component, name, outgoing, estimates }) => {
   const isAlways = ({ role, connections: [call] }: Wire) =>
     role === 'call' && (call!.options.share ?? 1) === 1 && (call!.options.operations ?? 'all') === 'all'

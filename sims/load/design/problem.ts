@@ -1,4 +1,4 @@
-// Why a design cannot run.
+// The description of a problem that keeps a design from running.
 
 import { type Design, grouped } from '../../../src/design/index.ts'
 

@@ -1,4 +1,4 @@
-// What stops a design from running: its structure, and the limits of the simulator.
+// Finds problems that keep a design from running: invalid structure, or exceeded simulator limits.
 
 import {
   type Component,
@@ -48,7 +48,10 @@ export function findStructuralProblem(wired: Wired): Problem | null {
   return findCycle(wired) ?? problems.find((problem) => problem !== null) ?? null
 }
 
-/** A request that came back to its caller would never be answered. Nobody waits for what is behind a queue. */
+/**
+ * Finds a cycle of synchronous calls, in which a request would never complete. Cycles through a queue are allowed,
+ * because producers do not wait for consumers.
+ */
 function findCycle({ design, wires }: Wired): Problem | null {
   const finished = new Set<Component>()
   const visit = (path: readonly Component[]): readonly Component[] | null => {
@@ -147,7 +150,7 @@ function findElectionProblem(component: Component, { design, wires }: Wired): Pr
 
 const SUGGESTED_RATE = 2_000
 
-/** `sliced` is what would run. */
+/** `sliced` is the design that would run after slicing. */
 export function findSizeProblem({ design }: Wired, sliced: Design, estimates: Estimates): Problem | null {
   const nodes = sliced.components.reduce((sum, each) => sum + countNodes(each), 0)
   const loadOf = (component: Component) => totalOf(estimates.demandOf(component))

@@ -1,4 +1,4 @@
-// A rule looks at one component in its design, and returns what there is to say about it.
+// A rule inspects one component of a design and returns its notes or warnings.
 
 import type { Component, Notice } from '../../../src/design/index.ts'
 import type { Wired } from './defaults.ts'

@@ -15,7 +15,9 @@ import { type Estimates, totalOf } from './demand.ts'
 import { formatRate, type Problem } from './problem.ts'
 import { wiresFrom } from './wiring.ts'
 
-/** The capacity of these depends on their server count, so it has to divide exactly. */
+/**
+ * True for components whose capacity depends on their server count. The slice factor must divide that count exactly.
+ */
 function doesWork({ kind }: Component): boolean {
   return kind === 'service' || kind === 'store'
 }
@@ -48,7 +50,7 @@ export function findIndivisible({ design }: Wired, estimates: Estimates): Proble
   }
 }
 
-/** Smaller factors, the largest first. */
+/** Candidate slice factors below `slice`, largest first. */
 function findFactors(slice: number): number[] {
   return Array.from({ length: Math.min(slice, 1_000) - 2 }, (_, i) => Math.min(slice, 1_000) - 1 - i)
 }
@@ -98,7 +100,7 @@ function sliceComponent(component: Component, wired: Wired): Component {
   const count = keepsCount
     ? component.count
     : placement.reduce((sum, each) => sum + each.count, 0) || divide(component.count)
-  // A server that stands in for fewer than N gets a smaller share of what they hold or admit.
+  // A server that represents fewer than N real servers gets a proportionally smaller cache size and rate limit.
   const perServer = isReplicated(component) ? 1 : component.count / count / slice
   const { rate, rateLimit } = optionsInEffect(component, wired)
   const options: Record<string, OptionValue> = { ...component.options }

@@ -1,4 +1,4 @@
-// What changes in a design's behavior when its text is read with grammar 2 instead of grammar 1.
+// Describes how a design's behavior changes when its text is read with grammar 2 instead of grammar 1.
 
 import { formatQuantity } from '../../../src/design/index.ts'
 import { boxPlan, type CallPlan, cachePlan, usersPlan } from '../../../src/design/plan.ts'

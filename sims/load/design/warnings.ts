@@ -1,4 +1,4 @@
-// Finds what cannot work in a design that can run.
+// Warnings about designs that can run but will not work as intended.
 
 import {
   databaseOf,
@@ -21,13 +21,13 @@ import { formatRate } from './problem.ts'
 import { applyRules, namesOf, type Rule } from './rule.ts'
 import { downstreamOf, type Wire, wiresFrom } from './wiring.ts'
 
-/** Below this a cache only adds a hop. */
+/** Below this hit rate, a cache only adds a hop. */
 const MIN_HIT_RATE = 0.1
-/** Relative to the misses that a stated hit rate allows. */
+/** Warn if the expected miss rate exceeds the one that the design states by more than this factor. */
 const MAX_EXTRA_MISSES = 1.2
 const formatTime = (us: number) =>
   formatQuantity('time', us < 1_000 ? Math.round(us) : Math.round(us / 1_000) * 1_000)
-/** Above 99%, the decimals are what matters. */
+/** Shows two decimals above 99%, where they matter. */
 const percent = (share: number) => `${Number((share * 100).toFixed(share > 0.99 ? 2 : 0))}%`
 
 const checkReach: Rule = ({ component, name, incoming, outgoing, wired: { wires } }) => {
@@ -115,10 +115,13 @@ const checkTimeouts: Rule = ({ name, outgoing, estimates, wired: { design, wires
           ]
     })
 
-/** A smaller share of requests is lost among other errors. */
+/** Timeouts in a smaller share of requests are negligible next to other errors. */
 const MIN_TAIL = 0.001
 
-/** A request's service time belongs to the request, so another attempt does not rescue a slow one. */
+/**
+ * Warns about timeouts that cut off the latency tail. Service time is a property of the request, so a retry of a slow
+ * request is just as slow.
+ */
 const checkSlowTail: Rule = ({ name, incoming, outgoing, estimates, wired: { design } }) =>
   outgoing.flatMap((wire) => {
     const callee = wire.targets[0]!

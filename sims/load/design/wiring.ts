@@ -16,15 +16,15 @@ import type { CallPlan } from '../../../src/design/plan.ts'
 
 export interface Wire extends Pick<CallPlan, 'cache' | 'unlessHit' | 'onlyIfDown'> {
   readonly from: Component
-  /** Several for a balancer, which picks one server among all of theirs. */
+  /** One component, or several for a balancer, which picks one server from among all of them. */
   readonly targets: readonly Component[]
-  /** One per target. They supply the options, and a fallback borrows that of its cache. */
+  /** One connection per target, supplying the call options. A fallback uses its cache's connection to the origin. */
   readonly connections: readonly Connection[]
   readonly role: ConnectionRole
   readonly step: number
 }
 
-/** Each has a bit in a 32-bit mask. */
+/** Each cache needs a bit in a 32-bit mask. */
 export const MAX_CACHES_PER_CALLER = 30
 const MAX_FALLBACK_DEPTH = 4
 
@@ -44,7 +44,7 @@ export function wiresTo(wires: readonly Wire[], { name }: Component): Wire[] {
   return wires.filter(({ targets }) => targets.some((target) => target.name === name))
 }
 
-/** The components behind these, by way of the wires that `follows` accepts. */
+/** `starts` and all components reachable from them over the wires that `follows` accepts. */
 export function downstreamOf(
   wires: readonly Wire[],
   starts: readonly Component[],
@@ -62,7 +62,10 @@ export function carriesRequests({ connections: [call] }: Wire): boolean {
   return !call!.options.sharedLimit && !call!.options.leaseOnly
 }
 
-/** A service with leader election keeps its lease in the database that is meant for it, or else in its first one. */
+/**
+ * The wire to the database that holds a service's leader lease: the one marked "lease only", or else its first
+ * database.
+ */
 export function findLeaseWire(component: Component, wires: readonly Wire[]): Wire | undefined {
   const stores = isElected(component)
     ? wiresFrom(wires, component).filter(({ targets }) => targets[0]!.kind === 'store')
@@ -70,7 +73,7 @@ export function findLeaseWire(component: Component, wires: readonly Wire[]): Wir
   return stores.find(({ connections }) => connections[0]!.options.leaseOnly) ?? stores[0]
 }
 
-/** What a lookaside cache's caller reads on a miss. */
+/** The wire that a lookaside cache's caller uses after a miss. */
 export function originOf(lookup: Wire, wires: readonly Wire[]): Wire {
   return wiresFrom(wires, lookup.from).find(
     ({ role, unlessHit = 0 }) => role === 'miss' && (unlessHit & lookup.cache!.bit) !== 0,
@@ -81,7 +84,10 @@ function callsOf({ connections }: Design, name: string): Connection[] {
   return connections.filter(({ from }) => from === name)
 }
 
-/** The caller's next database, or else its previous one. Without a database it caches the responses of a service. */
+/**
+ * The origin of a lookaside cache: the caller's next database, or else its previous one. Without a database, the origin
+ * is a service.
+ */
 function findOrigin(lookup: Connection, design: Design): Connection | undefined {
   const kindOf = (name: string) => findComponent(design, name)!.kind
   const isLeafCache = kindOf(lookup.to) === 'cache' && callsOf(design, lookup.to).length === 0
@@ -95,7 +101,7 @@ function findOrigin(lookup: Connection, design: Design): Connection | undefined 
   return candidates.find(({ to }) => kindOf(to) === 'store') ?? candidates.find(isBackend)
 }
 
-/** These policies need the cache itself to talk to the origin. */
+/** True if the cache's options require it to call the origin itself. */
 export function needsInline({ options }: Component): boolean {
   return (
     (options.writePolicy ?? 'aside') !== 'aside' ||
@@ -118,7 +124,7 @@ function wireComponent(from: Component, design: Design): Wire[] {
   const wires = callsOf(design, from.name).map((call) => toWire(from, call, role, design))
   if (role === 'consume') return wires
   if (isRouterKind(from.kind)) return addFallbacks(pool(wires, design), design)
-  // Users with several balancers side by side reach one of them, as through DNS.
+  // Users that call several balancers in parallel reach just one of them, as with DNS.
   const isFronted =
     from.kind === 'users' && wires.every(({ targets, step }) => step === 0 && targets[0]!.kind === 'balancer')
   return addFallbacks(isFronted ? pool(wires, design) : addLookups(wires, design), design)
@@ -128,7 +134,10 @@ function toWire(from: Component, call: Connection, role: ConnectionRole, design:
   return { from, targets: [findComponent(design, call.to)!], connections: [call], role, step: call.step }
 }
 
-/** Side calls stay apart: optional ones, a shared counter, a cache without an origin, and those for reads or writes only. */
+/**
+ * Merges a balancer's wires into balanced pools. Optional calls, shared counters and caches without an origin stay
+ * separate, and read-only and write-only calls form their own pools.
+ */
 function pool(wires: readonly Wire[], design: Design): Wire[] {
   const poolOf = ({ targets: [target], connections: [call] }: Wire) => {
     const isSide =
@@ -160,7 +169,7 @@ function addLookups(given: readonly Wire[], design: Design): Wire[] {
     if (origin < 0) return
     const { step, unlessHit = 0 } = wires[origin]!
     const bit = nextBit(wires)
-    // Just before the origin, and after the caches that were written earlier.
+    // The lookup runs just before the origin call, and after caches that appear earlier in the design.
     wires[i] = {
       ...lookup,
       role: 'lookup',

@@ -1,4 +1,4 @@
-// A challenge in words. Figures come from its data, so the text cannot drift from what is graded.
+// Writes the text of a challenge. Figures come from the challenge's data, so the text always matches what is graded.
 
 import {
   type ChallengeBrief,

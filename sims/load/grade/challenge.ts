@@ -6,16 +6,16 @@ export interface Challenge {
   readonly task: string
   /** Design text that declares each group of users, and any distances between regions. */
   readonly workload: string
-  /** The other groups always make the calls of the first, so a design cannot tell them apart by its wiring. */
+  /** If set, all groups of users make the same calls as the first, so a design cannot tell them apart by its wiring. */
   readonly sharesEntry?: true
-  /** Where the workload has regions: that of every component which names none. */
+  /** The region of every component that names none. Needed only if the workload has regions. */
   readonly homeRegion?: string
   /** The real system is this many times larger. */
   readonly slice?: number
-  /** The options that every server of a kind gets, as text. Left out: the defaults. */
+  /** The options that every server of a kind gets, as design text. Omitted kinds use the defaults. */
   readonly servers?: Readonly<Partial<Record<'service' | 'store' | 'cache', string>>>
   readonly givens?: readonly Given[]
-  /** What the system is for. It is checked on the wiring, before anything runs. */
+  /** The system's functional requirement. It is checked against the wiring before anything runs. */
   readonly job: {
     readonly text: string
     /** All routes of one alternative must hold. */
@@ -28,53 +28,59 @@ export interface Challenge {
   readonly hints: readonly string[]
   readonly notSimulated: readonly string[]
   readonly answers: readonly ModelAnswer[]
-  /** `metric` is the limit that the first of `fails` misses. */
+  /** `metric` names the limit that the design misses in the first requirement listed in `fails`. */
   readonly mistakes: readonly (Mistake & { readonly metric?: Metric })[]
 }
 
-/** A component that is recognized by its name, and has a capacity of its own. */
+/** A component that the challenge provides. It is recognized by its name and has its own capacity. */
 export interface Given {
-  /** "thumbs:service (2 workers, 200ms)" */
+  /** For example "thumbs:service (2 workers, 200ms)". */
   readonly declaration: string
   readonly text: string
-  /** Somebody else runs it: it is free, no role selects it, and its count and options are fixed, except idempotency keys. */
+  /**
+   * Set if a third party runs the component: it is free, no role selects it, and its count and options are fixed,
+   * except for idempotency keys.
+   */
   readonly isExternal?: true
 }
 
-/** `service` includes consumers, `cache` CDNs, and `queue` logs. A `limiter` has a rate limit, which a `counter` shares. */
+/**
+ * `service` includes consumers, `cache` includes CDNs, and `queue` includes logs. A `limiter` has a rate limit, and a
+ * `counter` holds the state of a shared one.
+ */
 export type Role = 'service' | 'consumer' | 'database' | 'cache' | 'queue' | 'log' | 'limiter' | 'counter'
 export type Selector = Role | { readonly name: string }
 export type Operation = 'reads' | 'writes'
 
-/** Which requests something is about. Left out: all. */
+/** A request filter. An omitted field matches all requests. */
 export interface Requests {
   readonly users?: string
   readonly only?: Operation
 }
 
-/** Every such request must pass these components in order, unless a cache on the way answers it. */
+/** Every matching request must pass through these components in order, unless a cache on the way serves it. */
 export interface Route extends Requests {
   readonly through: readonly Selector[]
-  /** The user need not wait: a queue may be on the way. */
+  /** Allows a queue on the route, so that the user does not wait for the rest. */
   readonly mayQueue?: true
-  /** A write-back cache may be on the way, although it holds writes only in memory. */
+  /** Allows a write-back cache on the route, although it holds writes only in memory. */
   readonly mayBuffer?: true
-  /** Optional calls count. Pair it with a limit on `degraded`. */
+  /** Allows optional calls on the route. Combine it with a limit on `degraded`. */
   readonly mayFail?: true
 }
 
 export interface Requirement {
   readonly id: string
-  /** "Primary crash" */
+  /** For example "Primary crash". */
   readonly title: string
-  /** "Survive the loss of a database server". The limits are appended. */
+  /** For example "Survive the loss of a database server". The limits are appended to this text. */
   readonly goal: string
   readonly drill: Drill
-  /** The scorecard shows the first that is missed, or else the first. */
+  /** The scorecard shows the first limit that is missed, or the first limit if all are met. */
   readonly limits: readonly Limit[]
 }
 
-/** A drill begins after the warm-up. Its times count from there, in multiples of 0.5 s. */
+/** A drill begins after the warm-up. Its times are relative to that point, in multiples of 0.5 s. */
 export interface Drill {
   readonly text: string
   /** Default: 2 s. A design with an event log gets 6 s more, for its consumer groups to form. 0 is a cold start. */
@@ -86,27 +92,33 @@ export interface Drill {
 export type Fault = { readonly atS?: number; readonly forS?: number } & FaultEffect
 
 type FaultEffect =
-  /** With `isOneKey`, all of it asks for the most popular key. */
+  /** Multiplies the traffic. With `isOneKey`, all requests are for the most popular key. */
   | { readonly kind: 'traffic'; readonly factor: number; readonly users?: string; readonly isOneKey?: true }
   /** One request whose job always fails. */
   | { readonly kind: 'poison' }
-  /** One request that becomes so many jobs in each queue that it reaches. */
+  /** One request that creates `jobs` jobs in each queue that it reaches. */
   | { readonly kind: 'fanOut'; readonly jobs: number; readonly users: string }
-  /** Each region in turn, with its zones and with the components that name no region, except balancers. */
+  /** Takes down one region per run, including its zones and all components without a region except balancers. */
   | { readonly kind: 'region' }
   | (ServerFault & {
-      /** Each such component in turn: its leader or else its busiest server, or with `isWhole` all of its servers. */
+      /**
+       * Each matching component is targeted in a separate run. The fault hits its leader, or else its busiest server,
+       * or all of its servers with `isWhole`.
+       */
       readonly target: Selector
       readonly isWhole?: true
     })
 
 export type ServerFault =
-  /** `destroy` loses the disk too. As a drill's first fault it waits until the server has just acknowledged a write. */
+  /**
+   * `destroy` also loses the disk. If it is a drill's first fault, it waits until the server has just acknowledged a
+   * write.
+   */
   | { readonly kind: 'crash' | 'destroy' | 'pause' | 'isolate' }
-  /** It keeps running, but what it sends arrives only when the fault ends. */
+  /** The server keeps running, but its outgoing messages are held until the fault ends. */
   | { readonly kind: 'delay' }
   | { readonly kind: 'slow'; readonly factor: number }
-  /** That share of requests fails, or of the responses to its callers is lost. */
+  /** `share` is the fraction of requests that fail, or of responses that are lost. */
   | { readonly kind: 'errors' | 'lostResponses'; readonly share: number }
 
 export type Metric =

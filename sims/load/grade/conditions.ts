@@ -1,5 +1,5 @@
-// Puts a design under the conditions of its challenge: traffic, the capacity of each server, and external components.
-// Every value that this changes is reported.
+// Applies a challenge's fixed conditions to a design: the traffic, the capacity of each server, and external
+// components. Every overridden value is reported.
 
 import {
   type Component,
@@ -28,7 +28,7 @@ import {
   parseOwn,
 } from './roles.ts'
 
-/** Physical facts, which a designer cannot choose. */
+/** Hardware options, which the challenge fixes and a design cannot choose. */
 const HARDWARE = ['workers', 'serviceUs', 'capacity', 'distribution', 'resampled', 'lagUs', 'startupUs']
 const COUNTER: Options = { serviceUs: 200 }
 
@@ -64,7 +64,10 @@ function resolveSlice({ slice = 1 }: Challenge, written: Wired, overrides: strin
   return { ...design, slice: 1 }
 }
 
-/** Afterwards the design has exactly the challenge's groups of users, under their names. */
+/**
+ * Returns the design with exactly the challenge's groups of users, renamed to match, or an error if they cannot be
+ * matched.
+ */
 function matchUsers(
   challenge: Challenge,
   design: Design,
@@ -130,7 +133,7 @@ function fixComponent(component: Component, graded: GradedDesign, workload: Desi
   })
   if (kind === 'users') {
     const group = workload.components.find((each) => each.name === name)!
-    // Without these, a cache or a replica would imply a workload of its own.
+    // Without explicit values, a cache or a replica in the design would imply a default workload.
     const fixed = { keys: 0, writes: 0, ...group.options }
     return {
       ...group,

@@ -1,4 +1,4 @@
-// What a design costs. The units are the same in every challenge, and are no vendor's prices.
+// Computes the cost of a design. The units are the same in every challenge and are not real vendor prices.
 
 import type { Cost, Kind, UnitCost } from '../../../src/design/index.ts'
 import { listNodes } from '../design/databases.ts'

@@ -18,13 +18,13 @@ const COMMIT_US = 20_000
 
 export interface Drilled {
   readonly graded: GradedDesign
-  /** Its samples span the drill. */
+  /** The run's samples cover the duration of the drill. */
   readonly run: Run
   readonly strikes: readonly Strike[]
   readonly deadlineUs: number
 }
 
-/** `turn` chooses among the components that a fault can strike. */
+/** `turn` selects which of the matching components a fault targets. */
 export function runDrill(graded: GradedDesign, drill: Drill, turn: number, world: World): Drilled {
   const { warmupS = DEFAULT_WARMUP_S, seconds, faults } = drill
   const deadlineUs = (graded.challenge.deadlineS ?? DEFAULT_DEADLINE_S) * S
@@ -56,7 +56,7 @@ export function runDrill(graded: GradedDesign, drill: Drill, turn: number, world
   return { graded, run, strikes, deadlineUs }
 }
 
-/** Until a user hears that a write succeeded, if possible while a write has only one copy. */
+/** Advances the run until a write is acknowledged to a user, if possible at a moment when a write has only one copy. */
 function awaitWrite(run: Run, database: string | undefined, world: World): void {
   const shards = listShards(run.nodes).filter(({ box }) => box === database)
   const { acks, w } = shards[0]?.plan.settings ?? {}
@@ -70,8 +70,8 @@ function awaitWrite(run: Run, database: string | undefined, world: World): void 
 }
 
 /**
- * Messages that were sent outlive a crash, so only a write whose copies are dropped exposes W=1. A second run of the same
- * seed tells which server sends the next ones, and when.
+ * Drops the replication messages of the next write. Messages in flight survive a crash, so only this exposes the risk
+ * of W=1. A second run with the same seed finds which server sends those messages, and when.
  */
 function dropNextCopies(run: Run, database: string, { spec }: World): void {
   const ahead = new Run(createWorld(spec))

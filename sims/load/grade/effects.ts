@@ -12,7 +12,7 @@ import type { Request } from './run.ts'
 
 type Stored = LedgerEntry & { readonly fact: Extract<Fact, { kind: 'stored' }> }
 
-/** In the order in which databases applied them. */
+/** All stored writes, in the order in which the databases applied them. */
 function listWrites({ run }: Span): Stored[] {
   const { partitions, shared } = run.truth.ledger.entries
   return [
@@ -31,7 +31,7 @@ function countWrites(span: Span, writes: readonly Stored[], text: string, compon
   }
 }
 
-/** Writes that the component applied for a request which no other database has stored. */
+/** Counts the component's writes for requests that no other database has stored. */
 export function measureOrphans(span: Span, { component = '' }: Limit): Measurement {
   const isOwn = ({ node }: Stored) => isSameName(boxPlan(span.run.nodes[node]!).box, component)
   const writes = listWrites(span)
@@ -41,7 +41,10 @@ export function measureOrphans(span: Span, { component = '' }: Limit): Measureme
   return countWrites(span, orphans, text, component)
 }
 
-/** Writes that follow that of a later request. One server of the component may reorder its own, as in a retry. */
+/**
+ * Counts writes that overwrote the result of a later request. A server of the component may reorder its own writes, as
+ * in a retry.
+ */
 export function measureOutdated(span: Span, { component = '' }: Limit): Measurement {
   const own = span.run.nodes.filter((node) => isSameName(boxPlan(node).box, component)).map(({ id }) => id)
   const newest = new Map<string, Stored['fact']>()
@@ -68,8 +71,8 @@ export function measureActiveServers(span: Span, { component = '' }: Limit): Mea
 }
 
 /**
- * How long reads kept returning a value after a newer write was acknowledged. A write is certainly newer if it began
- * after a read had returned that value, so the versions of different databases are never compared.
+ * Measures how long reads kept returning a value after a newer write was acknowledged. A write counts as newer if it
+ * began after a read had returned that value, so versions from different databases are never compared.
  */
 export function measureStalenessAge(span: Span): Measurement {
   const succeeded = span.run.requests.filter(({ endUs, why }) => endUs !== null && why === '')

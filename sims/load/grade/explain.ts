@@ -1,4 +1,4 @@
-// Says why a limit was missed: the bottleneck, the fault, or the component that turned requests away.
+// Explains why a limit was missed: a bottleneck, the fault, or a component that rejected requests.
 
 import { isElected, isQueueKind, type Measurement } from '../../../src/design/index.ts'
 import { boxPlan, queuePlan } from '../../../src/design/plan.ts'
@@ -25,7 +25,7 @@ export interface Span extends Drilled {
 }
 
 const SATURATED = 0.85
-/** A burst hides in the average of a long drill, so stretches of 2 s are checked too. */
+/** A long drill's average can hide a burst, so 2 s windows are checked too. */
 const BURST_SAMPLES = 2 * SAMPLES_PER_S
 const SATURATED_IN_BURST = 0.95
 
@@ -33,7 +33,7 @@ export function formatShare(share: number): string {
   return `${Number((share * 100).toFixed(share < 0.1 ? 1 : 0))}%`
 }
 
-/** The faults of the drill, then `text`. */
+/** A finding that describes the drill's faults, followed by `text`. */
 export function withCause({ strikes }: Span, text: string, component?: string): Finding {
   const cause = strikes.map((strike) => `${strike.text}. `).join('')
   return {
@@ -46,7 +46,7 @@ function listUsage({ from, to }: Span, names: readonly string[]): ComponentUsage
   return measureBetween(from, to).components.filter(({ name }) => names.includes(name))
 }
 
-/** Those that users wait for. */
+/** The names of the components that users wait for synchronously. */
 function listAwaited({ graded }: Span): string[] {
   return componentsBehind(graded.wires, listUsers(graded), ({ role }) => role !== 'consume').map(
     ({ name }) => name,
@@ -99,7 +99,8 @@ export function explainErrors(span: Span, errors: readonly Request[]): Finding {
 
 function findRefuser({ run, from, to }: Span): string {
   const refused = run.nodes.map((_, i) => (to.totals[i]?.refused ?? 0) - (from.totals[i]?.refused ?? 0))
-  // Callers count a rejection that they pass on, so the last component with rejections made them.
+  // Callers also count the rejections that they pass on, so the origin is the most downstream component with
+  // rejections.
   const refusers = run.nodes.filter((_, i) => refused[i]! > 0)
   const origin = refusers.find(
     (node) => !downstreamOf(node, run.nodes).some((each) => refusers.includes(each)),
@@ -107,7 +108,7 @@ function findRefuser({ run, from, to }: Span): string {
   return origin === undefined ? 'a server' : boxPlan(origin).box
 }
 
-/** Why the struck component was missed, while it is still out. */
+/** Explains why losing the faulted server caused errors. Null unless that server is still down. */
 function describeExposure({ strikes, run }: Span): string | null {
   const component = strikes[0]?.component
   const isDown = run.nodes.some((node) => !node.up && boxPlan(node).box === component?.name)
@@ -136,7 +137,7 @@ function describeFailure({ deadlineUs }: Span, why: Why | undefined): string {
     : 'A required call failed, and with it the request.'
 }
 
-/** Where the first hop alone explains most of the wait. */
+/** Returns a finding if the round trip to the first hop accounts for over half of the latency, or else null. */
 function findDistantEntry(span: Span, { users }: Request, waitUs: number): Finding | null {
   const { design, wires } = span.graded
   const wire = wires.find(({ from }) => from.name === users)!
@@ -183,7 +184,7 @@ function describeSequence({ graded }: Span): string {
   return later === undefined ? '' : ` ${later.from.name} makes its calls in sequence, so their times add up.`
 }
 
-/** A backlog this small means that the other jobs get through. */
+/** With a backlog this small, a few jobs are stuck while the others get through. */
 const MAX_STUCK_JOBS = 5
 
 export function explainBacklog(span: Span, { atUs, oldest, waitingJobs }: Sample): Finding {
@@ -217,6 +218,6 @@ export function explainBacklog(span: Span, { atUs, oldest, waitingJobs }: Sample
     [true, 'Its consumers did not keep up.'],
   ]
   const text = `The backlog of ${box} was ${counted(waitingJobs, 'job')}. ${reasons.find(([applies]) => applies)![1]}`
-  // Consumers that catch up after a stall are busy too, so bursts say nothing here.
+  // Ignore bursts here, because consumers that catch up after a stall are busy too.
   return findBottleneck(span, names, []) ?? withCause(span, text, box)
 }

@@ -1,4 +1,4 @@
-// Turns the faults of a drill into commands for the servers of one design, at the moment when they strike.
+// Turns a drill's faults into commands for a design's servers, at the time each fault is injected.
 
 import { type Component, findComponent, regionsOf } from '../../../src/design/index.ts'
 import { type Command, grouped, type Link, type NodeId } from '../../../src/kit/index.ts'
@@ -10,20 +10,23 @@ import type { Fault, ServerFault } from './challenge.ts'
 import { type GradedDesign, isExternal, listUsers, selectComponents } from './roles.ts'
 import type { Run } from './run.ts'
 
-/** Closer places are zones of one region. */
+/** Locations closer than this are zones of the same region. */
 const MIN_REGION_DISTANCE_US = 10_000
 const ONE_KEY = ' on a single key'
 
 export interface Strike {
   readonly commands: readonly Command[]
-  /** Those that end it, where healing does not. */
+  /** The commands that end the fault, if a plain heal does not. */
   readonly undo?: readonly Command[]
-  /** "api1 crashed" */
+  /** For example "api1 crashed". */
   readonly text: string
   readonly component: Component | null
 }
 
-/** How many components or regions it can strike. Each gets a run, so a sturdy one cannot shield the others. */
+/**
+ * The number of components or regions that the fault can target. Each gets its own run, so that a robust one cannot
+ * hide a fragile one.
+ */
 export function countTargets(graded: GradedDesign, fault: Fault): number {
   if (fault.kind === 'region') return Math.max(1, regionsOf(graded.design).length)
   return 'target' in fault ? selectComponents(graded, fault.target).length : 1
@@ -34,7 +37,7 @@ export function findTarget(graded: GradedDesign, fault: Fault, turn: number): Co
   return components[turn % components.length] ?? null
 }
 
-/** Null if the design has nothing for it to strike. */
+/** The commands that inject the fault, or null if the design has no matching target. */
 export function planStrike(graded: GradedDesign, fault: Fault, turn: number, run: Run): Strike | null {
   if (fault.kind === 'region') return loseRegion(graded, turn)
   if (fault.kind === 'traffic') return changeTraffic(graded, fault)
@@ -103,7 +106,10 @@ function commandFor(fault: ServerFault, node: NodeId, graded: GradedDesign, comp
   }
 }
 
-/** The leader of the busiest shard, or of the one with the latest write. Without a leader, its busiest server. */
+/**
+ * The server to target: the leader of the busiest shard or, with `followsWrite`, of the shard with the latest write.
+ * Without a leader, the server with the most requests or the latest write.
+ */
 function pickServer(component: Component, followsWrite: boolean, run: Run): NodeId {
   const { nodes, truth, coordinator } = run
   if (followsWrite && coordinator !== null) return coordinator

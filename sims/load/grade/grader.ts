@@ -1,4 +1,5 @@
-// Grades any design against a challenge: fixes its conditions, checks its wiring, lists the runs, and scores their results.
+// Grades a design against a challenge: applies the conditions, checks the wiring, lists the runs, and scores their
+// results.
 
 import {
   type Cost,

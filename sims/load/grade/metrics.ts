@@ -1,4 +1,4 @@
-// What a requirement can limit: how each figure is measured in a drill, and how it reads.
+// The metrics that a requirement can limit: how each is measured in a drill and how it is formatted.
 
 import { findComponent, type Measurement } from '../../../src/design/index.ts'
 import { boxPlan } from '../../../src/design/plan.ts'
@@ -21,7 +21,7 @@ import { componentOf, isSameName } from './roles.ts'
 import type { Request } from './run.ts'
 
 interface MetricSpec {
-  /** With its unit and name: "42 ms p99". */
+  /** Formats a value with its unit and name, as in "42 ms p99". */
   readonly format: (value: number) => string
   readonly measure: (span: Span, limit: Limit) => Measurement
 }
@@ -89,14 +89,14 @@ function describeMethod({ run, from, to, deadlineUs }: Span, { metric, afterS }:
   }
 }
 
-/** A request belongs to the time at which it started. */
+/** The matching requests that started within the span. */
 function selectRequests({ run, from, to }: Span, { users, only }: Pick<Limit, 'users' | 'only'>): Request[] {
   return run.requests.filter(
     (request) =>
       request.startUs >= from.atUs &&
       request.startUs < to.atUs &&
       request.users === (users ?? request.users) &&
-      // It is not known what a request that was rejected at once wanted, so it counts as both.
+      // The type of a request that was rejected immediately is unknown, so it counts as both a read and a write.
       (only === undefined || request.isWrite === (only === 'writes') || request.endUs === request.startUs),
   )
 }
@@ -116,7 +116,7 @@ function measureErrors(span: Span, limit: Limit): Measurement {
   }
 }
 
-/** Of the requests that did not fail. One that is still pending counts with its age. */
+/** A latency percentile of the requests that did not fail. A pending request counts with its current age. */
 function measureLatency(span: Span, limit: Limit, share: number): Measurement {
   const endOf = ({ endUs }: Request) => endUs ?? span.run.nowUs
   const waitOf = (request: Request) => endOf(request) - request.startUs
@@ -178,7 +178,7 @@ function measureDeadLetters(span: Span, limit: Limit): Measurement {
   }
 }
 
-/** The share of responses that went without an optional call which leads to the component. */
+/** The share of responses that were served without the result of an optional call leading to the component. */
 function measureDegraded(span: Span, { component }: Limit): Measurement {
   const { run, from, to, graded } = span
   const names = component ? [component] : graded.challenge.givens!.map((given) => componentOf(given).name)
@@ -194,7 +194,7 @@ function measureDegraded(span: Span, { component }: Limit): Measurement {
     return after.calls.map(({ box, good, bad }, call) => {
       const plan = boxPlan(node).calls[box]!
       if (!plan.optional || !plan.to.some(leadsThere)) return 0
-      // After a cache hit no call is due.
+      // A cache hit skips this call, so count only the failures.
       if (plan.unlessHit !== undefined) return bad - before.calls[call]!.bad
       return Math.max(0, after.served - before.served - (good - before.calls[call]!.good))
     })

@@ -1,16 +1,16 @@
-// Finds the components of any design by what they do in it.
+// Selects the components of a design by their role.
 
 import { type Component, isCacheKind, isQueueKind, parseDesign } from '../../../src/design/index.ts'
 import type { Wired } from '../design/defaults.ts'
 import { carriesRequests, downstreamOf, wiresTo } from '../design/wiring.ts'
 import type { Challenge, Given, Role, Selector } from './challenge.ts'
 
-/** A design, and the challenge that it answers. */
+/** A design together with the challenge that it is graded against. */
 export interface GradedDesign extends Wired {
   readonly challenge: Challenge
 }
 
-/** For a challenge's own text, which is known to be valid. */
+/** Parses design text from a challenge definition. Throws if the text is invalid. */
 export function parseOwn(text: string) {
   const parsed = parseDesign(text)
   if (!parsed.ok) throw new Error(`assertion failed: ${text}: ${parsed.error}`)
@@ -59,7 +59,7 @@ export function listUsers({ design }: Pick<Wired, 'design'>): Component[] {
   return design.components.filter(({ kind }) => kind === 'users')
 }
 
-/** Only those that requests can reach. */
+/** The components that match the selector and are reachable from the users. */
 export function selectComponents(graded: GradedDesign, selector: Selector): Component[] {
   return downstreamOf(graded.wires, listUsers(graded)).filter((each) => hasRole(graded, each, selector))
 }

@@ -1,5 +1,6 @@
-// Whether a design does its job at all. A component answers "OK" to whatever it is sent, so a design without a database
-// would be fast and never lose a write. The wiring must therefore take every request where it has to go.
+// Checks that a design meets the challenge's functional requirement. A component replies "OK" to any request, so a
+// design without a database would be fast and never lose a write. The wiring must therefore route every request to the
+// required components.
 
 import { type Component, isQueueKind } from '../../../src/design/index.ts'
 import { isReplicated } from '../design/databases.ts'
@@ -30,11 +31,13 @@ interface Walk {
   readonly graded: GradedDesign
   readonly operation: Operation
   readonly allowed: readonly Obstacle[]
-  /** It asks whether a component gets every request for its own keys. */
+  /** If set, a component only needs to receive the requests for its own keys. */
   readonly isPerKey?: true
 }
 
-/** Null if all routes of one alternative hold. Otherwise it explains the alternative that comes closest. */
+/**
+ * Returns null if all routes of some alternative hold. Otherwise explains the first problem of the closest alternative.
+ */
 export function findBrokenRoute(graded: GradedDesign): string | null {
   const problems = graded.challenge.job.anyOf.map((routes) =>
     routes.flatMap((route) => checkRoute(graded, route)),
@@ -80,7 +83,7 @@ function findMissing(graded: GradedDesign, through: readonly Selector[]): string
 type Test = (component: Component) => boolean
 
 function reaches(walk: Walk, start: Component, tests: readonly Test[]): boolean {
-  // By component and progress. A queue may feed itself, so an open question counts as no.
+  // Results memoized by component and tests passed. A queue may feed itself, so a visit in progress counts as false.
   const known = new Map<string, boolean>()
   const visit = (component: Component, passed: number): boolean => {
     const key = `${component.name} ${passed}`

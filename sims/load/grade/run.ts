@@ -16,12 +16,12 @@ export interface Request {
   readonly users: string
   readonly isWrite: boolean
   readonly key: number | undefined
-  /** Of its key, as the response had it. */
+  /** The version of the key in the response. */
   version: number
   readonly startUs: number
-  /** Null while it is pending. */
+  /** Null while the request is pending. */
   endUs: number | null
-  /** Empty unless it failed. */
+  /** The failure reason, or '' if the request has not failed. */
   why: Why
 }
 
@@ -30,12 +30,12 @@ export interface Sample extends Mark {
   readonly oldest: { readonly node: number; readonly atUs: number; readonly isDead: boolean } | null
   readonly waitingJobs: number
   readonly deadLetters: number
-  // By node index:
+  // Indexed by node.
   readonly requests: readonly number[]
   readonly totals: readonly (Totals | null)[]
 }
 
-/** Since the server last started. */
+/** A server's counters since it last started. */
 interface Totals {
   readonly served: number
   readonly refused: number
@@ -84,7 +84,10 @@ export class Run {
     }
   }
 
-  /** Returns its id. It takes effect in the next microsecond, so a replay needs no position among simultaneous events. */
+  /**
+   * Schedules a command and returns its intervention id. It takes effect in the next microsecond, so a replay does not
+   * depend on the order of simultaneous events.
+   */
   inject(command: Command): string {
     const id = createDrillId(this.interventions.length)
     this.interventions.push({ id, atUs: this.nowUs + 1, do: command })
@@ -121,7 +124,7 @@ export class Run {
     const { total, latest } = memory.receipts
     for (const receipt of latest.slice(group.seen - total)) {
       if (receipt.kind === 'started') {
-        // A request that an open breaker rejects is gone already.
+        // The job is already gone if an open breaker rejected the request.
         const job = memory.jobs.list[receipt.slot] ?? null
         const isWrite = job?.about?.writes === true
         const request: Request = {

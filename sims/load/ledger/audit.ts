@@ -20,7 +20,7 @@ export interface Write {
   isDuplicated: boolean
 }
 
-/** A path through the design. Retries of one delivery share a route; the jobs of a fan-out do not. */
+/** A path through the design. Retries of one delivery share a route, but the jobs of a fan-out do not. */
 interface Route {
   readonly copies: Map<Write, Copy[]>
   readonly next: Map<string, Route>
@@ -29,10 +29,10 @@ interface Route {
 export interface Copy {
   readonly write: Write
   readonly route: Route
-  /** All copies of its write on its route, itself included. */
+  /** All copies of the same write on the same route, including this one. */
   readonly siblings: Copy[]
   readonly accepted: LedgerEntry
-  /** The job or dirty cache entry that delivered it, and would deliver it again. */
+  /** The job or dirty cache entry that delivered this copy and could redeliver it. */
   readonly source: Copy | null
   isPassedOn: boolean
   destroyed: LedgerEntry | null
@@ -66,13 +66,13 @@ export function jobKey(delivery: Omit<Delivery, 'from'>): string {
   return `${requestKey(delivery)}/${delivery.job}`
 }
 
-/** A version of a key, and the row from which on it was both stored and acknowledged. */
+/** A version of a key, and the first row at which it was both stored and acknowledged. */
 export interface Visible {
   readonly version: number
   readonly row: number
 }
 
-/** What audits need to know about the design. It is costly to work out, so they share it. */
+/** Derives the facts about the design that audits need. This is expensive, so audits share the result. */
 export function analyze(nodes: readonly NodeView[]) {
   return {
     nodes,
@@ -88,16 +88,16 @@ export function analyze(nodes: readonly NodeView[]) {
   }
 }
 
-/** Of one partition of the ledger. */
+/** The audit of one partition of the ledger. */
 export class Audit {
   readonly duplicates: Incidents = noIncidents()
   readonly destroyed = new Set<Copy>()
   readonly unprocessed = new Set<QueuedJob>()
-  /** By key: writes whose flush has not been confirmed. */
+  /** For each key, the writes whose flush has not been confirmed. */
   readonly dirty = new Map<number, Dirty[]>()
   private readonly writes = new Map<string, Write>()
   private readonly jobs = new Map<string, QueuedJob>()
-  /** By node and key, oldest first. */
+  /** Stored writes by node and key, oldest first. */
   private readonly stored: readonly Map<number, Stored[]>[]
   private readonly design: ReturnType<typeof analyze>
   private readonly routes = new Map<string, Route>()
@@ -121,7 +121,10 @@ export class Audit {
     else this.confirmFlush(entry, fact.key)
   }
 
-  /** The highest version of a key that was both stored and acknowledged before a row. A duplicate is no new version. */
+  /**
+   * The highest version of a key that was both stored and acknowledged before a row. Duplicates do not count as new
+   * versions.
+   */
   newest(store: number, key: number, beforeRow = Number.POSITIVE_INFINITY): Visible | null {
     let newest: Visible | null = null
     for (const { fact, copies } of [...(this.stored[store]!.get(key) ?? [])].reverse())
@@ -133,7 +136,10 @@ export class Audit {
     return newest
   }
 
-  /** Returns the newest version of every key, by node. Afterwards it holds only open jobs and destroyed copies. */
+  /**
+   * Frees the audit's indexes, leaving only open jobs and destroyed copies. Returns the newest version of every key, by
+   * node.
+   */
   close(): readonly ReadonlyMap<number, Visible | null>[] {
     const newest = this.stored.map(
       (lists, node) => new Map([...lists.keys()].map((key) => [key, this.newest(node, key)])),
@@ -235,7 +241,7 @@ export class Audit {
     for (const copy of copies) if (this.destroyed.delete(copy)) copy.destroyed = null
   }
 
-  /** One copy for each write that the delivery carries: a flush carries all writes to its key. */
+  /** Creates one copy for each write that the delivery carries. A flush carries all buffered writes to its key. */
   private accept(entry: LedgerEntry, fact: Delivery, part = 0): readonly Copy[] {
     const { box } = boxPlan(this.design.nodes[entry.node]!)
     const hop = `${this.design.pool(callerOf(this.design.sender(fact.from).plan, box))}>${box}#${part}`

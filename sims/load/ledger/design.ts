@@ -1,4 +1,4 @@
-// What the ledger needs to know about the shape of a design.
+// Queries about a design's topology, for the ledger.
 
 import { type BoxPlan, boxPlan, cachePlan } from '../../../src/design/plan.ts'
 import { isDatabase } from '../parts/roles.ts'
@@ -25,19 +25,28 @@ export function backingStores(cache: NodeView, nodes: readonly NodeView[]): read
   return countComponents(stores) === 1 ? stores : []
 }
 
-/** A fallback call stands in for that of the cache, so a write that arrives by both is a duplicate. */
+/**
+ * The component that a call to `callee` is attributed to. A fallback call is attributed to the cache that it bypasses,
+ * so a write that arrives by both paths is a duplicate.
+ */
 export function callerOf({ box, calls }: BoxPlan, callee: string): string {
   const bits = calls[callee]?.onlyIfDown ?? 0
   return bits === 0 ? box : Object.keys(calls).find((name) => ((calls[name]!.cache?.bit ?? 0) & bits) !== 0)!
 }
 
-/** The index under which the ledger keeps a node's data. The servers of a replicated shard share that of the first. */
+/**
+ * The index under which the ledger stores a node's data. All servers of a replicated shard use the first server's
+ * index.
+ */
 export function homeOf(node: NodeView, nodes: readonly NodeView[]): number {
   const id = boxPlan(node).shard?.members[0] ?? node.id
   return nodes.findIndex((each) => each.id === id)
 }
 
-/** The targets of a balancer stand in for each other too. */
+/**
+ * The balancer pool that the component belongs to, or its own name. The targets of a balancer are interchangeable when
+ * duplicates are counted.
+ */
 export function poolOf(box: string, nodes: readonly NodeView[]): string {
   const calls = nodes.flatMap((node) => Object.keys(boxPlan(node).calls))
   return calls.find((key) => key !== box && key.split('/').includes(box)) ?? box
@@ -47,7 +56,7 @@ export function countComponents(nodes: readonly NodeView[]): number {
   return new Set(nodes.map((node) => boxPlan(node).box)).size
 }
 
-/** How often one request can reach the node's component by design, without any retry. */
+/** The number of times that one request can reach the node's component by design, without retries. */
 export function countPathsTo(target: NodeView, nodes: readonly NodeView[]): number {
   const counts = new Map([[boxPlan(target).box, 1]])
   const pathsFrom = (node: NodeView): number => {
@@ -67,7 +76,7 @@ export function countPathsTo(target: NodeView, nodes: readonly NodeView[]): numb
   return Math.max(1, ...nodes.filter(({ process }) => process === 'users').map(pathsFrom))
 }
 
-/** Each consumer group of a log gets every record as a job of its own. */
+/** The number of jobs per record: one for each consumer group of a log, and 1 for a queue. */
 export function countGroups(queue: NodeView): number {
   return queue.process === 'log' ? Math.max(1, Object.keys(boxPlan(queue).calls).length) : 1
 }

@@ -1,6 +1,6 @@
-// Where the ledger keeps its entries. A request's entries all go into one partition, however late they come, so each
-// partition can be audited by itself. An idle partition is packed into text, at about a tenth of the size. Nothing is
-// dropped, because a lost disk or a delayed duplicate can still concern the oldest write.
+// Storage for ledger entries. All entries of a request go into one partition, however late they arrive, so each
+// partition can be audited independently. An idle partition is packed into text, at about a tenth of the size. Nothing
+// is dropped, because a lost disk or a delayed duplicate can still affect the oldest write.
 
 import type { EventRef } from '../../../src/kit/index.ts'
 import type { DataReceipt, RequestId } from '../parts/receipts.ts'
@@ -18,19 +18,19 @@ export type Fact =
       readonly explanation?: string
     }
 
-/** A log is surveyed by the last version that it has of each term. */
+/** The survey field for a term. A survey of a replicated log records the last version that the log has in each term. */
 export function termField(term: number): string {
   return `t${term}`
 }
 
 export interface LedgerEntry extends EventRef {
   readonly node: number
-  /** How many shared entries precede it. */
+  /** The number of shared entries that precede this entry. */
   readonly after: number
   readonly fact: Fact
 }
 
-/** Frozen, so that checkpoints share it. */
+/** Packed entries. The archive is frozen, so that checkpoints can share it. */
 export interface Archive {
   readonly texts: readonly string[]
   readonly count: number
@@ -45,15 +45,15 @@ export interface Partition {
 export interface Entries {
   /** False if a write-back cache flushes into a queue, whose jobs then carry the writes of many requests. */
   readonly isPartitioned: boolean
-  /** By request number. */
+  /** Partitioned by request number. */
   readonly partitions: Partition[]
-  /** Those that can concern any request: surveys, and the flushes of write-back caches. */
+  /** Entries that can affect any request: surveys, and the flushes of write-back caches. */
   readonly shared: LedgerEntry[]
-  /** Index of the latest survey among them; -1 for none. */
+  /** The index of the latest survey in `shared`, or -1 if there is none. */
   lastSurvey: number
-  /** Entries since idle partitions were last packed. */
+  /** The number of entries added since idle partitions were last packed. */
   added: number
-  /** Jobs that were enqueued, less those that were processed. */
+  /** The number of jobs enqueued minus the number processed. */
   openJobs: number
 }
 
@@ -132,7 +132,10 @@ export function unpack({ texts }: Archive): LedgerEntry[] {
   })
 }
 
-/** The text, which the engine's estimate leaves out, and what an audit holds. One entry can stand for 100,000 jobs. */
+/**
+ * Estimates the memory that the engine's own estimate omits: packed text and audit state. One entry can represent
+ * 100,000 jobs.
+ */
 export function estimateBytes({ partitions, shared, openJobs }: Entries): number {
   let bytes = Math.max(0, openJobs) * BYTES_PER_OPEN_JOB + shared.length * BYTES_PER_ENTRY
   for (const { archive, recent } of partitions) {

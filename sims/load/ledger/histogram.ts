@@ -10,7 +10,7 @@ export function addLatency(counts: number[], us: number): void {
   counts[bucket]!++
 }
 
-/** Nearest rank; null if the histogram is empty. */
+/** The nearest-rank percentile, or null if the histogram is empty. */
 export function latencyAtUs(counts: readonly number[], share: number): number | null {
   let rank = Math.ceil(share * counts.reduce((sum, count) => sum + count, 0))
   for (const [bucket, count] of counts.entries()) {

@@ -1,5 +1,5 @@
-// The observer's record of what users were told and where their writes went. During a run it mostly counts and appends
-// frozen entries, which checkpoints share; audit.ts interprets them when somebody asks for the outcome.
+// The observer's record of what was acknowledged to users and where their writes were stored. During a run it mostly
+// counts and appends frozen entries, which checkpoints share. The audit interprets them when the outcome is requested.
 
 import {
   asProcess,
@@ -39,18 +39,21 @@ export interface Ledger {
   readonly entries: Entries
   readonly staleReads: Incidents
   firstDeadLetter: EventRef | null
-  /** By request, until it ends. `outdatedNumbers` has a bit for each of their numbers, which is quicker to look up. */
+  /**
+   * Outdated reads by request key, until the request ends. `outdatedNumbers` is a bitset of their request numbers, for
+   * faster lookup.
+   */
   readonly outdatedReads: Record<string, OutdatedRead>
   readonly outdatedNumbers: number[]
   outdatedCount: number
   readonly hasOneStore: boolean
-  // By node index:
+  // Indexed by node.
   readonly receiptsSeen: number[]
   readonly feedsQueue: readonly boolean[]
   readonly homes: readonly number[]
-  /** Where the versions come from that a cache or replica serves. */
+  /** The stores that assign the versions which a cache or replica serves. */
   readonly backingStores: readonly (readonly number[])[]
-  /** At the first server of each replicated shard. */
+  /** The record of each replicated shard, at the index of its first server. */
   readonly shards: readonly (ShardRecord | null)[]
 }
 

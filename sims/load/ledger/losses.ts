@@ -1,4 +1,5 @@
-// Compares the audit with what queues and workers hold now: which jobs still wait, and which writes are gone for good.
+// Compares the audit with the current contents of queues and workers, to find which jobs are still waiting and which
+// writes are permanently lost.
 
 import { queuePlan } from '../../../src/design/plan.ts'
 import { type EventRef, type Incidents, incidentsAt } from '../../../src/kit/index.ts'
@@ -62,7 +63,7 @@ export function dirtyCopies(audits: readonly Audit[]): readonly Copy[] {
 
 export interface Losses {
   readonly incidents: Incidents
-  /** By the index of the node that had accepted the write. */
+  /** Lost writes, counted by the index of the node that had accepted them. */
   readonly byNode: Readonly<Record<number, number>>
 }
 

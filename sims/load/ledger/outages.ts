@@ -1,10 +1,10 @@
-// The longest outage as src/kit/outcome/traffic.ts defines it, computed as the run goes instead of from a history.
+// Tracks the longest outage, as the kit's outcome defines it, incrementally instead of from a history.
 
-/** The time between two consecutive answers. */
+/** The time between two consecutive successful replies. */
 interface Gap {
   readonly fromUs: number
   readonly untilUs: number
-  /** When the first failed or late request in it started. */
+  /** The start time of the first failed or late request in this gap, or null if there is none. */
   readonly failingUs: number | null
 }
 
@@ -27,7 +27,7 @@ export function recordAnswer(outages: Outages, nowUs: number): void {
   outages.failingUs = null
 }
 
-/** A request that started at `startUs` has failed or is late. */
+/** Records that a request which started at `startUs` has failed or is late. */
 export function recordBadWait(outages: Outages, startUs: number, nowUs: number): void {
   const { gaps, answeredUs } = outages
   for (let gap = gaps.at(-1); gap !== undefined && gap.untilUs > startUs; gap = gaps.at(-1)) {

@@ -1,5 +1,6 @@
-// Audits the ledger partition by partition. Results are cached outside the run's state: an active partition's audit
-// continues where it stopped, and of a packed one only a summary is kept, which all checkpoints and branches share.
+// Audits the ledger partition by partition. Results are cached outside the run's state. The audit of an active
+// partition resumes where it stopped. For a packed partition only a summary is retained, which all checkpoints and
+// branches share.
 
 import { type Incidents, noIncidents } from '../../../src/kit/index.ts'
 import type { NodeView } from '../system.ts'
@@ -11,15 +12,15 @@ type Nodes = readonly NodeView[]
 
 interface Progress {
   readonly audit: Audit
-  /** How many of the partition's entries, and of the shared ones, it has seen. */
+  /** The number of the partition's own entries, and of shared entries, that the audit has processed. */
   own: number
   shared: number
-  /** The shared entries that it depends on end here. */
+  /** The audit depends only on this many leading shared entries. */
   needed: number
 }
 
 interface Summary {
-  /** Null if it has open jobs, whose fate depends on the present state of their queue. */
+  /** Null if the partition has open jobs, whose status depends on the current state of their queue. */
   readonly lost: Losses | null
   readonly audit: Audit
   readonly newest: readonly ReadonlyMap<number, Visible | null>[]
@@ -28,7 +29,7 @@ interface Summary {
 }
 
 const designs = new WeakMap<Entries, ReturnType<typeof analyze>>()
-/** By the list of recent entries, which packing replaces. */
+/** Keyed by the partition's list of recent entries, so packing, which replaces that list, invalidates the progress. */
 const progresses = new WeakMap<Partition['recent'], Progress>()
 const summaries = new WeakMap<Archive, Summary>()
 
@@ -56,7 +57,7 @@ function applyShared(progress: Progress, { shared, isPartitioned }: Entries, end
   }
 }
 
-/** Null while entries or flushes can still arrive. */
+/** The summary of a packed partition, or null if it has unpacked entries or unflushed writes. */
 function summarize(entries: Entries, partition: Partition, nodes: Nodes): Summary | null {
   const { archive, recent } = partition
   if (archive === null || recent.length > 0) return null
@@ -81,7 +82,7 @@ function summarize(entries: Entries, partition: Partition, nodes: Nodes): Summar
 
 export interface Audited {
   readonly duplicates: Incidents
-  /** Without the losses in `open`. */
+  /** The losses of settled partitions. Those of the audits in `open` are not included. */
   readonly lost: readonly Losses[]
   readonly open: readonly Audit[]
 }

@@ -1,5 +1,5 @@
-// Watches the shards of replicated databases: when a write takes effect, who leads, and what survives a crash or failover.
-// It reads the servers' logs and disks, and trusts no acknowledgement.
+// Observes the shards of replicated databases: when a write takes effect, which server leads, and what survives a crash
+// or failover. It reads the servers' logs and disks instead of trusting acknowledgments.
 
 import { boxPlan, type ShardPlan } from '../../../src/design/plan.ts'
 import { PROTOCOLS, type Protocol } from '../database/protocols.ts'
@@ -15,15 +15,21 @@ type Log = NonNullable<Protocol['log']>
 export interface ShardRecord {
   /** Writes that no server has applied yet. */
   proposals: Proposal[]
-  /** The latest leader, by node index (-1 before the first), and whether it still believes that it is. */
+  /**
+   * The node index of the latest leader, or -1 before the first. `isLeading` is true while that node still believes it
+   * leads.
+   */
   leader: number
   term: number
   isLeading: boolean
   failovers: number
-  /** Of the latest failover: the node index of the leader that was replaced (-1 before the first), and when. */
+  /**
+   * The node index of the leader that the latest failover replaced, or -1 before the first. `sinceUs` is the time of
+   * that failover.
+   */
   previous: number
   sinceUs: number
-  /** By key: the highest version that took effect. */
+  /** For each key, the highest version that took effect. */
   readonly newest: Record<string, number>
 }
 
@@ -40,7 +46,7 @@ export function freshShard(): ShardRecord {
   }
 }
 
-/** After an event on one of the shard's servers. */
+/** Updates the record after an event on one of the shard's servers. */
 export function watchShard(
   record: ShardRecord,
   world: WorldView,
@@ -79,7 +85,7 @@ export function watchShard(
   })
 }
 
-/** What a deposed primary still applies counts only if its successor has it too. */
+/** The status of a proposed write. An entry that a deposed primary applies counts only if its successor has it too. */
 function statusInLog(
   log: Log,
   proposal: Proposal,

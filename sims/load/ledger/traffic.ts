@@ -24,7 +24,7 @@ export interface Tally {
   succeeded: number
   /** By node index, then by the request's slot in that node. */
   readonly pending: (Pending | null)[][]
-  /** Requests whose users node crashed. They stay pending, but nobody waits for them. */
+  /** The number of requests whose users node crashed. They are reported as pending, but no client waits for them. */
   abandoned: number
   readonly abandonedOverdue: EventRef[]
   readonly errors: Incidents

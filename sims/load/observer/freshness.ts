@@ -1,5 +1,5 @@
-// Does a cache answer with what it should know to be out of date? It may have an old value for as long as the TTL, but not after it
-// has heard of the write. What stores were told to write, and when, is known here from watching them.
+// Checks the cache freshness guarantee. A cache may serve an old value until its TTL expires, but not after it has
+// learned of the write. The observer records when each version was written by watching the stores.
 
 import { boxPlan, cachePlan } from '../../../src/design/plan.ts'
 import type { NodeId } from '../../../src/kit/index.ts'
@@ -9,22 +9,25 @@ import { nameOf } from '../protocol/components/store.ts'
 import type { NodeView, Report, WorldView } from '../system.ts'
 
 export interface Freshness {
-  /** By store and key: when the first version was written, the second, and so on. */
+  /** For each store and key, the time at which each version was written, starting with version 1. */
   readonly written: Record<NodeId, Record<string, number[]>>
-  /** Writes of each store, and answers from each cache, that were looked at. */
+  /** The number of writes (for a store) or hits (for a cache) that have been checked. */
   readonly seen: Record<NodeId, number>
-  /** By cache: the stores whose keys it has. None where several boxes keep keys, because these are not the same keys. */
+  /**
+   * For each cache, the stores behind it. Empty if their versions cannot be compared, for example because they belong
+   * to different components.
+   */
   readonly sources: Record<NodeId, readonly NodeId[]>
 }
 
 interface Stale {
   readonly key: number
   readonly version: number
-  /** A later one that it should know. */
+  /** The newer version that the cache should have known about. */
   readonly later: number
 }
 
-/** Clocks may run a few percent slow: by such a clock a TTL lasts longer. */
+/** Clocks may run a few percent slow, which makes a TTL last longer by up to this factor. */
 const SLOWEST_CLOCK = 1.1
 
 export function nothingWritten(): Freshness {
@@ -48,12 +51,12 @@ function afterStore({ written, seen }: Freshness, { id, memory }: NodeView<'stor
   const name = nameOf(latest.key)
   written[id][name] ??= []
   const times = written[id][name]
-  // What was on its disk from the start has always been there.
+  // Versions that were on the initial disk count as written at time 0.
   while (times.length < latest.version - 1) times.push(0)
   times[latest.version - 1] = nowUs
 }
 
-/** A crash takes back what was not on disk yet. Nobody had heard of it. */
+/** Discards the writes that a crash lost before they reached the disk. None of them had been acknowledged. */
 function afterCrash({ written, seen }: Freshness, { id, process, disk }: NodeView): void {
   delete seen[id]
   if (process !== 'store') return
@@ -61,7 +64,7 @@ function afterCrash({ written, seen }: Freshness, { id, process, disk }: NodeVie
     times.length = Math.min(times.length, disk[name] ?? 0)
 }
 
-/** What a cache has just told somebody, if that was out of date. */
+/** The value that the cache has just served if it was stale, or null. */
 function staleIn(freshness: Freshness, world: WorldView, node: NodeView<'cache'>): Stale | null {
   const { written, seen, sources } = freshness
   const { hits, told, entries } = node.memory!
@@ -89,11 +92,11 @@ function storesBehind(node: NodeView, nodes: readonly NodeView[]): readonly Node
         behind.add(nodes.find((other) => other.id === id)!)
   const stores = [...behind].filter(isDatabase)
   const boxes = new Set(stores.map((store) => boxPlan(store).box))
-  // Without routing by key, each server numbers the versions of a key by itself, and they cannot be compared.
+  // Without routing by key, each server numbers a key's versions independently, so they cannot be compared.
   const isScattered = (cachePlan(node).origins === undefined ? [...behind] : nodes)
     .flatMap((one) => Object.entries(boxPlan(one).calls))
     .some(([box, { to, choose }]) => boxes.has(box) && to.length > 1 && choose !== 'key')
-  // A write-back cache further down serves new values that the store has not given a version yet.
+  // A downstream write-back cache serves new values that the store has not versioned yet.
   const isUnversioned = [...behind].some(
     (one) => cachePlan(one).isUnversioned || (one !== node && cachePlan(one).policy === 'back'),
   )

@@ -1,5 +1,5 @@
-// Sees what becomes of jobs: that none is deleted before somebody has done it, and that none takes effect twice. What workers have done
-// is remembered here, for a crash makes them forget.
+// Checks the job guarantees: no job is deleted before a worker has finished it, and none takes effect twice. The
+// observer records finished jobs itself, because workers forget them in a crash.
 
 import { queuePlan } from '../../../src/design/plan.ts'
 import { markField } from '../parts/epochs.ts'
@@ -10,15 +10,15 @@ import { idOf, queueOf, queuePlaceOf, queuesOf as queuesIn } from '../protocol/q
 import type { NodeView, Report, WorldView } from '../system.ts'
 
 export interface JobsSeen {
-  /** Jobs that a worker has finished. */
+  /** A bitset of the jobs that a worker has finished. */
   readonly finished: number[]
-  /** Those that were deleted before: they are lost unless a worker is still at them. */
+  /** Jobs that were deleted before they were finished. They are lost unless a worker still holds them. */
   early: number[]
-  /** By queue: jobs that were safe on its disk, and how many were deleted. */
+  /** For each queue, the number of jobs synced to its disk and the number deleted. */
   readonly queues: Record<string, { safe: number; done: number }>
-  /** By log: records that were safe on its disk, and by group what it had committed. */
+  /** For each log, the number of records synced to its disk and each group's committed offsets. */
   readonly logs: Record<string, { safe: number; groups: LogDisk['groups'] }>
-  /** By store: jobs that took effect there, and how many did since it started. */
+  /** For each store, the number of jobs applied since it started, and bitmasks of all applied jobs. */
   readonly stores: Record<string, { effects: number; marks: Record<string, number> }>
 }
 
@@ -52,7 +52,7 @@ function afterQueue(seen: JobsSeen, world: WorldView, node: NodeView<'queue'>, r
   if (all !== disk.jobs.length) report.violate('accounted', node.id, disk.jobs.length, all)
 }
 
-/** What a group has committed nobody of it will look at again. */
+/** A committed record is never delivered to that group again, so it counts as deleted. */
 function afterLog(seen: JobsSeen, world: WorldView, node: NodeView<'log'>, report: Report): void {
   const { disk, memory } = node
   seen.logs[node.id] ??= { safe: 0, groups: {} }
@@ -100,7 +100,7 @@ function afterWorker(seen: JobsSeen, { memory }: NodeView<'worker'>): void {
   seen.early = seen.early.filter((job) => !has(seen.finished, job))
 }
 
-/** A job that is not in its queue any more must be at a worker. */
+/** A job that was deleted before it was finished must still be held by a worker. */
 function checkEarly(seen: JobsSeen, world: WorldView, report: Report): void {
   const lost = seen.early.find((job) => !world.nodes.some((node) => isAt(node, job)))
   if (lost === undefined) return
@@ -123,7 +123,7 @@ function queuesOf({ nodes }: WorldView): readonly string[] {
   return queuesIn({ group })
 }
 
-/** The user's request behind a job. */
+/** The number of the user's request that created the job. */
 function requestOf(world: WorldView, job: number): number {
   const queues = queuesOf(world)
   const id = queueOf(queues, job)

@@ -1,5 +1,6 @@
-// Is more let in than a limit allows? Each limit has a level that rises with every request let in and sinks at its rate: above its
-// burst, some stretch of time has seen too many. Boxes that share a limit share its level.
+// Checks the rate limit guarantee. Each limit has a leaky-bucket level that rises with every admitted request and
+// drains at the limit's rate. A level above the burst size means that too many requests were admitted in some interval.
+// Servers that share a limit share its level.
 
 import type { LimiterKind } from '../../../src/design/plan.ts'
 import type { NodeId } from '../../../src/kit/index.ts'
@@ -7,12 +8,12 @@ import { MS, S } from '../../../src/kit/index.ts'
 import type { Limits } from '../parts/limits.ts'
 
 export interface Level {
-  /** Who let the latest in: its crash makes a limiter begin again. */
+  /** The node that admitted the latest request. Its crash resets the limiter. */
   node: NodeId
-  /** null after a crash. A switch of algorithm also resets the limiter. */
+  /** Null after a crash. A change of algorithm also resets the limiter. */
   kind: LimiterKind | null
   level: number
-  /** By the clock of that box: no limiter knows a better one. */
+  /** The time of the last update, on the limiter's own clock. */
   atUs: number
 }
 
@@ -22,7 +23,7 @@ export interface Excess {
   readonly burst: number
 }
 
-/** Windows promise less, and are not held to it. */
+/** The algorithms that are checked. Window algorithms give a weaker guarantee. */
 const PROMISING: ReadonlySet<string> = new Set(['bucket', 'gcra', 'leaky'])
 
 /** Counts one request that a node has just admitted, and returns the excess if there is any. */
@@ -35,14 +36,14 @@ export function raise(
   if (latest === null) return null
   const { limit, burst } = latest
   const { kind } = limiters[whose]!
-  // The leaky bucket reads a millisecond clock, as nginx does, so it is judged by that clock.
+  // The leaky bucket uses a millisecond clock, as nginx does, so it is checked against that clock.
   const atUs = kind === 'leaky' ? latest.atUs - (latest.atUs % MS) : latest.atUs
   if (levels[whose]?.kind !== kind) levels[whose] = { node, kind, level: 0, atUs }
   if (!PROMISING.has(latest.limiter)) return null
   const before = levels[whose]
   const level = Math.max(0, before.level - (Math.max(0, atUs - before.atUs) * limit) / S) + 1
   levels[whose] = { node, kind, level, atUs }
-  // One more fits in at the edge of a stretch of time.
+  // Allow one extra request at the boundary of an interval.
   return level > burst + 1.000001 ? { count: Math.ceil(level - burst), limit, burst } : null
 }
 

@@ -1,4 +1,4 @@
-// Sees every box after every event, and says where a promise does not hold. It looks only at the box on which something happened.
+// Checks the guarantees after every event. It inspects only the node on which the event happened.
 
 import { boxPlan } from '../../../src/design/plan.ts'
 import { estimateBytes } from '../ledger/entries.ts'
@@ -15,21 +15,27 @@ import { forget, type Level, raise } from './levels.ts'
 import { type Recovery, recoveryAfter, watched } from './recovery.ts'
 import { afterScaler, type Scaled } from './scaling.ts'
 
-/** What is remembered of a box, beyond what it remembers itself. */
+/** The observer's own state for one server. */
 interface Seen {
   passed: number
   requests: number
   busyUs: number
-  /** The most places of its queue, and of each pool, that there ever were: whoever is in may stay. */
+  /**
+   * The largest size that the queue, and each pool, has ever had. Shrinking one does not evict the requests already in
+   * it.
+   */
   places: number
   pools: number[]
 }
 
 export interface Truth {
   readonly ledger: Ledger
-  /** By node index: the requests that reached it or, for users, that they sent. Unlike a node's own totals, they survive a crash. */
+  /**
+   * For each node, the number of requests that it received or, for users, sent. Unlike a node's own totals, these
+   * survive a crash.
+   */
   readonly requests: number[]
-  /** By node index, likewise: the time that its workers were busy. */
+  /** For each node, the total busy time of its workers. It also survives a crash. */
   readonly busyUs: number[]
   readonly recovery: Record<string, Recovery>
   readonly seen: Record<string, Seen>

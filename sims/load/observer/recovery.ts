@@ -1,25 +1,25 @@
-// Does service come back? Before anything is broken, the share of requests that are answered in time is measured. When all faults
-// have been healed for a while it is measured again, and must be at least half of that. If more people come than before, or
-// the system is another, nothing of the kind is promised.
+// Checks the recovery guarantee. The success rate is measured before the first fault, and again once all faults have
+// been healed for a while. The second rate must be at least half of the first. The guarantee does not apply if the load
+// has grown or the system's configuration has changed.
 
 import { S } from '../../../src/kit/index.ts'
 import type { NodeView, WorldView } from '../system.ts'
 import { burstUsed, type Level } from './levels.ts'
 
-/** Totals of the users at some moment. */
+/** A snapshot of the users' running totals. */
 interface Count {
   readonly atUs: number
   readonly wanted: number
   readonly inTime: number
 }
 
-/** A measurement that is under way: where it began, and what the system could do then. */
+/** A measurement in progress: the totals and the system's configuration at its start. */
 interface Stretch {
   readonly from: Count
   readonly system: string
 }
 
-/** How well a system served how many. */
+/** The success rate that a configuration achieved at a given request rate. */
 interface Baseline {
   readonly share: number
   readonly rate: number
@@ -27,16 +27,19 @@ interface Baseline {
 }
 
 export interface Recovery {
-  /** The last change from outside that was seen. */
+  /** The time of the last external change that was seen. */
   disturbedUs: number
-  /** Where the present measurement began, and what the system could do then. */
+  /** The totals at the start of the current measurement. `system` is the configuration at that time. */
   from: Count
   system: string
-  /** How it was before the first fault; null until something has been broken, or while that is no measure. */
+  /** The baseline before the first fault. Null until the first disturbance, or if there was too little data. */
   before: Baseline | null
-  /** Since the last change; null while a fault is in force. */
+  /** The measurement since the last change, or null while a fault is active. */
   faultless: Stretch | null
-  /** How it was between a change and a fault that came soon after, if all was well: it may have grown since `before`. */
+  /**
+   * The baseline between a change and a fault that followed soon after, if the system was healthy then. The system may
+   * have grown since `before`.
+   */
   lately: Baseline | null
   stage: 'calm' | 'disturbed' | 'measured'
 }
@@ -50,9 +53,9 @@ export interface Failure {
 const MEASURED_US = 3 * S
 /** At low rates the measurement runs longer, or a few requests in flight would look like an outage. */
 const MIN_EXPECTED_SUCCESSES = 10
-/** Over less than this the share means little. */
+/** A success rate measured over less time than this is unreliable. */
 const MIN_CALM_US = 2 * S
-/** A system has shown that it copes with a change when it has answered such a share for so long. */
+/** A system counts as healthy after a change once it has kept this success rate for `COPES_US`. */
 const COPES_SHARE = 0.9
 const COPES_US = 8 * S
 
@@ -69,7 +72,10 @@ export function watched(world: WorldView): Recovery {
   }
 }
 
-/** Sees what has become of the users' requests; gives the failure when service has not come back. */
+/**
+ * Updates the measurement after an event on a users node. Returns the failure if service has not recovered, or else
+ * null.
+ */
 export function recoveryAfter(
   recovery: Recovery,
   world: WorldView,
@@ -133,7 +139,7 @@ function measured(
     // A limiter grants its burst once, so those requests do not show what the system can sustain.
     share: (inTime - from.inTime - burst) / (wanted - from.wanted),
     rate: (wanted - from.wanted) / (atUs - from.atUs),
-    // As it was before the fault, which may have changed what a box can do.
+    // The configuration from before the fault, because the fault may have changed a component's capacity.
     system,
   }
 }
@@ -156,10 +162,10 @@ function judged(recovery: Recovery, world: WorldView, users: NodeView<'users'>):
   return { afterS: Math.round((now.atUs - disturbedUs) / S), inTime, wanted }
 }
 
-/** Chance alone makes a second busier than another. */
+/** The request rate may exceed the baseline's by this factor, to allow for random variation. */
 const MAX_MORE = 1.15
 
-/** Everything that decides what the system can do, but for who comes. */
+/** A key for the system's configuration: all plans except the users' workload. */
 function systemOf({ nodes }: WorldView): string {
   const plans = nodes.map(({ process, plan }) => (process === 'users' ? plan.calls : plan))
   return JSON.stringify(plans)

@@ -1,15 +1,15 @@
-// Does an autoscaler stop servers that it has only just started? It must have wished for fewer during the whole window before.
+// Checks that an autoscaler does not flap: it must not scale down within the stabilization window after scaling up.
 
 import { scalerPlan } from '../../../src/design/plan.ts'
 import type { NodeView, Report, WorldView } from '../system.ts'
 
-/** How many servers it wants, and when it last went up; -1 for never. */
+/** The autoscaler's current server count, and the time of its last scale-up, or -1 if there was none. */
 export interface Scaled {
   servers: number
   upUs: number
 }
 
-/** Its clock may run fast. */
+/** The window may be shorter by this factor, because the autoscaler's clock may run fast. */
 const SHORTEST_WINDOW = 0.9
 
 export function afterScaler(

@@ -1,5 +1,5 @@
-// What only some requests carry from box to box: the key that they are about, whether they write it, and who wants it. The answer
-// brings back what was found. Requests without any of this are as small as if there were none of it.
+// Optional request metadata that is passed from component to component: the key, whether it is written, and the user.
+// The reply carries the value that was found. Requests without metadata omit these fields, so they stay small.
 
 import type { UsersPlan } from '../../../src/design/plan.ts'
 import { firstWhere } from '../../../src/kit/index.ts'
@@ -7,13 +7,16 @@ import type { Ctx } from '../system.ts'
 import { callEpoch, stamp } from './epochs.ts'
 import type { About, Answer, Ask, Why } from './messages.ts'
 
-/** What a key held, and when that was so at the latest, by the clock of the box that knows it. */
+/** A key's version, and a time at which that version is known to have been current, on this node's clock. */
 export interface Found {
   readonly version: number
   readonly asOfUs: number
 }
 
-/** A key and a user for the next request. Each has dice of its own, so that none shifts another's. */
+/**
+ * Draws the key and the user of the next request. Each uses its own random stream, so one draw does not shift the
+ * others.
+ */
 export function drawAbout(
   { box, keys, writes: share, users }: UsersPlan,
   ctx: Pick<Ctx<object>, 'random'>,
@@ -27,7 +30,9 @@ export function drawAbout(
 
 const tables: Record<number, Float64Array> = {}
 
-/** By key: the share of requests for it and all before it. By Zipf's law the second key is asked for half as often as the first. */
+/**
+ * The cumulative Zipf distribution over the keys: the second key is requested half as often as the first, and so on.
+ */
 function sharesOf(keys: number): Float64Array {
   const shares = new Float64Array(keys)
   let sum = 0
@@ -52,11 +57,11 @@ export function isWrite(about: About | null): boolean {
   return about !== null && (about.writes === true || about.job !== undefined)
 }
 
-/** The request, with what it is about. */
+/** Returns the request with its metadata attached. */
 export function askAbout(ask: Ask, about: About | null, nowUs: number): Ask {
   if (about === null) return ask
   const { key, user, job, jobs, tags } = about
-  // Written out, not spread: this happens with every request at every box.
+  // The fields are listed instead of spread because this is a hot path: it runs for every request at every component.
   const { type, n, c, try: nth, size, leftUs } = ask
   const { writes = false } = about
   const asked = key === undefined ? ask : { type, n, c, try: nth, size, leftUs, key, writes, askedUs: nowUs }
@@ -76,7 +81,7 @@ export function replyTo(ask: Ask, why: Why): Answer {
   return stamp({ type: 'Answer', n: ask.n, c: ask.c, why }, callEpoch(ask))
 }
 
-/** A request that is done. */
+/** A completed request. */
 interface Served {
   readonly n: number
   readonly c: number
@@ -84,7 +89,7 @@ interface Served {
   readonly found: Found | null
 }
 
-/** The answer to a request, with what was found for it. */
+/** Builds the reply to a request, including the value found for its key. */
 export function answerTo({ n, c, about, found }: Served, why: Why, nowUs: number): Answer {
   if (about === null || found === null || why !== '') return { type: 'Answer', n, c, why }
   const { key = 0, writes = false, askedUs = nowUs }: Partial<Ask> = about
@@ -92,7 +97,7 @@ export function answerTo({ n, c, about, found }: Served, why: Why, nowUs: number
   return { type: 'Answer', n, c, why, key, writes, askedUs, version, ageUs: nowUs - asOfUs }
 }
 
-/** What an answer says of its key; null if it is about none. */
+/** The key's version according to a reply, or null if the reply carries none. */
 export function foundIn({ version, askedUs, ageUs }: Answer): Found | null {
   if (version === undefined || askedUs === undefined || ageUs === undefined) return null
   return Object.freeze({ version, asOfUs: askedUs - ageUs })

@@ -1,24 +1,25 @@
-// What is to be done later, in order, with one timer for all of it: a node keeps every timer name it ever used.
+// A time-ordered list of scheduled work that shares one timer, because a node retains every timer name that it has ever
+// used.
 
 interface Due {
   readonly atUs: number
 }
 
 export interface Entry extends Due {
-  /** Index of what it is about. */
+  /** The index of the item that the entry refers to. */
   readonly of: number
-  /** Tells kinds of entries apart, where a box has several. */
+  /** The kind of entry, for components that have several kinds. */
   readonly what: number
 }
 
-/** Puts it behind all that are due no later. */
+/** Inserts the entry in time order, after any entries that are due at the same time. */
 export function schedule<T extends Due>(agenda: T[], entry: T): void {
   let at = agenda.length
   while (at > 0 && agenda[at - 1]!.atUs > entry.atUs) at--
   agenda.splice(at, 0, Object.freeze(entry) as T)
 }
 
-/** The next that is due; null when none is. */
+/** Removes and returns the next entry that is due, or null if none is. */
 export function nextDue<T extends Due>(agenda: T[], nowUs: number): T | null {
   return agenda.length > 0 && agenda[0]!.atUs <= nowUs ? agenda.shift()! : null
 }

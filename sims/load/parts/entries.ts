@@ -1,25 +1,25 @@
-// What a cache remembers: values by their versions, for as long as they are valid and as there is room. It also remembers of which
-// version a key is at least, so that an answer that was on its way for long brings no older one back.
+// A cache's entries: versioned values with a TTL and LRU eviction. It also tracks a minimum version (floor) for each
+// key, so that a delayed reply cannot restore an older value.
 
 import type { Found } from './about.ts'
 import { add, countOf, emptyLru, type Lru, remove, slotOf, touch } from './lru.ts'
 
 export interface Entry extends Found {
-  /** How long it took to get it. */
+  /** The time it took to fetch the value. */
   readonly tookUs: number
-  /** Written here, and nowhere else yet. */
+  /** True for a write-back value that has not been flushed to the store. */
   readonly isUnsaved: boolean
 }
 
 export interface Entries {
   order: Lru
-  /** By place. */
+  /** Indexed by LRU slot. */
   list: (Entry | null)[]
-  /** By key: the latest version that was heard of. */
+  /** For each key, the latest written version that the cache knows of. */
   floors: number[]
 }
 
-/** Why a key cannot be answered from here. */
+/** The reason for a cache miss. */
 export type Missing = 'absent' | 'stale' | 'written' | 'longTail'
 
 export function noEntries(): Entries {
@@ -30,13 +30,13 @@ export function floorOf({ floors }: Entries, key: number): number {
   return floors[key] ?? 0
 }
 
-/** A write was heard of: nothing older may be kept. */
+/** Records a write, after which older versions of the key must not be cached. */
 export function raiseFloor(entries: Entries, key: number, version: number): void {
   while (entries.floors.length <= key) entries.floors.push(0)
   if (version > entries.floors[key]!) entries.floors[key] = version
 }
 
-/** What is kept under a key, valid or not. */
+/** The entry for a key, even if it has expired, or null. */
 export function entryOf({ order, list }: Entries, key: number): Entry | null {
   const place = slotOf(order, key)
   return place < 0 ? null : list[place]!
@@ -50,7 +50,10 @@ export function used({ order }: Entries, key: number): void {
   touch(order, slotOf(order, key))
 }
 
-/** Keeps it, as the one used last. Gives the key that had to make room for it; null if none had to. `size` 0: all fit. */
+/**
+ * Stores the entry as the most recently used. Returns the evicted key, or null if none was evicted. A `size` of 0 means
+ * unlimited.
+ */
 export function keep(entries: Entries, key: number, entry: Entry, size: number): number | null {
   const { order, list } = entries
   const known = slotOf(order, key)

@@ -1,15 +1,15 @@
-// Call numbers start over after a crash, and job ids after a queue loses jobs from its disk. An epoch, the time at
-// which the node started, tells the old ones from the new. Epochs travel in `$meta`, outside the fingerprint.
+// Call numbers start over after a crash, and job ids after a queue loses jobs from its disk. An epoch, which is the
+// node's boot time, distinguishes old ids from new ones. Epochs travel in `$meta`, which the fingerprint excludes.
 
 export interface Epochs {
-  /** Of the caller. The response echoes it. */
+  /** The caller's epoch. The response echoes it. */
   readonly call: number
-  /** Of the queue, when it accepted the job. Part of the job's idempotency key. */
+  /** The queue's epoch when it accepted the job. It is part of the job's idempotency key. */
   readonly job: number
 }
 
 export interface Stamped {
-  /** Left out while both epochs are 0. */
+  /** Omitted if both epochs are 0. */
   readonly $meta?: Epochs
 }
 
@@ -25,7 +25,7 @@ export function jobEpoch(value: Stamped | null): number {
   return value?.$meta?.job ?? 0
 }
 
-/** The field in which a store records that it has applied a job. Each holds the marks of 32 jobs. */
+/** The disk field in which a store records that it has applied a job. Each field is a bitmask of 32 jobs. */
 export function markField(job: number, epoch: number): string {
   return epoch === 0 ? `j${job >> 5}` : `j${job >> 5}@${epoch}`
 }

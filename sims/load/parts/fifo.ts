@@ -1,12 +1,12 @@
-// A queue as an array with a moving head, so that neither end costs more as it grows. Items are frozen: a checkpoint of a
-// long queue copies references.
+// A queue stored as an array with a moving head, so that operations at both ends take amortized constant time. Items
+// are frozen, so a checkpoint of a long queue copies only references.
 
 export interface Fifo<T> {
   items: (T | null)[]
   head: number
 }
 
-/** From here on, the part that is over is cut off as soon as it is the larger one. */
+/** The consumed prefix is dropped once it has this many slots and is more than half of the array. */
 const MIN_CUT = 64
 
 export function emptyFifo<T>(): Fifo<T> {
@@ -21,7 +21,7 @@ export function push<T extends object>(fifo: Fifo<T>, item: T): void {
   fifo.items.push(Object.freeze(item) as T)
 }
 
-/** The oldest; the queue must not be empty. */
+/** Removes and returns the oldest item. The queue must not be empty. */
 export function takeOldest<T>(fifo: Fifo<T>): T {
   const item = fifo.items[fifo.head]!
   fifo.items[fifo.head++] = null
@@ -33,7 +33,7 @@ export function takeOldest<T>(fifo: Fifo<T>): T {
   return item
 }
 
-/** The one that came last; the queue must not be empty. */
+/** Removes and returns the newest item. The queue must not be empty. */
 export function takeNewest<T>(fifo: Fifo<T>): T {
   const item = fifo.items.pop()!
   if (fifo.head === fifo.items.length) clear(fifo)

@@ -1,8 +1,8 @@
-// Mixing of 32 bits, for what must look random and be the same wherever it is worked out.
+// 32-bit hash functions, for values that must look random but be identical wherever they are computed.
 
 const TWO_32 = 4294967296
 
-/** The finisher of MurmurHash3: every bit of `x` changes about half of the result. */
+/** The MurmurHash3 finalizer: every bit of `x` flips about half of the result's bits. */
 export function mix(x: number): number {
   let h = x | 0
   h = Math.imul(h ^ (h >>> 16), 0x85ebca6b)
@@ -10,7 +10,7 @@ export function mix(x: number): number {
   return (h ^ (h >>> 16)) >>> 0
 }
 
-/** 32 bits as a number in [0, 1). */
+/** Maps 32 bits to a number in [0, 1). */
 export function unit(bits: number): number {
   return bits / TWO_32
 }

@@ -1,4 +1,5 @@
-// Requests inside a box, by index, so that calls and timers can name them in plain numbers. Places are used again.
+// The requests in progress on a server, stored by slot index so that calls and timers can refer to them by number.
+// Slots are reused.
 
 import type { NodeId } from '../../../src/kit/index.ts'
 import { aboutOf, type Found } from './about.ts'
@@ -8,33 +9,33 @@ import type { About, Ask, Why } from './messages.ts'
 export interface Job {
   readonly n: number
   readonly size: number
-  /** Whom to answer, and by what number; null where it began here. */
+  /** The caller to reply to, or null if the request originated here. `c` is the caller's call number. */
   readonly from: NodeId | null
   readonly c: number
   readonly callEpoch: number
   readonly try: number
-  /** When it was wanted, or came. */
+  /** The time at which the request was created here or arrived. */
   readonly atUs: number
-  /** Nobody waits for it after this; 0 if that is not known. */
+  /** The request's deadline, or 0 if none is known. */
   readonly dueUs: number
-  /** What only some requests carry. */
+  /** Optional request metadata. */
   readonly about: About | null
-  /** Step of calls that it is at, and those of it that are open. */
+  /** The current step of calls. `open` is the number of calls in that step that have not finished. */
   step: number
   open: number
   why: Why
-  /** What was found under its key. */
+  /** The version found for the request's key, or null. */
   found: Found | null
-  /** The bits of the lookaside caches that had its key, and of the inline caches that were down. */
+  /** A bitmask of the lookaside caches that had the key, and of the inline caches that were down. */
   cacheBits: number
-  /** The lookaside caches that wait to be filled. */
+  /** The lookaside caches that missed and still need to be filled. */
   misses: Miss[] | null
 }
 
 export interface Miss {
   readonly call: number
   readonly server: NodeId
-  /** By the cache's clock. */
+  /** The time of the miss, on the cache's clock. */
   readonly missedUs: number
 }
 
@@ -63,18 +64,18 @@ export function removeJob({ list, free }: Jobs, at: number): void {
   free.push(at)
 }
 
-/** A request that begins here. */
+/** Creates a job for a request that originates on this node. */
 export function newJob({ n, size, about, atUs }: Pick<Job, 'n' | 'size' | 'about' | 'atUs'>): Job {
   return made(n, size, about, null, 0, 0, 1, atUs, 0)
 }
 
-/** A request as it came in. */
+/** Creates a job for an incoming request. */
 export function jobOf(ask: Ask, from: NodeId, nowUs: number): Job {
   const dueUs = ask.leftUs === 0 ? 0 : nowUs + ask.leftUs
   return made(ask.n, ask.size, aboutOf(ask), from, ask.c, callEpoch(ask), ask.try, nowUs, dueUs)
 }
 
-/** In one place, so that all have the same shape: boxes handle many thousands a second. */
+/** All jobs are created here so that they share one object shape, because servers handle thousands per second. */
 function made(
   n: number,
   size: number,

@@ -1,5 +1,5 @@
-// How long people waited, counted in classes that are each a seventh wider than the last, so that a minute's worth of answers is a
-// handful of numbers, and a percentile of any stretch of time the difference of two counts.
+// A latency histogram in which each bucket is one seventh wider than the last. Counts are cumulative over time, so the
+// percentiles of any interval follow from the difference of two small snapshots.
 
 import { firstWhere } from '../../../src/kit/index.ts'
 
@@ -7,7 +7,7 @@ const FIRST_US = 100
 const WIDER = 8 / 7
 const CLASSES = 110
 
-/** The upper end of each class, µs: up to four minutes. */
+/** The upper bound of each bucket in µs, up to four minutes. */
 const bounds: readonly number[] = boundsOf()
 
 function boundsOf(): number[] {
@@ -24,7 +24,7 @@ export function classOf(us: number): number {
   return firstWhere(CLASSES - 1, (i) => bounds[i]! >= us)
 }
 
-/** The time within which that share was answered, to a seventh; null where nobody was. */
+/** The latency percentile for `share`, accurate to within one seventh, or null if the histogram is empty. */
 export function percentileUs(counts: ArrayLike<number>, share: number): number | null {
   let all = 0
   for (let i = 0; i < counts.length; i++) all += counts[i]!

@@ -1,4 +1,5 @@
-// The server's side of call/driver.ts: it tells callers whether it leads, and turns their requests away if it does not.
+// The server side of leader discovery: it tells callers whether it is the leader, and redirects their requests if it is
+// not.
 
 import type { NodeId } from '../../../src/kit/index.ts'
 import type { LoadCtx } from '../protocol/call/known.ts'
@@ -6,9 +7,9 @@ import { replyTo } from './about.ts'
 import type { Ask } from './messages.ts'
 
 export interface Leadership {
-  /** In which it can serve as the leader; 0 while it cannot. */
+  /** The term in which this server is the leader, or 0 if it cannot serve as the leader. */
   term: number
-  /** Callers that look for the leader. They are told as soon as this server becomes it. */
+  /** Callers that are looking for the leader. They are notified as soon as this server becomes the leader. */
   listeners: NodeId[]
 }
 

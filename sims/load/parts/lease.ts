@@ -1,4 +1,4 @@
-// What a server knows about the lease of its component. See boxes/elected.ts.
+// A server's view of its component's leader election lease.
 
 import type { BoxPlan } from '../../../src/design/plan.ts'
 import type { LoadCtx } from '../protocol/call/known.ts'
@@ -6,21 +6,24 @@ import { type Leadership, noLeadership } from './leadership.ts'
 import type { Ask } from './messages.ts'
 
 export interface Lease extends Leadership {
-  /** The latest stored value (-1: unknown), and since when it has been known. Modulo the server count, it is the holder. */
+  /**
+   * The latest stored lease value, or -1 if unknown. Modulo the server count, it is the holder's index. `seenUs` is
+   * when this value was first seen.
+   */
   seen: number
   seenUs: number
-  /** The highest value that it has seen or proposed. */
+  /** The highest value that this server has seen or proposed. */
   highest: number
   proposed: number
   proposedUs: number
   validUntilUs: number
-  /** Of its current or last term. */
+  /** The fencing token of this server's current or last term. */
   token: number
-  /** Calls to the database for the lease. They are not requests. */
+  /** The number of database calls made for the lease. They do not count as requests. */
   calls: number
 }
 
-/** Servers try in their order, so the first one normally wins the first election. */
+/** Servers make their first attempt this far apart, so the first server normally wins the first election. */
 const STAGGER_US = 100_000
 
 export function startLease({ election }: BoxPlan, ctx: LoadCtx): Lease {

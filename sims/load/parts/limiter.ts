@@ -1,33 +1,33 @@
-// How many requests are let in, by the exact rules of those who are in use: Envoy's token bucket, the generic cell rate algorithm,
-// nginx's leaky bucket, and windows that are fixed, sliding or kept as a log. Each is a function of what it remembers and of
-// the time, so that it can be tried decision by decision.
+// Rate limiting algorithms that follow real implementations exactly: Envoy's token bucket, the generic cell rate
+// algorithm (GCRA), nginx's leaky bucket, fixed window, sliding window and sliding log. Each depends only on its state
+// and the time, so it can be tested one decision at a time.
 
 import type { LimiterKind } from '../../../src/design/plan.ts'
 import { MS, S } from '../../../src/kit/index.ts'
 
 export interface LimitRule {
   readonly limiter: LimiterKind
-  /** Requests a second. */
+  /** Requests per second. */
   readonly limit: number
-  /** So many at once. */
+  /** The maximum burst size, in requests. */
   readonly burst: number
-  /** A leaky bucket makes those wait that are over the rate, but for so many. None when left out. */
+  /** For a leaky bucket, the number of excess requests that pass without delay. Defaults to 0. */
   readonly undelayed?: number
 }
 
-/** What a limiter remembers: numbers whose meaning depends on its kind. */
+/** A limiter's state. The meaning of each field depends on the algorithm. */
 export interface Limiter {
-  /** Tokens, theoretical arrival time, excess, or the count of the window. */
+  /** The token count, the theoretical arrival time, the excess, or the current window's count. */
   value: number
-  /** When that was so; -1 before the first request. */
+  /** The time or window that `value` refers to, or -1 before the first request. */
   atUs: number
-  /** Count of the window before. */
+  /** The previous window's count. */
   before: number
-  /** Times of those let in, for the log alone. */
+  /** The times of admitted requests. Used only by the sliding log. */
   log: number[]
 }
 
-/** Refused, or let in after so many µs. */
+/** The delay in µs after which a request is admitted, or 'refused'. */
 export type Decision = number | 'refused'
 
 export function freshLimiter(): Limiter {
@@ -42,7 +42,7 @@ type Kind = (limiter: Limiter, rule: LimitRule, nowUs: number) => Decision
 
 const KINDS: Readonly<Record<LimiterKind, Kind>> = { bucket, gcra, leaky, fixed, sliding, log }
 
-/** It starts full. One token comes each interval, whole, and never more than fit. */
+/** The bucket starts full and gains one whole token per interval, up to the burst size. */
 function bucket(limiter: Limiter, { limit, burst }: LimitRule, nowUs: number): Decision {
   const everyUs = S / limit
   if (limiter.atUs < 0) Object.assign(limiter, { value: burst, atUs: nowUs })
@@ -54,7 +54,7 @@ function bucket(limiter: Limiter, { limit, burst }: LimitRule, nowUs: number): D
   return 0
 }
 
-/** One number, the theoretical arrival time. A refusal changes nothing. */
+/** GCRA stores only the theoretical arrival time. A rejection leaves it unchanged. */
 function gcra(limiter: Limiter, { limit, burst }: LimitRule, nowUs: number): Decision {
   const everyUs = S / limit
   const nextUs = Math.max(limiter.value, nowUs) + everyUs
@@ -63,7 +63,10 @@ function gcra(limiter: Limiter, { limit, burst }: LimitRule, nowUs: number): Dec
   return 0
 }
 
-/** nginx counts in thousandths of a request and whole milliseconds. What is over the rate waits; what is over the burst is refused. */
+/**
+ * nginx counts in thousandths of a request and in whole milliseconds. Requests over the rate are delayed, and requests
+ * over the burst size are rejected.
+ */
 function leaky(limiter: Limiter, { limit, burst, undelayed = 0 }: LimitRule, nowUs: number): Decision {
   const ms = Math.floor(nowUs / MS)
   const isFirst = limiter.atUs < 0
@@ -90,7 +93,7 @@ function fixed(limiter: Limiter, { limit }: LimitRule, nowUs: number): Decision 
   return 0
 }
 
-/** The count of the last window weighs as much as it still reaches into the sliding one. */
+/** The previous window's count is weighted by how much that window overlaps the sliding one. */
 function sliding(limiter: Limiter, { limit }: LimitRule, nowUs: number): Decision {
   const { quota, windowUs } = windowOf(limit)
   const window = Math.floor(nowUs / windowUs)
@@ -104,7 +107,7 @@ function sliding(limiter: Limiter, { limit }: LimitRule, nowUs: number): Decisio
   return 0
 }
 
-/** Every one let in during the latest window is remembered. */
+/** The sliding log stores the time of every request admitted during the last window. */
 function log(limiter: Limiter, { limit }: LimitRule, nowUs: number): Decision {
   const { quota, windowUs } = windowOf(limit)
   while (limiter.log.length > 0 && limiter.log[0]! <= nowUs - windowUs) limiter.log.shift()

@@ -1,5 +1,5 @@
-// Whom a box lets in: with one limiter for all, or one for each user. A box can also count for several others, so that one limit
-// holds for all of them together.
+// A server's rate limits: one limiter for all requests, or one per user. A server can also count for several others, so
+// that they share one limit.
 
 import type { BoxPlan, LimiterKind } from '../../../src/design/plan.ts'
 import type { NodeId } from '../../../src/kit/index.ts'
@@ -7,17 +7,19 @@ import { admit, type Decision, freshLimiter, type Limiter, type LimitRule } from
 import type { About } from './messages.ts'
 
 export interface Limits {
-  /** By whom they are for. */
+  /** The limiters, by limit key. */
   limiters: Record<string, Limiter & { readonly kind: LimiterKind }>
-  /** How many were let in. */
+  /** The number of requests admitted. */
   passed: number
-  /** The latest of them: whose limit it was, by what rule, and when, by the clock of this box. */
+  /** The latest admission: its limit key, its rule, and its time on this server's clock. */
   latest: (LimitRule & { readonly whose: string; readonly atUs: number }) | null
-  /** Whose limit each request admitted at that instant fell under. A consumer admits several records in one event. */
+  /**
+   * The limit key of each request admitted at the time of `latest`. A consumer can admit several records in one event.
+   */
   batch: string[]
 }
 
-/** What a gateway has counted by somebody else. */
+/** A gateway's request to a shared counter: the rule and the limit key (`whose`). */
 export interface Counted extends LimitRule {
   readonly whose: string
 }
@@ -26,7 +28,10 @@ export function noLimits(): Limits {
   return { limiters: {}, passed: 0, latest: null, batch: [] }
 }
 
-/** Refused, or let in after so many µs. `byClock`: whatever its rule is, it begins to count again each second. */
+/**
+ * Applies the rate limit for the key `whose`, and returns the delay in µs or 'refused'. With `byClock`, a fixed window
+ * is used regardless of the rule.
+ */
 export function letIn(
   limits: Limits,
   whose: string,
@@ -47,24 +52,27 @@ export function letIn(
   return decision
 }
 
-/** Somebody else counts what comes to this box and its like. */
+/** True if this component's rate limit is counted in a shared store. */
 export function isCountedElsewhere({ calls }: BoxPlan): boolean {
   for (const box in calls) if (calls[box]!.counts) return true
   return false
 }
 
-/** Whose limit a request falls under: that of `who` counts, or that of one user there. Without a name, whoever sends it is the user. */
+/**
+ * The limit key of a request: `who`, or one key per user at `who`. If the request names no user, its sender is the
+ * user.
+ */
 export function whoseLimit(who: string, { byUser }: BoxPlan, about: About | null, from: NodeId): string {
   return byUser ? `${about?.user ?? from} at ${who}` : who
 }
 
-/** What a gateway says to the box that counts for it. */
+/** The fields that a gateway sends to its shared counter. */
 export function toCount(plan: BoxPlan, about: About | null, from: NodeId): Counted {
   const { box, limit, burst, limiter } = plan
   return { whose: whoseLimit(box, plan, about, from), limit, burst, limiter }
 }
 
-/** What is to be counted for a request; null if it is no request for that. */
+/** The limit that a request asks to have counted, or null if it is not a request to a shared counter. */
 export function countedIn({ whose, limit, burst, limiter }: About): Counted | null {
   return whose === undefined || limit === undefined || burst === undefined || limiter === undefined
     ? null

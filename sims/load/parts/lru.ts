@@ -1,10 +1,10 @@
-// The order in which keys were last used, exactly, as a list linked in both directions. Everything is in lists of numbers: a
-// checkpoint copies them quickly, and no key costs an object.
+// Exact LRU order, as a doubly linked list. It is stored in arrays of numbers, so checkpoints copy it quickly and keys
+// need no objects.
 
 export interface Lru {
-  /** By key: its place; -1 where it has none. */
+  /** The slot of each key, or -1 if it has none. */
   places: number[]
-  /** By place: its key, and the places of those used just after and just before it. */
+  /** Indexed by slot: the key, and the slots of the next newer and next older keys. */
   keys: number[]
   newer: number[]
   older: number[]
@@ -23,19 +23,19 @@ export function countOf({ keys, free }: Lru): number {
   return keys.length - free.length
 }
 
-/** -1 where it has none. */
+/** The key's slot, or -1 if it has none. */
 export function slotOf({ places }: Lru, key: number): number {
   return places[key] ?? NONE
 }
 
-/** It was used just now. */
+/** Marks the slot as the most recently used. */
 export function touch(lru: Lru, place: number): void {
   if (lru.newest === place) return
   unlink(lru, place)
   linkFirst(lru, place)
 }
 
-/** Gives a place to a key that has none. */
+/** Adds a key that is not yet present, and returns its slot. */
 export function add(lru: Lru, key: number): number {
   const place = lru.free.pop() ?? lru.keys.length
   while (lru.places.length <= key) lru.places.push(NONE)

@@ -1,10 +1,10 @@
-// A set of small whole numbers as plain data, one bit for each: what has been there before is known at once, and copied in no time.
+// A bitset of small integers as plain data, which is fast to query and to copy.
 
 export function isMarked(word: number, n: number): boolean {
   return ((word >>> (n & 31)) & 1) === 1
 }
 
-/** The word with the mark for that number. */
+/** The word with the bit for `n` set. */
 export function marked(word: number, n: number): number {
   return word | (1 << (n & 31))
 }

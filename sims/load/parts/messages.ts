@@ -1,4 +1,5 @@
-// What boxes say to each other. One request is followed through all of them by its number, which every message carries.
+// The messages between components. Every message of a request carries its number, so the request can be traced through
+// all components.
 
 import type { LimiterKind } from '../../../src/design/plan.ts'
 import type { LogMessage } from '../protocol/queue/logMessages.ts'
@@ -8,75 +9,75 @@ import type { Stamped } from './epochs.ts'
 
 /** Why a request was not served. */
 export type Why =
-  /** It was. */
+  /** No error: the request was served. */
   | ''
-  /** The limiter let no more in. */
+  /** The rate limiter rejected the request. */
   | 'limit'
-  /** No place in the queue. */
+  /** The queue was full. */
   | 'full'
-  /** Whoever asked had given up before its turn came. */
+  /** The request's deadline passed before it could be served. */
   | 'expired'
-  /** The box failed at it. */
+  /** The server failed to process the request. */
   | 'error'
-  /** No answer in time from somebody whom it had to ask. */
+  /** A downstream call timed out. */
   | 'timeout'
-  /** The breaker is open. */
+  /** The circuit breaker is open. */
   | 'open'
-  /** The pool for such calls is used up. */
+  /** The connection pool is exhausted. */
   | 'pool'
-  /** Nobody is there to be asked. */
+  /** No server is available. */
   | 'nobody'
   /** The server is switched off. */
   | 'off'
-  /** The server is not the leader. The caller's driver looks for the one that is. */
+  /** The server is not the leader. The caller's driver then looks for the leader. */
   | 'moved'
   | 'noLeader'
   | 'noQuorum'
   /** The database has seen a higher fencing token. */
   | 'fenced'
 
-/** Passed on unchanged from call to call. */
+/** Request tags, which are passed on unchanged from call to call. */
 export interface Tags {
-  /** Tells apart the jobs that one request leads to. Unlike a job id, it stays the same if the request is retried. */
+  /** Distinguishes the jobs that one request creates. Unlike a job id, it stays the same if the request is retried. */
   readonly lineage?: number
   readonly fence?: { readonly name: string; readonly token: number }
   /** A compare-and-set. The response carries the value that is stored afterwards. */
   readonly swap?: { readonly name: string; readonly expected: number; readonly next: number }
 }
 
-/** What only some requests carry. */
+/** Optional request metadata. */
 export interface About extends Stamped {
-  /** From 1, the key that is asked for most. */
+  /** Keys are numbered by popularity, starting at 1. */
   readonly key?: number
   readonly writes?: boolean
-  /** One of many users; left out where they are not told apart. */
+  /** The user who sent the request. Omitted if users are not distinguished. */
   readonly user?: string
-  // Of a gateway that lets another box count: whose limit is to be counted, and by what rule.
+  // In a request to a shared rate limit counter: the limit key and the rule to apply.
   readonly whose?: string
   readonly limit?: number
   readonly burst?: number
   readonly limiter?: LimiterKind
-  /** In a queue it becomes so many jobs; one where that is left out. */
+  /** The number of jobs that the request creates in a queue. Defaults to 1. */
   readonly jobs?: number
-  /** The job of a queue that it is done for: it takes effect only once. */
+  /** The id of the queue job that the request belongs to, used for deduplication. */
   readonly job?: number
   readonly tags?: Tags
-  /** To a replicated database: the caller's connection. Together with `c` it identifies a write that is sent again. */
+  /** In a request to a replicated database: the caller's connection. Together with `c` it identifies a resent write. */
   readonly connection?: number
 }
 
 export interface Ask extends About {
   readonly type: 'Ask'
-  /** Number of the user's request: the same in every box, and in every try. */
+  /** The number of the user's request. It is the same in every component and every attempt. */
   readonly n: number
-  /** By this number the answer finds who asked. */
+  /** The call number, which matches the reply to the call. */
   readonly c: number
   readonly try: number
-  /** 32 random bits: how heavy the request is, wherever it is served. */
+  /** 32 random bits that determine the request's service time, wherever it is served. */
   readonly size: number
-  /** After so long nobody waits for the answer any more; 0 if that is not said. */
+  /** The time left until the request's deadline, or 0 if no deadline is propagated. */
   readonly leftUs: number
-  /** Where it is about a key: when it was asked, by the clock of who asks. The answer brings that back. */
+  /** For a request with a key: the send time on the caller's clock. The reply echoes it. */
   readonly askedUs?: number
 }
 
@@ -85,19 +86,19 @@ export interface Answer extends Stamped {
   readonly n: number
   readonly c: number
   readonly why: Why
-  // Of a request that was about a key:
+  // Set only in replies to requests with a key.
   readonly key?: number
   readonly writes?: boolean
   readonly askedUs?: number
-  /** What it holds, or was written. */
+  /** The version that was read or written. */
   readonly version?: number
-  /** So long ago that was still so. */
+  /** The age of the value: how long ago this version was known to be current. */
   readonly ageUs?: number
-  /** From a lookaside cache that lacks the key: the time of the miss, by its clock. */
+  /** Set by a lookaside cache on a miss: the time of the miss, on the cache's clock. */
   readonly missedUs?: number
 }
 
-/** "Are you well?" It waits its turn like a request. */
+/** A health check. It waits in the queue like a request. */
 export interface Check {
   readonly type: 'Check'
   readonly round: number
@@ -115,11 +116,11 @@ export interface Probe {
 
 export interface Role {
   readonly type: 'Role'
-  /** In which the sender leads; 0 if it does not. */
+  /** The term in which the sender is the leader, or 0 if it is not the leader. */
   readonly term: number
 }
 
-/** A key has been written: older values of it are wrong now. */
+/** Tells a cache that a key has been written, so older versions are stale. */
 export interface Invalidate {
   readonly type: 'Invalidate'
   readonly key: number

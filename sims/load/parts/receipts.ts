@@ -1,4 +1,5 @@
-// What a node did with requests in its latest event, left in its memory for the observer. No handler reads it.
+// Receipts record what a node did with requests in its latest event. They are stored in its memory for the observer,
+// and no handler reads them.
 
 import type { NodeId } from '../../../src/kit/index.ts'
 import type { Ctx } from '../system.ts'
@@ -12,7 +13,7 @@ export interface RequestId {
 
 export interface Delivery extends RequestId {
   readonly from: NodeId
-  /** The queue job it is done for; 0 for none. */
+  /** The id of the queue job that the request belongs to, or 0 for none. */
   readonly job: number
 }
 
@@ -47,7 +48,7 @@ export interface Proposal extends Omit<Extract<DataReceipt, { kind: 'stored' }>,
 }
 
 export interface Receipts<Receipt = DataReceipt> {
-  /** Since the node started. */
+  /** The number of receipts since the node started. */
   total: number
   atUs: number
   latest: Receipt[]

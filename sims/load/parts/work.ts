@@ -1,5 +1,5 @@
-// What takes time: workers, and how long a request keeps one busy. A heavy request is heavy wherever it is served and whenever it
-// is tried again; a part of it is luck.
+// The worker pool and service times. A request's service time derives from the request itself, so a slow request is
+// slow on every server and every retry. The `luck` option resamples it for a share of requests.
 
 import type { WorkPlan } from '../../../src/design/plan.ts'
 import { ln } from '../../../src/kit/index.ts'
@@ -7,11 +7,11 @@ import type { Ctx, Timer } from '../system.ts'
 import { hashOf, mix, unit } from './hash.ts'
 
 export interface Workers {
-  /** By worker: the index of its job; -1 for none. */
+  /** The index of each worker's job, or -1 if the worker is idle. */
   jobs: number[]
   idle: number[]
   busy: number
-  /** Time that workers were busy, up to `sinceUs`. */
+  /** The total busy time of all workers, up to `sinceUs`. */
   busyUs: number
   sinceUs: number
 }
@@ -21,18 +21,18 @@ export function hire(workers: number): Workers {
   return { jobs: all.map(() => -1), idle: all.reverse(), busy: 0, busyUs: 0, sinceUs: 0 }
 }
 
-/** There are more workers now, or fewer: those who are at work finish it. */
+/** Changes the number of workers. Removed workers finish their current job first. */
 export function rehire(workers: Workers, count: number): void {
   while (workers.jobs.length < count) workers.jobs.push(-1)
   workers.idle = workers.jobs.flatMap((job, i) => (job < 0 && i < count ? [i] : [])).reverse()
 }
 
-/** Time that workers were busy until now. */
+/** The total busy time of all workers, up to `nowUs`. */
 export function busyUsAt({ busy, busyUs, sinceUs }: Workers, nowUs: number): number {
   return busyUs + busy * (nowUs - sinceUs)
 }
 
-/** An idle worker takes the job; there must be one. */
+/** Assigns the job to an idle worker, which must exist, and returns that worker's index. */
 export function employ(workers: Workers, job: number, nowUs: number): number {
   workers.busyUs = busyUsAt(workers, nowUs)
   workers.sinceUs = nowUs
@@ -42,7 +42,7 @@ export function employ(workers: Workers, job: number, nowUs: number): number {
   return worker
 }
 
-/** Gives the job that it has finished. */
+/** Frees the worker and returns the index of the job that it has finished. */
 export function release(workers: Workers, worker: number, count: number, nowUs: number): number {
   workers.busyUs = busyUsAt(workers, nowUs)
   workers.sinceUs = nowUs
@@ -55,7 +55,7 @@ export function release(workers: Workers, worker: number, count: number, nowUs: 
 
 const names: Timer[] = []
 
-/** One timer for each worker. */
+/** The name of a worker's timer. */
 export function timerOf(worker: number): Timer {
   names[worker] ??= `work ${worker + 1}`
   return names[worker]
@@ -67,7 +67,7 @@ export function workerOf(timer: string): number {
 
 const boxes: Record<string, number> = {}
 
-/** What is heavy for one box need not be heavy for another. */
+/** The request's service time quantile in [0, 1). It is independent for each component. */
 function heaviness(size: number, box: string): number {
   boxes[box] ??= hashOf(box)
   return unit(mix(size ^ boxes[box]))

@@ -1,4 +1,4 @@
-// Which requests there are to be looked at: those that ended in the last second, and the latest that began.
+// Finds the requests that can be inspected: those that ended in the last second, and the most recently started one.
 
 import type { NodeId, RequestLook } from '../../../src/kit/index.ts'
 import type { Why } from '../parts/messages.ts'
@@ -13,11 +13,11 @@ interface Ended {
   readonly n: number
   readonly endedUs: number
   readonly why: Why
-  /** null where only its first message tells. */
+  /** The request's start time, or null until it has been read from the request's first message. */
   wantedUs: number | null
 }
 
-/** All that were answered or given up in the last second, in the order of their ends. */
+/** All requests that succeeded or failed in the last second, in the order in which they ended. */
 export function endedLately(look: RequestLook): readonly Request[] {
   const { trace, view } = look
   const ended = endsSince(look, trace.rowAt(view.nowUs - LATELY_US) + 1)
@@ -56,7 +56,7 @@ function endsSince({ trace, row: last, view }: RequestLook, first: number): Map<
     if (isLate || trace.kind(row) !== 'deliver' || trace.label(row) !== 'Answer') continue
     const n = trace.numberIn(trace.message(row), 'n')
     const key = keyOf(users, n)
-    // Whoever asks several boxes is answered when the last of them has answered.
+    // A request with several calls ends with the last reply.
     if (!isOpen.has(key) && ended.get(key)?.endedUs !== endedUs)
       ended.set(key, { users, n, endedUs, why: '', wantedUs: null })
   }
@@ -67,7 +67,7 @@ function openOf({ jobs }: UsersMemory): readonly number[] {
   return jobs.list.flatMap((job) => (job === null ? [] : job.n))
 }
 
-/** The first message of an answered request was sent when it was wanted. */
+/** Sets the start time of each successful request to the send time of its first message. */
 function findBeginnings({ trace, row, view }: RequestLook, ended: ReadonlyMap<string, Ended>): void {
   let missing = [...ended.values()].filter(({ wantedUs }) => wantedUs === null).length
   for (let id = trace.firstSentFrom(row + 1) - 1; id >= 0 && missing > 0; id--) {
@@ -80,7 +80,7 @@ function findBeginnings({ trace, row, view }: RequestLook, ended: ReadonlyMap<st
   }
 }
 
-/** By its number; without one, the latest. */
+/** The request with this number, or the latest request if `number` is null. */
 export function requestOf(look: RequestLook, number: number | null): Request | null {
   const { trace, row, view } = look
   for (let id = trace.firstSentFrom(row + 1) - 1; id >= 0; id--) {

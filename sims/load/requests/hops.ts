@@ -1,5 +1,5 @@
-// The way of requests through the boxes, put together from the messages that carry their number: who asked whom, how long it waited
-// there, and when it was worked on.
+// Reconstructs the path of each request from the messages that carry its number: which node called which, how long the
+// request was queued, and when it was processed.
 
 import type { Message, NodeId, RequestLook, Stretch, Trace } from '../../../src/kit/index.ts'
 import type { Answer, Ask, Why } from '../parts/messages.ts'
@@ -8,7 +8,7 @@ import type { ServiceMemory } from '../protocol/components/service.ts'
 import type { JobDone, QueueMessage } from '../protocol/queue/messages.ts'
 import { readNote } from '../view/words.ts'
 
-/** One box asked another, or a queue gave somebody a job. */
+/** One call from a node to another, or one job delivery from a queue. */
 export interface Hop {
   readonly from: NodeId
   readonly node: NodeId
@@ -16,12 +16,12 @@ export interface Hop {
   readonly sentUs: number
   readonly arrivedUs: number | null
   answer: { readonly sentUs: number; readonly arrivedUs: number | null; readonly why: Why } | null
-  /** When who asked would wait no longer. */
+  /** The time at which the caller stopped waiting, or null. */
   goneUs: number | null
   works: Stretch | null
-  /** When a replicated database had processed it and began to wait for other replicas. */
+  /** The time at which a replicated database finished processing the request and began to wait for its replicas. */
   submittedUs: number | null
-  /** Whom it had to ask in turn. */
+  /** The downstream calls made for this hop. */
   readonly asks: Hop[]
 }
 
@@ -30,15 +30,15 @@ export interface Request {
   readonly n: number
   readonly wantedUs: number
   endedUs: number | null
-  /** Why it failed; '' for an answered or an open one. */
+  /** The failure reason, or '' if the request succeeded or is still pending. */
   why: Why
-  /** Known from its first message on. */
+  /** Null until the request's first message has been seen. */
   size: number | null
-  /** All, in the order in which they began; the tries of the user are those that it sent. */
+  /** All hops, in the order in which they began. Those sent by `users` are the user's attempts. */
   readonly hops: Hop[]
 }
 
-/** Adds to each request all that the boxes said about it until the moment on show. */
+/** Adds to each request all of its hops up to the playhead. */
 export function followAll(look: RequestLook, requests: readonly Request[]): void {
   const { trace, row } = look
   const byNumber = new Map<number, Request[]>()
@@ -58,7 +58,7 @@ type Said = Ask | Answer | Extract<QueueMessage, { type: 'Job' }> | JobDone | Me
 function add({ trace, row, view }: RequestLook, id: number, same: readonly Request[]): void {
   const { from, to, message, sentUs, arrivesUs, endRow } = trace.messageAt(id)
   const m = message as Said
-  // A box that hangs has it all the same, and lets it wait.
+  // A message to a hung server is not lost: it arrives and waits there.
   const isLost = endRow >= 0 && endRow <= row && trace.isLost(id)
   const arrivedUs = isLost || arrivesUs > view.nowUs ? null : arrivesUs
   if ('size' in m) {
@@ -91,7 +91,10 @@ function add({ trace, row, view }: RequestLook, id: number, same: readonly Reque
   }
 }
 
-/** Several crowds of users each count for themselves: what tells their requests apart is how heavy they are. */
+/**
+ * Each group of users numbers its requests separately, so the random `size` distinguishes requests with the same
+ * number.
+ */
 function isAbout({ users, size: known }: Request, from: NodeId, size: number): boolean {
   return known === null ? from === users : known === size
 }
@@ -101,7 +104,10 @@ function isAnswerTo(m: Said, from: NodeId, to: NodeId, { node, from: asker, ask,
   return 'c' in m ? 'c' in ask && ask.c === m.c : 'job' in m && 'job' in ask && ask.job === m.job
 }
 
-/** On whose behalf it was sent: the latest try that is at the sender. A second try is the second in all boxes behind. */
+/**
+ * The hop that caused this one: the latest attempt that is open at the sender. Attempt numbers propagate downstream, so
+ * one with the same number is preferred.
+ */
 function parentOf({ from, ask, sentUs }: Hop, { users, hops }: Request): Hop | null {
   if (from === users) return null
   const there = hops.filter(
@@ -111,13 +117,16 @@ function parentOf({ from, ask, sentUs }: Hop, { users, hops }: Request): Hop | n
   return there.findLast(({ ask: its }) => its.try === ask.try) ?? there.at(-1) ?? null
 }
 
-/** What a worker sends when it has finished: its timer was set when it began. */
+/**
+ * The processing interval that ended at `row`, or null if that row is not a worker's timer. The timer was set when
+ * processing began.
+ */
 function workBefore(trace: Trace, row: number): Stretch | null {
   if (trace.kind(row) !== 'timer' || !trace.label(row).startsWith('work ')) return null
   return { fromUs: trace.atUs(trace.cause(row)), untilUs: trace.atUs(row) }
 }
 
-/** Whoever is still at it at the moment on show. */
+/** The processing interval of a hop that a worker is still processing at the playhead, or null. */
 function worksNow({ view }: RequestLook, { node, ask, answer, arrivedUs, asks }: Hop): Stretch | null {
   const box = view.nodes.find(({ id }) => id === node)
   const memory: ServiceMemory | null = box?.memory ?? null
@@ -130,7 +139,7 @@ function worksNow({ view }: RequestLook, { node, ask, answer, arrivedUs, asks }:
   return worker < 0 || timer === undefined ? null : { fromUs: timer.setUs, untilUs: null }
 }
 
-/** Notes say who would not wait any longer, and when a database turned to its replicas. */
+/** Reads from a row's notes when callers stopped waiting, and when a database began to wait for its replicas. */
 function readNotes({ trace }: RequestLook, row: number, byNumber: ReadonlyMap<number, Request[]>): void {
   const end = trace.notesFrom(row + 1)
   for (let i = trace.notesFrom(row); i < end; i++) {

@@ -1,4 +1,5 @@
-// One request as it went through the boxes, where the time of all of them goes, and why the slowest take so long.
+// Request tracing: the path of one request, the latency breakdown of recent requests, and why the slowest ones are
+// slow.
 
 import { boxPlan } from '../../../src/design/plan.ts'
 import {
@@ -48,7 +49,7 @@ function bySpeed(ended: readonly Request[]): readonly Request[] {
   return [...ended].sort((a, b) => latencyOf(a) - latencyOf(b) || a.n - b.n)
 }
 
-/** Failures by which somebody was turned away, not kept waiting. */
+/** The failures that are rejections and not timeouts. */
 const REFUSALS: ReadonlySet<string> = new Set(['limit', 'full', 'open', 'pool', 'nobody'])
 
 function choose(look: RequestLook, ended: readonly Request[], which: WhichRequest): Request | null {
@@ -66,7 +67,7 @@ function choose(look: RequestLook, ended: readonly Request[], which: WhichReques
   }
 }
 
-// The picture of one.
+// The picture of a single request.
 
 function pictureOf({ n, users, wantedUs, endedUs, why, hops }: Request): RequestPicture {
   const tries = hops.filter(({ from }) => from === users)
@@ -84,7 +85,7 @@ function pictureOf({ n, users, wantedUs, endedUs, why, hops }: Request): Request
   }
 }
 
-/** With all whom it had to ask. `endedUs`: from then on nobody waits for any of it. */
+/** The stops of a hop and all of its downstream calls. `endedUs` is when the upstream caller stopped waiting. */
 function stopsOf(hop: Hop, endedUs: number | null): readonly RequestStop[] {
   const { node, sentUs, arrivedUs, answer, works, asks } = hop
   const goneUs = earliest(hop.goneUs, answer?.arrivedUs == null ? endedUs : null)
@@ -106,7 +107,7 @@ function earliest(a: number | null, b: number | null): number | null {
   return a === null ? b : b === null ? a : Math.min(a, b)
 }
 
-// Where the time goes.
+// The latency breakdown.
 
 function sharesOf(look: RequestLook, all: readonly Request[]): readonly TimeShare[] {
   const parts = all.flatMap((request) => partsOf(request, look.view.nowUs))

@@ -1,11 +1,11 @@
-// Where the time went that a user waited: every moment of it belongs to one thing. Of calls that were made at once the last to end
-// counts, as the others held nobody up.
+// Breaks down a request's latency, attributing every moment to exactly one cause. Of parallel calls only the last to
+// end counts, because it is on the critical path.
 
 import type { Hop, Request } from './hops.ts'
 
 export interface Part {
   readonly what: 'way' | 'waits' | 'works' | 'replicates' | 'between'
-  /** The node where that was. */
+  /** The node at which the time was spent. */
   readonly node: string
   readonly fromUs: number
   readonly untilUs: number
@@ -16,7 +16,7 @@ export function partsOf({ users, hops, wantedUs, endedUs }: Request, nowUs: numb
   return during(tries, users, wantedUs, endedUs ?? nowUs)
 }
 
-/** While a box waits for others. */
+/** Breaks down an interval in which `node` waits for its downstream calls. */
 function during(asks: readonly Hop[], node: string, fromUs: number, untilUs: number): readonly Part[] {
   const parts: Part[] = []
   let us = fromUs
@@ -38,7 +38,7 @@ function during(asks: readonly Hop[], node: string, fromUs: number, untilUs: num
   return parts
 }
 
-/** For who asked. */
+/** The time at which the hop ended from the caller's point of view, or infinity if it is still open. */
 function endOf({ answer, goneUs }: Hop): number {
   return Math.min(answer?.arrivedUs ?? Number.POSITIVE_INFINITY, goneUs ?? Number.POSITIVE_INFINITY)
 }

@@ -1,4 +1,4 @@
-// All stories of load, in the order in which they are best played. Each area has a folder and a list of its own.
+// All load lessons, in the recommended order.
 
 import type { Scenario } from '../system.ts'
 import { architecture } from './architecture/index.ts'

@@ -1,4 +1,4 @@
-// What stories of load tell and claim is counted between two moments of their run.
+// Helpers for the load lessons, whose captions and claims use measurements between two times of a run.
 
 import type { Intervention, Plan, Row, Scalar, ToldMoment } from '../../../src/kit/index.ts'
 import { asProcess, S } from '../../../src/kit/index.ts'
@@ -8,17 +8,17 @@ import { busyUsAt } from '../parts/work.ts'
 import type { ServiceMemory } from '../protocol/components/service.ts'
 import type { LoadSystem, NodeView, ProcessName, Story } from '../system.ts'
 
-/** What became of the requests that ended in a stretch of time. */
+/** The outcomes of the requests that ended in an interval. */
 export interface Answers {
   readonly inTime: number
   readonly failed: number
-  /** Of all of them, those answered in time. */
+  /** The success rate, from 0 to 1. */
   readonly share: number
-  /** From when it was wanted until it was over, on average. */
+  /** The mean latency, including failed requests. */
   readonly meanUs: number
 }
 
-/** null where nobody asked, or users were down. */
+/** Null if no request ended in the interval, the users were down, or the run is too short. */
 export function answers(story: Story, fromS: number, toS: number): Answers | null {
   const [from, to] = ends(story, fromS, toS, (row) => nodeAt(story, 'users', row, 'users').memory)
   if (from === null || to === null) return null
@@ -30,14 +30,14 @@ export function answers(story: Story, fromS: number, toS: number): Answers | nul
     : { inTime, failed, share: inTime / over, meanUs: (to.waitedUs - from.waitedUs) / over }
 }
 
-/** How a box was doing in a stretch of time. */
+/** A server's activity in an interval. */
 export interface Doing {
   readonly came: number
   readonly served: number
   readonly refused: number
-  /** Time that its workers were busy, of all their time. */
+  /** The utilization of its workers, from 0 to 1. */
   readonly busy: number
-  /** At the end. */
+  /** The queue length at the end of the interval. */
   readonly waiting: number
 }
 
@@ -65,7 +65,10 @@ function ends<Memory>(
 
 const seen = new WeakMap<Story, Map<string, NodeView>>()
 
-/** A node after that event. Most is asked several times, and each look at a past moment costs a replay. */
+/**
+ * A node's state after the given row. Results are cached, because most are requested several times and each lookup
+ * costs a replay.
+ */
 export function nodeAt<P extends ProcessName = ProcessName>(
   story: Story,
   id: string,
@@ -80,13 +83,13 @@ export function nodeAt<P extends ProcessName = ProcessName>(
   return asProcess(node, process ?? (node.process as P))
 }
 
-/** null while the server is down. */
+/** The server's memory after the given row, or null while it is down. */
 export function serverAt(story: Story, id: string, row: Row): ServiceMemory | null {
   const node = nodeAt(story, id, row)
   return isServer(node) ? node.memory : null
 }
 
-/** At least, or at most, that share of requests is answered in time. */
+/** True if the success rate in the interval is at least `least`. */
 export function mostAnswered(story: Story, fromS: number, toS: number, least = 0.9): boolean {
   const found = answers(story, fromS, toS)
   return found !== null && found.share >= least
@@ -97,19 +100,19 @@ export function fewAnswered(story: Story, fromS: number, toS: number, most = 0.0
   return found !== null && found.share <= most
 }
 
-// Telling.
+// Story moments.
 
-/** A moment with what its sentence says of it; null where that could not be read off the run. */
+/** A moment with the parameters of its caption, or null if the row or the parameters are missing. */
 export function tells(row: Row | null, node: string, params: readonly Scalar[] | null): ToldMoment | null {
   return row === null || params === null ? null : { row, node, params }
 }
 
-/** Options of a node, as they are after that event. */
+/** A node's plan after the given row. */
 export function planAt<T>(story: Story, node: string, row: Row): T {
   return nodeAt(story, node, row).plan as unknown as T
 }
 
-// Doing.
+// Interventions.
 
 export function plan(
   id: string,
@@ -129,7 +132,7 @@ export function heal(id: string, atS: number, fault: string): Intervention {
   return { id, atUs: atS * S, do: { kind: 'heal', fault } }
 }
 
-/** A rule that the scenario leaves out is in force from then on. */
+/** An intervention that re-enables, from `atS` on, a rule that the scenario disables. */
 export function inForce(rule: LoadSystem['rule'], atS = 0): Intervention {
   return { id: `${rule} in force`, atUs: atS * S, do: { kind: 'rule', rule, broken: false } }
 }

@@ -1,4 +1,4 @@
-// Where people begin with a system of their own. It opens with the smallest one that has something to be learnt from.
+// The starting point for the user's own design. It opens with the smallest system that is still instructive.
 
 import { boxes } from '../../../src/design/legacy/grammar1/nodes.ts'
 import { S } from '../../../src/kit/index.ts'
@@ -7,7 +7,7 @@ import { mostAnswered } from './measure.ts'
 
 const LINE = 'users(100/s) -> api -> db'
 
-/** In another system there may be no users of that name. */
+/** An edited design may have no node named "users". */
 const isWell = (story: Story) =>
   story.nodes.some(({ id }) => id === 'users') && mostAnswered(story, 1, 5, 0.99)
 

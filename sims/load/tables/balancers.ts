@@ -1,5 +1,5 @@
-// What a balancer's choice is worth: measured on runs, beside what is known exactly of queues that share nothing, of two choices
-// among many servers, and of one queue for all.
+// Compares measured latency under each balancing policy with exact results for random routing, for two choices among
+// many servers, and for one shared queue.
 
 import { power, type Table, type TableRow } from '../../../src/kit/index.ts'
 import type { ServiceMemory } from '../protocol/components/service.ts'
@@ -57,7 +57,7 @@ function twoChoices(load: number): number {
   return sum
 }
 
-/** By turns, even a server that fails at once gets no more than its part. */
+/** With round robin, even a server that fails fast gets only its equal share. */
 function turnsRow(): TableRow {
   const faulty: TimedCommand = [0, { kind: 'degrade', name: 'faulty', node: 'api3', plan: { errors: 1 } }]
   const world = bench('users(70/s) -> lb(by turns) -> api*10(1 worker, 100ms)', '1', [faulty])
@@ -67,7 +67,7 @@ function turnsRow(): TableRow {
     label: 'round robin, 1 of 10 fails fast: its share',
     measured: (100 * memoryOf<ServiceMemory>(world, 'api3').came) / came,
     published: 10,
-    // The last turn may not be over.
+    // The last round may be incomplete.
     allowed: 100 / came,
     unit: '%',
   }

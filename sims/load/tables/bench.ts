@@ -1,4 +1,4 @@
-// Boxes from their text, on a network and disks that take no time: what is measured is what the boxes do.
+// Builds a benchmark world from topology text. The network and disks take no time, so only the components are measured.
 
 import { boxes } from '../../../src/design/legacy/grammar1/nodes.ts'
 import { type Command, createWorld, defaultSettings, type World, worldSpec } from '../../../src/kit/index.ts'
@@ -6,7 +6,7 @@ import { sim } from '../sim.ts'
 
 export type TimedCommand = readonly [atUs: number, command: Command]
 
-/** A fault is healed by its place among the commands. */
+/** Each command's intervention id is its index in `commands`, which a heal command refers to. */
 export function bench(
   text: string,
   seed: string,

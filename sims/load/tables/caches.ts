@@ -1,5 +1,5 @@
-// Hit ratios of caches under Zipf's law, and what a hot key does when it expires: measured on runs, beside the characteristic time
-// approximation, which is known to be exact to a fraction of a percent here.
+// Measures cache hit rates under Zipf's law, and the effect of a hot key expiring. Hit rates are compared with the
+// characteristic time approximation, which is accurate to a fraction of a percent here.
 
 import { exp, S, type Table, type TableRow, type World } from '../../../src/kit/index.ts'
 import type { CacheMemory } from '../protocol/components/cache.ts'
@@ -32,19 +32,19 @@ export const caches: Table = {
   },
 }
 
-/** By key: its share of all requests. */
+/** Each key's share of all requests. */
 function shares(): readonly number[] {
   const weights = Array.from({ length: KEYS }, (_, i) => 1 / (i + 1))
   const sum = weights.reduce((total, weight) => total + weight, 0)
   return weights.map((weight) => weight / sum)
 }
 
-/** The share of requests for keys that were asked for within the last `t` requests. */
+/** The share of requests whose key was requested within the previous `t` requests. */
 function seenWithin(t: number): number {
   return shares().reduce((sum, p) => sum + p * (1 - exp(-p * t)), 0)
 }
 
-/** A cache is full of what was asked for within its characteristic time. */
+/** The LRU hit rate by Che's approximation: the cache holds the keys requested within its characteristic time. */
 function lruHits(size: number): number {
   let [low, high] = [0, 100 * KEYS]
   for (let i = 0; i < 60; i++) {
@@ -77,7 +77,7 @@ function lruRow(size: number, seconds: number, allowed: number): TableRow {
   )
 }
 
-/** Around that second, in many runs. */
+/** The hit rate of an initially empty cache around that second, averaged over many runs. */
 function coldRow(second: number, runs: number): TableRow {
   let [hits, reads] = [0, 0]
   for (let run = 1; run <= runs; run++) {
@@ -99,7 +99,10 @@ function percentRow(label: string, measured: number, published: number, allowed:
 
 const FILL_S = 0.5
 
-/** Requests at the store each time that the only key expires. All that come within the time a fill takes are of one expiry. */
+/**
+ * The mean number of store requests per expiry of the only key. Requests within twice the fill time belong to the same
+ * expiry.
+ */
 function stampedeRow(
   label: string,
   option: string,
@@ -107,7 +110,7 @@ function stampedeRow(
   allowed: number,
   expiries: number,
 ): TableRow {
-  // Early refresh begins some four seconds before the end.
+  // Early refresh begins about four seconds before expiry, so it needs a longer TTL.
   const ttlS = option.includes('early') ? 8 : 2
   const text = `users(200/s, 1 key, 5s timeout) -> cache(${ttlS}s${option}, 5s timeout) -> db(always the same, 500ms, 1000 workers)`
   const beta = option.includes('early') ? BETA : 0
@@ -121,7 +124,7 @@ function stampedeRow(
       stampedes++
       sinceS = world.nowUs / S
     }
-    // The first is that of an empty cache.
+    // Skip the initial fill of the empty cache.
     if (stampedes > 0 && stampedes <= expiries) asked++
   }
   return { label, measured: asked / expiries, published, allowed, unit: '' }

@@ -1,4 +1,5 @@
-// Limiters, decision by decision: a gateway that is asked at exact times, beside what the rules of those in use come to.
+// Checks the rate limiters decision by decision: a gateway receives requests at exact times, and the results are
+// compared with the rules of the real implementations.
 
 import type { Table, TableRow } from '../../../src/kit/index.ts'
 import { MS, S } from '../../../src/kit/index.ts'
@@ -46,12 +47,12 @@ function exact(label: string, measured: number, published: number, unit = ''): T
   return { label, measured, published, allowed: 0, unit }
 }
 
-/** A gateway that has been asked at these times, in ms. Its work takes a microsecond. */
+/** A world in which a gateway receives requests at these times, in ms. Its service time is one microsecond. */
 function asked(limiter: string, burst: number, times: readonly number[]) {
   const text = `users(0/s, 10s timeout) -> gate(at most 10/s, ${limiter}, 1us, always the same, 100 workers)`
   return bench(text, '1', [
     [0, { kind: 'plan', name: 'burst', nodes: ['gate'], plan: { burst } }],
-    // All nodes have started when the first one asks.
+    // The extra microsecond lets all nodes start before the first request.
     ...times.map(
       (ms): TimedCommand => [ms * MS + 1, { kind: 'tell', node: 'users', order: { name: 'ask' } }],
     ),
@@ -64,7 +65,7 @@ function passed(limiter: string, burst: number, times: readonly number[]): numbe
   return memoryOf<ServiceMemory>(world, 'gate').limits.passed
 }
 
-/** How long the one that was made to wait longest took. */
+/** The completion time of the most delayed request, in ms. */
 function lastWaitMs(limiter: string, times: readonly number[]): number {
   const world = asked(limiter, 20, times)
   let lastUs = 0

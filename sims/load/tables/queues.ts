@@ -1,4 +1,4 @@
-// How long requests wait in queues: measured on runs, beside what queueing theory says exactly.
+// Compares measured queueing delays with exact results from queueing theory.
 
 import { exp, power, S, type Table, type TableRow, type World } from '../../../src/kit/index.ts'
 import { lengthOf } from '../parts/fifo.ts'
@@ -24,7 +24,7 @@ export const queues: Table = {
   },
 }
 
-/** Workers, and how busy they are. */
+/** The test cases, as pairs of worker count and utilization. */
 const BUSY = [
   [1, 0.75],
   [1, 0.85],
@@ -64,7 +64,7 @@ function* waitRows(workers: number, load: number, count: number): Generator<Tabl
   }
 }
 
-/** That all workers are busy when a request comes. */
+/** The Erlang C formula: the probability that all workers are busy when a request arrives. */
 export function erlangC(workers: number, load: number): number {
   const offered = workers * load
   let [term, sum] = [1, 0]
@@ -75,11 +75,12 @@ export function erlangC(workers: number, load: number): number {
   return term / (1 - load) / (sum + term / (1 - load))
 }
 
-/** The time that only this share of requests exceeds, found by halving. */
+/** The latency that only this share of requests exceeds, found by bisection. */
 function slowest(workers: number, load: number, share: number): number {
   const rate = workers * (1 - load)
   const exceeds = (t: number) =>
-    // Work and wait are both exponential; with equal rates their sum has another form.
+    // Service time and wait are both exponential. If their rates are equal, the distribution of their sum has a
+    // different form.
     rate === 1
       ? exp(-t) * (1 + erlangC(workers, load) * t)
       : exp(-t) + (erlangC(workers, load) / (1 - rate)) * (exp(-rate * t) - exp(-t))
@@ -92,7 +93,7 @@ function slowest(workers: number, load: number, share: number): number {
   return low
 }
 
-/** One worker, a queue with a bound, and a fifth more than it can do. */
+/** The offered load for the bounded queue rows: 20% above the capacity of one worker. */
 const OVERLOAD = 1.2
 
 function* boundRows(places: number, count: number): Generator<TableRow> {
@@ -120,7 +121,7 @@ function* boundRows(places: number, count: number): Generator<TableRow> {
   }
   yield {
     label: `${label}: mean of accepted requests`,
-    // Whoever is refused is told so at once.
+    // Rejected requests take no time, so they are filtered out.
     ...batched(times, (batch) => mean(batch.filter((us) => us > 0)) / WORK_US),
     published: number / (OVERLOAD * (1 - full)),
     unit: '',
@@ -132,7 +133,7 @@ function insideUsers(world: World): number {
   return users === null ? 0 : inside(users.jobs)
 }
 
-/** Over a stretch of time that begins and ends with nobody inside, both sides count the same. */
+/** Little's law holds exactly over an interval that begins and ends with no request in flight. */
 function littleRow(): TableRow {
   const world = bench(`users(85/s, 1000s timeout) -> api(1 worker, ${WORK_US}us, 1000000 places)`, '1')
   let [area, sinceUs, people] = [0, 0, 0]

@@ -1,4 +1,4 @@
-// What retries cost and bring: measured on runs, beside arithmetic.
+// Compares the measured cost and benefit of retries with calculated values.
 
 import { type Plan, power, S, type Table, type TableRow, type World } from '../../../src/kit/index.ts'
 import type { ServiceMemory } from '../protocol/components/service.ts'
@@ -32,10 +32,10 @@ function fault(name: string, atS: number, node: string, plan: Plan): TimedComman
 }
 
 const users = (world: World) => memoryOf<UsersMemory>(world, 'users')
-/** How often a box was asked. */
+/** The number of requests that a server has received. */
 const asked = (world: World, box: string) => memoryOf<ServiceMemory>(world, box).came
 
-// Errors by chance.
+// Random errors.
 
 const FAIL = 0.5
 
@@ -50,7 +50,7 @@ function* tryRows(tries: number, count: number): Generator<TableRow> {
     label: `${label}: calls per request`,
     measured: asked(world, 'db') / (inTime + failed),
     published: answered / (1 - FAIL),
-    // No number of tries spreads more than from one to all of them.
+    // The attempts per request range from 1 to `tries`, which bounds their standard deviation.
     allowed: (3 * (tries - 1)) / 2 / Math.sqrt(count) + 10 / count,
     unit: '',
   }
@@ -63,7 +63,7 @@ function* tryRows(tries: number, count: number): Generator<TableRow> {
   }
 }
 
-// One request, and how often the last box is asked for it.
+// Retry amplification: how many calls one request causes at the last layer.
 
 function layersRow(layers: number, tries: number): TableRow {
   const line = ['users(0/s, 100s timeout)', 'layer0(1ms, 100s timeout)']
@@ -77,7 +77,7 @@ function layersRow(layers: number, tries: number): TableRow {
   return exactly(label, asked(world, last), power(tries, layers))
 }
 
-/** When nobody is answered, only what was saved up is spent. */
+/** When every request fails, only the initial retry budget is spent. */
 function budgetRow(): TableRow {
   const faulty = fault('faulty', 0, 'db', { errors: 1 })
   const world = bench('users(100/s, 3 tries) -> db(8 workers, 1ms)', '1', [faulty])
@@ -100,7 +100,10 @@ function outage(line: string): World {
   return bench(line, '1', [hangs, well], ['retriesFreely', 'servesExpired'])
 }
 
-/** Without retries: the backlog, but for what is answered within a second, over what is to spare; and that second. */
+/**
+ * The recovery time without retries: the backlog, less what can be served within the 1 s timeout, divided by the spare
+ * capacity, plus that second.
+ */
 function backlogRow(): TableRow {
   const world = outage('users(280/s, evenly) -> db(1 worker, 300/s, always the same, 10000 places)')
   world.advanceTo(WELL * S)
@@ -110,7 +113,7 @@ function backlogRow(): TableRow {
     label: 'outage of 10 s, no retries: down for another',
     measured: world.nowUs / S - WELL,
     published: (280 * 10 - 300) / (300 - 280) + 1,
-    // Two requests more or less in the queue.
+    // Allows for two requests more or fewer in the queue.
     allowed: 2 / (300 - 280),
     unit: 's',
   }
@@ -125,7 +128,7 @@ function* metastableRows(seconds: number): Generator<TableRow> {
     label: 'the same with one retry: load',
     measured: (asked(world, 'db') - before.came) / seconds,
     published: 2 * 280,
-    // Users come at random, and each counts twice.
+    // Arrivals are Poisson, and each request is sent twice.
     allowed: (3 * 2 * Math.sqrt(280 * seconds)) / seconds,
     unit: '/s',
   }

@@ -1,10 +1,12 @@
-// How long requests take in a long run, and how far the figure that comes of it may be off.
+// Collects request latencies from a long run, and estimates the error of statistics computed from them.
 
 import type { TableRow, World } from '../../../src/kit/index.ts'
 import type { UsersMemory } from '../protocol/components/users.ts'
 import { memoryOf } from './bench.ts'
 
-/** How long so many requests took, in the order in which they ended. `seen` is called after every event. */
+/**
+ * The latencies of the first `count` requests, in the order in which they ended. `seen` is called after every event.
+ */
 export function timesOf(world: World, count: number, seen: () => void = () => {}): readonly number[] {
   const times: number[] = []
   let before = 0
@@ -18,17 +20,17 @@ export function timesOf(world: World, count: number, seen: () => void = () => {}
   return times
 }
 
-// Batch means: long stretches of a run hardly depend on each other, single requests do.
+// Batch means: long batches of a run are nearly independent, while individual requests are not.
 
 const BATCHES = 20
 
-/** The figure of the whole run, and from how it spreads over its stretches how far it may be off. */
+/** The statistic over the whole run, with a tolerance of three standard errors estimated from the batches. */
 export function batched(
   values: readonly number[],
   figure: (batch: readonly number[]) => number,
 ): Pick<TableRow, 'measured' | 'allowed'> {
   const size = Math.floor(values.length / BATCHES)
-  // The first stretch begins with empty queues.
+  // The first batch is dropped as warm-up, because it begins with empty queues.
   const figures = Array.from({ length: BATCHES - 1 }, (_, i) =>
     figure(values.slice((i + 1) * size, (i + 2) * size)),
   )
@@ -41,7 +43,7 @@ export function mean(values: readonly number[]): number {
   return values.reduce((sum, one) => sum + one, 0) / values.length
 }
 
-/** The value that this share of them does not exceed. */
+/** The value that the given share of `values` does not exceed. */
 export function quantile(values: readonly number[], share: number): number {
   return [...values].sort((a, b) => a - b)[Math.floor(share * values.length)]!
 }

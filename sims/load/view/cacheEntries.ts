@@ -1,4 +1,4 @@
-// The entries that a cache shows: those of the hottest keys, and stale ones before all others.
+// Selects the cache entries to display: those of the hottest keys, with stale ones first.
 
 import { boxPlan, cachePlan } from '../../../src/design/plan.ts'
 import type { PartValue } from '../../../src/kit/index.ts'
@@ -29,7 +29,7 @@ export function formatVersion(version: number): string {
   return termOf(version) > 1 ? `v${termOf(version)}.${indexOf(version)}` : `v${version}`
 }
 
-/** 0 if the server has no value, or keeps its values in memory and is down. */
+/** The key's version on a server. It is 0 if the server has no value, or holds its values in memory and is down. */
 export function versionOn(server: Server, key: number): number {
   const protocol = PROTOCOLS[boxPlan(server).shard!.protocol]
   if (protocol.log !== undefined && server.memory === null) return 0

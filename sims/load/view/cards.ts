@@ -95,7 +95,7 @@ function drawService(node: PictureNode<'service' | 'worker'>): Card {
   }
 }
 
-/** Those that get no traffic come first. */
+/** Lists a balancer's targets, with the unused ones first. */
 function drawTargets(node: PictureNode<'balancer'>): NodePart {
   const { calls } = boxPlan(node)
   const targets = (node.memory?.calls ?? []).flatMap(({ box, usable }) =>

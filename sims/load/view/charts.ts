@@ -21,7 +21,7 @@ export function comeback(settings: LoadSettings): Comeback {
   return { invariant: 'comesBack', withinUs: settings.recoveryUs }
 }
 
-/** What happened in the second before each point. */
+/** One chart point, covering the second before it. */
 interface Point {
   readonly wanted: number
   readonly inTime: number
@@ -30,9 +30,9 @@ interface Point {
   readonly p50: number | null
   readonly p99: number | null
   readonly waiting: readonly number[]
-  /** Of all reads at caches, those that they answered themselves. */
+  /** The hit rate across all caches, or null if there were no reads. */
   readonly hits: number | null
-  /** Of the first autoscaler: servers that it wants, and those that serve. */
+  /** The first autoscaler's desired and serving server counts, or null if there is no autoscaler. */
   readonly servers: readonly [wanted: number, serving: number] | null
 }
 
@@ -162,7 +162,7 @@ function pointOf(
   }
 }
 
-/** The most reads that any cache has counted. */
+/** The highest read count of any cache. */
 function countReads({ rows }: Samples, nodes: readonly NodeView[]): number {
   const totals = placesOf(nodes).caches.flatMap(({ at }) => rows.map((row) => cacheBetween([], row, at)))
   return totals.reduce((max, { hits, misses }) => Math.max(max, hits + misses), 0)
@@ -174,7 +174,7 @@ function hitShare(caches: readonly ReturnType<typeof cacheBetween>[]): number | 
   return reads === 0 ? null : hits / reads
 }
 
-/** The box whose queue ever grew longest; null where nobody ever waited. */
+/** The server with the longest queue of the run, or null if no request was ever queued. */
 function longestQueue(
   points: readonly Point[],
   nodes: readonly NodeView[],

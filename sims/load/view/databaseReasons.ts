@@ -1,4 +1,4 @@
-// Why a replicated database has no primary, has changed it, or goes on without some of its replicas.
+// Explains why a replicated database has no primary, has failed over, or is running without some of its replicas.
 
 import { canTalk, haltedAs, listNodes, type NodeId } from '../../../src/kit/index.ts'
 import { recordOf } from '../database/findings.ts'
@@ -43,7 +43,7 @@ function explainManaged(view: PictureView, shard: ShardStatus): Reason[] {
   ]
 }
 
-/** What writes do between the loss of a replica and its removal from the in-sync set. */
+/** Explains what happens to writes between the loss of a replica and its removal from the in-sync set. */
 function explainSilent(view: PictureView, { plan, leader }: ShardStatus): Reason[] {
   if (leader === null || !canTalk(view, leader.id, plan.manager!)) return []
   const dropped = listOutOfSync(view.nodes, plan)
@@ -61,7 +61,7 @@ function explainSilent(view: PictureView, { plan, leader }: ShardStatus): Reason
   return [[silent[0]!, `${leader.id} cannot reach ${listNodes(silent)}. ${effect}`]]
 }
 
-/** Why no primary can serve; null if one can. */
+/** Explains why no primary can serve requests, or returns null if one can. */
 function findObstacle(view: PictureView, shard: ShardStatus): string | null {
   const { plan, leader } = shard
   const { members, settings } = plan

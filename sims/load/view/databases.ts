@@ -64,7 +64,7 @@ function describeShard(view: PictureView, shard: ShardStatus): readonly ReplicaP
   return [...servers, { node: plan.manager, role: 'failover manager', kind: 'manager', lag: null }]
 }
 
-/** Entries that are on their way in a healthy group do not count, or the label would flicker. */
+/** A smaller lag is normal in a healthy group and is not shown, or the label would flicker. */
 const MIN_LAG_US = 10_000
 const MIN_LAG_ENTRIES = 16
 

@@ -1,4 +1,4 @@
-// How a future under load ended: was service back?
+// Classifies how a run under load ended, by whether requests were succeeding again.
 
 import type { Sim } from '../../../src/kit/index.ts'
 import { S } from '../../../src/kit/index.ts'

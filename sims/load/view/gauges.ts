@@ -1,5 +1,5 @@
-// What is measured at every box, as one row of numbers. Totals only ever grow, so the difference of two rows is what happened
-// between them; a box that has crashed begins anew.
+// The gauges of all nodes, as one row of numbers. Totals only grow, so the difference of two rows gives the activity
+// between them. A crash resets a node's totals.
 
 import { boxPlan, scalerPlan } from '../../../src/design/plan.ts'
 import type { Plan } from '../../../src/kit/index.ts'
@@ -17,7 +17,7 @@ import { behindAt } from './lag.ts'
 const CLASSES = noLatencies().length
 const USERS = { wanted: 0, inTime: 1, failed: 2, latencies: 3 } as const
 const BOX = { came: 0, served: 1, busyUs: 2, waiting: 3 } as const
-/** Of a cache, behind what every box has. */
+/** The offsets of a cache's gauges, which follow those that every server has. */
 const CACHE = { hits: 4, misses: 5 } as const
 const WIRE = { asked: 0, again: 1, bad: 2 } as const
 const SIZES = { users: 3 + CLASSES, box: 4, cache: 2, wire: 3, scaler: 2 } as const
@@ -52,7 +52,7 @@ function addCache(row: number[], memory: CacheMemory | null): void {
   row.push(memory?.hits ?? 0, memory?.misses ?? 0)
 }
 
-/** How many servers there should be, and how many of them serve. */
+/** Adds the desired number of servers and the number that are serving. */
 function addScaler(row: number[], { memory, plan }: NodeView<'scaler'>, nodes: readonly NodeView[]): void {
   const scaler = memory
   const { to } = scalerPlan({ plan })
@@ -62,14 +62,14 @@ function addScaler(row: number[], { memory, plan }: NodeView<'scaler'>, nodes: r
   row.push(scaler?.servers ?? 0, serving)
 }
 
-/** Jobs that came, were done, and wait. */
+/** Adds the numbers of jobs enqueued, completed and waiting. */
 function addQueue(row: number[], { disk, memory }: NodeView<'queue'>): void {
   const { jobs, done } = disk
   const queue = memory
   row.push(jobs.length, done.length, 0, queue?.cells.waiting ?? 0)
 }
 
-/** Records that came, were done by all groups, and wait for one. */
+/** Adds the numbers of records appended and processed by all groups, and the largest consumer lag. */
 function addLog(row: number[], log: NodeView<'log'>, nodes: readonly NodeView[]): void {
   const { jobs } = log.disk
   const lag = Math.max(0, ...behindAt(log, nodes).map(({ all }) => all))
@@ -85,13 +85,13 @@ function addZeros(row: number[], count: number): void {
   for (let i = 0; i < count; i++) row.push(0)
 }
 
-/** Where the numbers of each node stand. */
+/** The offset (`at`) of each node's gauges in a row. */
 export interface Places {
   readonly users: readonly { readonly node: number; readonly at: number }[]
   readonly boxes: readonly { readonly node: number; readonly at: number }[]
-  /** Caches, which are boxes as well. */
+  /** Caches, which are also listed in `boxes`. */
   readonly caches: readonly { readonly node: number; readonly at: number }[]
-  /** How many servers each autoscaler wants, and behind that how many serve. */
+  /** Autoscalers. The desired server count is at `at`, followed by the serving count. */
   readonly scalers: readonly { readonly node: number; readonly at: number }[]
   readonly wires: readonly {
     readonly node: number
@@ -132,7 +132,7 @@ export function requestGauges(nodes: readonly NodeView[]) {
 
 type Row = readonly number[]
 
-/** How much a total has grown; after a crash it counts from nothing. */
+/** The increase of a total between two rows. If a crash has reset the total, it counts from 0. */
 export function grown(before: Row, now: Row, at: number): number {
   const [from = 0, to = 0] = [before[at], now[at]]
   return to >= from ? to - from : to

@@ -1,4 +1,4 @@
-// What a design promises, for the sandbox.
+// Describes a design's guarantees for the sandbox.
 
 import { boxPlan, cachePlan, type ShardPlan } from '../../../src/design/plan.ts'
 import type { ScenarioNode } from '../../../src/kit/index.ts'
@@ -14,7 +14,7 @@ export function describeGuarantee(topology: readonly ScenarioNode[]): string {
   )
 }
 
-/** The weakest part of the design decides. */
+/** The write guarantee, which the weakest part of the design determines. */
 function describeWrites(nodes: readonly Node[], shards: readonly ShardPlan[]): string | null {
   if (nodes.some((node) => node.process === 'cache' && cachePlan(node).policy === 'back'))
     return 'A cache crash can lose acknowledged writes.'

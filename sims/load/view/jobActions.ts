@@ -1,4 +1,4 @@
-// What a person can do by hand to a queue and to an autoscaler.
+// Menu actions for queues and autoscalers.
 
 import { queuePlan, scalerPlan } from '../../../src/design/plan.ts'
 import type { NodeAction, Plan } from '../../../src/kit/index.ts'

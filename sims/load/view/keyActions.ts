@@ -1,4 +1,4 @@
-// What can be tried by hand at caches and limiters.
+// Menu actions for caches and rate limiters.
 
 import { type BoxPlan, cachePlan, type LimiterKind } from '../../../src/design/plan.ts'
 import type { NodeAction, Plan } from '../../../src/kit/index.ts'
@@ -32,7 +32,7 @@ export function limiterActions(
   node: NodeView,
   { limit, limiter, undelayed }: BoxPlan,
 ): readonly NodeAction[] {
-  // Who knows no limit has none to change.
+  // A node without a rate limit has no limiter actions.
   if (!(limit > 0)) return []
   return [
     ...LIMITERS.filter(([kind]) => kind !== limiter).map(([kind, title, name]) =>

@@ -1,4 +1,4 @@
-// Why a cache did not answer a read itself.
+// Explains why a read missed the cache.
 
 import { type CachePlan, cachePlan } from '../../../src/design/plan.ts'
 import { milliseconds, type WhyNotQuestion } from '../../../src/kit/index.ts'

@@ -1,4 +1,4 @@
-// What a node sees of itself: its own card, without the marks that need the state of other nodes.
+// A node's view of itself: its own card, without the marks that depend on the state of other nodes.
 
 import { type Knowing, PLAIN } from '../../../src/kit/index.ts'
 import type { LoadSystem } from '../system.ts'

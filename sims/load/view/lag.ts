@@ -1,12 +1,12 @@
-// How far behind consumers are: records that none of them has done. What a group has committed says that only every few seconds, so the
-// consumers themselves are asked how far they are.
+// Consumer lag: the number of records that a group has not processed. Offsets are committed only every few seconds, so
+// the consumers' own positions are used as well.
 
 import { boxPlan } from '../../../src/design/plan.ts'
 import { doneBy } from '../protocol/components/log.ts'
 import type { NodeView } from '../system.ts'
 
 export interface Behind {
-  /** The box whose servers are the group. */
+  /** The component whose servers form the consumer group. */
   readonly box: string
   readonly byPart: readonly number[]
   readonly all: number

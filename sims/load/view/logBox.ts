@@ -1,4 +1,4 @@
-// A log as it is drawn: how far behind its consumers are.
+// The picture of a log, showing its consumer lag.
 
 import { type BoxPicture, counted } from '../../../src/kit/index.ts'
 import type { NodeView } from '../system.ts'

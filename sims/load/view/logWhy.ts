@@ -1,4 +1,4 @@
-// Why consumers are behind: a record that fails again and again, a rebalance, or simply more than they can do.
+// Explains why consumers lag: a rebalance is in progress, or each partition is limited to one record at a time.
 
 import type { Fact, WhyNotQuestion } from '../../../src/kit/index.ts'
 import { counted } from '../../../src/kit/index.ts'

@@ -1,4 +1,4 @@
-// The numbers that matter under load. Rates and latencies cover the last second; the rest covers the run so far.
+// Metrics for the load system. Rates and latencies cover the last second, and the rest cover the run so far.
 
 import {
   count,
@@ -19,7 +19,7 @@ export function metrics(view: PictureView): readonly Metric[] {
   return [...recentMetrics(view), ...runMetrics(view)]
 }
 
-/** They replace the general metrics, which would be computed from the sampled history. */
+/** These replace the general metrics, which would be computed from the sampled history. */
 function recentMetrics(view: PictureView): readonly Metric[] {
   const now = gauges(view.nodes, view.nowUs)
   const { values: before = now.map(() => 0), overUs = Math.max(1, view.nowUs) } = view.lately ?? {}

@@ -1,5 +1,5 @@
-// What a person can do to a box by hand, besides what can be done to every node: faults in the terms of this system, which end when
-// they are healed, and options that are worth trying.
+// Menu actions for a component, in addition to those that every node has: faults specific to this system, which last
+// until healed, and useful option changes.
 
 import { type BoxPlan, boxPlan, type UsersPlan, usersPlan } from '../../../src/design/plan.ts'
 import type { Command, NodeAction, Plan } from '../../../src/kit/index.ts'
@@ -8,7 +8,7 @@ import type { NodeView } from '../system.ts'
 import { queueActions, scalerActions } from './jobActions.ts'
 import { cacheActions, limiterActions } from './keyActions.ts'
 
-/** More come to nobody, and no run would get anywhere. */
+/** Higher rates take too long to simulate. */
 const MAX_RATE = 20_000
 
 export function nodeActions(node: NodeView): readonly NodeAction[] {
@@ -46,7 +46,7 @@ function usersActions(id: string, { rate }: UsersPlan): readonly NodeAction[] {
   ]
 }
 
-/** Only a box that serves requests knows these options. */
+/** Faults that apply only to components that serve requests. */
 function faults(id: string, { workers, errors }: BoxPlan): readonly NodeAction[] {
   if (errors === undefined) return []
   return [
@@ -73,7 +73,7 @@ const CHOICES = [
   ['least', 'Use least connections', 'least connections'],
 ] as const
 
-/** Whoever chooses between servers. */
+/** Actions for a load balancer with several servers to choose from. */
 function balancing({ id, process }: NodeView, { calls }: BoxPlan): readonly NodeAction[] {
   const box = Object.keys(calls ?? {}).find((name) => calls[name]!.to.length > 1)
   if (process !== 'balancer' || box === undefined) return []

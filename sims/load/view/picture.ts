@@ -25,10 +25,10 @@ import { queueBox } from './queueBox.ts'
 import { findReasons, MIN_FAILING_SHARE } from './reasons.ts'
 import { isOff, powerSays, scalerBox } from './scalerBox.ts'
 
-/** Queued requests that are drawn individually. */
+/** The maximum number of queued requests that are drawn individually. */
 const MAX_CELLS = 20
 const MAX_ENTRIES = 3
-/** Shorter queues, and fewer open calls, come and go in a healthy system. */
+/** Shorter queues, and fewer open calls, are normal in a healthy system. */
 const BACKLOG = 10
 const SATURATED_LOAD = 0.97
 
@@ -71,7 +71,7 @@ export function picture(view: PictureView) {
     const replica = replicas.get(node.id)
     const stale = cached?.newer && `${entries[i]![0]!.key} is stale: ${cached.newer}`
     const role = ROLES[node.process] ?? replica?.role ?? node.process
-    // Without a role, the card shows the caption in its place.
+    // A card without a role shows the caption there, so the detail uses the second line.
     const usage = says[role === node.id ? 1 : 0]
     const detail = stale || replica?.lag || (status === 'crashed' || node.process === 'queue' ? null : usage)
     return {
@@ -96,7 +96,7 @@ function withEntries(box: BoxPicture, shown: readonly ShownEntry[] | null): BoxP
   return { ...box, cached: { entries, newer: shown[0]?.newer ?? null } }
 }
 
-/** What happened over about the last second. */
+/** The gauge rows at both ends of roughly the last second. */
 interface Lately {
   readonly before: readonly number[]
   readonly now: readonly number[]
@@ -128,7 +128,7 @@ function hasStaleReads({ truth, nowUs }: PictureView): boolean {
   return latest !== undefined && nowUs - latest.atUs < S
 }
 
-/** A second without a success is no outage by itself: traffic may be that light. */
+/** A second without a success is not an outage by itself, because traffic may be that light. */
 function isInOutage({ truth, nowUs }: PictureView): boolean {
   const { failingUs, answeredUs } = truth.ledger.tally.outages
   return failingUs !== null && nowUs - answeredUs >= S
@@ -186,7 +186,7 @@ function boxOf(view: PictureView, node: PictureNode, at: number, lately: Lately)
   }
 }
 
-/** What it has stays in its place, so that a crash moves nothing. */
+/** A crashed server keeps its empty workers, queue and bucket, so that the layout does not shift. */
 function emptied(plan: BoxPlan): Pick<BoxPicture, 'workers' | 'waiting' | 'bucket'> {
   const isWorking = plan.workers > 0
   return {
@@ -220,7 +220,7 @@ function triesOf({ queue: { items, head } }: ServiceMemory): readonly number[] {
     .map((waiting) => (waiting?.ask.type === 'Ask' ? waiting.ask.try : 1))
 }
 
-/** A limiter of its own; of one for each user there would be many. */
+/** True if the component has a single token bucket to draw. Per-user limits would need many. */
 function hasBucket({ limit, limiter, byUser }: BoxPlan): boolean {
   return limit > 0 && limiter === 'bucket' && !byUser
 }
@@ -228,7 +228,7 @@ function hasBucket({ limit, limiter, byUser }: BoxPlan): boolean {
 function bucketOf({ limits }: ServiceMemory, plan: BoxPlan): BoxPicture['bucket'] {
   const { limit, limiter: kind, burst: own, byUser } = plan
   const all = Object.values(limits.limiters)
-  // Each of many users has a bucket; what a box counts for others is in it once it was asked.
+  // Draw a bucket only if there is exactly one. A shared counter's bucket exists only after its first request.
   if (
     all.length > 1 ||
     byUser ||

@@ -1,4 +1,5 @@
-// A job queue as it is drawn: those who wait with the number of their try, and how many are taken or set aside.
+// The picture of a job queue: the waiting jobs with their attempt numbers, and the counts of in-flight and
+// dead-lettered jobs.
 
 import type { BoxPicture } from '../../../src/kit/index.ts'
 import type { NodeView } from '../system.ts'

@@ -1,4 +1,4 @@
-// Why a job is not being done: nobody has room for it, or somebody has it and says nothing.
+// Explains why a job is not done: no worker has room for it, or it was redelivered after its visibility timeout.
 
 import { counted, milliseconds, type WhyNotQuestion } from '../../../src/kit/index.ts'
 import type { Cell } from '../protocol/queue/cells.ts'
@@ -10,7 +10,7 @@ export function whyQueued(
 ): readonly WhyNotQuestion[] {
   const { cells } = queue.memory!
   const waiting = cells.list.find((cell) => cell?.dueUs === 0) ?? null
-  // Those who were given a job again are the ones to wonder about.
+  // Of the jobs in flight, only redelivered ones need an explanation.
   const taken = cells.list.find((cell) => cell !== null && cell.dueUs > 0 && cell.receives > 1) ?? null
   return [
     ...(waiting === null ? [] : [whyWaiting(queue, waiting, nodes)]),

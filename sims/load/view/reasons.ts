@@ -1,5 +1,5 @@
-// The rule behind each unusual state of a design. A run has too many events to take the reasons from its latest notes,
-// so they come from the present state and the rates of the last second.
+// Explains each unusual state of a design. A run has too many events to derive reasons from its latest notes, so they
+// come from the current state and the rates of the last second.
 
 import { boxPlan, type CallPlan } from '../../../src/design/plan.ts'
 import {
@@ -22,10 +22,10 @@ import { explainDatabases, type Reason } from './databaseReasons.ts'
 
 const WARM_UP_US = 3_000_000
 const HARM_SHOWN_US = 10_000_000
-/** The figure draws a smaller share of failures as none. */
+/** A smaller share of failures is not shown in the figure. */
 export const MIN_FAILING_SHARE = 0.05
 
-/** A node gets the first reason that names it. A sentence that several servers share is given once. */
+/** Each node gets the first reason that applies to it. A sentence shared by several servers is shown only once. */
 export function findReasons(view: PictureView, flow: FlowPicture): ReadonlyMap<NodeId, string> {
   const incoming = new Map<NodeId, WirePicture[]>(view.nodes.map(({ id }) => [id, []]))
   for (const wire of flow.wires) incoming.get(wire.to)!.push(wire)
@@ -50,7 +50,7 @@ type Incoming = ReadonlyMap<NodeId, readonly WirePicture[]>
 const sumOf = (wires: readonly WirePicture[], field: 'perS' | 'failedPerS'): number =>
   wires.reduce((sum, wire) => sum + wire[field], 0)
 
-/** One server speaks for its component. */
+/** Returns at most one reason per component, from the first of its servers that has one. */
 function explainServers(view: PictureView, { boxes }: FlowPicture, incoming: Incoming): Map<string, Reason> {
   const byComponent = new Map<string, Reason>()
   view.nodes.forEach((node, i) => {
@@ -102,7 +102,8 @@ function explainCalls(
       if (byCall.has(key)) continue
       const plan = calls[call.box]!
       const own = plan.to.flatMap((id) => incoming.get(id)!.filter(({ from }) => from === node.id))
-      // Failures pass up the call chain, so only the deepest one is explained, unless its callee is.
+      // Failures propagate up the call chain, so explain only the deepest failing call, and only if its callee has no
+      // explanation of its own.
       const text =
         explainRouting(view, node.id, call, plan) ??
         (failing.has(call.box) || explained.has(call.box) ? null : explainFailures(node.id, call, plan, own))
@@ -162,7 +163,10 @@ function explainFailures(
   return `Calls from ${caller} to ${box} are failing. ${caller} waits at most ${milliseconds(plan.timeoutUs)} ms for a reply, and ${retries}`
 }
 
-/** Each sentence comes with the nodes that may show it. Lost writes stay explained for the rest of the run. */
+/**
+ * Explanations of data harm, each with the nodes that may show it. The one for lost writes stays for the rest of the
+ * run.
+ */
 function explainHarm({ nodes, truth, nowUs }: PictureView): (readonly [readonly NodeId[], string])[] {
   const audited = auditLedger(truth.ledger.entries, nodes)
   const { incidents, byNode } = findLosses(audited, nodes)

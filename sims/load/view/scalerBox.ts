@@ -1,4 +1,4 @@
-// An autoscaler as it is drawn, and the state of a server that it looks after.
+// The picture of an autoscaler, and the power state of its servers.
 
 import { scalerPlan } from '../../../src/design/plan.ts'
 import type { BoxPicture } from '../../../src/kit/index.ts'
@@ -14,12 +14,12 @@ export function scalerBox(node: NodeView<'scaler'>): Pick<BoxPicture, 'workers' 
   }
 }
 
-/** In a word or two; null while it simply serves. */
+/** The server's power state as a label, or null while it is on. */
 export function powerSays({ power = 'on' }: ServiceMemory): string | null {
   return power === 'on' ? null : power
 }
 
-/** It serves nobody: what it says stands for that. */
+/** True if the server is off or still starting, and so serves no requests. */
 export function isOff({ power = 'on' }: ServiceMemory): boolean {
   return power === 'off' || power === 'starting'
 }

@@ -1,4 +1,4 @@
-// Why an autoscaler has not started more servers yet, or keeps those that nobody needs.
+// Explains why an autoscaler has not added servers yet, or has not removed surplus ones.
 
 import { scalerPlan } from '../../../src/design/plan.ts'
 import type { Fact, WhyNotQuestion } from '../../../src/kit/index.ts'
@@ -15,7 +15,7 @@ export function whyScaled(view: PictureView, scaler: PictureNode<'scaler'>): rea
   return isTooFew(view, scaler) ? [whyFew(view, scaler)] : []
 }
 
-/** Somebody waits at one of its servers. */
+/** True if requests are queued at any of the autoscaler's servers. */
 function isTooFew({ nodes }: PictureView, scaler: PictureNode<'scaler'>): boolean {
   const { to } = scalerPlan(scaler)
   return nodes

@@ -1,4 +1,4 @@
-// What did not happen, and why: read off the boxes as they are.
+// "Why not?" explanations, derived from the current state of the components.
 
 import { boxPlan } from '../../../src/design/plan.ts'
 import {
@@ -32,7 +32,7 @@ export function whyNot(view: PictureView): readonly WhyNotQuestion[] {
   return [...scaled.flatMap((node) => whyScaled(view, node)), ...distinct]
 }
 
-/** Who waits longest, and what for. */
+/** Explains why the oldest queued request is still waiting. */
 function whyWaiting(node: PictureNode<ServerName>): readonly WhyNotQuestion[] {
   const memory = node.memory!
   const waiting = lengthOf(memory.queue)
@@ -61,7 +61,7 @@ function whyWaiting(node: PictureNode<ServerName>): readonly WhyNotQuestion[] {
   ]
 }
 
-/** A server that its balancer does not ask. */
+/** Explains why a server gets no traffic from its balancer. */
 function whyUnasked(view: PictureView, node: PictureNode<ServerName>): readonly WhyNotQuestion[] {
   const { calls } = node.memory!
   return calls.flatMap((call) => {

@@ -1,4 +1,4 @@
-// Judges each reply that a client receives.
+// Checks each reply that a client receives.
 
 import { type Operation, recordIncident } from '../../../src/kit/index.ts'
 import { isConflict } from '../protocol/resolution.ts'
@@ -35,12 +35,15 @@ function onAcknowledged(scope: Scope, id: number): void {
   const region = truth.regions.find(({ actor }) => actor === write.actor)
   if (region !== undefined) region.ackedSeq = Math.max(region.ackedSeq, write.seq)
   if (write.op === 'withdraw') debit(scope, write)
-  // A register value that was overwritten on purpose is not lost, whatever becomes of its successor.
+  // A register value that was overwritten on purpose is not lost, whatever happens to its successor.
   if (write.op === 'write') for (const parent of parents) retain(scope, parent)
   if (truth.references[id] === 0) reportLoss(scope, write)
 }
 
-/** A lost write is counted once, so reads that miss it are not stale as well. */
+/**
+ * Checks a read for conflicts and staleness. A lost write is counted only once, so reads that miss it do not count as
+ * stale.
+ */
 function judgeRead(scope: Scope, read: Operation, acked: typeof NONE, seen: Vector): void {
   const { truth, world } = scope
   if (isConflict(read.key, read.result)) recordIncident(truth.conflictingReads, world, SIBLINGS)

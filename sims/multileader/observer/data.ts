@@ -10,7 +10,10 @@ const UNION = 'A union of carts cannot tell a removed item from one that was nev
 const OVERWRITTEN = 'Last write wins kept a version of the cart that did not include the removal.'
 const UNCOORDINATED = 'A region approved a withdrawal from a balance that was missing another withdrawal.'
 
-/** An item is resurrected if every add of it was observed by a remove. It counts once while any region shows it. */
+/**
+ * An item is resurrected if the cart shows it although a remove has observed every add of it. It counts once while any
+ * region shows it.
+ */
 export function checkCart({ truth, world, report }: Scope, region: RegionRecord, data: Data): void {
   const shown = itemsOf(data[CART]?.value ?? null)
   const items = shown.filter((item) => !region.adds.some(({ arg }) => arg === item))

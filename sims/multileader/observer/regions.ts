@@ -17,7 +17,7 @@ import { checkCart, debit } from './data.ts'
 import { recordLineage, release, retain } from './lineage.ts'
 import type { RegionRecord, Scope } from './truth.ts'
 
-/** Added to the time that one anti-entropy exchange needs, for messages that were queued during a fault. */
+/** Slack added to the duration of one anti-entropy exchange, for messages that were queued during a fault. */
 const CATCH_UP_SLACK_US = 1_000_000
 
 export function observeRegion(scope: Scope, { id, disk, memory }: RegionView): void {
@@ -39,7 +39,7 @@ export function observeRegion(scope: Scope, { id, disk, memory }: RegionView): v
   if (isNewRound) checkCatchUp(scope, region)
 }
 
-/** After a crash that shortened the log, or a change of strategy. */
+/** Rebuilds the region's record after a crash has shortened its log, or after the resolution strategy has changed. */
 function rebuild(scope: Scope, region: RegionRecord, log: readonly Write[], resolution: Resolution): void {
   const data = replay(log, resolution, scope.world.broken ?? {})
   Object.assign(region, { resolution, logLength: 0, counts: {}, lamport: 0, adds: [] })
@@ -122,14 +122,16 @@ function findDifference(data: Data, other: Data): string | null {
   return null
 }
 
-/** A slow sync that is in progress outlasts the fault or the setting that caused it. */
+/** Tracks the longest sync time, because a slow sync in progress outlasts the fault or setting that caused it. */
 function trackSyncTime({ truth, world }: Scope): void {
   truth.maxSyncUs = Math.max(truth.maxSyncUs, world.settings.diskSyncUs)
   for (const { command } of world.faults)
     if (command.kind === 'slowDisk') truth.maxSyncUs = Math.max(truth.maxSyncUs, command.syncUs)
 }
 
-/** The digest and its reply each wait for up to two syncs, and cross the network once. */
+/**
+ * Checks eventual delivery. The time limit allows the digest and its reply up to two syncs and one network hop each.
+ */
 function checkCatchUp({ truth, world, report }: Scope, region: RegionRecord): void {
   const { target } = region
   if (world.faults.length > 0) return

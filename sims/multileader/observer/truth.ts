@@ -10,19 +10,23 @@ export interface RegionRecord {
   readonly id: kit.NodeId
   actor: string
   resolution: Resolution | null
-  /** How much of the log has been observed, its writes by actor, and their highest Lamport time. */
+  /** The number of log entries observed, their counts by actor, and their highest Lamport time. */
   logLength: number
   counts: Record<string, number>
   lamport: number
   /** The `seq` of the actor's latest acknowledged write. */
   ackedSeq: number
-  /** By key, the writes that the region's value is made from. */
+  /** For each key, the writes that the region's value is derived from. */
   held: Record<string, Write[]>
-  /** The adds in its log that no remove has observed, and the items that its cart shows without one. */
+  /**
+   * The adds in the region's log that no remove has observed. `resurrected` lists the cart items that have no such add.
+   */
   adds: readonly Write[]
   resurrected: readonly (number | string)[]
   rounds: number
-  /** What the regions had at an anti-entropy round without faults. This region must catch up with it. */
+  /**
+   * The writes that all regions together had at a fault-free anti-entropy round. This region must catch up with them.
+   */
   target: { readonly atUs: number; readonly vector: Vector } | null
 }
 
@@ -30,27 +34,38 @@ export interface RegionRecord {
 export interface Lineage {
   readonly write: Write
   readonly parents: readonly number[]
-  /** The home region accepted it, with a counter and while it approved all withdrawals. */
+  /**
+   * True if the home region accepted the write while the balance was a counter CRDT and all withdrawals needed its
+   * approval.
+   */
   readonly isCoordinated: boolean
 }
 
 export interface Truth {
   regions: RegionRecord[]
-  /** These four are indexed by request id. `references` is explained in lineage.ts. */
+  /**
+   * These four arrays are indexed by request id. `references` holds each write's reference count: an acknowledged write
+   * without references is lost.
+   */
   lineage: (Lineage | null)[]
   references: number[]
   isDebited: boolean[]
-  /** A region has merged it by last write wins, so it may have been dropped under any later strategy too. */
+  /**
+   * True if a region has resolved the write by last write wins. It may then be missing under any later strategy too.
+   */
   isDroppable: boolean[]
-  /** By key, the latest acknowledged write of each actor. */
+  /** For each key, the latest acknowledged write of each actor. */
   acked: Record<string, Readonly<Record<string, Write>>>
-  /** By client, its request in progress and what had been acknowledged when it began. */
+  /** For each client, its request in progress and the writes that had been acknowledged when that request began. */
   pending: Record<kit.NodeId, { readonly id: number; readonly acked: Readonly<Record<string, Write>> } | null>
   /** The opening balance and all deposits, less the withdrawals that were acknowledged or replicated. */
   balance: number
   lowestBalance: number
   maxSyncUs: number
-  /** By actor, its latest debited withdrawal that was not coordinated. It excuses an approval that had not seen it. */
+  /**
+   * For each actor, the `seq` of its latest debited withdrawal that was not coordinated. An overdraft is not a
+   * violation if the approving region had not seen that withdrawal.
+   */
   uncoordinated: Record<string, number>
   wrong: kit.WrongOperation[]
   conflictingReads: kit.Incidents
@@ -59,14 +74,17 @@ export interface Truth {
   overdrafts: kit.Incidents
 }
 
-/** What every check is given. */
+/** The context passed to every check. */
 export interface Scope {
   readonly truth: Truth
   readonly world: kit.WorldView<System>
   readonly report: kit.Report<System>
 }
 
-/** Wrong answers are routine here, so unlike the kit's version this does not search the list for an earlier mark. */
+/**
+ * Records a wrong reply. Those are routine here, so unlike the kit's version this does not search the list for an
+ * earlier mark.
+ */
 export function markWrong(
   { truth, world }: Scope,
   answer: Omit<kit.WrongOperation, 'incident'>,

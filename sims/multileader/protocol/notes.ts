@@ -1,4 +1,5 @@
-// Records why a write replaced, lost to or joined the versions that a region held.
+// Emits a note on how a write was resolved against a region's versions: it replaced them, lost to them or became a
+// sibling.
 
 import type { RegionCtx, RegionMemory } from '../system.ts'
 import { type Cell, cellOf, isLastWriteWins, mergesOperations } from './resolution.ts'

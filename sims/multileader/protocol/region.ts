@@ -52,7 +52,10 @@ export const leader: Process<RegionDisk, RegionMemory, Message, System> = {
   },
 }
 
-/** Counting from 1 again under the old name would make the other regions take new writes for duplicates. */
+/**
+ * A region that lost its log takes a new actor name. Counting from 1 under the old name would make other regions treat
+ * new writes as duplicates.
+ */
 function becomeNewActor(ctx: RegionCtx): void {
   const actor = `${ctx.id}@${ctx.now() / 1000}`
   ctx.write('actor', actor)
@@ -88,7 +91,10 @@ function onRequest(state: State, from: NodeId, request: Request, ctx: RegionCtx)
   else ctx.send(from, reply)
 }
 
-/** A declined request is recorded too: otherwise a late duplicate could succeed after the client was told no. */
+/**
+ * Executes a request at most once. A declined request is recorded too, or a late duplicate could succeed after the
+ * client saw it declined.
+ */
 function executeOnce(state: State, request: Request, ctx: RegionCtx): void {
   const { id, client, op, key, arg } = request
   const { executed } = state.disk

@@ -31,7 +31,9 @@ export function isLastWriteWins(resolution: Resolution): boolean {
   return resolution === 'wallClock' || resolution === 'lamport'
 }
 
-/** Are the key's operations merged, as opposed to its whole values? The CRDT for a register keeps siblings. */
+/**
+ * True if the key is resolved by merging operations instead of whole values. The CRDT for a register keeps siblings.
+ */
 export function mergesOperations(resolution: Resolution, key: string): boolean {
   return resolution === 'crdt' && (key === CART || key === BALANCE)
 }

@@ -24,7 +24,7 @@ export function formatTask({ op, key, arg }: Task): string {
   return `${op} ${key === BALANCE ? formatMoney(Number(arg)) : arg}`
 }
 
-/** "[2,1]", in the order of the regions. Actors that replaced a lost disk follow by name. */
+/** Formats a vector clock as "[2,1]", in region order. Actors created after a disk loss come last, with their names. */
 export function formatVector(vector: Vector): string {
   const entries = Object.entries(vector).map(([actor, n]) => (actor.includes('@') ? `${actor}:${n}` : n))
   return `[${entries.join(',')}]`
@@ -36,7 +36,10 @@ export function formatStamp(write: Write, resolution: Resolution): string {
   return resolution === 'lamport' ? `L${write.lamport}` : formatVector(write.vector)
 }
 
-/** Wall-clock times that differ but round to the same text get microseconds, or they would read as a tie. */
+/**
+ * Formats two timestamps. Wall-clock times that differ but round to the same text are shown with microseconds, so that
+ * they do not look like a tie.
+ */
 export function formatStamps(a: Write, b: Write, resolution: Resolution): readonly [string, string] {
   const stamps = [formatStamp(a, resolution), formatStamp(b, resolution)] as const
   if (resolution !== 'wallClock' || stamps[0] !== stamps[1] || a.wallUs === b.wallUs) return stamps
@@ -44,7 +47,7 @@ export function formatStamps(a: Write, b: Write, resolution: Resolution): readon
   return [formatExactly(a), formatExactly(b)]
 }
 
-/** What other regions take from a write: its operation, or the whole new value. */
+/** Formats the part of a write that other regions apply: the operation for a CRDT, otherwise the whole new value. */
 export function formatUpdate(write: Write, resolution: Resolution): string {
   const { key, value } = write
   if (mergesOperations(resolution, key)) return formatTask(write)

@@ -1,4 +1,4 @@
-// What clients ask for, and the replicated record of a write with its three clocks.
+// Client operations, and the replicated record of a write with its wall, Lamport and vector clocks.
 
 import type { NodeId } from '../../../src/kit/index.ts'
 
@@ -23,9 +23,9 @@ export type Vector = Readonly<Record<string, number>>
 export interface Write extends Task {
   /** The id of the client's request. */
   readonly id: number
-  /** The region that accepted it. A region that loses its disk comes back as a new actor, such as "EU@1200". */
+  /** The region that accepted the write. A region that loses its disk restarts as a new actor, such as "EU@1200". */
   readonly actor: string
-  /** Its position among the actor's writes, from 1. */
+  /** The write's sequence number within its actor, starting at 1. */
   readonly seq: number
   readonly wallUs: number
   readonly lamport: number
@@ -43,7 +43,7 @@ export function hasSeen(vector: Vector, write: Write): boolean {
   return (vector[write.actor] ?? 0) >= write.seq
 }
 
-/** Is every write that happened before this one in the vector? */
+/** Whether `vector` includes every write that causally precedes `write`. */
 export function hasDependencies(vector: Vector, write: Write): boolean {
   for (const actor in write.vector) {
     const needed = actor === write.actor ? write.seq - 1 : write.vector[actor]!

@@ -1,4 +1,4 @@
-// Version vectors tell an overwrite from a conflict. Lamport timestamps order both alike, and lose a write.
+// Version vectors distinguish an overwrite from a conflict. Lamport timestamps treat both alike, and lose a write.
 
 import { by, clientRows, count, MS, promisesHold, read, write } from '../../../src/kit/index.ts'
 import type { Story } from '../system.ts'

@@ -1,4 +1,4 @@
-// The cluster that all lessons run on, and the moments and measurements that they share.
+// The cluster that all multi-leader lessons run on, and shared helpers for their steps.
 
 import * as kit from '../../../src/kit/index.ts'
 import { cellOf } from '../protocol/resolution.ts'
@@ -48,7 +48,7 @@ export function partition(atMs: number): kit.Intervention {
   })
 }
 
-/** Limits steps to runs with this strategy and all rules in force. */
+/** Restricts the steps to runs that use this conflict resolution strategy and violate no guarantee. */
 export function under(resolution: Resolution, beats: readonly Beat[]): Beat[] {
   return beats.map((beat) => ({ ...beat, at: (story) => (uses(story, resolution) ? beat.at(story) : null) }))
 }
@@ -86,7 +86,7 @@ export function answered(story: Story, client: string, change: string, answer = 
   )
 }
 
-/** The moment, provided that the regions then show these values of the key: EU's first, then US's. */
+/** Returns `moment` if EU and US hold these formatted values for the key at that point, and null otherwise. */
 export function showing<Moment extends kit.ToldMoment>(
   story: Story,
   moment: Moment | null,

@@ -1,4 +1,4 @@
-// "See as one node": a region's own card. It cannot know what other regions have.
+// "See as one node": draws a region's card from its local state only.
 
 import { CLIENT, type Knowing } from '../../../src/kit/index.ts'
 import type { System } from '../system.ts'

@@ -1,4 +1,4 @@
-// The rule behind a region's unusual state, or behind what a client suffered, shown beside the card.
+// Explanations shown beside a card: why a region is in an unusual state, or why a client's request went wrong.
 
 import * as kit from '../../../src/kit/index.ts'
 import { cellOf, isLastWriteWins } from '../protocol/resolution.ts'
@@ -7,7 +7,10 @@ import { BALANCE, countMissing, hasSeen, type Task } from '../protocol/writes.ts
 import type { ClientView, PictureView, RegionView } from '../system.ts'
 
 const LOSS_SHOWN_US = 10_000_000
-/** A loss older than this gives way to the client's newer trouble. */
+/**
+ * How long a lost write or stale read counts as recent. After that, the client's newer problems take priority over a
+ * loss.
+ */
 const NEWS_US = 2_500_000
 const LATE_WRITE_SHOWN_US = 5_000_000
 /** Keeps the cost of a frame constant. */
@@ -51,7 +54,10 @@ function explainClock(id: kit.NodeId, view: PictureView): string | null {
     : `${id} stamps writes with a clock that is ahead, so they can beat newer writes from other regions`
 }
 
-/** For a region whose own writes are held up by a partition or a stopped peer. */
+/**
+ * Explains why a region's writes have not replicated: a partition, a stopped peer or message loss. Null if none
+ * applies.
+ */
 function explainIsolation(id: kit.NodeId, view: PictureView): string | null {
   const { regions } = view.truth
   const { actor, counts } = regions.find((region) => region.id === id)!
@@ -81,7 +87,10 @@ export function explainClient(node: ClientView, view: PictureView): string | nul
   return explainRequest(node, view) ?? late?.text ?? (loss ? describeLoss(loss) : null)
 }
 
-/** A write from before the current fault gives way to that fault's effects, unless a crash may have destroyed it. */
+/**
+ * Whether a lost write is recent enough to be shown first. A write that completed before a current fault began is not,
+ * unless that fault is a crash, which may have destroyed it.
+ */
 function isNews({ incident, request }: Loss, sinceUs: number, { faults, nowUs }: PictureView): boolean {
   const predatesFault = faults.some(
     (fault) => fault.command.kind !== 'crash' && fault.sinceUs > (request.completedUs ?? nowUs),
@@ -103,7 +112,7 @@ function formatTime(us: number): string {
   return `${(Math.floor(us / 100_000) / 10).toFixed(1)} s`
 }
 
-/** For a delayed write that replaced one that was issued after it. */
+/** Explains a delayed write by this client that overwrote a write issued after it. Null if there is no recent one. */
 function explainLateWrite(
   { id, memory }: ClientView,
   view: PictureView,

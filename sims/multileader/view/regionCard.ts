@@ -1,4 +1,4 @@
-// A region's card: its clock, the value of one key, and the latest writes to that key with what became of each.
+// Draws a region's card: its clock, the value of one key, and the status of the latest writes to that key.
 
 import * as kit from '../../../src/kit/index.ts'
 import type { RegionRecord } from '../observer/truth.ts'
@@ -14,7 +14,7 @@ export interface Cluster extends Pick<PictureView, 'settings'> {
   readonly regions: readonly kit.NodeId[]
   /** The key that all cards show. */
   readonly key: string
-  /** Null when a card may show only what its region knows. */
+  /** The observer's global state. Null when a card may show only its region's local state. */
   readonly observed: Pick<PictureView, 'truth' | 'history'> | null
 }
 
@@ -104,7 +104,10 @@ function drawWrites(node: Region, cluster: Cluster): kit.RowPicture[] {
   })
 }
 
-/** The region that accepted it, and the clock that the strategy compares. Without room, the hue alone names the region. */
+/**
+ * Labels a write with the region that accepted it and the timestamp that the strategy compares. If that exceeds `room`
+ * characters, the region is omitted and only the hue identifies it.
+ */
 function describeOrigin(write: Write, resolution: Resolution, { regions }: Cluster, room: number): string {
   const isLong = Object.keys(write.vector).length > Math.min(MAX_VECTOR_LENGTH, regions.length)
   if (mergesOperations(resolution, write.key) || (isLong && !isLastWriteWins(resolution)))
@@ -123,7 +126,7 @@ function judgeWrite(write: Write, memory: RegionMemory, cluster: Cluster): kit.P
   return isLost || isDiscarded(write, memory) ? 'lost' : 'stale'
 }
 
-/** Under last write wins, it lost to a write that was made without knowing of it. */
+/** Whether last write wins discarded this write in favor of a concurrent one. */
 function isDiscarded(write: Write, { data, resolution }: RegionMemory): boolean {
   const [winner] = cellOf(data, write.key).versions
   return isLastWriteWins(resolution) && winner !== undefined && !hasSeen(winner.vector, write)

@@ -9,13 +9,13 @@ type Report = kit.Report<System>
 
 interface Register {
   proposed: number[]
-  /** In order. More than one violates agreement. */
+  /** The chosen values, in order. More than one violates agreement. */
   chosen: number[]
   /** By ballot and value: the acceptors that have ever had the proposal on disk. */
   votes: Record<string, kit.NodeId[]>
   /** The writes that succeeded, as operation ids. */
   acknowledged: number[]
-  /** The event at which a client was first told its value. */
+  /** The trace row at which a client first received the register's value, or null if none has. */
   revealedRow: number | null
 }
 
@@ -28,15 +28,15 @@ interface Trouble {
 
 export interface Truth {
   registers: Record<string, Register>
-  /** In order of first use. */
+  /** Register keys, in order of first use. */
   keys: string[]
-  /** How much of the history, and of each acceptor's log, has been read. */
+  /** How many history entries, and how many records of each acceptor's log, the observer has processed. */
   operationsSeen: number
   recordsSeen: Record<kit.NodeId, number>
-  /** By acceptor: its log as it wrote it, synced or not, and the records that were missing at its latest restart. */
+  /** Per acceptor: every log record written, synced or not, and the records that were missing at its latest restart. */
   written: Record<kit.NodeId, LogRecord[]>
   forgotten: Record<kit.NodeId, LogRecord[]>
-  /** By proposer: its latest ballot. */
+  /** The latest ballot of each proposer. */
   ballots: Record<kit.NodeId, number>
   /** The registers that were last preempted, resent or adopted, the newest first. */
   troubled: Trouble[]

@@ -33,7 +33,8 @@ export const acceptor: Process<AcceptorDisk, AcceptorMemory> = {
     else if (message.type === 'Query') onQuery(memory, from, message, ctx)
   },
   onTimer() {},
-  // The engine only calls the observer after a handler, and a value is chosen when it becomes durable.
+  // Empty, but required: a value is chosen when it becomes durable, and the engine calls the observer only after a
+  // handler.
   onSynced() {},
 }
 
@@ -71,7 +72,7 @@ function onAccept(memory: AcceptorMemory, from: NodeId, m: Accept, ctx: Acceptor
   ctx.send(from, { type: 'Accepted', key, ballot })
 }
 
-/** A read promises nothing, so it does not disturb writers. */
+/** Answering a read makes no promise, so reads do not preempt writers. */
 function onQuery(memory: AcceptorMemory, from: NodeId, { client, n, key }: Query, ctx: AcceptorCtx): void {
   ctx.send(from, { type: 'Report', client, n, key, value: memory.accepted[key]?.value ?? null })
 }
@@ -94,7 +95,7 @@ function persist(memory: AcceptorMemory, record: LogRecord, ctx: AcceptorCtx): v
   if (ctx.broken.skipsFsync !== true) ctx.sync()
 }
 
-/** Accepting a ballot also promises it. */
+/** Applies a log record to the in-memory state. Accepting a ballot also promises it. */
 function index(memory: AcceptorMemory, { key, ballot, value }: LogRecord): void {
   memory.promised[key] = Math.max(memory.promised[key] ?? 0, ballot)
   memory.highestPromised = Math.max(memory.highestPromised, ballot)

@@ -51,7 +51,7 @@ function drawSharedTask(memory: ClientMemory, ctx: Ctx<object>): Task {
   return drawTask(register, Math.max(1, register - 1), ctx)
 }
 
-/** Clients own the registers in turn, and each write takes the client's next one. */
+/** Registers are assigned to clients round robin, and each write uses the client's next register. */
 function drawOwnTask(memory: ClientMemory, ctx: Ctx<object>): Task {
   const clients = ctx.group('client')
   const register = (nth: number) => Math.max(0, nth - 1) * clients.length + clients.indexOf(ctx.id) + 1
@@ -73,7 +73,7 @@ function proposerAfter(id: kit.NodeId, proposers: readonly kit.NodeId[]): kit.No
   return proposers[(proposers.indexOf(id) + 1) % proposers.length]!
 }
 
-/** A write that lost to another value got a correct answer, not an error. */
+/** A write that lost to another value counts as a successful reply, not as an error. */
 export const isAnswer: kit.IsAnswer = ({ outcome, result }) => outcome === 'ok' || result !== null
 
 const checkKey: kit.FieldCheck = (key = 'x') =>

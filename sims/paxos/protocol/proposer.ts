@@ -1,12 +1,11 @@
 // The proposer of single-decree Paxos (Lamport 2001, "Paxos Made Simple"), which is also the learner for its clients.
-//
-// Phase 1: it picks a ballot that no other proposer uses, and asks the acceptors to promise it.
+// Phase 1: the proposer picks a ballot that no other proposer uses, and asks the acceptors to promise it.
 // Phase 2: with promises from a majority, it proposes the reported value with the highest ballot, or else its own.
-// Any two majorities share an acceptor, so every later ballot proposes a value that was chosen. Nothing guarantees progress:
-// two proposers can preempt each other forever.
+// Any two majorities share an acceptor, so once a value is chosen, every later ballot proposes that value. Progress is
+// not guaranteed: two proposers can preempt each other forever.
 //
-// With a stable leader (§3), one proposer runs phase 1 once for all registers and then needs only phase 2. The others forward
-// their writes to the owner of the highest ballot they know, and take over if it does not reply.
+// With a stable leader (§3), one proposer runs phase 1 once for all registers and then needs only phase 2. The others
+// forward their writes to the owner of the highest ballot they know, and take over if it does not reply.
 
 import { majoritySize, type NodeId, proposalToAdopt } from '../../../src/kit/index.ts'
 import {
@@ -67,7 +66,7 @@ export function quorumSize(acceptorCount: number, broken: ProposerCtx['broken'])
   return Math.max(1, majoritySize(acceptorCount) - (broken.quorumTooSmall === true ? 1 : 0))
 }
 
-/** The first proposer leads until another one takes over. */
+/** The leader is the owner of the highest ballot seen, and initially the first proposer. */
 export function leaderOf({ highestSeen }: ProposerMemory, proposers: readonly NodeId[]): NodeId {
   return proposers[Math.max(0, highestSeen - 1) % proposers.length]!
 }
@@ -135,7 +134,10 @@ function prepare(memory: ProposerMemory, attempt: Attempt, ctx: ProposerCtx): vo
   broadcast(attempt, ctx)
 }
 
-/** Proposers own the ballots in turn: of two, the first has the odd numbers and the second the even ones. */
+/**
+ * Ballots are assigned to proposers round robin: with two proposers, the first has the odd numbers and the second the
+ * even ones.
+ */
 function nextBallot(highest: number, ctx: ProposerCtx): number {
   if (ctx.broken.sharesBallots === true) return highest + 1
   const proposers = ctx.group('proposer')
@@ -282,7 +284,10 @@ function reply(to: NodeId, key: string, value: number | null, waiter: Waiter, ct
   ctx.sendAtOnce(to, { type: 'Result', n: waiter.n, key, value, status })
 }
 
-/** Returns null for a duplicate, or a reply to an earlier ballot or phase. */
+/**
+ * Records the reply and returns its attempt. Returns null for a duplicate, or for a reply to an earlier ballot or
+ * phase.
+ */
 function countReply(
   { attempts }: ProposerMemory,
   from: NodeId,

@@ -13,7 +13,7 @@ const bobPrepares = (story: Story) =>
   story.count('retries') > 0 ? null : findNote(story, 'prepares', { node: 'p2', ballot: 2 })
 const adopts = (story: Story) => findNote(story, 'adopts', { node: 'p2', value: 1 })
 
-/** The fault, if Alice had her OK by then. */
+/** Returns the moment of this fault if Alice's write was acknowledged before it, and null otherwise. */
 function afterAlice(story: Story, fault: string): kit.ToldMoment | null {
   const moment = interventionAt(story, fault)
   return moment && (aliceAcknowledged(story)?.row ?? Infinity) < moment.row ? moment : null
@@ -138,7 +138,7 @@ export const adopt: Scenario = {
   },
 }
 
-/** The first promise reaches p2, and the second is on its way. */
+/** The moment at which the first promise reaches p2 while the second is in flight, or null if there is none. */
 function reportArrived(story: Story): kit.ToldMoment | null {
   const first = findNote(story, 'countsPromise', { node: 'p2' })
   const promises = [

@@ -1,4 +1,4 @@
-// The cluster, moments and measurements that the Paxos lessons share.
+// Shared topology, step helpers and trade-off rows for the Paxos lessons.
 
 import * as kit from '../../../src/kit/index.ts'
 import type { Story } from '../system.ts'
@@ -31,7 +31,9 @@ function acceptorsHolding(story: Story, key: string, value: number, row: kit.Row
 
 export const hasLeader = (story: Story) => story.count('campaigns') > 0
 
-/** The note, if exactly these acceptors hold the value at that moment. */
+/**
+ * Returns `moment` if exactly these acceptors (comma-separated ids) hold the value at that point, and null otherwise.
+ */
 export function whileHeld<Moment extends kit.ToldMoment>(
   story: Story,
   moment: Moment | null,

@@ -12,12 +12,14 @@ const MIN_DUEL_BALLOTS = 8
 
 const firstChosen = (story: Story) => findNote(story, 'truth', { key: 'x' })
 
-/** The note, if no leader is involved and nothing has been chosen by then. */
+/** Returns `moment` if the run has no stable leader and no value has been chosen for x by then, and null otherwise. */
 function inDuel<Moment extends kit.ToldMoment>(story: Story, moment: Moment | null): Moment | null {
   return moment && !hasLeader(story) && moment.row < (firstChosen(story)?.row ?? Infinity) ? moment : null
 }
 
-/** The last acceptor rejects the ballot's request to accept, because it has promised the next one. */
+/**
+ * The moment at which the last acceptor rejects this ballot's Accept because it has promised the next ballot, or null.
+ */
 function overtaken(story: Story, ballot: number): kit.ToldMoment | null {
   const rejections = ['a1', 'a2', 'a3'].map((node) =>
     findNote(story, 'rejects', { node, ballot, promised: ballot + 1 }),

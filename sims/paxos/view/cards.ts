@@ -1,4 +1,4 @@
-// The cards: what an acceptor has promised and accepted, and a proposer's phase with the replies that it has counted.
+// Node cards: an acceptor's promises and accepted values, and a proposer's phase and reply count.
 
 import * as kit from '../../../src/kit/index.ts'
 import type { Truth } from '../observer/observer.ts'
@@ -36,7 +36,10 @@ export function listPinned({ truth, nowUs }: PictureView): string[] {
 
 // Acceptors.
 
-/** By the last record, which never changes and is shared only by logs that are equal up to it. */
+/**
+ * Cache of replayed logs, keyed by the last record. A record is immutable, and logs that share it are identical up to
+ * it.
+ */
 const replays = new WeakMap<LogRecord, AcceptorMemory>()
 
 function readLog(log: readonly LogRecord[]): AcceptorMemory {
@@ -46,7 +49,10 @@ function readLog(log: readonly LogRecord[]): AcceptorMemory {
   return replays.get(last)!
 }
 
-/** No acceptor knows what is chosen, so that mark needs the observer's `truth`. */
+/**
+ * An acceptor does not know which value is chosen, so values are marked as chosen only if the observer's `truth` is
+ * passed.
+ */
 export function acceptorCard(
   { disk: { log }, memory, syncedLengths }: Node<'acceptor'>,
   truth?: Truth,
@@ -85,14 +91,20 @@ export function acceptorCard(
   }
 }
 
-/** Where the register does not fit beside the ballot, only the status line names it. */
+/**
+ * Formats the promise for the headline. The register's key is omitted if it does not fit; the status line still shows
+ * it.
+ */
 function namePromise(key: string, promised: number): string | null {
   if (promised === 0) return null
   const text = `${key} #${promised}`
   return key === ALL_KEYS || text.length > MAX_PROMISE_LENGTH ? `#${promised}` : text
 }
 
-/** Promises are per register. The previous register's is named too if it is higher than the one in the headline. */
+/**
+ * Promises are per register. Also mentions the previous register's promise if it is higher than the one in the
+ * headline.
+ */
 function describePromises(
   state: AcceptorMemory,
   scope: string,
@@ -141,7 +153,7 @@ export function proposerCard(
 ): kit.DrawnNode {
   const { disk, memory } = node
   const attempts = Object.values(memory?.attempts ?? {})
-  // A campaign holds up every write, so it comes first.
+  // A leader election blocks every write, so the card shows it in preference to other attempts.
   const attempt = memory?.attempts[ALL_KEYS] ?? attempts.at(-1)
   const write = attempts.findLast(({ key }) => key !== ALL_KEYS)
   const isLeader = memory?.term != null && cluster.settings.stableLeader
@@ -203,7 +215,10 @@ function ballotText(ballot: number): string | null {
   return ballot === 0 ? null : `#${ballot}`
 }
 
-/** `dueUs` is on the node's own clock. Its one real timer gives the offset to simulated time. */
+/**
+ * Converts the attempt's deadline from the node's own clock to simulated time. The node's single timer provides the
+ * offset.
+ */
 function deadlineOf({ memory, timers }: Node<'proposer'>, { phase, dueUs }: Attempt, cluster: Cluster) {
   const timer = timers.attempt
   if (timer === undefined) return null

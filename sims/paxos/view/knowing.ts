@@ -1,4 +1,5 @@
-// "See as one node": its own card. An acceptor does not know whether what it accepted is chosen.
+// "See as one node": draws a node's card from its local state. An acceptor does not know whether its accepted value is
+// chosen.
 
 import { CLIENT, type Knowing, type KnownNode, type OwnPast } from '../../../src/kit/index.ts'
 import type { System } from '../system.ts'

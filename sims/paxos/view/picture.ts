@@ -1,4 +1,4 @@
-// A moment of a run as pictures: the cards, and the table of accepted values. A hue stands for a ballot.
+// Draws the node cards and the table of accepted values. Each ballot has its own hue.
 
 import * as kit from '../../../src/kit/index.ts'
 import type { PictureView } from '../system.ts'

@@ -1,4 +1,4 @@
-// The rule behind a lasting unusual state, shown beside the node's card.
+// Explanations shown beside the card of a node that stays in an unusual state.
 
 import * as kit from '../../../src/kit/index.ts'
 import { quorumSize } from '../protocol/proposer.ts'
@@ -59,7 +59,7 @@ function explainOwnFault(id: kit.NodeId, view: PictureView): string | null {
   return null
 }
 
-/** The card has room for one attempt, but the arrows belong to all of them. */
+/** Lists the proposer's other attempts, because its card shows only one but the message arrows show all. */
 function explainParallel(
   id: kit.NodeId,
   attempts: readonly Attempt[],

@@ -1,4 +1,4 @@
-// The sentence for each note, and how each message is shown.
+// The text of each note, and how each message type is displayed.
 
 import { CLIENT_NOTES, defineWords, describeMessages, hueOf } from '../../../src/kit/index.ts'
 import { ALL_KEYS, type Message } from '../system.ts'

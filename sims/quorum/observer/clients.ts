@@ -1,6 +1,6 @@
-// What clients were told, against what had been acknowledged when they asked: how stale an answer was, whether it went
-// back behind another, and which promise that breaks. An operation is judged by how it was answered: only answers of full
-// quorums are promised anything, whatever the settings.
+// Checks each client result against the writes acknowledged before the request began: how stale it is, whether it is
+// older than an earlier result, and which guarantee that violates. Guarantees apply only to operations that were
+// actually served by full quorums, whatever the settings.
 
 import type { NodeId, Operation } from '../../../src/kit/index.ts'
 import type { Answer, ClientMemory, Task } from '../protocol/client.ts'
@@ -41,7 +41,7 @@ export function watchClient(
   }
 }
 
-/** What is asked while a cut stands is counted for the side it is asked on. */
+/** Records the start of an operation. During a partition, it is counted for the client's side. */
 function noteAsked(
   truth: Truth,
   world: WorldView,
@@ -54,7 +54,7 @@ function noteAsked(
   if (memo.side !== null) truth.sides[memo.side].asked++
 }
 
-/** What is answered after the heal is not answered by a side. */
+/** Counts a successful operation for its side of the partition, unless it completed after the heal. */
 function noteEnd(
   truth: Truth,
   world: WorldView,
@@ -65,7 +65,7 @@ function noteEnd(
   if (isAnswered && side !== null && sideOf(world, client) === side) truth.sides[side].answered++
 }
 
-/** A version leaves its client: from now on it may be read. */
+/** Builds the record of a write when the client sends its version. From then on, reads may return it. */
 function putBy(truth: Truth, world: WorldView, memory: ClientMemory, task: Task, version: Version): Put {
   const { operation, asked } = memory
   const read =
@@ -86,7 +86,10 @@ function putBy(truth: Truth, world: WorldView, memory: ClientMemory, task: Task,
   })
 }
 
-/** Said a second time: a store that takes a level for another is not judged by its own idea of it. */
+/**
+ * The minimum number of replicas that a consistency level requires, or 0 if it allows a sloppy quorum. Deliberately
+ * independent of the store's code, so that a store that misinterprets a level is caught.
+ */
 function leastFor(world: WorldView, level: Level, copies: number): number {
   if (level === 'all') return copies
   if (level === 'quorum') return Math.floor(copies / 2) + 1
@@ -120,7 +123,10 @@ function onAnswered(truth: Truth, world: WorldView, answer: Answer, memo: Client
   )
 }
 
-/** Judged where nothing else was asked for while it lasted. */
+/**
+ * Checks that a strict operation had a full quorum. Applies only if strict quorums were required both when it began and
+ * when it completed.
+ */
 function checkStrict(
   world: WorldView,
   { client, key, level = 'default' }: Operation,
@@ -135,7 +141,10 @@ function checkStrict(
       report.violate('strictQuorums', client, Math.max(least, each.need), each.copies, key)
 }
 
-/** Copies only move forward, so whoever had it then has it now, or what took its place. */
+/**
+ * Checks that enough replicas hold the result. Replicas only move forward, so one that stored a version still has it or
+ * its successor.
+ */
 function checkCopies(
   truth: Truth,
   world: WorldView,
@@ -156,7 +165,7 @@ function holdersOf({ nodes }: WorldView, key: string, version: Version, conflict
   return nodes.filter(has).map(({ id }) => id)
 }
 
-/** From now on every read may be expected to know of it. */
+/** Records that a write was acknowledged. Every later read is expected to reflect it. */
 function onAcknowledged(
   truth: Truth,
   world: WorldView,

@@ -1,5 +1,5 @@
-// What nodes hold, looked at whenever it changes: copies only move forward, siblings are real conflicts, and an
-// acknowledged write is somewhere until somebody who knew of it replaced it.
+// Checks a replica's data whenever it changes: versions only move forward, siblings are real conflicts, and an
+// acknowledged write survives on some node until a write that has seen it supersedes it.
 
 import { ALL_COPIES_LOST, markRecovered, markWrong } from '../../../src/kit/index.ts'
 import { type Disk, versionsAt } from '../protocol/state.ts'
@@ -48,7 +48,7 @@ function conflictsIn(world: WorldView): Conflicts {
   return world.settings.conflicts
 }
 
-/** A version leaves a copy only for one that replaces it. */
+/** Checks that a replica drops a version only in favor of one that supersedes it. */
 function checkForward(
   world: WorldView,
   view: NodeView<'replica'>,
@@ -64,7 +64,10 @@ function checkForward(
   }
 }
 
-/** Of two siblings neither was acknowledged before the other's writer asked a full quorum that met it. */
+/**
+ * Checks that siblings are concurrent. They are not if one was acknowledged before the other's context read, and the
+ * two quorums overlap.
+ */
 function checkSiblings(
   truth: Truth,
   world: WorldView,
@@ -81,7 +84,7 @@ function checkSiblings(
         report.violate('trueSiblings', view.id, key, textOf(a.version.value), textOf(b.version.value))
 }
 
-/** Every acknowledged write of the key is on a disk, or a version whose writer knew of it. */
+/** Checks that some disk holds each acknowledged write of the key, or a version whose writer had seen it. */
 export function checkLost(truth: Truth, world: WorldView, key: string, report: Report): void {
   restoreVanished(truth, world, key)
   for (const put of truth.live.filter((each) => each.key === key)) {
@@ -106,7 +109,7 @@ function restoreVanished(truth: Truth, world: WorldView, key: string): void {
   }
 }
 
-/** On any disk, hints included. */
+/** All versions of the key on any disk, including hints. */
 function versionsHeld({ nodes }: WorldView, key: string): readonly Version[] {
   return nodes.flatMap((node) => {
     if (node.process !== 'replica') return []
@@ -128,9 +131,9 @@ function judgeLoss(truth: Truth, world: WorldView, put: Put, held: readonly Vers
 }
 
 /**
- * Where the last writer wins, one of two writes at the same time may go, and a later one may win that asked a quorum: it
- * knew of whatever had taken the place of the earlier. A later one that could not know is a loss, though nobody promised
- * more; an earlier one that wins breaks the promise.
+ * Classifies a write that was replaced under last write wins. Losing to a concurrent write is allowed, and so is losing
+ * to a later write with an overlapping quorum. Any other case counts as a lost write. It violates the guarantee only if
+ * an earlier write won although the quorums overlapped.
  */
 function judgeWinner(
   truth: Truth,
@@ -157,7 +160,7 @@ function judgeWinner(
   if (isMet) report.violate('noLostWrite', text, nameOf(winner), put.operation)
 }
 
-/** The later of the two asked a full quorum that met the earlier. */
+/** Whether the later write's context read had a full quorum that overlaps the earlier write's quorum. */
 function isPromised(a: Put, b: Put): boolean {
   const [earlier, later] = isBefore(a, b) ? [a, b] : [b, a]
   return earlier.w > 0 && later.r > 0 && earlier.w + later.r > Math.max(a.copies, b.copies)

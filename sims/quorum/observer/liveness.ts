@@ -1,5 +1,5 @@
-// What must have come about when nothing has been wrong for long enough: copies that a read saw are repaired, and what was
-// acknowledged is on every copy. While something is broken, and for a while after that, nothing is judged.
+// Liveness checks. After a long enough fault-free period, replicas that a read contacted must be repaired, and every
+// acknowledged write must be on all its replicas. Nothing is checked during a fault or shortly after one.
 
 import { atFarthest, nodesRunning } from '../../../src/kit/index.ts'
 import { preferenceList } from '../protocol/ring.ts'
@@ -13,24 +13,27 @@ import type { Duty, Truth } from './truth.ts'
 const LOOK_EVERY_US = 100_000
 const SLACK_US = 1_000_000
 
-/** A message out, its answer, and what both waited for, ten times over. */
+/** A grace period: one second, plus ten times the maximum message latency and disk sync time. */
 function slackUs({ latencyMinUs, latencyMaxUs, diskSyncUs }: QuorumSettings): number {
   return SLACK_US + 10 * (Math.max(latencyMinUs, latencyMaxUs) + diskSyncUs)
 }
 
-/** A node compares trees with one peer after another: after so long it has done so with all, and they with it. */
+/**
+ * The time within which anti-entropy must converge: long enough for every node to compare trees with each of its peers
+ * in turn.
+ */
 export function agreementUs(settings: QuorumSettings, nodes: number): number {
   return (nodes + 1) * settings.exchangeEveryUs + slackUs(settings)
 }
 
-/** Are the settings such that a message that is sent also arrives, and soon? */
+/** Whether the settings ensure that every message arrives, and well within the coordinator's timeout. */
 function isKind(settings: QuorumSettings): boolean {
   const { lossProbability, latencies, giveUpAfterUs, latencyMinUs, latencyMaxUs, diskSyncUs } = settings
   const longestUs = Math.max(latencyMinUs, latencyMaxUs) + diskSyncUs
   return lossProbability === 0 && latencies === 'uniform' && giveUpAfterUs >= 4 * longestUs
 }
 
-/** What a read has been shown must be on every copy before long. */
+/** Sets a deadline by which read repair must have brought a read's result to every replica. */
 export function oblige(
   truth: Truth,
   world: WorldView,
@@ -70,7 +73,7 @@ function checkAgreement({ live }: Truth, world: WorldView, report: Report): void
   }
 }
 
-/** The first of the N nodes that keeps the key without these, or what replaces them; null if there is none. */
+/** The first home replica of the key that is missing one of these versions and has no successor to it, or null. */
 function lacks(world: WorldView, key: string, versions: readonly Version[]): NodeView<'replica'> | null {
   const { n, conflicts } = world.settings
   const replicas = nodesRunning(world.nodes, 'replica')

@@ -1,5 +1,5 @@
-// Checks the promises after every event, looking only at the node that moved and only if something of it changed. Each
-// check is sound: it compares what happened with what was seen, never with what is likely.
+// Checks the guarantees after every event, examining only the node that handled it and only if its state changed. Each
+// check is sound: it relies on recorded facts, never on what is merely likely.
 
 import { noIncidents } from '../../../src/kit/index.ts'
 import type { Observer } from '../system.ts'

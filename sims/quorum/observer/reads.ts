@@ -1,4 +1,4 @@
-// One read, judged: the acknowledged writes it missed, and what an earlier read had been shown that it was not.
+// Checks one read for acknowledged writes that it missed, and for returning an older value than an earlier read.
 
 import { markWrong, type Operation, recordIncident, type WrongAnswer } from '../../../src/kit/index.ts'
 import type { Answer } from '../protocol/client.ts'
@@ -50,7 +50,7 @@ function explainStale(missed: Put | undefined, { backing }: Answer): string | nu
   return `With N=${backing.copies}, R=${backing.need} and W=${missed.w}, read and write quorums need not overlap.`
 }
 
-/** Acknowledged before it asked, and unknown to its answer. */
+/** The writes that were acknowledged before the read began but are not reflected in its result. */
 function missedBy(
   truth: Truth,
   { key, invokedRow }: Operation,
@@ -62,7 +62,7 @@ function missedBy(
   )
 }
 
-/** Reads that were over before it asked, and had been shown more. */
+/** The reads that completed before this one began and returned a version that its result does not reflect. */
 function passedBy(
   truth: Truth,
   { history }: WorldView,
@@ -79,7 +79,10 @@ function passedBy(
   )
 }
 
-/** R+W > N, both by the N themselves; and if an older write has won by its stamp, its stamp should have been known. */
+/**
+ * Whether the read is guaranteed to see this write: both had full quorums and R + W > N. If an older write won by
+ * timestamp, this write's context read must also have overlapped the older write's quorum.
+ */
 function isPromised(truth: Truth, put: Put, { versions, backing }: Answer): boolean {
   const isMet = !backing.isSloppy && put.w > 0 && backing.need + put.w > Math.max(backing.copies, put.copies)
   const winner = versions.find((version) => inStampOrder(version, put.version) > 0)
@@ -88,13 +91,19 @@ function isPromised(truth: Truth, put: Put, { versions, backing }: Answer): bool
   return isMet && older.w > 0 && put.r > 0 && older.w + put.r > Math.max(older.copies, put.copies)
 }
 
-/** What the earlier read was shown was made sure of, on so many copies that this one meets them. */
+/**
+ * Whether the earlier read wrote its result back to a quorum that overlaps this read's quorum. Both must use
+ * write-back.
+ */
 function isPromisedAgain(before: Shown, { backing, stores }: Answer): boolean {
   if (backing.isSloppy || before.w === 0 || stores === 0) return false
   return backing.need + before.w > Math.max(backing.copies, before.copies)
 }
 
-/** The plainest thing that is wrong with an answer: it lacks its own client's write, goes back, or is stale. */
+/**
+ * Classifies a wrong result, in order of priority: it misses the client's own write, goes back in time, or is stale.
+ * Null if the result is correct.
+ */
 function faultOf(
   { history }: WorldView,
   { client, key, invokedUs }: Operation,

@@ -1,11 +1,11 @@
-// The sides of a cut: who can talk with whom in both directions, clients included; and on which of them somebody is.
+// Computes the sides of a partition, clients included, and which side a client is on.
 
 import { isApart, type NodeId } from '../../../src/kit/index.ts'
 import type { WorldView } from '../system.ts'
 
 type Network = Pick<WorldView, 'nodes' | 'faults'>
 
-/** Groups of nodes that hear each other, directly or through others, in the order of the topology. */
+/** Groups of nodes connected in both directions, directly or through others, in topology order. */
 export function sidesOf(view: Network): readonly (readonly NodeId[])[] {
   const left = view.nodes.map(({ id }) => id)
   const sides: NodeId[][] = []
@@ -21,7 +21,7 @@ export function sidesOf(view: Network): readonly (readonly NodeId[])[] {
   return sides
 }
 
-/** Clients do not talk with each other. */
+/** Whether two nodes can communicate directly. Clients never communicate with each other. */
 function isLinked(view: Network, a: NodeId, b: NodeId): boolean {
   const isClient = (id: NodeId) => view.nodes.some((node) => node.id === id && node.process === 'client')
   return !(isClient(a) && isClient(b)) && !isApart(view, a, b)
@@ -29,7 +29,10 @@ function isLinked(view: Network, a: NodeId, b: NodeId): boolean {
 
 export type Side = 'larger' | 'smaller'
 
-/** While a cut stands: whether a client has most of the replicas on its side. null: nothing is cut. */
+/**
+ * `larger` if the client's side of the partition has the most replicas, otherwise `smaller`. Null if there is no
+ * partition.
+ */
 export function sideOf(view: Network, client: NodeId): Side | null {
   if (!view.faults.some(({ command }) => command.kind === 'cut')) return null
   const sides = sidesOf(view)

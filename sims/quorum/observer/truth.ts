@@ -1,5 +1,5 @@
-// What the observer knows and no node does: every write with when it was asked, put and acknowledged; every read with what
-// it was shown; and what each node held after the last event. Staleness is told from this and from nothing else.
+// The observer's global state: when each write began and was acknowledged, what each read returned, and what each node
+// held after the last event. Staleness is determined from this state alone.
 
 import type { Incidents, NodeId, WrongOperation } from '../../../src/kit/index.ts'
 import type { Data } from '../protocol/merkle.ts'
@@ -7,38 +7,41 @@ import type { Hint } from '../protocol/state.ts'
 import { isSame, type Version } from '../protocol/versions.ts'
 import type { Side } from './sides.ts'
 
-/** A write that was put. Frozen. */
+/** A write whose version the client has sent. Immutable. */
 export interface Put {
   readonly operation: number
   readonly key: string
   readonly version: Version
-  /** Its writer knew all that was acknowledged before this row, if its question was answered by a full quorum. */
+  /**
+   * The row at which the writer's context read began. With a full quorum, the writer has seen every write acknowledged
+   * before it.
+   */
   readonly sinceRow: number
-  /** How many of so many copies answered that question; 0 if stand-ins made up the number. */
+  /** The context read required `r` of `copies` replicas. `r` is 0 for a sloppy quorum or a merge of siblings. */
   readonly r: number
   readonly copies: number
-  /** -1 until its client was told. */
+  /** The row at which the client received the acknowledgement; -1 until then. */
   readonly ackedRow: number
   readonly ackedUs: number
-  /** How many copies had it then; 0 if stand-ins made up the number. */
+  /** The size of the write quorum that acknowledged the write; 0 for a sloppy quorum. */
   readonly w: number
-  /** The nodes that had it then, as their own copy. */
+  /** The nodes that held the write when it was acknowledged, not counting hints. */
   readonly heldAt: readonly NodeId[]
 }
 
-/** A read that was answered. Frozen. */
+/** A successful read. Immutable. */
 export interface Shown {
   readonly operation: number
   readonly client: NodeId
   readonly key: string
   readonly versions: readonly Version[]
   readonly completedRow: number
-  /** On so many of so many copies it was made sure of; 0 if it was not. */
+  /** The result was confirmed on `w` of `copies` replicas. `w` is 0 without write-back or for a sloppy quorum. */
   readonly w: number
   readonly copies: number
 }
 
-/** What a read that was answered obliges the nodes to. Frozen. */
+/** Versions that a read returned, which every replica must hold by `dueUs`. Immutable. */
 export interface Duty {
   readonly key: string
   readonly versions: readonly Version[]
@@ -54,23 +57,23 @@ export interface ReplicaMemo {
 
 export interface ClientMemo {
   finished: number
-  /** Operation whose put was seen; -1 for none. */
+  /** The id of the last operation whose Put the observer recorded, or -1. */
   put: number
-  /** Its latest operation, and on which side of a cut it was asked; null where nothing was cut. */
+  /** The client's latest operation, and the side of the partition on which it began (null without a partition). */
   operation: number
   side: Side | null
-  /** It was to be refused rather than answered with less than it needs. */
+  /** Whether that operation must be refused rather than served without a full quorum. */
   isStrict: boolean
 }
 
-/** Operations asked on one side of a cut, and answered. */
+/** The number of operations started on one side of a partition, and the number that succeeded. */
 export interface Tally {
   asked: number
   answered: number
 }
 
 export interface Truth {
-  /** By index of the node; null for nodes of another kind. */
+  /** Indexed like the world's nodes; null for nodes of another kind. */
   replicas: (ReplicaMemo | null)[]
   clients: (ClientMemo | null)[]
   /** The latest writes and reads, oldest first. */
@@ -102,12 +105,12 @@ export function rememberShown(truth: Truth, shown: Shown): void {
   if (truth.shown.length > MAX_SHOWN) truth.shown.shift()
 }
 
-/** The put that made a version; undefined if it is too long ago, or from before the story. */
+/** The write that created a version. Undefined if its record has been evicted, or the version is initial data. */
 export function putOf({ puts }: Truth, version: Version): Put | undefined {
   return puts.findLast((put) => isSame(put.version, version))
 }
 
-/** Had `a` been acknowledged before the writer of `b` looked? */
+/** Whether `a` was acknowledged before the context read of `b` began. */
 export function isBefore(a: Put, b: Put): boolean {
   return a.ackedRow >= 0 && a.ackedRow < b.sinceRow
 }

@@ -1,6 +1,6 @@
-// A client of the store: one operation at a time, at whatever level it is told. To write it first asks what is there, so
-// that its version says what it replaces (§4.4), and then puts the version. It never asks twice: what got no answer may
-// have taken effect or not.
+// A client of the quorum store. It runs one operation at a time, at the requested consistency level. A write first
+// reads the key's context (an "ask"), so that the new version records which versions it supersedes (§4.4), and then
+// puts the version. The client never retries: an operation without a reply may or may not have taken effect.
 
 import {
   drawOperation,
@@ -24,64 +24,66 @@ import {
   versionOf,
 } from './versions.ts'
 
-/** A client keeps nothing: one that restarts is a new session with a new name. */
+/** A client has no durable state. After a restart it is a new session with a new name. */
 export type ClientDisk = Record<string, never>
 
-/** What somebody knows of a key. */
+/** The causal context of a key: the writes seen, and their highest timestamp. */
 export interface Known {
   readonly seen: Seen
   readonly stamp: number
 }
 
-/** What it was told to do. */
+/** An operation for the client to run. */
 export interface Task {
   readonly op: 'read' | 'write'
   readonly key: string
   readonly value: Json
   readonly level: Level
-  /** Of a merger: what it was made of, and the operation that read it. */
+  /**
+   * For a write that merges siblings: their combined context and the id of the read that returned them. Otherwise null.
+   */
   readonly merges: { readonly known: Known; readonly read: number } | null
 }
 
-/** An operation that was answered, for those who judge it. */
+/** Details of a successful operation, recorded for the observer. */
 export interface Answer {
   readonly operation: number
   readonly backing: Backing
-  /** How the question before a write was answered; null if there was none. */
+  /** The quorum that answered the context read before a write. Null if there was no such read. */
   readonly asked: Backing | null
-  /** Read, or written. */
+  /** The versions that were read or written. */
   readonly versions: readonly Version[]
-  /** Of a read: on how many copies it was made sure of. */
+  /** For a read: the number of replicas confirmed to store the result. */
   readonly stores: number
 }
 
 export interface ClientMemory {
-  /** Names its session: its id, and when it started if it started again. */
+  /** The session name: the client's id, plus the boot time after a restart. */
   readonly session: string
-  /** Number of its latest operation. */
+  /** The sequence number of the latest operation. */
   serial: number
   task: Task | null
   stage: 'reading' | 'asking' | 'putting' | 'idle'
-  /** Its id in the history; -1 for none. */
+  /** The current operation's id in the history, or -1 if idle. */
   operation: number
-  /** Of a write under way: how its question was answered, and the version it puts. */
+  /** For a write in progress: the quorum that answered its context read, and the version being put. */
   asked: Backing | null
   version: Version | null
-  /** The latest operation that ended: its id, -1 for none; and its answer, if it got one. */
+  /** The id of the last completed operation (-1 if none), and its details if it succeeded. */
   finished: number
   answer: Answer | null
   queue: Task[]
   coordinator: NodeId
-  /** By key: what it has seen, its own writes included. */
+  /** The client's causal context for each key, including its own writes. */
   known: Record<string, Known>
-  /** Counts the values it makes by itself. */
+  /** Counter for generating unique workload values. */
   made: number
 }
 
 type State = NodeState<ClientDisk, ClientMemory>
 type ClientCtx = Ctx<ClientDisk>
 
-/** What stands in the history for a refusal, as against silence. */
+/** The result recorded in the history for a refused request, to distinguish it from a timeout. */
 export const REFUSED = 'refused'
 const NOTHING: Known = { seen: {}, stamp: 0 }
 
@@ -96,7 +98,8 @@ export const client: Process<ClientDisk, ClientMemory> = {
     const nodes = ctx.nearest('replica')
     return {
       session: nowUs === 0 ? ctx.id : `${ctx.id}@${nowUs}`,
-      // A later life goes on above all numbers of the ones before, so that no late answer is taken for its own.
+      // After a restart, sequence numbers start above all earlier ones, so that a late reply cannot match a new
+      // operation.
       serial: nowUs,
       task: null,
       stage: 'idle',
@@ -138,7 +141,7 @@ function taskOf({ name, key = '', value = null, level = 'default' }: Order): Tas
   return { op: name, key: String(key), value: name === 'read' ? null : value, level: known, merges: null }
 }
 
-/** One at a time: the next begins when this one has ended. */
+/** Starts the task, or queues it if another one is in progress. */
 function accept(state: State, task: Task, ctx: ClientCtx): void {
   const { memory } = state
   if (memory.task === null) return begin(state, task, ctx)
@@ -163,7 +166,7 @@ function begin(state: State, task: Task, ctx: ClientCtx): void {
   get(state, 'asking', ctx)
 }
 
-/** Where clocks are trusted, nobody is asked before a write. */
+/** Whether last write wins uses wall-clock timestamps, in which case a write needs no context read. */
 function isByClock(ctx: ClientCtx): boolean {
   return ctx.settings.conflicts === 'lww' && ctx.broken.trustsClock === true
 }
@@ -180,7 +183,7 @@ function get({ memory }: State, stage: 'reading' | 'asking', ctx: ClientCtx): vo
   ctx.send(memory.coordinator, { type: 'Get', serial, key, level, isAsk: stage === 'asking' })
 }
 
-/** §4.4: the version that is put says what its writer has seen. */
+/** §4.4: the new version records which versions its writer has seen. */
 function put({ memory }: State, found: Known, ctx: ClientCtx): void {
   const { key, level, value } = memory.task!
   const { session, serial } = memory
@@ -213,7 +216,7 @@ function learn(memory: ClientMemory, key: string, versions: readonly Version[]):
   }
 }
 
-// Answers.
+// Replies.
 
 function onGetReply(state: State, from: NodeId, m: GetReply, ctx: ClientCtx): void {
   const { memory } = state
@@ -260,7 +263,7 @@ function backingOf({ status, copies, need, isSloppy }: Backing): Backing {
   return Object.freeze({ status, copies, need, isSloppy })
 }
 
-/** Who reads siblings has seen them all, and may write what they come to. */
+/** A client that has read siblings has seen all of them, so it can write their merged value to supersede them. */
 function mergeThem(
   state: State,
   { key, level }: Task,
@@ -276,9 +279,9 @@ function mergeThem(
   else state.memory.queue.unshift(task)
 }
 
-// Endings.
+// Completion.
 
-/** Before anything was put a refusal is the end of it; after that nobody knows whether it took effect. */
+/** A refusal before the Put is a definite failure. After the Put, the write may or may not have taken effect. */
 function fail(state: State, from: NodeId, { need, copies }: Backing, ctx: ClientCtx): void {
   const outcome = state.memory.stage === 'putting' ? 'unknown' : 'fail'
   ctx.note('refused', from, need, copies, outcome)
@@ -312,7 +315,7 @@ function end(
   if (next !== undefined) begin(state, next, ctx)
 }
 
-// Operations it sends by itself.
+// Automatic workload.
 
 function onWorkloadTimer(state: State, ctx: ClientCtx): void {
   const { key, isRead } = drawOperation(ctx)

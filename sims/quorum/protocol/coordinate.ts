@@ -1,9 +1,10 @@
-// A node as a coordinator (Dynamo §4.5): it asks all N nodes that keep the key and answers the client when enough of them
-// have answered. Nodes that stay silent are stood in for (§4.6). What a read found is stored on enough copies before the
-// client hears of it (write-back, Attiya, Bar-Noy and Dolev), so that no later read finds less.
+// The coordinator role (Dynamo §4.5). The coordinator sends a request to the key's N replicas and replies to the client
+// once enough have responded. Fallback nodes replace replicas that do not respond (§4.6). A read stores its result on
+// enough replicas before it replies (write-back: Attiya, Bar-Noy and Dolev), so that no later read returns an older
+// value.
 //
-// A request is `reading` until R have answered; then, if it writes back, `writing` until W have it; then `done`, waiting
-// only for those who are late, to repair them. A put begins at `writing`.
+// A request is `reading` until R replicas have replied. With write-back, it is then `writing` until W have stored the
+// result. Once `done`, it only waits for late replicas in order to repair them. A put starts at `writing`.
 
 import type { NodeId } from '../../../src/kit/index.ts'
 import type { Get, Put, ReadReply, WriteReply } from './messages.ts'
@@ -35,7 +36,7 @@ export function onPut(state: State, client: NodeId, m: Put, ctx: QuorumCtx): voi
   advance(state, request, ctx)
 }
 
-/** Where clocks are trusted, the version is as new as this node's clock says. */
+/** With wall-clock last write wins, stamps the version with the coordinator's clock. Otherwise returns it unchanged. */
 function stamped(version: Version, ctx: QuorumCtx): Version {
   const isByClock = ctx.settings.conflicts === 'lww' && ctx.broken.trustsClock === true
   return isByClock ? Object.freeze({ ...version, stamp: ctx.wallNow() }) : version
@@ -68,7 +69,7 @@ function begin(state: State, client: NodeId, m: Asked, ctx: QuorumCtx): Request 
   return request
 }
 
-/** So many of them, by lot. */
+/** Picks `count` distinct nodes at random. */
 function drawn(nodes: readonly NodeId[], count: number, ctx: QuorumCtx): readonly NodeId[] {
   const left = [...nodes]
   return Array.from(
@@ -77,7 +78,7 @@ function drawn(nodes: readonly NodeId[], count: number, ctx: QuorumCtx): readonl
   )
 }
 
-// Answers of nodes.
+// Replies from replicas.
 
 export function onReadReply(state: State, from: NodeId, m: ReadReply, ctx: QuorumCtx): void {
   const request = state.memory.requests.find(({ id }) => id === m.request)
@@ -85,7 +86,7 @@ export function onReadReply(state: State, from: NodeId, m: ReadReply, ctx: Quoru
   if (!Object.hasOwn(request.heard, from)) hear(state, request, from, m.versions, ctx)
 }
 
-/** A node has answered a read. */
+/** Records a node's reply to a read, and advances the request. */
 export function hear(
   state: State,
   request: Request,
@@ -115,9 +116,9 @@ export function onWriteReply(state: State, from: NodeId, m: WriteReply, ctx: Quo
   advance(state, request, ctx)
 }
 
-// Is it enough?
+// Quorum checks.
 
-/** Goes on as far as what was heard allows. */
+/** Moves the request through as many stages as the replies so far allow. */
 export function advance(state: State, request: Request, ctx: QuorumCtx): void {
   const needs = needsIn(ctx, request.level)
   if (request.stage === 'reading' && isEnough(readsOf(request), readsNeeded(needs, ctx), needs, ctx))
@@ -129,10 +130,13 @@ export function advance(state: State, request: Request, ctx: QuorumCtx): void {
   if (request.stage === 'done') tidyUp(state, request, ctx)
 }
 
-/** R have answered. An ask needs no more; a read makes sure that W have what it will tell. */
+/**
+ * Called when R replicas have replied. A context read is then complete. With write-back, a read first ensures that W
+ * replicas store its result.
+ */
 function finishReading(state: State, request: Request, needs: Needs, ctx: QuorumCtx): void {
   const { conflicts, writeBack } = ctx.settings
-  // Whoever answers later, what the client is told comes from these.
+  // The result comes from the replies received so far, so later replies cannot make this a full quorum.
   if (!isFull(readsOf(request), readsNeeded(needs, ctx), ctx)) request.isSloppy = true
   if (request.isAsk || !writeBack) return finish(request, needs, ctx)
   for (const node of request.home) {
@@ -147,14 +151,14 @@ function finishReading(state: State, request: Request, needs: Needs, ctx: Quorum
   if (ctx.broken.unawaitedWriteBack === true) finish(request, needs, ctx)
 }
 
-/** The client is told. */
+/** Marks the request as done and replies to the client. */
 export function finish(request: Request, needs: Needs, ctx: QuorumCtx): void {
   request.stage = 'done'
   if (request.kind === 'get') replyToGet(request, needs, ctx)
   else replyToPut(request, needs, ctx)
 }
 
-/** Copies that turned out old are repaired; when nobody is late any more, the request is forgotten. */
+/** Repairs stale replicas after a read, and removes the request once every contacted replica has replied. */
 function tidyUp(state: State, request: Request, ctx: QuorumCtx): void {
   if (request.kind === 'get') repair(state, request, ctx)
   const { asked, heard, stored } = request

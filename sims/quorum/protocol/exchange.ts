@@ -1,5 +1,6 @@
-// Anti-entropy (§4.7): now and then a node compares hash trees with the next of its peers, from the root down, for the keys
-// that both keep. Where a leaf differs they exchange what they have. So copies agree in the end, though nobody reads.
+// Anti-entropy (§4.7). A node periodically compares Merkle trees with its peers in turn, from the root down, over the
+// keys that both replicate. Where a leaf differs, the two exchange its entries. Replicas therefore converge even on
+// keys that are never read.
 
 import type { NodeId } from '../../../src/kit/index.ts'
 import { childrenOf, type Data, fingerprintOf, hashesUnder, isLeaf, keysUnder } from './merkle.ts'
@@ -8,7 +9,10 @@ import { homeOf, persist, type QuorumCtx, type State, versionsAt } from './state
 import { store } from './store.ts'
 import { hasAll } from './versions.ts'
 
-/** Sets the clock of anti-entropy going, if it stands. Nodes do not tick together. */
+/**
+ * Starts the anti-entropy timer unless it is already running or disabled. The interval is jittered so that nodes do not
+ * run in lockstep.
+ */
 export function windExchange({ memory }: State, ctx: QuorumCtx): void {
   const { exchangeEveryUs } = ctx.settings
   if (exchangeEveryUs === 0 || memory.isExchanging) return
@@ -28,7 +32,7 @@ export function onExchangeTimer(state: State, ctx: QuorumCtx): void {
   sendHashes(sharedWith(state, partner, ctx), '', partner, ctx)
 }
 
-/** What both keep, as far as this node has it. */
+/** This node's data for the keys that both it and `other` replicate. */
 function sharedWith({ disk }: State, other: NodeId, ctx: QuorumCtx): Data {
   return Object.fromEntries(
     Object.entries(disk.data).filter(([key]) => {
@@ -48,7 +52,7 @@ function sendHashes(data: Data, path: string, to: NodeId, ctx: QuorumCtx): void 
   ctx.send(to, { type: 'Compare', path, hashes: hashesOf(data, path, ctx) })
 }
 
-/** Goes down where the hashes differ; at a leaf it sends what it has. */
+/** Descends into the subtrees whose hashes differ. At a leaf, sends this node's entries. */
 export function onCompare(state: State, from: NodeId, m: Compare, ctx: QuorumCtx): void {
   const data = sharedWith(state, from, ctx)
   const own = hashesOf(data, m.path, ctx)
@@ -65,7 +69,7 @@ function sendEntries(data: Data, path: string, to: NodeId, isBack: boolean, ctx:
   ctx.send(to, { type: 'Exchange', path, isBack, entries })
 }
 
-/** Takes what it lacks, and sends back what the other lacks. */
+/** Merges the received entries, and replies with this node's entries if the sender is missing any. */
 export function onExchange(state: State, from: NodeId, m: Exchange, ctx: QuorumCtx): void {
   for (const { key, versions } of m.entries) store(state, key, versions, 'exchange', from, ctx)
   persist(ctx)

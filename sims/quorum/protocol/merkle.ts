@@ -1,5 +1,6 @@
-// Anti-entropy's trees (§4.7): four children under the root, four leaves under each, and in each leaf the keys whose hash
-// ends in its number. Two nodes whose hashes of a place agree have the same there and need not say what.
+// Merkle trees for anti-entropy (§4.7). The root has four children with four leaves each, and the low bits of a key's
+// hash select its leaf. If two nodes have the same hash for a subtree, they hold the same data there and need not
+// exchange it.
 
 import { hashOf } from './ring.ts'
 import type { Version } from './versions.ts'
@@ -14,12 +15,12 @@ export function isLeaf(path: string): boolean {
   return path.length === DEPTH
 }
 
-/** Paths of the places below one. */
+/** The paths of a subtree's children. */
 export function childrenOf(path: string): readonly string[] {
   return DIGITS.map((digit) => `${path}${digit}`)
 }
 
-/** "31": the leaf under child 3 of the root, and under child 1 of that. */
+/** The path of the key's leaf. "31" is child 1 of the root's child 3. */
 function leafOf(key: string): string {
   const hash = hashOf(key)
   return `${Math.floor(hash / FAN) % FAN}${hash % FAN}`
@@ -31,7 +32,7 @@ export function keysUnder(data: Data, path: string): readonly string[] {
     .sort()
 }
 
-/** The hashes of the four places below a path. They do not depend on the order in which keys came to be there. */
+/** The hashes of the four children of `path`. They do not depend on the order in which keys were inserted. */
 export function hashesUnder(
   data: Data,
   path: string,
@@ -46,7 +47,7 @@ export function hashesUnder(
   return sums
 }
 
-/** One number for a key and its versions. Hashes of keys are summed, so numbers of neighbours must have nothing in common. */
+/** Hashes a key and its versions. Fingerprints are summed, so those of similar keys must be uncorrelated. */
 export function fingerprintOf(key: string, versions: readonly Version[]): number {
   return versions.reduce(
     (hash, { writer, n, stamp }) => spread(hash ^ hashOf(`${writer}:${n}:${stamp}`)),
@@ -54,7 +55,7 @@ export function fingerprintOf(key: string, versions: readonly Version[]): number
   )
 }
 
-/** Every bit changes about half of all bits (the end of MurmurHash3). */
+/** The MurmurHash3 finalizer: each input bit affects about half of the output bits. */
 function spread(hash: number): number {
   const first = Math.imul(hash ^ (hash >>> 16), 0x85ebca6b)
   const second = Math.imul(first ^ (first >>> 13), 0xc2b2ae35)

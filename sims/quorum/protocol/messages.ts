@@ -1,43 +1,43 @@
-// What nodes and clients say to each other. In the words of the papers: between nodes a write goes out (W) and is
-// acknowledged (A), a read goes out (R) and is answered (S). A recorded message keeps its scalars only, so what a
-// picture needs of the versions inside stands beside them: how they read, and whose the newest is.
+// Messages between nodes and clients. Messages between nodes follow the papers' WARS model: write (W), acknowledgement
+// (A), read (R) and response (S). The trace stores only scalar fields, so a message that carries versions also has a
+// scalar summary for display: their values as text, and the timestamp and writer of the newest.
 
 import type { NodeId } from '../../../src/kit/index.ts'
 import type { Version } from './versions.ts'
 
 /**
- * What an operation waits for, in Cassandra's words: as the settings say; one, more than half, or all of the N; or anybody at
- * all, also one that only keeps a hint.
+ * Consistency levels, named as in Cassandra. `default` uses the R and W settings. `one`, `quorum` and `all` wait for
+ * one, a majority or all of the N replicas. `any` accepts any node, even one that only stores a hint.
  */
 export const LEVELS = ['default', 'any', 'one', 'quorum', 'all'] as const
 export type Level = (typeof LEVELS)[number]
 
-/** What versions look like from outside. */
+/** A scalar summary of a list of versions, for display. */
 export interface Glimpse {
   /** "7", "1 | 2", "nothing" */
   readonly shows: string
-  /** Stamp and writer of the newest; 0 and "" of none. */
+  /** The timestamp and writer of the newest version; 0 and "" if there is none. */
   readonly stamp: number
   readonly writer: string
 }
 
-/** A client asks a node, any node, for what is stored under a key. */
+/** A client's request to read a key. Any node can coordinate it. */
 export interface Get {
   readonly type: 'Get'
   readonly serial: number
   readonly key: string
   readonly level: Level
-  /** It asks because it is about to write, and has to know what it replaces. */
+  /** True for the context read before a write, which finds the versions that the write supersedes. */
   readonly isAsk: boolean
 }
 
-/** What stood behind an answer, for the client and for those who judge it. */
+/** Describes the quorum behind a reply, for the client and the observer. */
 export interface Backing {
   readonly status: 'OK' | 'REFUSED'
-  /** Of so many copies so many answers were waited for. */
+  /** The operation required `need` replies from `copies` replicas. */
   readonly copies: number
   readonly need: number
-  /** Stand-ins were counted, or less than was needed was taken. */
+  /** True if fallback nodes were counted, or fewer replies than required were accepted. */
   readonly isSloppy: boolean
 }
 
@@ -46,7 +46,7 @@ export interface GetReply extends Glimpse, Backing {
   readonly serial: number
   readonly key: string
   readonly isAsk: boolean
-  /** On so many copies it was made sure that the answer is there; 0 if that was not asked for. */
+  /** The number of replicas confirmed to store the result; 0 without write-back. */
   readonly stores: number
   readonly versions: readonly Version[]
 }
@@ -63,18 +63,18 @@ export interface PutReply extends Backing {
   readonly type: 'PutReply'
   readonly serial: number
   readonly key: string
-  /** The stamp it was stored with. */
+  /** The timestamp with which the version was stored. */
   readonly stamp: number
 }
 
-/** R: the coordinator asks a node for its copy. */
+/** R in the WARS model: the coordinator requests a node's versions of a key. */
 export interface Read {
   readonly type: 'Read'
   readonly request: number
   readonly key: string
 }
 
-/** S */
+/** S in the WARS model: a node's response to a read. */
 export interface ReadReply extends Glimpse {
   readonly type: 'ReadReply'
   readonly request: number
@@ -82,21 +82,21 @@ export interface ReadReply extends Glimpse {
   readonly versions: readonly Version[]
 }
 
-/** Why a copy is sent: a client's write, a read that writes back, a repair, or a hint that comes home. */
+/** The reason for a Write: a client's write, a read's write-back, read repair or hinted handoff. */
 export type Why = 'put' | 'writeBack' | 'repair' | 'handoff'
 
-/** W */
+/** W in the WARS model: sends versions for a node to store. */
 export interface Write extends Glimpse {
   readonly type: 'Write'
   readonly request: number
   readonly key: string
   readonly why: Why
-  /** The node it is meant for, if the receiver only stands in for it. */
+  /** The intended replica if the receiver is a fallback node, otherwise null. */
   readonly hintFor: NodeId | null
   readonly versions: readonly Version[]
 }
 
-/** A: it is on disk. */
+/** A in the WARS model: acknowledges that a write is on disk. */
 export interface WriteReply {
   readonly type: 'WriteReply'
   readonly request: number
@@ -105,7 +105,7 @@ export interface WriteReply {
   readonly hintFor: NodeId | null
 }
 
-/** §4.7: the four hashes below a place of the sender's tree. */
+/** §4.7: the hashes of the four children of `path` in the sender's Merkle tree. */
 export interface Compare {
   readonly type: 'Compare'
   /** "" for the root, "2" for its third child. */
@@ -113,11 +113,11 @@ export interface Compare {
   readonly hashes: readonly number[]
 }
 
-/** §4.7: what the sender has in a leaf where the trees differ. */
+/** §4.7: the sender's entries in a leaf where the Merkle trees differ. */
 export interface Exchange {
   readonly type: 'Exchange'
   readonly path: string
-  /** It answers one. */
+  /** True if this message is the reply to another Exchange. */
   readonly isBack: boolean
   readonly entries: readonly Entry[]
 }
@@ -127,7 +127,7 @@ export interface Entry {
   readonly versions: readonly Version[]
 }
 
-/** Between nodes. */
+/** Messages between nodes, as opposed to client requests and replies. */
 export type NodeMessage = Read | ReadReply | Write | WriteReply | Compare | Exchange
 
 export type QuorumMessage = NodeMessage | Get | GetReply | Put | PutReply

@@ -1,30 +1,27 @@
-// A store without a leader: every key has N copies, and every operation asks all of them and waits for some. After
-// DeCandia and others, "Dynamo: Amazon's Highly Available Key-value Store" (SOSP 2007); sections are that paper's.
+// A leaderless store: every key has N replicas, and every operation is sent to all of them and waits for some. Based on
+// DeCandia et al., "Dynamo: Amazon's Highly Available Key-value Store" (SOSP 2007); section numbers refer to that
+// paper.
 //
-// Nodes stand on a ring, and a key is kept by the N nodes from its place on (§4.2, §4.3). A client asks any node; that
-// node coordinates the operation (§4.5). A read asks all N and waits for R of them, a write is sent to all N and waits
-// until W have it on disk. If R+W > N, every read meets every finished write in at least one node.
+// Nodes form a ring, and a key is stored on the N nodes starting at its position (§4.2, §4.3). A client can contact any
+// node, which then coordinates the operation (§4.5). A read waits for R replies, and a write waits until W replicas
+// have it on disk. If R + W > N, every read overlaps every completed write in at least one node.
 //
-// To write is to replace what one has seen. So a client first asks what is there (§4.4: a put carries the context of an
-// earlier get), and its version says what its writer had seen. Two versions that did not know of each other are in
-// conflict: both are kept as siblings until somebody who has seen both writes, or the one with the higher stamp stays
-// (last writer wins). A stamp is one higher than all its writer had seen; clocks decide nothing unless a rule is left out.
+// A write supersedes the versions that its writer has seen. A client therefore reads the key first (§4.4: a put carries
+// the context of an earlier get), and the new version records that context. Concurrent versions conflict: either both
+// are stored as siblings until a client that has seen both writes, or the higher timestamp wins (last write wins). A
+// timestamp is one higher than any the writer has seen; wall clocks are used only if a rule is disabled.
 //
-// That a read meets every finished write does not make it atomic: it may find a write half done, and a later read may
-// miss it. So what a read found is stored on W copies before the reader is told (Attiya, Bar-Noy and Dolev, 1995; with
-// the question before a write it is their atomic register for many writers).
+// Overlapping quorums do not make reads atomic: one read may see an incomplete write that a later read misses. A read
+// therefore writes its result back to W replicas before it returns. Together with the read before each write, this is
+// the multi-writer atomic register of Attiya, Bar-Noy and Dolev (1995).
 //
-// When the N cannot be reached there are two ways (whenCutOff). Refuse: only the N count, and without a quorum of them
-// there is no answer. Answer: the next nodes on the ring stand in (§4.6, sloppy quorum), with a hint whose copy it is;
-// they bring it home when its owner is back (hinted handoff), and in the last resort the coordinator keeps it itself.
+// `whenCutOff` decides what happens when home replicas are unreachable. With `refuse`, only the N home replicas count,
+// and a request without a quorum fails. With `answer`, the next nodes on the ring act as fallbacks (§4.6, sloppy
+// quorum). They store the write as a hint and deliver it when its owner returns (hinted handoff). As a last resort, the
+// coordinator stores the hint itself.
 //
-// Copies that fell behind are brought up in four ways: by the write itself when it arrives late, by hints, by reads that
-// saw that they were old (read repair, §5), and by comparing hash trees now and then (anti-entropy, §4.7).
-//
-// How to read on: versions.ts, what is stored; ring.ts, where; messages.ts; state.ts; coordinate.ts, tally.ts and
-// silence.ts, an operation from its request to its answer; store.ts, a copy and its hints; repair.ts; exchange.ts and
-// merkle.ts, anti-entropy; client.ts, who asks; rules.ts and invariants.ts, what may be left out and what is promised;
-// observer/, how that is checked.
+// A stale replica catches up in four ways: a delayed write, hinted handoff, read repair (§5), or periodic comparison of
+// Merkle trees (anti-entropy, §4.7).
 
 import type { NodeId } from '../../../src/kit/index.ts'
 import type { Process } from '../system.ts'
@@ -52,7 +49,7 @@ export const replica: Process<Disk, Memory> = {
   onMessage(state, from, message, ctx) {
     receive(state, from, message, ctx)
     windExchange(state, ctx)
-    ctx.sync() // whatever was written and not promised to anyone goes to disk as well
+    ctx.sync() // also flush writes that no reply is waiting for
   },
 
   onTimer(state, timer, ctx) {

@@ -1,11 +1,12 @@
-// Read repair (§5): whoever read a key knows whose copy is old, and sends it what it lacks, after the client was answered.
+// Read repair (§5): after replying to the client, the coordinator sends the newest versions to each replica that
+// returned stale ones.
 
 import { glimpse, type QuorumCtx, type Request, type State, versionsAt } from './state.ts'
 import { store } from './store.ts'
 import { hasAll } from './versions.ts'
 import { sendWrite } from './writes.ts'
 
-/** To every node of the N that answered with less than is known now. */
+/** Repairs every home replica whose reply was missing some of the newest versions. */
 export function repair(state: State, request: Request, ctx: QuorumCtx): void {
   if (ctx.broken.noReadRepair === true) return
   const { conflicts } = ctx.settings

@@ -1,4 +1,4 @@
-// What a coordinator tells its client, and how good the answer is: how many were waited for, and whether others stood in.
+// Replies from a coordinator to its client, including the quorum size and whether the quorum was sloppy.
 
 import type { Backing } from './messages.ts'
 import { glimpse, type Needs, type QuorumCtx, type Request } from './state.ts'
@@ -31,7 +31,7 @@ function backing({ copies }: Needs, need: number, isSloppy: boolean): Backing {
   return { status: 'OK', copies, need, isSloppy }
 }
 
-/** Not enough of the N answered. */
+/** Rejects the request because too few home replicas replied. */
 export function refuse(request: Request, needs: Needs, ctx: QuorumCtx): void {
   const { client, serial, key, isAsk, kind, heard, stored, stage } = request
   const isReading = stage === 'reading'

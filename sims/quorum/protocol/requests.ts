@@ -1,4 +1,4 @@
-// The requests that a node coordinates, and the one timer that tells it when somebody has been silent for too long.
+// Tracks the requests that a node coordinates, and the single timer that they share for timeouts.
 
 import type { QuorumCtx, Request, State } from './state.ts'
 
@@ -12,7 +12,7 @@ export function forget({ memory }: State, request: Request, ctx: QuorumCtx): voi
   if (memory.requests.length === 0) ctx.clearTimer('patience')
 }
 
-/** When others stand in for those who are silent, and after that, when the coordinator gives up. */
+/** The request's next deadline: first for trying fallback nodes, then for giving up. */
 export function nextStepUs({ startedUs, hasStandIns }: Request, ctx: QuorumCtx): number {
   const { handoffAfterUs, giveUpAfterUs } = ctx.settings
   return startedUs + (hasStandIns ? giveUpAfterUs : Math.min(handoffAfterUs, giveUpAfterUs))

@@ -1,5 +1,6 @@
-// What a coordinator does about silence: first others stand in for those who do not answer (§4.6), then it refuses, or
-// answers with what there is. That is all of CAP: which of the two.
+// How a coordinator handles timeouts. It first tries fallback nodes for the replicas that have not replied (§4.6). It
+// then either rejects the request or replies with what it has, which is the CAP choice between consistency and
+// availability.
 
 import type { NodeId } from '../../../src/kit/index.ts'
 import { advance, finish, hear } from './coordinate.ts'
@@ -18,7 +19,7 @@ export function onPatienceTimer(state: State, ctx: QuorumCtx): void {
   if (state.memory.requests.length > 0) armPatience(state.memory.requests, ctx)
 }
 
-/** The next nodes on the ring take the place of those of the N that are silent. */
+/** Sends the request to the next nodes on the ring, in place of the home replicas that have not replied. */
 function callStandIns(state: State, request: Request, ctx: QuorumCtx): void {
   request.hasStandIns = true
   if (!ctx.settings.hints) return
@@ -34,7 +35,7 @@ function callStandIns(state: State, request: Request, ctx: QuorumCtx): void {
   advance(state, request, ctx)
 }
 
-/** Strict operations have no use for what stand-ins say. */
+/** Whether replies from fallback nodes count. They do not for strict operations. */
 function mayBeSloppy({ level }: Request, ctx: QuorumCtx): boolean {
   return !needsIn(ctx, level).isStrict || ctx.broken.countsStandIns === true
 }
@@ -45,7 +46,7 @@ function askStandIn(state: State, request: Request, node: NodeId, ctx: QuorumCtx
   else ctx.send(node, { type: 'Read', request: request.id, key: request.key })
 }
 
-/** The end of its patience. */
+/** Handles the final timeout: rejects an unfinished request or completes it as sloppy, and removes it. */
 function giveUp(state: State, request: Request, ctx: QuorumCtx): void {
   const needs = needsIn(ctx, request.level)
   if (request.stage !== 'done' && !needs.isStrict) doAlone(state, request, ctx)
@@ -59,7 +60,7 @@ function giveUp(state: State, request: Request, ctx: QuorumCtx): void {
   forget(state, request, ctx)
 }
 
-/** In the last resort this node itself says what it has, and keeps what nobody else took. */
+/** As a last resort, the coordinator serves a read from its own data, or stores the hints that no other node took. */
 function doAlone(state: State, request: Request, ctx: QuorumCtx): void {
   const { kind, key, heard } = request
   if (kind === 'put' && ctx.settings.hints) keepTheRest(state, request, ctx)
@@ -67,7 +68,7 @@ function doAlone(state: State, request: Request, ctx: QuorumCtx): void {
     hear(state, request, ctx.id, readLocally(state, key, ctx), ctx)
 }
 
-/** Is there anything to answer with? */
+/** Whether at least one node has replied to the read or stored the write. */
 function hasSomething(request: Request): boolean {
   const { home, standIns } = request.kind === 'put' ? writesOf(request) : readsOf(request)
   return home + standIns > 0
@@ -75,7 +76,7 @@ function hasSomething(request: Request): boolean {
 
 function keepTheRest(state: State, request: Request, ctx: QuorumCtx): void {
   const { home, asked, stored, kept, key, versions } = request
-  // One of the N has a copy of its own, also of what it was not drawn for.
+  // A coordinator that is a home replica stores the write itself, even if it was not among the replicas picked for it.
   if (home.includes(ctx.id)) sendWrites(state, request, [ctx.id], 'put', ctx)
   for (const owner of asked) {
     if (owner === ctx.id || Object.hasOwn(stored, owner) || Object.hasOwn(kept, owner)) continue

@@ -1,5 +1,5 @@
-// The state of a node: on its disk the versions of the keys it keeps and the hints it holds for others; in its memory the
-// requests it coordinates. Any node coordinates any request: there is no leader.
+// The state of a node: versions and hints on disk, and the requests that it coordinates in memory. There is no leader,
+// so any node can coordinate any request.
 
 import type { NodeId, NodeState } from '../../../src/kit/index.ts'
 import type { QuorumSettings } from '../settings.ts'
@@ -8,7 +8,7 @@ import type { Glimpse, Level } from './messages.ts'
 import { preferenceList, standInsFor } from './ring.ts'
 import { inStampOrder, NO_VERSIONS, shown, type Version } from './versions.ts'
 
-/** §4.6: what belongs to a node that could not be reached. */
+/** §4.6: versions stored on behalf of an unreachable replica. */
 export interface Hint {
   readonly id: number
   readonly owner: NodeId
@@ -17,12 +17,12 @@ export interface Hint {
 }
 
 export interface Disk {
-  /** By key: what this node keeps; more than one are siblings. */
+  /** This node's versions of each key. Multiple versions are siblings. */
   readonly data: Readonly<Record<string, readonly Version[]>>
   readonly hints: readonly Hint[]
 }
 
-/** An operation that this node sees to for a client. */
+/** A client operation that this node coordinates. */
 export interface Request {
   readonly id: number
   readonly kind: 'get' | 'put'
@@ -31,34 +31,39 @@ export interface Request {
   readonly key: string
   readonly level: Level
   readonly isAsk: boolean
-  /** The N nodes that keep the key. */
+  /** The key's N home replicas. */
   readonly home: readonly NodeId[]
-  /** Those of them that are asked. */
+  /** The home replicas to which the request is sent. */
   readonly asked: readonly NodeId[]
-  /** On this node's clock. */
+  /** The start time, by this node's clock. */
   readonly startedUs: number
-  /** It waits for answers to a read, then for copies to be stored; at the end only for those who are late. */
+  /** `reading` waits for read replies, `writing` for write acknowledgements, and `done` only for late replies. */
   stage: 'reading' | 'writing' | 'done'
-  /** What the client is told, or what it writes. */
+  /** The result of a read, or the version being written. */
   versions: readonly Version[]
-  /** Everything that was heard, also after the client was told: what copies are repaired with. */
+  /**
+   * The merge of all read replies, including those that arrive after the client has its reply. Used for read repair.
+   */
   newest: readonly Version[]
-  /** What each node answered, stand-ins included. */
+  /** Each node's read reply, including those of fallback nodes. */
   heard: Record<NodeId, readonly Version[]>
-  /** Nodes of the N that have `versions` on disk. */
+  /** Home replicas that have `versions` on disk. */
   stored: Record<NodeId, true>
-  /** Nodes of the N for which another keeps them. */
+  /** Home replicas for which another node has stored `versions` as a hint. */
   kept: Record<NodeId, true>
   hasStandIns: boolean
-  /** Stand-ins made up the number, or less than was needed is taken. */
+  /** True if fallback nodes were counted, or fewer replies than required were accepted. */
   isSloppy: boolean
 }
 
 export interface Memory {
-  /** Above all numbers of this node's earlier lives, so that no late answer is taken for one of this life. */
+  /**
+   * The next request or hint id. After a restart it starts above all earlier ids, so that a late reply cannot match a
+   * new request.
+   */
   nextId: number
   requests: Request[]
-  /** Whom it compared trees with last, as an index into those it has keys in common with. */
+  /** The last anti-entropy partner, as an index into the peers that share keys with this node. */
   partner: number
   isExchanging: boolean
 }
@@ -66,12 +71,12 @@ export interface Memory {
 export type State = NodeState<Disk, Memory>
 export type QuorumCtx = Ctx<Disk>
 
-/** What the node keeps under a key. */
+/** The versions that the node stores for a key. */
 export function versionsAt({ data }: Disk, key: string): readonly Version[] {
   return Object.hasOwn(data, key) ? data[key]! : NO_VERSIONS
 }
 
-/** What an operation waits for. Strict: only the N nodes that keep the key count. */
+/** The quorum sizes of an operation. If `isStrict`, only the key's home replicas count toward them. */
 export interface Needs {
   readonly copies: number
   readonly r: number
@@ -79,7 +84,7 @@ export interface Needs {
   readonly isStrict: boolean
 }
 
-/** How many answers an operation of this level needs in a store of so many nodes. */
+/** The quorum sizes for a consistency level in a cluster with this many nodes. */
 export function needsOf(level: Level, nodes: number, settings: QuorumSettings): Needs {
   const copies = Math.min(settings.n, nodes)
   const most = (need: number) => Math.min(need, copies)
@@ -109,7 +114,7 @@ export function ringOf(ctx: QuorumCtx): readonly NodeId[] {
   return ctx.group('replica')
 }
 
-/** The nodes that keep the key. */
+/** The key's home replicas. */
 export function homeOf(ctx: QuorumCtx, key: string): readonly NodeId[] {
   return preferenceList(ringOf(ctx), key, needsIn(ctx, 'default').copies)
 }
@@ -118,13 +123,13 @@ export function standInsOf(ctx: QuorumCtx, key: string): readonly NodeId[] {
   return standInsFor(ringOf(ctx), key, needsIn(ctx, 'default').copies)
 }
 
-/** What versions look like from outside. */
+/** Summarizes versions as scalars, for display. */
 export function glimpse(versions: readonly Version[]): Glimpse {
   const newest = versions.length === 0 ? null : [...versions].sort(inStampOrder).at(-1)!
   return { shows: shown(versions), stamp: newest?.stamp ?? 0, writer: newest?.writer ?? '' }
 }
 
-/** What is sent from now on leaves when everything written so far is on disk. */
+/** Syncs the disk. Messages sent after this call are held until all earlier writes are durable. */
 export function persist(ctx: QuorumCtx): void {
   if (ctx.broken.answersBeforeSync !== true) ctx.sync()
 }

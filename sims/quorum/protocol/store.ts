@@ -1,22 +1,25 @@
-// A node as one of the N: it keeps versions, answers reads from them, and holds hints for others until they are back.
-// What it answers is on its disk, for answers wait for the sync that was asked for before them.
+// The replica role: a node stores versions, serves reads, and holds hints for other nodes until they return. Its
+// replies reflect durable data, because a reply waits for any sync requested before it.
 
 import type { NodeId } from '../../../src/kit/index.ts'
 import type { Read, Why, Write, WriteReply } from './messages.ts'
 import { glimpse, type Hint, homeOf, persist, type QuorumCtx, type State, versionsAt } from './state.ts'
 import { hasAll, merged, NO_VERSIONS, toneOf, type Version } from './versions.ts'
 
-/** How often a node tries to bring hints home. */
+/** The interval between hinted handoff attempts. */
 export const HANDOFF_EVERY_US = 250_000
 
-/** R: answers with its copy or, if it is none of the N, with what it keeps for them. */
+/** Replies to a read with this node's versions or, on a fallback node, with the hints that it holds for the key. */
 export function onRead(state: State, from: NodeId, m: Read, ctx: QuorumCtx): void {
   const versions = readLocally(state, m.key, ctx)
   ctx.note('readAnswered', from, m.key, glimpse(versions).shows)
   ctx.send(from, { type: 'ReadReply', request: m.request, key: m.key, ...glimpse(versions), versions })
 }
 
-/** A hint is its owner's copy, and leaves when the owner is back: one of the N never counts it as its own. */
+/**
+ * The versions that this node returns for a key. A home replica excludes hints, because they belong to other nodes and
+ * are deleted after handoff.
+ */
 export function readLocally({ disk }: State, key: string, ctx: QuorumCtx): readonly Version[] {
   const { conflicts } = ctx.settings
   if (homeOf(ctx, key).includes(ctx.id)) return versionsAt(disk, key)
@@ -25,7 +28,7 @@ export function readLocally({ disk }: State, key: string, ctx: QuorumCtx): reado
     .reduce((versions, hint) => merged(versions, hint.versions, conflicts), versionsAt(disk, key))
 }
 
-/** W: on disk first, then the acknowledgement. */
+/** Stores a write or a hint, and acknowledges it once it is on disk. */
 export function onWrite(state: State, from: NodeId, m: Write, ctx: QuorumCtx): void {
   if (m.hintFor === null) store(state, m.key, m.versions, m.why, from, ctx)
   else keepHint(state, m.hintFor, m.key, m.versions, ctx)
@@ -34,7 +37,7 @@ export function onWrite(state: State, from: NodeId, m: Write, ctx: QuorumCtx): v
   ctx.send(from, { type: 'WriteReply', request, key, why, hintFor })
 }
 
-/** Puts versions to those it has; what they replace goes. */
+/** Merges versions into the stored ones, dropping those that they supersede. */
 export function store(
   state: State,
   key: string,
@@ -75,7 +78,7 @@ export function keepHint(
   if (hints.length === 0) ctx.setTimer('handoff', HANDOFF_EVERY_US)
 }
 
-/** Tries to bring every hint home. It is kept until its owner has it on disk. */
+/** Sends every hint to its owner. A hint is retained until the owner has it on disk. */
 export function onHandoffTimer(state: State, ctx: QuorumCtx): void {
   const { hints } = state.disk
   if (hints.length === 0) return
@@ -95,7 +98,7 @@ export function onHandoffTimer(state: State, ctx: QuorumCtx): void {
   else ctx.setTimer('handoff', HANDOFF_EVERY_US)
 }
 
-/** The owner has it: the hint has done its work. */
+/** Deletes a hint once its owner has acknowledged it. */
 export function onHandedOff(state: State, from: NodeId, m: WriteReply, ctx: QuorumCtx): void {
   const left = state.disk.hints.filter(({ id }) => id !== m.request)
   if (left.length === state.disk.hints.length) return

@@ -1,5 +1,4 @@
-// Counting answers: which of them are by the N nodes that keep the key, which by others in their place, and whether that
-// is enough (§4.5, §4.6).
+// Counts replies from home replicas and from fallback nodes, and decides whether they form a quorum (§4.5, §4.6).
 
 import type { Needs, QuorumCtx, Request } from './state.ts'
 
@@ -8,30 +7,32 @@ export interface Tally {
   readonly standIns: number
 }
 
-/** Who has answered a read. */
+/** Counts the replies to a read. */
 export function readsOf({ home, heard }: Request): Tally {
   const all = Object.keys(heard)
   const isHome = all.filter((node) => home.includes(node)).length
   return { home: isHome, standIns: all.length - isHome }
 }
 
-/** Who has it on disk. */
+/** Counts the home replicas that have stored a write, and those for which only a hint is stored. */
 export function writesOf({ stored, kept }: Request): Tally {
   const standIns = Object.keys(kept).filter((owner) => !Object.hasOwn(stored, owner)).length
   return { home: Object.keys(stored).length, standIns }
 }
 
-/** R, so many that every set of W meets them if R+W > N. */
+/** The read quorum R. With `quorumsMiss`, it is lowered so that it need not overlap a write quorum. */
 export function readsNeeded({ copies, r, w }: Needs, ctx: QuorumCtx): number {
   return ctx.broken.quorumsMiss === true ? Math.max(1, Math.min(r, copies - w)) : r
 }
 
-/** Strict, only the N count; sloppy, stand-ins too. */
+/**
+ * Whether the tally is a quorum. A strict quorum counts only home replicas; a sloppy one also counts fallback nodes.
+ */
 export function isEnough(tally: Tally, need: number, { isStrict }: Needs, ctx: QuorumCtx): boolean {
   return isStrict ? isFull(tally, need, ctx) : tally.home + tally.standIns >= need
 }
 
-/** Without stand-ins: then every later quorum that should meet this one does. */
+/** Whether home replicas alone form the quorum. Only such quorums are guaranteed to overlap. */
 export function isFull({ home, standIns }: Tally, need: number, ctx: QuorumCtx): boolean {
   return home + (ctx.broken.countsStandIns === true ? standIns : 0) >= need
 }

@@ -1,33 +1,36 @@
-// What is stored under a key: versions. Each names the write that made it (the client's session and its serial number),
-// what its writer had seen (a version vector), and a stamp. One version replaces another if its writer had seen it;
-// those that did not know of each other are siblings. Where the last writer wins, the higher stamp replaces the lower.
+// Versions of a key. Each version identifies its write (the client session and sequence number), and carries a version
+// vector of what its writer had seen, and a timestamp. A version supersedes those that its writer had seen; concurrent
+// versions are siblings. Under last write wins, the higher timestamp supersedes the lower.
 //
-// The vector counts writes of sessions, not of nodes: a session does one thing at a time and has always seen its own
-// earlier writes, so "it has seen the third write of c1" says that it has seen the first two as well. A vector of nodes
-// would order two writes that one node took from two clients at once. And a request that the network doubles makes the
-// same version twice, which is one version.
+// The vector has an entry per client session, not per node. A session runs one operation at a time and has always seen
+// its own writes, so having seen c1's third write implies having seen its first two. Per-node entries would wrongly
+// order concurrent writes that two clients sent through the same node. Also, a duplicated request produces an identical
+// version, so it is idempotent.
 
 import type { Json } from '../../../src/kit/index.ts'
 
-/** By session: the serial number of the latest write seen. */
+/** A version vector: the sequence number of the latest write seen from each session. */
 export type Seen = Readonly<Record<string, number>>
 
-/** Frozen. */
+/** One written value of a key. Immutable. */
 export interface Version {
   readonly value: Json
-  /** The session that wrote it, and its serial number there. */
+  /** The session that wrote this version, and the write's sequence number in that session. */
   readonly writer: string
   readonly n: number
-  /** One higher than the highest that its writer knew of; or µs of a clock, if that rule is left out. */
+  /** One higher than the highest timestamp that the writer had seen. With `trustsClock`, wall-clock time in µs. */
   readonly stamp: number
-  /** What its writer had seen, and this write itself. */
+  /** The writes that the writer had seen, including this one. */
   readonly seen: Seen
 }
 
-/** Who settles a conflict: nobody (readers get siblings), the client that reads it, a rule of the store, or the stamp. */
+/**
+ * How conflicts are resolved: not at all (readers get siblings), by the reading client, by the store's merge function,
+ * or by timestamp.
+ */
 export type Conflicts = 'siblings' | 'client' | 'rule' | 'lww'
 
-/** A version of its own: it shares nothing with the state it was made from, so it can be frozen and sent. */
+/** Returns a frozen deep copy that shares no state with its source, so that it is safe to send. */
 export function versionOf(made: Version): Version {
   const { value, seen, ...rest } = made
   return Object.freeze(
@@ -41,7 +44,7 @@ function frozenCopy(value: Json): Json {
 
 export const NO_VERSIONS: readonly Version[] = Object.freeze([])
 
-/** "c1:3" */
+/** Identifies a write by session and sequence number, such as "c1:3". */
 export function nameOf({ writer, n }: Pick<Version, 'writer' | 'n'>): string {
   return `${writer}:${n}`
 }
@@ -50,19 +53,22 @@ export function isSame(a: Version, b: Version): boolean {
   return a.writer === b.writer && a.n === b.n
 }
 
-/** Did the writer of `a` know of `b`, or is it the same write? */
+/** Whether the writer of `a` had seen `b`, or the two are the same write. */
 export function covers(a: { readonly seen: Seen }, b: Pick<Version, 'writer' | 'n'>): boolean {
   return Object.hasOwn(a.seen, b.writer) && a.seen[b.writer]! >= b.n
 }
 
-/** The order of the last writer: by stamp, then by name, so that no two writes are equal. Negative: `a` loses. */
+/**
+ * Comparator for last write wins: by timestamp, then writer, then sequence number, so that there are no ties. Negative
+ * if `a` loses.
+ */
 export function inStampOrder(a: Version, b: Version): number {
   if (a.stamp !== b.stamp) return a.stamp - b.stamp
   if (a.writer !== b.writer) return a.writer < b.writer ? -1 : 1
   return a.n - b.n
 }
 
-/** Both lists as one, without what is replaced; `into` itself if `more` brings nothing. */
+/** Merges two version lists, dropping superseded versions. Returns `into` itself if `more` adds nothing. */
 export function merged(
   into: readonly Version[],
   more: readonly Version[],
@@ -79,17 +85,17 @@ function withVersion(list: readonly Version[], version: Version, conflicts: Conf
   return [...kept, version].sort(inStampOrder)
 }
 
-/** Is `b` needless where `a` is? */
+/** Whether `a` supersedes `b` or is the same version. */
 export function replaces(a: Version, b: Version, conflicts: Conflicts): boolean {
   return conflicts === 'lww' ? inStampOrder(a, b) >= 0 : covers(a, b)
 }
 
-/** Has this list everything of the other, or something that replaces it? */
+/** Whether `list` contains or supersedes every version in `others`. */
 export function hasAll(list: readonly Version[], others: readonly Version[], conflicts: Conflicts): boolean {
   return others.every((other) => list.some((each) => replaces(each, other, conflicts)))
 }
 
-/** What somebody knows who knows all of these. */
+/** Merges version vectors by taking the maximum for each session. */
 export function seenIn(versions: readonly { readonly seen: Seen }[]): Seen {
   const seen: Record<string, number> = {}
   for (const version of versions)
@@ -102,7 +108,7 @@ export function highestStamp(versions: readonly Version[]): number {
   return versions.reduce((highest, { stamp }) => Math.max(highest, stamp), 0)
 }
 
-/** A rule that an application might have: of sets the union, of anything else the largest. */
+/** An example merge function: the union of sets, or the maximum of any other values. */
 export function mergedValue(values: readonly Json[]): Json {
   if (values.every((value) => Array.isArray(value))) return union(values as Json[][])
   return values.reduce<Json>(
@@ -116,7 +122,9 @@ function union(sets: readonly Json[][]): Json {
   return [...texts.keys()].sort().map((text) => texts.get(text)!)
 }
 
-/** What a reader is given: nothing, the value, or every sibling. */
+/**
+ * The result of a read: null, a single value, or an array of siblings. The `rule` mode merges siblings into one value.
+ */
 export function resultOf(versions: readonly Version[], conflicts: Conflicts): Json {
   if (versions.length === 0) return null
   const values = versions.map(({ value }) => value)
@@ -124,17 +132,17 @@ export function resultOf(versions: readonly Version[], conflicts: Conflicts): Js
   return values.length === 1 ? values[0]! : values
 }
 
-/** A value in a word: "7", "[eggs milk]". */
+/** Formats a value: "7", "[eggs milk]". */
 export function textOf(value: Json): string {
   return Array.isArray(value) ? `[${value.map(textOf).join(' ')}]` : String(value)
 }
 
-/** "7", "1 | 2", "nothing" */
+/** Formats the values of a version list: "7", "1 | 2", "nothing". */
 export function shown(versions: readonly Version[]): string {
   return versions.length === 0 ? 'nothing' : versions.map(({ value }) => textOf(value)).join(' | ')
 }
 
-/** A number that differs between neighbours: between a write and the next, and between two writers. 0 for none. */
+/** A color index that differs between consecutive writes and between writers. 0 if there is no version. */
 export function toneOf(stamp: number, writer: string): number {
   return stamp === 0 ? 0 : stamp + Number(/\d+/.exec(writer)?.[0] ?? 0)
 }

@@ -1,4 +1,4 @@
-// How a coordinator sends versions out: to the nodes that keep the key, itself among them, and to those that stand in.
+// Sends versions from a coordinator to the key's home replicas, which may include itself, and to fallback nodes.
 
 import type { NodeId } from '../../../src/kit/index.ts'
 import type { Why } from './messages.ts'
@@ -6,7 +6,10 @@ import { glimpse, persist, type QuorumCtx, type Request, type State } from './st
 import { keepHint, store } from './store.ts'
 import type { Version } from './versions.ts'
 
-/** To those that are not known to have it. */
+/**
+ * Sends the request's versions to those of `nodes` that have not confirmed them. The coordinator stores its own copy
+ * directly.
+ */
 export function sendWrites(
   state: State,
   request: Request,
@@ -33,7 +36,7 @@ export function sendWrite(
   ctx.send(to, { type: 'Write', request: id, key, why, hintFor, ...glimpse(versions), versions })
 }
 
-/** §4.6: another node keeps it for its owner. */
+/** §4.6: has a fallback node store the write as a hint for `owner`. */
 export function sendHint(
   state: State,
   request: Request,

@@ -1,5 +1,6 @@
-// CAP by its one switch: two sides of a cut, the same requests on both. Refusing, the side without a quorum
-// answers nothing, and the copies stay one. Answering, both sides go on, their copies part, and the heal meets a conflict.
+// CAP as a single setting, with the same requests on both sides of a partition. With strict quorums, the side without a
+// quorum rejects requests and the replicas stay consistent. With sloppy quorums, both sides keep serving, diverge, and
+// have a conflict after the heal.
 
 import {
   between,
@@ -15,7 +16,7 @@ import {
 import type { Scenario, Story, StoryNote } from '../system.ts'
 import { copiesOf, copyAt, isAsking, isTwoOfThree, noted, stocked } from './store.ts'
 
-/** y is kept by n2, n3 and n4: one copy here, two there. */
+/** The two sides of the partition. y is stored on n2, n3 and n4: one replica on c1's side and two on c2's. */
 const HERE = ['n1', 'n2', 'c1']
 const THERE = ['n3', 'n4', 'n5', 'c2']
 const COPIES = ['n2', 'n3', 'n4']
@@ -26,7 +27,10 @@ const readHere = (story: Story) => operation(story, 'c1', 1)
 const readThere = (story: Story) => operation(story, 'c2', 1)
 const readAfter = (story: Story) => operation(story, 'c1', 2)
 
-/** n1 reads for the write of c1, and needs two of three replicas while it reaches one. */
+/**
+ * The note at which n1 starts the context read for c1's write, which needs two of three replicas but can reach only
+ * one.
+ */
 function isShort(story: Story): StoryNote<'coordinatesGet'> | null {
   if (!isTwoOfThree(story)) return null
   return noted(

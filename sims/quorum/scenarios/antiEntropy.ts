@@ -1,5 +1,5 @@
-// Anti-entropy: a node that was down while others wrote has old copies, nobody kept a hint for it, and nobody reads.
-// Its peers find out by comparing hash trees, and exchange just the leaf that differs.
+// Anti-entropy: a node misses a write while it is down, no hint is stored, and the key is never read. Its peers detect
+// the stale value by comparing Merkle trees, and exchange only the leaf that differs.
 
 import { breaks, count, crash, MS, promisesHold, type Row, restart, write } from '../../../src/kit/index.ts'
 import type { Scenario, Story, StoryNote } from '../system.ts'
@@ -7,7 +7,7 @@ import { copyAt, copyIn, noteAfter, noted, stocked } from './store.ts'
 
 const BACK_US = 800 * MS
 
-/** n3 restarts without the write that it missed, and nobody reads it until it has it. */
+/** The row at which n3 restarts with the stale value, provided that the run has no reads. Otherwise null. */
 function isBehind(story: Story): Row | null {
   const row = story.intervention('back')
   const isUnread = story.history.every(({ f }) => f !== 'read')

@@ -1,5 +1,6 @@
-// A conflict at the heal. Two shoppers share a cart on two sides of a cut, and both are answered. With siblings the
-// next reader gets both carts and writes back their union; where the last writer wins, one of them is silently gone.
+// A conflict after a partition heals. Two shoppers update the same cart on opposite sides, and both writes succeed.
+// With siblings, the next reader gets both carts and writes back their union. With last write wins, one update is
+// silently lost.
 
 import {
   between,
@@ -19,7 +20,7 @@ import { copiesOf, copyAt, noted, stocked } from './store.ts'
 const HERE = ['n1', 'n2', 'c1']
 const THERE = ['n3', 'n4', 'n5', 'c2', 'c3']
 const HEAL_US = 1_000 * MS
-/** The nodes that keep the cart. */
+/** The cart's home replicas. */
 const COPIES = ['n2', 'n3', 'n4']
 
 const cartRead = (story: Story) => story.history.findLast(({ client, f }) => client === 'c3' && f === 'read')
@@ -27,13 +28,13 @@ const isUnion = (value: unknown) => JSON.stringify(value) === '["bread","eggs","
 
 const isEarly = ({ atUs }: StoryNote) => atUs < HEAL_US
 
-/** When the partition heals, replicas have both carts. */
+/** Whether each version of the cart is on some replica when the partition heals. */
 function isApart(story: Story): boolean {
   const row = story.intervention('heal') ?? -1
   return ['eggs', 'bread'].every((item) => copiesOf(story, row, 'y', [item, 'milk']) > 0)
 }
 
-/** Both carts are acknowledged while the network is partitioned. */
+/** Whether both writes are acknowledged while the network is partitioned. */
 function isTwice(story: Story): boolean {
   return (
     ['c1', 'c2'].every((client) => noted(story, 'writeDone', client, 200 * MS, isEarly) !== null) &&

@@ -1,5 +1,5 @@
-// A conflict that a rule can settle: of two bids the higher stands, whoever made it and whenever. Nobody is asked,
-// and nobody is told wrong. Where the last writer wins, the lower bid may stand.
+// A conflict that a merge function resolves automatically: the higher of two bids wins, regardless of who made it or
+// when. With last write wins, the lower bid may win instead.
 
 import {
   between,
@@ -22,7 +22,7 @@ const HEAL_US = 1_000 * MS
 
 const lastRead = (story: Story) => operation(story, 'c3', 0)
 
-/** c2 bids less than c1 has bid, and cannot know it. */
+/** The acknowledgement of c2's lower bid, if it follows c1's higher bid during the partition. Otherwise null. */
 function isOutbid(story: Story): StoryNote<'writeDone'> | null {
   const high = noted(story, 'writeDone', 'c1')
   const low = noted(story, 'writeDone', 'c2', 0, ({ atUs }) => atUs < HEAL_US)

@@ -1,5 +1,6 @@
-// Timestamps do not give the order. c2 reads x=1 and answers it with x=2; the clock of its node is half a second
-// behind. By the clock the answer came before the question, and is thrown away. By what was seen, it came after.
+// Wall-clock timestamps do not preserve causal order. c2 reads x=1 and then writes x=2 through a node whose clock is
+// half a second slow. Ordered by wall clock, x=2 looks older and is discarded. Ordered by causal context, it supersedes
+// x=1.
 
 import { breaks, clientRows, MS, operation, promisesHold, read, write } from '../../../src/kit/index.ts'
 import type { Scenario, Story, StoryNote } from '../system.ts'
@@ -9,7 +10,7 @@ const COPIES = ['n1', 'n2', 'n3']
 const answerOf = (story: Story) => operation(story, 'c2', 1)
 const readBack = (story: Story) => operation(story, 'c2', 2)
 
-/** c2 has read the question and writes its answer. */
+/** The note at which c2's context read returns x=1, just before it writes x=2. */
 function replaces(story: Story): StoryNote<'asked'> | null {
   return noted(story, 'asked', 'c2', 0, ({ fields }) => fields.old === '1' && fields.value === '2')
 }

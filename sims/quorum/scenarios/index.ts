@@ -1,4 +1,4 @@
-// The stories about the store, in the order in which they are best read.
+// The quorum store's lessons, in recommended order.
 
 import type { Scenario } from '../system.ts'
 import { answerOrRefuse } from './answerOrRefuse.ts'

@@ -1,5 +1,6 @@
-// R+W > N is not linearizable. A write is half done: one copy has it. A read meets that copy and is told the new
-// value; a later read meets two others and is told the old one. A quorum sees what is finished, not what has been seen.
+// R + W > N does not give linearizability. While a write has reached only one replica, a read that includes that
+// replica returns the new value, and a later read of the other two returns the old one. Quorum overlap covers only
+// completed writes.
 
 import {
   clientRows,
@@ -23,12 +24,12 @@ function lose(id: string, atMs: number, nth: number): Intervention {
   return at(id, atMs, { kind: 'message', act: 'drop', message: { from: 'n1', to: 'n2', nth } })
 }
 
-/** c1 has not been told yet that x=2 is written. */
+/** Whether c1's write of x=2 is still unacknowledged at this row. */
 function isUnfinished(story: Story, row: Row): boolean {
   return isWaiting(operation(story, 'c1') ?? null, row)
 }
 
-/** c3 reads at n3, after c2 has been answered and while the write is under way. */
+/** The note at which n3 starts c3's read, if c2's read has completed and the write is still in progress. */
 function secondBegins(story: Story): StoryNote<'coordinatesGet'> | null {
   const answeredRow = first(story)?.completedRow ?? Number.POSITIVE_INFINITY
   return noted(
@@ -66,7 +67,8 @@ export const newThenOld: Scenario = {
   interventions: [
     write('x2', 100, 'c1', 'x', 2, { to: 'n1' }),
     at('slow', 140, { kind: 'latency', links: [['n1', 'n3']], latency: { kind: 'constant', us: 300 * MS } }),
-    // What n1 sends to n2: a question, the write, the question of c2's read, and the repair after it.
+    // Messages from n1 to n2, counted from 0: the context read, the write, c2's read, and the read repair that follows
+    // it.
     lose('write', 155, 1),
     read('first', 200, 'c2', 'x', { to: 'n1' }),
     lose('repair', 235, 3),

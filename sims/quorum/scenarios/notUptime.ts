@@ -1,5 +1,6 @@
-// "The A in CAP is uptime". One client of three is cut off with one node; the other two are served without a pause.
-// Nearly every request is answered, and yet the store is not available in the sense of CAP: a node that works refused.
+// Refutes "the A in CAP is uptime". One of three clients is partitioned with one node, while the other two are served
+// without interruption. Nearly every request succeeds, but the store is not available in the CAP sense, because a live
+// node rejected a request.
 
 import {
   between,
@@ -22,7 +23,7 @@ const FROM_MS = 300
 const EVERY_MS = 80
 const READS = 25
 
-/** c2 and c3 ask in turns. */
+/** Alternating reads by c2 and c3. */
 const busy: readonly Intervention[] = Array.from({ length: READS }, (_, i) => [
   read(`c2-${i}`, FROM_MS + i * EVERY_MS, 'c2', 'x', { to: 'n2' }),
   read(`c3-${i}`, FROM_MS + 40 + i * EVERY_MS, 'c3', 'x', { to: 'n3' }),

@@ -1,5 +1,5 @@
-// "Eventual means soon, and right". One clock is ahead. The last writer wins by the clock, so the earlier write
-// wins, the later one was acknowledged and is gone, and all copies agree on it.
+// Eventual consistency can converge on the wrong value. One clock is ahead, so wall-clock last write wins picks the
+// earlier write. The later write is acknowledged but lost, and all replicas agree on the older value.
 
 import { breaks, clientRows, MS, operation, read, withFields, write } from '../../../src/kit/index.ts'
 import type { Scenario, Story } from '../system.ts'
@@ -8,7 +8,7 @@ import { at, copiesOf, copyAt, noted, stocked } from './store.ts'
 const COPIES = ['n1', 'n2', 'n3']
 const readBack = (story: Story) => operation(story, 'c3', 0)
 
-/** x=2 is written after x=1, and in the end every replica has x=1. */
+/** Whether x=2 was written after x=1 was acknowledged, and yet every replica ends with x=1. */
 function isBeaten(story: Story): boolean {
   const isInOrder = (operation(story, 'c1')?.completedUs ?? 1e12) < (operation(story, 'c2')?.invokedUs ?? 0)
   return (

@@ -1,5 +1,5 @@
-// "CAP explains why my system is slow" (PACELC). Nothing is broken at all. The nodes are 40 ms apart: an operation
-// that waits for another node is fresh and slow, one that does not is quick and may be stale. That is the E, for else.
+// The "else" case of PACELC: latency versus consistency without any fault. The nodes are 40 ms apart. An operation that
+// waits for another node is slow but fresh, and one that does not is fast but may be stale.
 
 import {
   count,
@@ -24,7 +24,7 @@ const lasts = (asked: Operation | null) => tookUs(asked) ?? Number.POSITIVE_INFI
 export const quickOrFresh: Scenario = {
   id: 'quorum/quick-or-fresh',
   sim: 'quorum',
-  // Its read comes too late to be stale. Replaced by quorum/fast-or-consistent.
+  // This lesson's read happens too late to be stale. Replaced by quorum/fast-or-consistent.
   isRetired: true,
   title: 'PACELC: nothing is broken. Why is it slow?',
   blurb: 'Three nodes, 40 ms apart, and no fault. One write, and then a read at another node.',

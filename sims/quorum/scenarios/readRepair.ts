@@ -1,5 +1,5 @@
-// Read repair: a node slept through a write. The next read asks all three, is answered by two, and sees from the third
-// answer that its copy is old. The client is long gone when the repair arrives.
+// Read repair: a node misses a write while it is down. The next read goes to all three replicas and completes after two
+// replies. The stale replica's reply triggers a repair, which the client does not wait for.
 
 import {
   breaks,
@@ -17,7 +17,7 @@ import { copyAt, copyIn, isAsking, noted, stocked } from './store.ts'
 
 const BACK_US = 600 * MS
 
-/** c2 reads at n2, and n3 is asked too, with its old value. */
+/** The note at which n2 sends c2's read to all three replicas while n3 still has the old value. */
 function readsOld(story: Story): StoryNote<'coordinatesGet'> | null {
   return noted(
     story,

@@ -1,5 +1,6 @@
-// A sloppy quorum is not a quorum. Two nodes take a write, but only one of them keeps the key; two that keep it answer
-// a read on the other side. 2+2 > 3, and the read is stale. The hint comes home when the wall falls.
+// Sloppy quorums need not overlap. Two nodes acknowledge a write, but only one of them is a home replica. The other two
+// home replicas serve a read on the other side of the partition, so the read is stale although 2 + 2 > 3. The hint is
+// delivered after the heal.
 
 import {
   between,
@@ -16,14 +17,14 @@ import {
 import type { Scenario, Story, StoryNote } from '../system.ts'
 import { copyAt, copyIn, isTwoOfThree, noted, stocked } from './store.ts'
 
-/** x is kept by n1, n2 and n3. */
+/** The two sides of the partition. The home replicas of x are n1, n2 and n3. */
 const HERE = ['n1', 'n2', 'c2']
 const THERE = ['n3', 'n4', 'n5', 'c1']
 const HEAL_US = 1_000 * MS
 
 const staleRead = (story: Story) => operation(story, 'c2', 0)
 
-/** c1 is told OK while neither n1 nor n2 has the write. */
+/** The acknowledgement of c1's write, if neither n1 nor n2 has the write at that point. Otherwise null. */
 function isSloppy(story: Story): StoryNote<'writeDone'> | null {
   return noted(
     story,

@@ -1,4 +1,4 @@
-// What scenarios of the store have in common: nodes and clients, orders, and claims about promises.
+// Shared topologies and step helpers for the quorum store's lessons.
 
 import {
   type Command,
@@ -21,7 +21,7 @@ export function topology(nodes: number, clients: number): ScenarioNode[] {
   return stocked(nodes, clients, {})
 }
 
-/** Nodes whose three copies of these keys are the same from the beginning, and idle clients. */
+/** Nodes preloaded with three identical replicas of each of these keys, and idle clients. */
 export function stocked(
   nodes: number,
   clients: number,
@@ -49,13 +49,13 @@ export function at(id: string, atMs: number, command: Command): Intervention {
   return { id, atUs: atMs * MS, do: command }
 }
 
-/** What a node has under a key, as a reader would be told: null for nothing. */
+/** The node's value for a key at the end of the run, as a read would return it. Null if it has none. */
 export function copyAt(story: Story, id: string, key: string): Json {
   const { disk } = nodeNamed(story, id, 'replica')
   return resultOf(disk.data[key] ?? [], 'siblings')
 }
 
-/** The nth time that something was noted at a node, from 0. */
+/** The first note with this code at `node`, from `fromUs` on, that satisfies `where`. Null if there is none. */
 export function noted<Code extends NoteCode>(
   story: Story,
   code: Code,
@@ -66,25 +66,25 @@ export function noted<Code extends NoteCode>(
   return story.first(code, (note) => note.node === node && where(note), fromUs)
 }
 
-/** What a node has under a key just after the event. */
+/** The node's value for a key just after `row`. */
 export function copyIn(story: Story, id: string, row: Row, key: string): Json {
   const { disk } = story.node(id, row, 'replica')
   return resultOf(disk.data[key] ?? [], 'siblings')
 }
 
-/** Does this client still wait for an answer just after the event? */
+/** Whether the client is still waiting for a reply just after `row`. */
 export function isAsking(story: Story, client: string, row: Row): boolean {
   return story.history.some((one) => one.client === client && isWaiting(one, row))
 }
 
-/** On how many nodes a key has this value just after the event; hints do not count. */
+/** The number of nodes that hold this value for the key just after `row`. Hints do not count. */
 export function copiesOf(story: Story, row: Row, key: string, value: Json): number {
   const nodes = story.nodes.filter((node) => node.process === 'replica')
   return nodes.filter(({ id }) => JSON.stringify(copyIn(story, id, row, key)) === JSON.stringify(value))
     .length
 }
 
-/** The usual store: three home replicas for each key, of which two are read and two written. */
+/** Whether the run uses N=3, R=2 and W=2. */
 export function isTwoOfThree({ settings }: Story): boolean {
   return settings.n === 3 && settings.r === 2 && settings.w === 2
 }
@@ -93,7 +93,7 @@ export function tookUs(asked: Operation | null): number | null {
   return asked === null || asked.completedUs === null ? null : asked.completedUs - asked.invokedUs
 }
 
-/** The first such note after another; null if there was no other. */
+/** The first matching note after `earlier`. Null if there is none, or if `earlier` is null. */
 export function noteAfter<Code extends NoteCode>(
   story: Story,
   earlier: StoryNote | null,

@@ -1,5 +1,5 @@
-// "A database is CP or AP". One store, one cut, one client, one key: the read at level one is
-// answered at once and is stale, the read at level quorum is refused. The choice belongs to the operation.
+// Refutes "a database is either CP or AP". During a partition, one client reads the same key twice: at level ONE it
+// gets a stale value at once, and at level QUORUM it gets an error. The choice is made per operation.
 
 import {
   between,
@@ -23,7 +23,7 @@ const quickRead = (story: Story) => operation(story, 'c1', 0)
 const strongRead = (story: Story) => operation(story, 'c1', 1)
 const lateRead = (story: Story) => operation(story, 'c1', 2)
 
-/** n1 is cut off and reads at level QUORUM for c1. */
+/** The note at which the partitioned n1 starts c1's read at level QUORUM. */
 function asksQuorum(story: Story): StoryNote<'coordinatesGet'> | null {
   return noted(
     story,

@@ -1,17 +1,20 @@
-// How many versions behind: reads of R copies after writes to W, both drawn by lot, and nobody tells the others. A write is
-// missed with the chance that two draws do not meet, and each of the writes before it with the same chance again.
+// k-staleness: how many versions behind a read is when the R and W replicas are chosen at random and writes do not
+// propagate further. A read misses a write with the probability that the two sets are disjoint, and misses each earlier
+// write independently with the same probability.
 
 import type { Table, TableRow } from '../../../src/kit/index.ts'
 import { measure } from './trials.ts'
 
-/** Share of reads that miss a write: all R copies are among the N-W that were not written. C(N-W, R) / C(N, R). */
+/**
+ * The fraction of reads that miss a write because all R replicas are among the N-W unwritten ones: C(N-W, R) / C(N, R).
+ */
 export function missedShare(n: number, r: number, w: number): number {
   let share = 1
   for (let i = 0; i < r; i++) share *= Math.max(0, n - w - i) / (n - i)
   return share
 }
 
-/** Share of reads that see one of the latest k versions. */
+/** The fraction of reads that return one of the latest k versions. */
 export function withinVersions(n: number, r: number, w: number, k: number): number {
   let missed = 1
   for (let i = 0; i < k; i++) missed *= missedShare(n, r, w)
@@ -43,7 +46,7 @@ function rowsOf(trials: number, [n, r, w, ks]: (typeof CASES)[number]): readonly
     coordinators: ['n1'],
     legs: () => ({}),
   })
-  // After the first ten writes there is something to be behind of.
+  // Skip the first ten trials, in which there are too few earlier versions to return.
   const settled = behind.slice(10)
   return ks.map((k) => {
     const expected = 100 * withinVersions(n, r, w, k)

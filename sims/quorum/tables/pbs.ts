@@ -1,20 +1,23 @@
-// How stale, and how quick: the table of Bailis and others for four fits of production latencies, measured on runs of the
-// store. A read that begins some time after a write ended is consistent if it sees that write or a newer one.
+// Reproduces the staleness and latency table of Bailis et al. by running the store with their four production latency
+// fits. A read that begins some time after a write completed is consistent if it returns that write or a newer one.
 
 import { type NodeId, percentile, type Table, type TableRow } from '../../../src/kit/index.ts'
 import { type Fit, legsOf } from '../latencyFits.ts'
 import { type Experiment, measure } from './trials.ts'
 
-/** `wan`: the spinning disks, in three sites that are 75 ms apart, each with one copy. */
+/** `wan` uses the spinning-disk fit in three sites that are 75 ms apart, with one replica in each. */
 type Profile = Fit | 'wan'
 
-/** Table 4 of the paper: read and write latency at the 99.9th percentile, and how long after a write 99.9 % of reads see it. */
+/**
+ * A row of the paper's table 4: p99.9 read and write latency, and the time after a write at which 99.9% of reads see
+ * it.
+ */
 interface Published {
   readonly r: number
   readonly w: number
   readonly readMs: number
   readonly writeMs: number
-  /** 0: at once. */
+  /** 0 means immediately. */
   readonly tMs: number
 }
 
@@ -61,13 +64,13 @@ const TABLE_4: Readonly<Record<Profile, readonly Published[]>> = {
   ],
 }
 
-/** Section 5.4: the share of reads that are consistent so long after a write, R=W=1. */
+/** Section 5.4: the percentage of reads that are consistent `afterMs` after a write, with R=W=1. */
 const CONSISTENT: readonly (readonly [profile: Profile, afterMs: number, percent: number])[] = [
   ['ssd', 0, 97.4],
   ['ssd', 5, 100],
   ['disk', 0, 43.9],
   ['disk', 10, 92.5],
-  // The paper prints 3.35 for the shape of these writes; its own simulator had 3.5, which gives this figure.
+  // The paper gives 3.35 as the Pareto shape of these writes, but its simulator used 3.5, which produces this figure.
   ['ymmr', 0, 89.3],
   ['ymmr', 10, 93.9],
 ]
@@ -81,7 +84,10 @@ const NAMES: Readonly<Record<Profile, string>> = {
 
 const SITES_APART_US = 75_000
 
-/** Who coordinates keeps no copy, so that all N are as far away as the fit says; in `wan` every site has one such node. */
+/**
+ * Coordinators are not replicas, so that all N replicas have the fitted latency. In `wan`, each site has one
+ * coordinator.
+ */
 function experimentOf(
   profile: Profile,
   r: number,
@@ -93,16 +99,19 @@ function experimentOf(
   return { ...common, nodes: 6, coordinators: ['n4', 'n5', 'n6'], legs }
 }
 
-/** n1 and n4 are in the first site, and so on. */
+/** Whether two nodes are in different sites. n1 and n4 are in the first site, n2 and n5 in the second, and so on. */
 function isFar(a: NodeId, b: NodeId): boolean {
   return Number(a.slice(1)) % 3 !== Number(b.slice(1)) % 3
 }
 
 interface Effort {
   readonly trials: number
-  /** Of operations whose slowest in a thousand vary most: those that wait for one far disk, or for more than one answer. */
+  /**
+   * Extra trials for the operations with the noisiest p99.9: those that wait for a distant disk or for several
+   * replicas.
+   */
   readonly more: number
-  /** Percentage points that a share measured by so few trials may be off by itself. */
+  /** Extra tolerance for the sampling error of a small number of trials, in percentage points. */
   readonly noise: number
   readonly profiles: readonly Profile[]
 }
@@ -143,7 +152,7 @@ function* latencyRows(profile: Profile, { trials, more }: Effort): Generator<Tab
     const name = `${NAMES[profile]} R=${r} W=${w}`
     const stale = behind.filter((versions) => versions > 0).length / behind.length
     yield latencyRow(`${name}: 99.9 % of reads within`, readsUs, readMs, 0.03)
-    // Where writes have heavier tails, the paper's own figure is known less well.
+    // With heavier write tails, the published figure is itself less precise.
     yield latencyRow(`${name}: 99.9 % of writes within`, writesUs, writeMs, profile === 'ssd' ? 0.03 : 0.06)
     const isAtOnce = tMs === 0
     yield {

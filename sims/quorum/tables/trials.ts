@@ -1,6 +1,6 @@
-// Measures the store from outside, one trial after another: a write, a pause, a read; and then, for the rare and slow ones,
-// more writes or reads alone. The client that does so keeps count and stands beside the node it asks, and nothing else
-// happens in its world; so a trial is what a paper's model of it is.
+// Measures the store as a black box. Each trial is a write, a pause and a read; extra writes or reads follow, to sample
+// the latency tail. A single probe client next to the coordinator records the results. There is no other activity, so
+// each trial matches the model in the papers.
 
 import {
   type Ctx,
@@ -22,19 +22,19 @@ export interface Experiment {
   readonly r: number
   readonly w: number
   readonly asks: 'all' | 'enough'
-  /** From the answer to the write until the read is asked. */
+  /** The delay between the write's acknowledgement and the start of the read. */
   readonly pauseUs: number
   readonly pairs: number
   readonly moreWrites: number
   readonly moreReads: number
-  /** The first n of the nodes keep the key. */
+  /** The cluster size. The first `n` nodes are the key's replicas. */
   readonly nodes: number
-  /** Nodes among which the one that coordinates is drawn. */
+  /** Each operation picks its coordinator from these nodes at random. */
   readonly coordinators: readonly NodeId[]
   readonly legs: (from: NodeId, to: NodeId) => Readonly<Record<string, Distribution>>
 }
 
-/** In the order in which they were measured. Times in µs. */
+/** Results in the order measured. Times are in µs. */
 export interface Measured {
   readonly writesUs: readonly number[]
   readonly readsUs: readonly number[]
@@ -46,7 +46,7 @@ type Found = { readonly [K in keyof Measured]: number[] }
 type Memory = { startedUs: number; written: number }
 type ProberCtx = Ctx<Record<string, never>, QuorumMessage>
 
-/** Its letter's code is a multiple of the numbers of nodes in use, so its place is at n1. */
+/** This key's character code is a multiple of every cluster size in use, so its ring position is n1. */
 const KEY = 'x'
 const NEVER_US = 60_000_000
 
@@ -61,7 +61,7 @@ export function measure(experiment: Experiment): Measured {
       { id: 'c1', process: prober(experiment, found) },
     ],
     settings: settingsFor(experiment),
-    // A repair would only spread what the next write replaces.
+    // Read repair would only propagate a version that the next write replaces.
     broken: ['noReadRepair'],
     network: () => network,
     disk: () => ({ sync: { kind: 'constant', us: 0 } }),
@@ -72,7 +72,10 @@ export function measure(experiment: Experiment): Measured {
   return found
 }
 
-/** Nothing is late, nobody stands in, and copies learn of a write by the write alone. */
+/**
+ * Disables timeouts, hints, write-back and anti-entropy, so that a replica learns of a write only from the write
+ * itself.
+ */
 function settingsFor({ n, r, w, asks }: Experiment): Settings {
   return {
     ...Object.fromEntries(specs.map((spec) => [spec.key, spec.default])),

@@ -1,4 +1,4 @@
-// The request on a coordinator's card: who has replied, and how many replies it needs.
+// Draws the request on a coordinator's card: which nodes have replied, and how many replies are needed.
 
 import { counted, type NodeId, type NodePart, type PartValue, queuePart } from '../../../src/kit/index.ts'
 import { needsOf, type Request } from '../protocol/state.ts'
@@ -8,7 +8,9 @@ import type { NodeView, PictureView } from '../system.ts'
 
 const MAX_VALUE_LENGTH = 4
 
-/** The oldest request that waits for its quorum, or else the latest answered one that still collects replies. */
+/**
+ * The oldest request still waiting for its quorum, or else the latest completed one that still collects late replies.
+ */
 export function shownRequest({ memory }: NodeView<'replica'>): Request | null {
   return memory?.requests.find(({ stage }) => stage !== 'done') ?? memory?.requests.at(-1) ?? null
 }

@@ -1,5 +1,5 @@
-// Every copy of every key, side by side: a row a node, a column a key. Only the nodes that keep a key have a cell there;
-// a copy that lacks what another has is dashed.
+// A table of every replica of every key, with a row per node and a column per key. Only a key's home replicas have a
+// cell, which is dashed if the replica is stale.
 
 import type { CellPicture, Hue, KeyPicture, TablePicture } from '../../../src/kit/index.ts'
 import { preferenceList } from '../protocol/ring.ts'
@@ -57,7 +57,7 @@ export function tableOf(
   }
 }
 
-/** What there is of a key anywhere. */
+/** The newest versions of a key across all nodes, including hints. */
 export function newestOf(replicas: readonly View[], key: string, conflicts: Conflicts): readonly Version[] {
   return replicas.reduce(
     (all, { disk }) =>
@@ -90,7 +90,10 @@ function cell(
   }
 }
 
-/** The stamp, where the higher one wins; else the write it comes from, or how many siblings there are: "2×". */
+/**
+ * The cell's tag: the sibling count ("2×") if there are several versions, else the timestamp under last write wins,
+ * else the write's name.
+ */
 function tagOf(versions: readonly Version[], conflicts: Conflicts): string {
   const [first] = versions
   if (first === undefined) return ''

@@ -1,4 +1,4 @@
-// What each node that keeps a key shows of it: who agrees, who is behind, and which keys have come apart.
+// Compares the replicas of each key: which agree, which are stale, and which have diverged.
 
 import { agreementOn, type Copy, type KeyPicture } from '../../../src/kit/index.ts'
 import { preferenceList } from '../protocol/ring.ts'
@@ -8,7 +8,7 @@ import type { NodeView, PictureView } from '../system.ts'
 
 type View = NodeView<'replica'>
 
-/** The keys that any node has, or keeps for another. */
+/** All keys that any node stores, as data or as a hint. */
 export function keysIn(replicas: readonly View[]): readonly string[] {
   const keys = replicas.flatMap(({ disk }) => {
     const { data, hints }: Disk = disk
@@ -40,7 +40,7 @@ function copyOf(node: string, versions: readonly Version[]): Copy {
     node,
     name: versions.map(nameOf).join(' '),
     text: versions.length === 0 ? '\u2013' : shows,
-    // Siblings are nobody's.
+    // Siblings have no single writer, so they get no color.
     tone: versions.length > 1 ? 0 : toneOf(stamp, writer),
   }
 }

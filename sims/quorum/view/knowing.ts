@@ -1,4 +1,4 @@
-// "See as one node": its own card. It cannot know that a copy is stale.
+// "See as one node": draws a node's card from its local state. A node cannot know that its copy is stale.
 
 import { CLIENT, type Knowing } from '../../../src/kit/index.ts'
 import type { QuorumSystem } from '../system.ts'

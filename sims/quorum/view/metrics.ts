@@ -1,5 +1,5 @@
-// What this store is measured by: how long operations took, who was answered on which side of a cut, how stale reads were,
-// and how far its copies are from agreeing.
+// Metrics of the quorum store: latency, availability on each side of a partition, staleness of reads and divergence of
+// replicas.
 
 import {
   type Answers,
@@ -46,7 +46,7 @@ function answersOf({ history, nowUs }: PictureView, kind: 'read' | 'write'): Ans
   )
 }
 
-/** The worst of the stale reads, by both measures. */
+/** The maximum staleness of any read, in versions and in time. */
 function staleness(wrong: Truth['wrong']): readonly Metric[] {
   const versions = Math.max(0, ...wrong.map((each) => each.versions ?? 0))
   if (versions === 0) return []
@@ -54,7 +54,7 @@ function staleness(wrong: Truth['wrong']): readonly Metric[] {
   return [count('max versions behind', versions), duration('max staleness', behindUs)]
 }
 
-/** Of operations asked while a cut stands, those answered while it stood. */
+/** For each side of a partition, how many of the operations started there succeeded before the heal. */
 function sides({ sides: { larger, smaller } }: Truth): readonly Metric[] {
   if (larger.asked + smaller.asked === 0) return []
   return [
@@ -63,7 +63,7 @@ function sides({ sides: { larger, smaller } }: Truth): readonly Metric[] {
   ]
 }
 
-/** Keys of which the copies are not all the same. */
+/** The number of keys whose replicas differ. */
 function divergentKeys(view: PictureView, replicas: readonly NodeView<'replica'>[]): number {
   const { n, conflicts } = view.settings
   const ring = replicas.map(({ id }) => id)
@@ -76,7 +76,7 @@ function divergentKeys(view: PictureView, replicas: readonly NodeView<'replica'>
   }).length
 }
 
-/** The most siblings that any copy keeps of a key. */
+/** The maximum number of siblings that any replica stores for one key. */
 function siblings(replicas: readonly NodeView<'replica'>[]): number {
   const counts = replicas.flatMap(({ disk }) =>
     Object.values(disk.data).map((versions) => (versions.length > 1 ? versions.length : 0)),

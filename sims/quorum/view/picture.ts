@@ -1,4 +1,4 @@
-// The store as pictures: a card for each node, the clients, and a table of every copy of every key.
+// Draws a card for each node and client, and a table of every replica of every key.
 
 import {
   CLIENT,
@@ -20,7 +20,9 @@ import { type Cluster, drawReplica, type Replica } from './replicaCard.ts'
 
 type Client = PictureView['nodes'][number] & { readonly process: 'client' }
 
-/** A lost write is on no disk, so for this long its replicas name it in their status line. */
+/**
+ * How long a key's replicas report a lost write in their status line, since it no longer appears in any node's data.
+ */
 const LOSS_SHOWN_US = 2_000_000
 
 export function picture(view: PictureView) {

@@ -1,4 +1,4 @@
-// The quorum rule that holds up a request or lets it through, and the cause of a wrong answer, shown beside the card.
+// Explanations shown beside a card: the quorum rule that delays or admits a request, or the cause of a wrong result.
 
 import {
   counted,
@@ -70,7 +70,10 @@ function explainAnswered(request: Request, { r, w, copies }: Needs): string | nu
   return `${listNodes(silent)} did not reply, but ${rule} of N=${copies} replicas`
 }
 
-/** Each side of a partition numbers its own writes. The first replica with the losing value says so. */
+/**
+ * Explains a surprising version order, which arises because each side of a partition numbers its own writes. Shown on
+ * the first replica with the losing value.
+ */
 function explainVersionOrder({ id, disk }: Replica, view: PictureView): string | null {
   const key = view.history.at(-1)?.key
   if (key === undefined || view.settings.conflicts !== 'lww' || view.broken.trustsClock) return null
@@ -93,7 +96,7 @@ function explainVersionOrder({ id, disk }: Replica, view: PictureView): string |
     : null
 }
 
-/** Beside a running node that could not help a request that was just refused. */
+/** Explains why a running node that is not a home replica could not help a request that was just refused. */
 function explainBystander(id: string, view: PictureView): string | null {
   const { n, whenCutOff } = view.settings
   const refused = view.history
@@ -142,7 +145,10 @@ export function explainClient({ id, memory }: NodeView<'client'>, view: PictureV
   return reasons.filter((reason) => reason !== null).join('. ') || null
 }
 
-/** Stays up when the client's next request succeeds, so it names the request and its time. */
+/**
+ * Explains a recent rejection. The text remains after the client's next request succeeds, so it names the request and
+ * its time.
+ */
 function explainRefusal(id: string, view: PictureView): string | null {
   const request = view.history
     .slice(-RECENT_OPERATIONS)
@@ -168,7 +174,7 @@ function describeNeed(setting: 'R' | 'W', count: number, level: Level): string {
   return level === 'default' ? `${setting}=${replicas}` : `the ${replicas} that level “${level}” requires`
 }
 
-/** A request's own consistency level replaces R and W. */
+/** Explains that a request's own consistency level overrode R and W. */
 function explainOwnLevel(id: string, view: PictureView): string | null {
   const { settings } = view
   const request = view.history

@@ -28,14 +28,14 @@ export interface Cluster extends Pick<PictureView, 'settings' | 'broken' | 'nowU
   readonly isOutranked: (own: Version, winner: Version) => boolean
   /** The key of the latest operation. */
   readonly activeKey: string | undefined
-  /** An acknowledged write that was lost a moment ago. */
+  /** A recently lost acknowledged write, or null. */
   readonly loss: { readonly key: string; readonly text: string } | null
 }
 
 interface Copy {
   readonly key: string
   readonly versions: readonly Version[]
-  /** The newest versions that it lacks. */
+  /** The newest versions that this replica is missing. */
   readonly missing: readonly Version[]
 }
 

@@ -1,4 +1,4 @@
-// English for what nodes, clients and the observer note. Each decision says why, and so does each refusal.
+// The text of the notes that nodes, clients and the observer emit. Each decision and refusal states its reason.
 
 import type { Words } from '../../../src/kit/index.ts'
 import { defineWords } from '../../../src/kit/index.ts'
@@ -29,7 +29,7 @@ export const notes = {
     '{replica} has a stale {key}={value}, so {node} sends it {latest}: read repair',
   'tooLate(from, key)': '{node} gets a late response from {from} for {key}',
 
-  // Copies
+  // Replicas
   'stored(key, value, why, tone)': '{node} stores {key}={value}: {why:reason}',
   'hadIt(key, value, own, from)':
     '{from} sends {key}={value}, and {node} keeps its {own}, which is the same or newer',
@@ -65,7 +65,7 @@ export const notes = {
   'replyIgnored(server)': '{node} ignores a late reply from {server}',
   'orderUnknown(order)': '{node} does not support the command “{order}”',
 
-  // The world
+  // Observer
   'truth(key, value)': '{key}={value} is acknowledged: it is now the latest value',
 }
 

@@ -1,6 +1,6 @@
-// A leader is cut off from the other servers, though not from its clients, and another server stands for election as early
-// as can be. What one client writes there, others soon after read from the old leader. It may answer only if a majority
-// has confirmed that it still leads, or if its lease keeps the others from voting.
+// Fault plan: the leader is partitioned from the other servers but not from its clients, and another server starts an
+// election as early as possible. One client writes to the new leader, and others then read from the old one. The old
+// leader may reply only if a majority has confirmed its leadership, or if its lease prevents the others from voting.
 
 import { alone, between, type Dice, mute, type NodeId, oneWay, type Step } from '../../../src/kit/index.ts'
 import type { FaultPlan, Target } from '../system.ts'
@@ -15,7 +15,7 @@ import {
   write,
 } from './leaders.ts'
 
-/** A leadership, and when its leader is cut off. */
+/** A leadership period, with the times at which the leader is partitioned and the partition heals. */
 interface Outage extends Leadership {
   readonly cutUs: number
   readonly healUs: number
@@ -38,7 +38,10 @@ export const deposedLeader: FaultPlan = {
     }),
 }
 
-/** A minority may have lost the leader before, lately or from the beginning: it need not wait any more. */
+/**
+ * Optionally partitions a minority from the leader earlier, either shortly before or from the start, so that those
+ * servers are already free to vote.
+ */
 function lostBefore(dice: Dice, target: Target, outage: Outage): readonly Step[] {
   const { leader, others, fromUs, cutUs, healUs } = outage
   const half = Math.floor(others.length / 2)
@@ -50,7 +53,7 @@ function lostBefore(dice: Dice, target: Target, outage: Outage): readonly Step[]
   return dice.pick([[], [lost(latelyUs, others.slice(0, half))], [lost(fromUs, others.slice(-half))]])
 }
 
-/** What the leader hears is long past. */
+/** Delays replies to the leader, so that the acknowledgements it receives are old. */
 function slowAnswers(dice: Dice, target: Target, { leader, others, fromUs, healUs }: Outage): Step {
   const { electionMinUs } = target.settings
   const us = dice.integer(Math.floor(electionMinUs / 4), electionMinUs)
@@ -71,7 +74,7 @@ function depose(
   const next = others[0]!
   const roundUs = roundTripUs(target)
   const cut = dice.pick([alone, mute])(leader, target.servers)
-  // Servers that stay with a leader they hear elect nobody for a while.
+  // With leader stickiness, no election can succeed for a while.
   const waitUs = dice.pick([0, dice.integer(0, target.settings.electionMinUs)])
   const writtenUs = cutUs + waitUs + dice.integer(roundUs, 3 * roundUs)
   return [

@@ -1,10 +1,10 @@
-// What fault plans against leaders have in common: the servers lead in turn, each leader meets the faults of the plan, and
-// meanwhile one client writes and others read.
+// Shared helpers for fault plans that target the leader. Servers are made leader one after another, and each suffers
+// the plan's faults while one client writes and others read.
 
 import type { Dice, NodeId, Order, ScenarioNode, Step } from '../../../src/kit/index.ts'
 import type { Target } from '../system.ts'
 
-/** A quick network, and few requests besides those of the plan: each makes a leader ask its followers. */
+/** A fast network and little background traffic, because every request makes the leader contact its followers. */
 export const QUIET = {
   latencyMinUs: 100,
   latencyMaxUs: 1_000,
@@ -13,24 +13,27 @@ export const QUIET = {
   workloadEveryUs: 1_000_000,
 }
 
-/** The plans force elections. A spare starts none, and where there are spares, voters stay with a leader that they hear. */
+/**
+ * The plans force elections, which fails in a cluster with spares: a spare never campaigns, and leader stickiness is
+ * on.
+ */
 export function hasNoSpares(topology: readonly ScenarioNode[]): boolean {
   return topology.every(({ plan }) => plan?.founders === undefined)
 }
 
-/** Above all that clients write by themselves, so that every value is written once. */
+/** Higher than any workload value, so that every written value is unique. */
 const FIRST_VALUE = 1_000_000_000
 
 export interface Leadership {
   readonly leader: NodeId
   readonly others: readonly NodeId[]
-  /** It can be expected to lead from then on. */
+  /** The time from which `leader` can be expected to lead. */
   readonly fromUs: number
-  /** For a client to write; the next one is free as well. */
+  /** A unique value for a client to write. `value + 1` is also unused. */
   readonly value: number
 }
 
-/** As many leaders, one after the other, as meet all their faults in time. */
+/** Elects one leader after another and applies `faultsOf` to each, for as long as the faults end before `untilUs`. */
 export function forEachLeader(
   dice: Dice,
   target: Target,
@@ -52,7 +55,7 @@ export function forEachLeader(
   }
 }
 
-/** All start anew, and this one stands for election before the others time out. */
+/** Restarts all servers, then makes `node` start an election before the others time out. */
 function elect(node: NodeId, servers: readonly NodeId[], atUs: number): readonly Step[] {
   const restarts = servers.map((id): Step => ({ atUs, do: { kind: 'crash', node: id }, forUs: 1_000 }))
   return [...restarts, timeout(atUs + 2_000, node)]
@@ -74,7 +77,7 @@ function tell(atUs: number, node: NodeId, order: Order): Step {
   return { atUs, do: { kind: 'tell', node, order } }
 }
 
-/** A message there and back, with a disk sync at each end. */
+/** The maximum round-trip time, including a disk sync at each end. */
 export function roundTripUs(target: Target): number {
   const { latencyMaxUs, diskSyncUs } = target.settings
   return 2 * (latencyMaxUs + diskSyncUs)

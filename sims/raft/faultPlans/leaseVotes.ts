@@ -1,7 +1,7 @@
-// A lease counts on followers that do not vote while they hear their leader. Here a leader is silent for just as long as
-// they wait. One of them stands for election, on a slow disk; the rest ask whether they could win, and then hear their
-// leader again, whose lease now counts on them. What they asked is answered only after that, from a higher term: it must
-// not free their votes.
+// Fault plan for lease safety, which relies on followers not voting while they hear from their leader. The leader's
+// messages are blocked for about one election timeout. One follower, with a slow disk, starts an election. The others
+// send pre-votes and then hear from the leader again, which renews its lease. The pre-vote replies arrive only after
+// that, with a higher term, and must not free those followers to vote.
 
 import { alone, type Dice, mute, type Step } from '../../../src/kit/index.ts'
 import type { FaultPlan, Target } from '../system.ts'
@@ -30,13 +30,13 @@ function silence(dice: Dice, target: Target, { leader, others, fromUs, value }: 
   const silentUs = fromUs + electionMinUs
   const standsUs = silentUs + electionMinUs
   const roundUs = roundTripUs(target)
-  /** So many round trips after the first one stands. */
+  /** A random time between `least` and `most` round trips after the first follower's election timeout. */
   const later = (least: number, most: number) => standsUs + dice.integer(least * roundUs, most * roundUs)
   const cutUs = later(6, 7)
   const writtenUs = later(11, 16)
   return [
-    // A write makes a leader speak at once, and so does a read when its lease has run out: they last hear it now, and hear
-    // it again without an entry that would make their logs longer.
+    // A write makes the leader send at once, and so does a read after its lease has expired. This write is the
+    // followers' last contact with the leader. The later read restores contact without adding an entry to their logs.
     write(silentUs - roundUs, writer!, value, leader),
     { atUs: silentUs, do: { kind: 'cut', ...mute(leader, servers) }, forUs: electionMinUs + 2 * roundUs },
     timeout(silentUs + 1, first!),

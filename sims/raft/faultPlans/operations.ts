@@ -1,5 +1,5 @@
-// What operators do while chaos goes on: they add, remove and replace servers and move the leadership, without knowing who
-// leads or who is a member. Now and then a server crashes in the same moment, or its links are slow in one direction.
+// Fault plan with operator actions: adding, removing and replacing servers and transferring leadership, regardless of
+// the current leader and membership. Some actions coincide with a crash or with high one-way latency.
 
 import { type Dice, type Order, oneWay, type Step } from '../../../src/kit/index.ts'
 import type { Target } from '../system.ts'

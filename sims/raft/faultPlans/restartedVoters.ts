@@ -1,5 +1,5 @@
-// Two servers stand for election in the same term. One gets the votes, but nobody hears that it has won, and all who voted
-// restart. Then the other one reaches them at last, and asks for theirs: they must not have forgotten whom they gave it.
+// Fault plan: two servers campaign in the same term. One wins but cannot announce it, and all its voters restart. The
+// other then reaches those voters and requests their votes, so they must remember how they voted.
 
 import { alone, type Dice, mute, type Step } from '../../../src/kit/index.ts'
 import type { FaultPlan, Target } from '../system.ts'
@@ -13,7 +13,7 @@ export const restartedVoters: FaultPlan = {
     if (servers.length < 3) return []
     const { electionMaxUs, heartbeatUs } = target.settings
     const steps: Step[] = []
-    // Between two elections all hear the same leader again, and are in the same term.
+    // Leave time between elections for all servers to converge on one leader and term.
     const pauseUs = 2 * electionMaxUs + 4 * heartbeatUs
     for (let atUs = fromUs; atUs + pauseUs < untilUs; atUs += pauseUs)
       steps.push(...election(dice, target, atUs))
@@ -26,7 +26,7 @@ function election(dice: Dice, target: Target, atUs: number): readonly Step[] {
   const first = dice.integer(0, servers.length - 1)
   const [winner, rival, ...voters] = [...servers.slice(first), ...servers.slice(0, first)]
   const { diskSyncUs, latencyMaxUs, heartbeatUs } = target.settings
-  // By then its requests for votes are past the middle of their way, where a cut stops messages.
+  // By this time the winner's vote requests are past the midpoint of their links, where a partition drops messages.
   const hasAskedUs = atUs + diskSyncUs + Math.ceil(latencyMaxUs / 2)
   const restartUs = atUs + 2 * roundTripUs(target)
   const restarts = voters.map(

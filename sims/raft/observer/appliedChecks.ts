@@ -1,4 +1,4 @@
-// What is promised of what servers apply: it is on a majority, it is the same everywhere, and it takes effect once.
+// Checks on applied entries: each is stored on a majority, is the same on every server, and takes effect once.
 
 import type { Json } from '../../../src/kit/index.ts'
 import { nodeNamed } from '../../../src/kit/index.ts'
@@ -12,7 +12,7 @@ import { commit } from './committed.ts'
 import { checkLeadersOfHigherTerms, loseAcked } from './leaderChecks.ts'
 import { at, has, isSameEntry, type ServerMemo, type Truth } from './truth.ts'
 
-/** A server applied entries: what is applied anywhere is committed. */
+/** Called when a server has applied entries. An entry applied on any server counts as committed. */
 export function onApplied(
   state: Truth,
   world: WorldView,
@@ -21,7 +21,7 @@ export function onApplied(
   report: Report,
 ): void {
   const { disk } = view
-  // What came with a snapshot was not applied entry by entry.
+  // Skip entries covered by an installed snapshot, which were not applied individually.
   const before = Math.max(memo.lastApplied, compactedIndex(disk))
   const { lastApplied } = view.memory
   const known = state.committed.length
@@ -41,7 +41,7 @@ export function onApplied(
   checkLeadersOfHigherTerms(state, world, view.disk.currentTerm, report)
 }
 
-/** Figure 3, State Machine Safety: the first entry applied at an index is the only one. */
+/** Figure 3, State Machine Safety: every server must apply the entry that was first applied at this index. */
 function checkStateMachineSafety(
   state: Truth,
   view: RunningServer,
@@ -56,7 +56,10 @@ function checkStateMachineSafety(
   if (index === state.ackedIndex) loseAcked(state, view, report)
 }
 
-/** The log may be right and the state machine wrong: each key holds what the last entry on it has made of it. */
+/**
+ * Checks that each newly written key has the value that its last applied entry produces. The state machine can be wrong
+ * even if the log is right.
+ */
 function checkMachine(state: Truth, view: RunningServer, before: number, report: Report): void {
   const { lastApplied } = view.memory
   if (lastApplied === before + 1) return checkKey(state, view, lastApplied, report)
@@ -68,7 +71,7 @@ function checkMachine(state: Truth, view: RunningServer, before: number, report:
   }
 }
 
-/** What a second copy of a request may do is the matter of another promise. */
+/** Skips entries that must not be executed. Duplicate requests are covered by the exactly-once check. */
 function checkKey(state: Truth, view: RunningServer, index: number, report: Report): void {
   const { entry, isExecuted, value } = state.committed[index - 1]!
   if (!isExecuted) return
@@ -77,7 +80,10 @@ function checkKey(state: Truth, view: RunningServer, index: number, report: Repo
     report.violate('stateMachineSafety', view.id, index, pair(entry.key, own), pair(entry.key, value))
 }
 
-/** After a snapshot: every key holds what the committed entries up to there have made of it. */
+/**
+ * After a snapshot is installed, checks that every key has the value produced by the committed entries up to that
+ * index.
+ */
 function checkValues({ latest, committed }: Truth, { id, memory }: RunningServer, report: Report): void {
   for (const key of new Set([...Object.keys(latest), ...Object.keys(memory.machine.values)])) {
     let index = at(latest, key)
@@ -104,7 +110,7 @@ function textOf({ op, key, value, term }: Entry): string {
   return `${OWN_ENTRIES[op] ?? pair(key, value)} of term ${term}`
 }
 
-/** From the shortest description to one that shows every field. */
+/** Entry formatters, from the shortest to one that shows every field. */
 const DESCRIPTIONS: readonly ((entry: Entry) => string)[] = [
   textOf,
   (entry) =>
@@ -148,7 +154,10 @@ function checkMajority(
   }
 }
 
-/** A copy of a request executed before must not be executed: its session still names the first. */
+/**
+ * Checks that a duplicate of an executed request was not executed again: the session must still point to the original
+ * entry.
+ */
 function checkExactlyOnce(
   state: Truth,
   world: WorldView,

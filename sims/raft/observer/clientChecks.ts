@@ -1,5 +1,6 @@
-// What clients were told, against what was committed: no acknowledged write may be missing, and no read may be older
-// than what some client had been told before the read began. Judged key by key, which is enough for linearizability of reads and writes.
+// Checks client results against the committed log: no acknowledged write may be missing, and no read may return a value
+// older than one that any client received before the read began. Each key is checked separately, which is sufficient
+// for linearizability of reads and writes.
 
 import { type Json, markWrong, type Operation } from '../../../src/kit/index.ts'
 import { scalar } from '../protocol/apply.ts'
@@ -42,7 +43,7 @@ function onEnded(
   recordAcked(state, world, operation, memory)
 }
 
-/** The command must be committed; from now on every client may know of it. */
+/** Checks that an acknowledged command is committed, and records that later reads must reflect it. */
 function onAcknowledged(state: Truth, operation: Operation, memory: ClientMemory, report: Report): void {
   const { key, value } = operation
   const session = state.executed[memory.finishedSession]
@@ -56,7 +57,10 @@ function onAcknowledged(state: Truth, operation: Operation, memory: ClientMemory
   state.ackedOperation = operation.id
 }
 
-/** Looks for a moment, between what was known when the read began and now, at which the key held the answer. */
+/**
+ * Checks that the key held the returned value at some log index from `floor` on. `floor` is the latest command on the
+ * key that any client had seen when the read began.
+ */
 function checkFreshRead(
   state: Truth,
   world: WorldView,
@@ -109,7 +113,7 @@ function mayProduce({ f, value }: Operation, result: Json): boolean {
   return isSame(f === 'cas' ? (value as readonly Json[])[1]! : value, result)
 }
 
-/** What the key held after the command at this index; nothing before the first. */
+/** The key's value after the command at this index; null for index 0. */
 function valueAt(state: Truth, index: number) {
   return index === 0 ? null : state.committed[index - 1]!.value
 }

@@ -1,4 +1,5 @@
-// What the committed entries come to, worked out apart from any server: values, and sessions with their expiry.
+// A reference state machine that computes values, sessions and session expiry from the committed entries, independently
+// of any server.
 
 import { scalar } from '../protocol/apply.ts'
 import { effect, isSame, isWrite, sessionName } from '../protocol/machine.ts'
@@ -6,7 +7,7 @@ import type { Entry } from '../protocol/state.ts'
 import type { Report } from '../system.ts'
 import { at, type Truth } from './truth.ts'
 
-/** The entry is committed, whatever happens to it now. */
+/** Records an entry as committed. The record is permanent, even if servers later overwrite the entry. */
 export function commit(state: Truth, entry: Entry, term: number, atUs: number, report: Report): void {
   const { committed, executed, latest } = state
   const index = committed.length + 1

@@ -1,5 +1,5 @@
-// Which acknowledged writes are lost. The guarantees stop at their first violation and assume a single committed log;
-// this count must stay right after logs have diverged, so it looks at the disks.
+// Finds lost acknowledged writes. The guarantee checks stop at their first violation and assume a single committed log.
+// This count must stay correct after logs have diverged, so it inspects the disks.
 
 import {
   ALL_COPIES_LOST,
@@ -59,7 +59,10 @@ function markMissing(
   }
 }
 
-/** A deposed leader that has not heard yet may lack committed entries, so it does not count. */
+/**
+ * The leader that a majority could still follow, or null. A deposed leader that has not stepped down yet may lack
+ * committed entries, so it is excluded.
+ */
 function currentLeader(state: Truth, { nodes }: WorldView): ServerView | null {
   let current: ServerView | null = null
   for (const [i, node] of nodes.entries()) {
@@ -79,7 +82,7 @@ function currentLeader(state: Truth, { nodes }: WorldView): ServerView | null {
 
 type WriteId = Pick<Entry, 'clientId' | 'sequenceNum'>
 
-/** 1 if it is in no log any more: then any snapshot is taken to hold it. */
+/** The write's log index. Returns 1 if no log contains it any more, so that any snapshot is assumed to include it. */
 function findIndex({ executed, hasDiverged }: Truth, world: WorldView, id: WriteId): number {
   const session = executed[id.clientId]
   if (!hasDiverged && session?.sequenceNum === id.sequenceNum) return session.index
@@ -92,7 +95,7 @@ function isAtIndex(disk: Disk, write: AckedWrite): boolean {
   return offset < 0 || matches(disk.log[offset], write)
 }
 
-/** A retry may have put it at another index. */
+/** Searches the whole log, because a retry may have put the write at another index. */
 function isInLog({ log }: Disk, id: WriteId): boolean {
   return log.some((entry) => matches(entry, id))
 }

@@ -1,11 +1,12 @@
-// What is promised of leaders: one a term, with all that is committed in its log, and never losing any of it.
+// Checks on leaders: there is at most one per term, it has every committed entry, and it never removes an entry from
+// its log.
 
 import { scalar } from '../protocol/apply.ts'
 import { isRunning } from '../protocol/state.ts'
 import type { Report, ServerView, WorldView } from '../system.ts'
 import { has, type ServerMemo, type Truth } from './truth.ts'
 
-/** Figure 3, Leader Append-Only: what stood in its log before this event still stands there. */
+/** Figure 3, Leader Append-Only: the leader must still have the entries that it had before this event. */
 export function checkLeaderAppendOnly(memo: ServerMemo, view: ServerView, report: Report): void {
   if (memo.last === null || has(view.disk, memo.length, memo.last)) return
   report.violate('leaderAppendOnly', view.id, view.disk.currentTerm, memo.length)
@@ -21,7 +22,10 @@ export function onElected(state: Truth, view: ServerView, report: Report): void 
   checkLeaderCompleteness(state, view, report)
 }
 
-/** Entries committed in lower terms are in the leader's log; by Log Matching the last of them will do. */
+/**
+ * Checks that the leader has the entries committed in lower terms. By Log Matching, checking the last of them is
+ * sufficient.
+ */
 function checkLeaderCompleteness(state: Truth, view: ServerView, report: Report): void {
   const term: number = view.disk.currentTerm
   let index = state.committed.length
@@ -45,7 +49,7 @@ export function loseAcked(state: Truth, view: ServerView, report: Report): void 
   report.violate('noLostWrite', ackedOperation, text, view.id, ackedIndex)
 }
 
-/** A leader of a higher term may have been elected before this was committed; it must have it all the same. */
+/** A leader of a higher term must have a newly committed entry, even if it was elected before the commit. */
 export function checkLeadersOfHigherTerms(
   state: Truth,
   world: WorldView,

@@ -1,5 +1,5 @@
-// What must come about in the end, looked at now and then. While nothing is broken and a leader stays, servers that lack
-// committed entries get them. And with CheckQuorum a leader that no majority answers steps down, whatever is broken.
+// Periodic liveness checks. With no faults and a stable leader, lagging servers must receive the committed entries.
+// With CheckQuorum, a leader that gets no replies from a majority must step down, even during faults.
 
 import { atFarthest, type CommandKind } from '../../../src/kit/index.ts'
 import { whyMayStall, whyMayStay } from '../guaranteeLimits.ts'
@@ -12,14 +12,14 @@ import type { Patience, ServerMemo, Truth } from './truth.ts'
 
 const LOOK_EVERY_US = 50_000
 const SLACK_US = 1_000_000
-/** Faults that keep a node from knowing how long it has waited. */
+/** Faults that make a node's timers unreliable. */
 const UNTIMELY: ReadonlySet<CommandKind> = new Set(['pause', 'slow', 'clock'])
 
 export function checkLiveness(state: Truth, world: WorldView, report: Report): void {
   state.nextLookUs = world.nowUs + LOOK_EVERY_US
   state.patience = longer(state.patience, atFarthest(world).settings)
   const leader = leaderIn(world)
-  // The memos know nothing yet of this event, in which a leader may have stepped down.
+  // The memos do not reflect the current event yet, and the leader may have stepped down in it.
   if (leader === null && !state.servers.some((memo) => memo?.leads)) lookAtVacancy(state, world, report)
   lookAtHandover(state, world, report)
   for (const [i, memo] of state.servers.entries()) {
@@ -33,7 +33,7 @@ export function checkLiveness(state: Truth, world: WorldView, report: Report): v
   }
 }
 
-/** Settings can change while a timer runs that was set by the old ones, so the longest patience so far counts. */
+/** Returns the liveness timeouts, which never decrease: a timer set under earlier settings may still be running. */
 function longer({ progressUs, quorumUs, electionUs }: Patience, settings: RaftSettings): Patience {
   const { electionMinUs, electionMaxUs, heartbeatUs, latencyMaxUs, diskSyncUs } = settings
   return {
@@ -46,7 +46,7 @@ function longer({ progressUs, quorumUs, electionUs }: Patience, settings: RaftSe
   }
 }
 
-/** The leader of the highest term. */
+/** The running leader with the highest term, or null. */
 function leaderIn({ nodes }: WorldView): RunningServer | null {
   let leader: RunningServer | null = null
   for (const node of nodes) {
@@ -56,7 +56,10 @@ function leaderIn({ nodes }: WorldView): RunningServer | null {
   return leader
 }
 
-/** A server gets on if it applies more, gets more of a snapshot, or if its leader goes further back to where their logs agree. */
+/**
+ * Checks that a lagging server makes progress: it applies entries, receives more of a snapshot, or the leader lowers
+ * its nextIndex for it.
+ */
 function lookAtProgress(
   state: Truth,
   world: WorldView,
@@ -80,7 +83,10 @@ function lookAtProgress(
     report.violate('catchesUp', view.id, memo.lastApplied, state.committed.length)
 }
 
-/** Each election timeout it asks whether a majority answered since it last asked: two are enough to find out. */
+/**
+ * Checks that a leader without a majority steps down. CheckQuorum runs once per election timeout, so it must notice
+ * within two.
+ */
 function lookAtQuorum(
   state: Truth,
   world: WorldView,
@@ -98,12 +104,15 @@ function lookAtQuorum(
     report.violate('stepsDown', view.id, term, Math.floor(stillUs / 1000))
 }
 
-/** The latest heartbeat round that a majority acknowledged, the leader included. One server alone acknowledges each. */
+/** The latest heartbeat round that a majority acknowledged. The leader counts as having acknowledged every round. */
 function roundOnMajority({ id, memory }: RunningServer): number {
   return reachedByQuorum(memory.configuration, memory.ackedRound, memory.round, { id, broken: {} })
 }
 
-/** A timer that was set on a slow node, or by a clock that drifts, may run out late, also when the fault is over. */
+/**
+ * Records faults that exempt a server from later checks. A timer set on a slow node or by a drifting clock may fire
+ * late, even after the fault has ended.
+ */
 export function lookAtClock({ faults }: WorldView, { id }: ServerView, memo: ServerMemo): void {
   if (faults.some(({ command }) => UNTIMELY.has(command.kind) && 'node' in command && command.node === id))
     memo.keepsTime = false

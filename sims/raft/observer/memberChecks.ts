@@ -1,5 +1,5 @@
-// What is promised of membership changes and of leadership transfer. Configurations are read from the disks, not from what
-// a server believes.
+// Checks on membership changes and leadership transfer. Configurations are read from the disks, not from a server's
+// memory.
 
 import { atFarthest, nodeNamed } from '../../../src/kit/index.ts'
 import { whyMayNotElect, whyMayStall } from '../guaranteeLimits.ts'
@@ -27,7 +27,7 @@ export function configurationOf(
   return configurationAt(disk, upTo, foundersOf(plan, servers))
 }
 
-/** A leader has appended `next`. */
+/** Checks a configuration `next` that a leader has just appended. */
 export function checkChange(
   state: Truth,
   world: WorldView,
@@ -49,7 +49,10 @@ export function checkChange(
   }
 }
 
-/** A leader has stepped down. It may have been replaced already, or have asked for it. */
+/**
+ * Checks that a leader was not deposed by a non-member. Skipped if a newer leader exists, or if the leader sent
+ * TimeoutNow.
+ */
 export function checkDeposed(
   state: Truth,
   { id, disk, memory }: RunningServer,
@@ -62,7 +65,10 @@ export function checkDeposed(
     report.violate('steadyLeader', id, termFrom, disk.currentTerm)
 }
 
-/** Nothing but a transfer holds the last step up, so there is no time to allow for. */
+/**
+ * Checks that a leader leaves a committed joint configuration. Only a leadership transfer can delay that step, so there
+ * is no grace period.
+ */
 export function lookAtJoint(
   { id, disk, memory }: RunningServer,
   { configuration }: ServerMemo,
@@ -79,7 +85,7 @@ export function watchTransfer(state: Truth, world: WorldView, { id, disk, memory
   // Only a full disk starts a transfer without an operator.
   if (transfer?.isSent === true && transfer.operator === null)
     state.fullDiskTransfer = { from: id, to: transfer.target, term: disk.currentTerm }
-  // One that began badly is judged, also if the operator has tried again since.
+  // A transfer sent to a lagging target is still checked, even if the operator has retried since.
   if (transfer?.isSent !== true || state.handover?.isBehind === true) return
   const term: number = disk.currentTerm
   if (state.handover?.term !== term)
@@ -87,7 +93,10 @@ export function watchTransfer(state: Truth, world: WorldView, { id, disk, memory
   state.handover.isBehind = matchIndex[transfer.target]! < lastLogIndex(disk)
 }
 
-/** A rival whose timer runs out just then may win the term: that is no fault of the transfer. */
+/**
+ * Checks the outcome of the latest leadership transfer. It is not a violation if a rival times out at the same moment
+ * and wins the term.
+ */
 export function lookAtHandover(state: Truth, world: WorldView, report: Report): void {
   if (state.handover === null) return
   const { from, to, term, sentUs, isBehind } = state.handover
@@ -103,7 +112,10 @@ export function lookAtHandover(state: Truth, world: WorldView, report: Report): 
     report.violate('handsOver', from, to, term + 1)
 }
 
-/** Nobody leads. Crashed servers do not excuse that, if those that are up could elect one of them. */
+/**
+ * Checks that a cluster without a leader elects one in time. Crashes are no exemption if the running servers could
+ * elect one of themselves.
+ */
 export function lookAtVacancy(state: Truth, world: WorldView, report: Report): void {
   const vacantUs = world.nowUs - Math.max(state.reignUs, world.disturbedUs)
   if (vacantUs <= state.patience.electionUs || world.faults.some(({ command }) => command.kind !== 'crash'))
@@ -121,7 +133,7 @@ export function lookAtVacancy(state: Truth, world: WorldView, report: Report): v
   if (electable !== undefined) report.violate('leadsAgain', electable.id, Math.floor(vacantUs / 1000))
 }
 
-/** It has lost its disk, and nothing is expected of it. */
+/** Whether the server is excluded because it lost its disk. Liveness checks ignore such servers. */
 export function staysOut({ disk, plan }: ServerView): boolean {
   return isBarred(disk, { plan, broken: {} })
 }

@@ -1,5 +1,5 @@
-// Checks the promises after every event, looking only at the node that moved and only if something of it changed.
-// Each check is sound: it compares what happened with what was seen, never with what is likely.
+// Checks the guarantees after every event, examining only the node that handled it and only if its state changed. Each
+// check is sound: it relies on recorded facts, never on what is merely likely.
 
 import { compactedIndex, entryAt, lastLogIndex, termAt } from '../protocol/log.ts'
 import type { Disk, Entry } from '../protocol/state.ts'
@@ -92,7 +92,8 @@ function watchServer(
   if (!view.up || (disk.currentTerm > memo.term && disk.votedFor === view.id)) memo.mayBeBacklogged = false
   if (memo.leads && !leads && isRunning(view)) checkDeposed(state, view, memo, report)
   if (isElected || leads !== memo.leads) state.reignUs = world.nowUs
-  // A leader commits by the configuration that it had, and may then append the next one.
+  // Check commits before updating the memo's configuration: a leader commits under the old one, and may then append the
+  // next.
   if (lastApplied > memo.lastApplied && isRunning(view)) onApplied(state, world, view, memo, report)
   if (isAnew || isReconfigured(memo, disk, changedFrom)) {
     const configuration = configurationOf(view, world.nodes)
@@ -110,10 +111,13 @@ function isReconfigured(memo: ServerMemo, disk: Disk, changedFrom: number): bool
   return memo.configuration.index >= changedFrom
 }
 
-/** First index whose entry is new. One event changes no more than the end of a log that one message can carry. */
+/**
+ * The first log index whose entry changed in this event. One event changes at most the last `MAX_ENTRIES_PER_MESSAGE`
+ * entries.
+ */
 function firstChange(state: Truth, memo: ServerMemo, disk: Disk): number {
   const last = Math.min(lastLogIndex(disk), memo.length)
-  // The very same entry at the old end: the log has only grown.
+  // The previous last entry is still the same object, so the log has only grown.
   if (last === memo.length && last > memo.compacted && entryAt(disk, last) === memo.last) return last + 1
   let index = Math.max(memo.compacted + 1, lastLogIndex(disk) - MAX_ENTRIES_PER_MESSAGE)
   while (index <= last && termAt(disk, index) === knownTerm(state, memo, index)) index++
@@ -126,7 +130,10 @@ function knownTerm(state: Truth, memo: ServerMemo, index: number): number | unde
     : memo.tail[index - memo.lastApplied - 1]
 }
 
-/** The log no longer has these entries, so they are looked up by the terms that it had. */
+/**
+ * Records the entries that a follower overwrote. They are no longer in its log, so they are looked up by index and
+ * former term.
+ */
 function recordReplaced(state: Truth, memo: ServerMemo, firstIndex: number, atUs: number): void {
   const entries: Entry[] = []
   for (let index = firstIndex; index <= memo.length; index++) {
@@ -170,8 +177,8 @@ function remember(
 }
 
 /**
- * Figure 3, Log Matching, by induction: if an index and a term always come with the same command and the same term
- * before it, then two logs that agree on one entry agree on all before it.
+ * Figure 3, Log Matching, by induction: if each index and term always has the same command and the same preceding term,
+ * then two logs that agree on one entry agree on all earlier entries.
  */
 function checkLogMatching(state: Truth, view: ServerView, from: number, report: Report): void {
   for (let index = from; index <= lastLogIndex(view.disk); index++) {

@@ -1,35 +1,38 @@
-// What the observer knows: who led each term, every entry ever seen, what was ever committed, and for each node what
-// it looked like after the last event. History variables in the sense of the proofs; no server can see them.
+// The observer's global state: the leader of each term, every entry ever seen, everything ever committed, and each
+// node's state after the last event. These are history variables, as in the proofs; no server can see them.
 
 import type { CrashRecord, EventRef, Json, NodeId, WrongOperation } from '../../../src/kit/index.ts'
 import { compactedIndex, entryAt, type Log, lastLogIndex } from '../protocol/log.ts'
 import { isSame } from '../protocol/machine.ts'
 import type { Configuration, Entry } from '../protocol/state.ts'
 
-/** An entry that some log held, and the term of the entry before it. Frozen; others of that index follow. */
+/**
+ * An entry seen in some log, with the term of the preceding entry. `other` links to further entries at the same index.
+ * Immutable.
+ */
 export interface Seen {
   readonly entry: Entry
   readonly prevTerm: number
   readonly other: Seen | null
 }
 
-/** A committed entry. Frozen. */
+/** A committed entry. Immutable. */
 export interface Committed {
   readonly entry: Entry
-  /** Term of the leader that committed it. */
+  /** The term of the leader that committed the entry. */
   readonly term: number
-  /** False for Raft's own entries, for requests without a session, and for copies of requests executed before. */
+  /** False for internal entries, for requests without a session, and for duplicates of executed requests. */
   readonly isExecuted: boolean
   readonly isCopy: boolean
   readonly atUs: number
-  /** `Truth.sessionSum` after it. */
+  /** `Truth.sessionSum` after this entry. */
   readonly sessionSum: number
-  /** What its key holds from then on, and the index of the command before it on that key; 0 for none. */
+  /** The key's value after this entry, and the index of the previous command on that key (0 if none). */
   readonly value: Json
   readonly previous: number
 }
 
-/** Entries that a follower removed because they conflicted with its leader's. Frozen. */
+/** Entries that a follower removed because they conflicted with its leader's. Immutable. */
 export interface Replaced {
   readonly firstIndex: number
   readonly entries: readonly Entry[]
@@ -41,69 +44,78 @@ export interface ServerMemo {
   leads: boolean
   term: number
   lastApplied: number
-  /** Where its log began and ended. */
+  /** The log's last compacted index and last index. */
   compacted: number
   length: number
   last: Entry | null
-  /** The latest on its disk, whatever the server makes of it. */
+  /** The latest configuration on the server's disk, whether or not the server has adopted it. */
   configuration: Configuration
-  /** Its disk has lied, so it cannot know what is durable. */
+  /** True once the server has had a lying-disk fault, after which it cannot know what is durable. */
   wasLiedTo: boolean
-  /** Terms of its entries after lastApplied; those before are the committed ones. */
+  /** The terms of the entries after lastApplied. Earlier terms are in `Truth.committed`. */
   tail: number[]
   replaced: Replaced | null
   /** Null again once its log or its applied index has moved on. */
   crash: CrashRecord<Entry> | null
-  /** How far it was, the farthest that its leader had gone back, and how much of a snapshot it had, when it was last seen to get on. */
+  /**
+   * The state at the server's last observed progress: its lastApplied, the leader's lowest nextIndex for it, and the
+   * number of snapshot keys received.
+   */
   progress: {
     readonly lastApplied: number
     readonly nextIndex: number
     readonly received: number
     readonly sinceUs: number
   }
-  /** While it leads: the latest round that a majority acknowledged, and when that was first seen. */
+  /** For a leader: the latest round that a majority acknowledged, and when that was first observed. */
   quorum: { readonly term: number; readonly round: number; readonly sinceUs: number }
-  /** Since it began to lead, was it neither paused nor slow, and its clock right? */
+  /** False if the server has been paused or slow, or has had a clock fault, since it became the leader. */
   keepsTime: boolean
-  /** It was slow, and has not started an election since: its timer may still be queued behind old messages. */
+  /**
+   * True if the server was slow and has not started an election since, so its timer may still be queued behind old
+   * messages.
+   */
   mayBeBacklogged: boolean
 }
 
 export interface ClientMemo {
   finished: number
   operation: number
-  /** The latest command on the operation's key that some client knew of when the operation began. */
+  /** The index of the latest command on the operation's key that any client had seen when the operation began. */
   floor: number
 }
 
-/** Frozen. */
+/** A write that was acknowledged to its client. Immutable. */
 export interface AckedWrite extends Pick<Entry, 'clientId' | 'sequenceNum'> {
   readonly operation: number
   readonly index: number
 }
 
 export interface Truth {
-  /** By index of the node; null for nodes of another kind. */
+  /** Indexed like the world's nodes; null for nodes of another kind. */
   servers: (ServerMemo | null)[]
   clients: (ClientMemo | null)[]
-  /** By "t" and the term. */
+  /** The leader of each term, keyed as "t3" for term 3. */
   leaders: Record<string, NodeId>
-  /** By index - 1. */
+  /** Both arrays are indexed by log index - 1. */
   seen: Seen[]
   committed: Committed[]
-  /** By key: index of the latest command on it, and of the latest that a client was told of. */
+  /** Per key: the index of the latest committed command, and of the latest one that a client has seen. */
   latest: Record<string, number>
   told: Record<string, number>
-  /** By client: the latest request executed. */
+  /** The latest executed request of each client. */
   executed: Record<string, { readonly sequenceNum: number; readonly index: number }>
-  /** Registered sessions that have not expired, and the time by the log. */
+  /** Registered sessions that have not expired, and the current time according to the log. */
   sessions: Record<string, { readonly ttlUs: number; readonly activeUs: number }>
   timeUs: number | null
-  /** The indexes of the latest entries of all sessions, added up: a checksum of them. */
+  /** A checksum of the sessions: the sum of the index of each session's latest entry. */
   sessionSum: number
   /** The highest term that had a leader. */
   ledTerm: number
-  /** The latest TimeoutNow, until it is judged. `isBehind`: the target lacked entries of the leader. */
+  /**
+   * The latest TimeoutNow, until its outcome has been checked. `isBehind` means that the target lacked some of the
+   * leader's entries.
+   */
   handover: {
     readonly from: NodeId
     readonly to: NodeId
@@ -113,29 +125,29 @@ export interface Truth {
   } | null
   /** The latest transfer that a leader began because its disk was full. */
   fullDiskTransfer: { readonly from: NodeId; readonly to: NodeId; readonly term: number } | null
-  /** The acknowledged command that is highest in the log, and its operation. */
+  /** The highest log index of an acknowledged command, and the id of its operation. */
   ackedIndex: number
   ackedOperation: number
   acked: AckedWrite[]
-  /** By id of the write: the event that applied it a second time. */
+  /** The event in which a write was applied a second time, keyed by "clientId#sequenceNum". */
   duplicates: Record<string, EventRef>
   /** Two servers applied different entries at one index, so `committed` no longer describes every server. */
   hasDiverged: boolean
-  /** Answers known to be wrong. */
+  /** Operations whose results are known to be wrong. */
   wrong: WrongOperation[]
-  /** When a server last began to lead, or ceased to. */
+  /** The last time that a server became the leader or stopped being the leader. */
   reignUs: number
-  /** When liveness.ts is to look again, and how long it waits for what must come about. */
+  /** The time of the next liveness check, and the timeouts that it uses. */
   nextLookUs: number
   patience: Patience
 }
 
 export interface Patience {
-  /** For a server to get on. */
+  /** The time allowed for a lagging server to make progress. */
   readonly progressUs: number
-  /** For a leader without a majority to step down. */
+  /** The time allowed for a leader without a majority to step down. */
   readonly quorumUs: number
-  /** For a leader to be elected. */
+  /** The time allowed for electing a leader. */
   readonly electionUs: number
 }
 
@@ -160,7 +172,7 @@ export function freshServerMemo(configuration: Configuration): ServerMemo {
   }
 }
 
-/** Index of the latest command on a key; 0 for none. */
+/** Looks up a key's log index in `latest` or `told`; 0 if there is none. */
 export function at(record: Readonly<Record<string, number>>, key: string): number {
   return Object.hasOwn(record, key) ? record[key]! : 0
 }
@@ -178,7 +190,10 @@ export function isSameEntry(a: Entry, b: Entry): boolean {
   )
 }
 
-/** In its log, or in its snapshot: `sameState` sees to it that a snapshot is of the committed entries. */
+/**
+ * Whether the entry is in the log or covered by the snapshot. The `sameState` check ensures that a snapshot reflects
+ * the committed entries.
+ */
 export function has(disk: Log, index: number, entry: Entry): boolean {
   return (
     index <= compactedIndex(disk) || (index <= lastLogIndex(disk) && isSameEntry(entryAt(disk, index), entry))

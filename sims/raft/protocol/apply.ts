@@ -1,5 +1,5 @@
-// Rules for Servers, all servers: "if commitIndex > lastApplied: increment lastApplied, apply log[lastApplied] to
-// state machine" (§5.3), and the answers to the clients that wait for it (§8).
+// Rules for Servers, all servers: "if commitIndex > lastApplied: increment lastApplied, apply log[lastApplied] to state
+// machine" (§5.3). Also replies to the clients that are waiting for those entries (§8).
 
 import type { Json, Scalar } from '../../../src/kit/index.ts'
 import { entryAt } from './log.ts'
@@ -15,7 +15,10 @@ import {
 import type { ClientReply } from './messages.ts'
 import type { Entry, RaftCtx, State } from './state.ts'
 
-/** After a restart everything is applied again; more than this is told as one. */
+/**
+ * A larger batch of applied entries, such as the replay after a restart, gets one summary note instead of a note per
+ * entry.
+ */
 const MAX_TOLD = 4
 
 export function applyCommitted(state: State, ctx: RaftCtx): void {
@@ -34,14 +37,20 @@ export function applyCommitted(state: State, ctx: RaftCtx): void {
   compactIfDue(state, ctx)
 }
 
-/** In an event of its own, so that it can be seen, and a fault put before it. A full disk asks too: it applies nothing more. */
+/**
+ * Schedules compaction as a separate event, so that it is visible and a fault can be injected before it. Also called
+ * when the disk is full, because no further entries are applied then.
+ */
 export function compactIfDue({ disk, memory }: State, ctx: RaftCtx): void {
   const { snapshotAfter } = ctx.settings
   if (snapshotAfter > 0 && memory.lastApplied - (disk.snapshot?.lastIndex ?? 0) >= snapshotAfter)
     ctx.setTimer('compact', 1)
 }
 
-/** Dissertation §6.3: sessions expire by the time in the log. Without its session, a retry cannot be told from a new command. */
+/**
+ * Dissertation §6.3: sessions expire by the timestamps in the log. Without its session, a retry is indistinguishable
+ * from a new command.
+ */
 function applyInSession(state: State, entry: Entry, index: number, isTold: boolean, ctx: RaftCtx): void {
   const { machine } = state.memory
   const timeUs = ctx.broken.expiresByOwnClock === true ? ctx.wallNow() : entry.timeUs!
@@ -59,7 +68,7 @@ function applyInSession(state: State, entry: Entry, index: number, isTold: boole
 function applyEntry(state: State, entry: Entry, index: number, isTold: boolean, ctx: RaftCtx): void {
   const { machine } = state.memory
   const { clientId, sequenceNum } = entry
-  // §8: serial numbers make a request that stands twice in the log take effect once.
+  // §8: serial numbers ensure that a request that appears twice in the log takes effect once.
   if (ctx.broken.noDedup !== true && isExecuted(machine, clientId, sequenceNum)) {
     if (isTold) ctx.note('duplicateSkipped', index, clientId, sequenceNum)
   } else {
@@ -85,7 +94,10 @@ function answerWaiting(
   waiting.splice(at, 1)
 }
 
-/** §8: the leader answers. It is its own best hint. What is committed is durable, also if not yet on its own disk. */
+/**
+ * §8: replies to a client, with this server as the leader hint. A committed entry is durable, so the reply need not
+ * wait for the leader's own disk.
+ */
 export function answer(
   { memory }: State,
   client: string,
@@ -100,7 +112,7 @@ export function answer(
   else ctx.send(client, reply)
 }
 
-/** For notes, which carry scalars only. */
+/** Converts a value for use in a note, which can carry only scalars. */
 export function scalar(value: Json): Scalar {
   return typeof value === 'object' && value !== null ? JSON.stringify(value) : value
 }

@@ -1,5 +1,5 @@
-// A client of the cluster (§8). It asks the leader, as far as it knows who that is, and follows redirects. Commands carry its name
-// and a serial number, so that each takes effect once.
+// A Raft client (§8). It sends requests to the server that it believes is the leader, and follows redirects. Commands
+// carry a session name and a serial number, so that each takes effect once.
 
 import {
   type ClientDisk,
@@ -26,7 +26,7 @@ import {
 } from './operator.ts'
 import { onRegisterOrder, onRegisterReply, onRegisterTimer, registerRequest } from './register.ts'
 
-/** What it was told to do. */
+/** An operation for the client to run. */
 export interface Task {
   readonly op: 'read' | 'write' | 'cas' | 'append'
   readonly key: string
@@ -36,16 +36,19 @@ export interface Task {
 
 export interface ClientMemory extends Requesting<Task> {
   redirects: number
-  /** The name that its commands carry: its own, or that of a registered session; null while it must register first. */
+  /**
+   * The session name that commands carry: the client's own id or a registered session. Null if the client must register
+   * first.
+   */
   session: string | null
-  /** It was told to register, and has no operation under way. */
+  /** True while an explicit `register` order is in progress, with no operation pending. */
   isRegistering: boolean
-  /** The session of the latest command that was answered. */
+  /** The session of the latest command that received a reply. */
   finishedSession: string
-  /** Where followers answer reads: whom it asks first for each. */
+  /** With follower reads, the server that a read is sent to first. `writer` is the same for writes. */
   reader: NodeId
   writer: NodeId
-  /** Null until it is first told to act as operator. */
+  /** The client's operator state. Null until it receives its first admin order. */
   operating: Operating | null
 }
 
@@ -123,7 +126,7 @@ function prefer(memory: ClientMemory, { op }: Task, server: NodeId): void {
   else memory.writer = server
 }
 
-/** A command keeps its session through all retries, whatever becomes of the settings meanwhile. */
+/** A command keeps its session across all retries, even if the settings change in the meantime. */
 function begin(memory: ClientMemory, task: Task, ctx: ClientCtx): Request {
   const { reads, sessionTtlUs } = ctx.settings
   memory.isRegistering = false
@@ -133,7 +136,7 @@ function begin(memory: ClientMemory, task: Task, ctx: ClientCtx): Request {
   return { f: task.op, key: task.key, value: historyValue(task) }
 }
 
-/** What a history records of a cas: both values. */
+/** The value to record in the history. A cas records both the expected and the new value. */
 function historyValue({ op, value, expect }: Task): Json {
   return op === 'cas' ? [expect, value] : value
 }
@@ -174,7 +177,10 @@ function onRegistered(memory: ClientMemory, from: NodeId, session: string, ctx: 
   requester.ask(memory, ctx)
 }
 
-/** Dissertation §6.3: an earlier copy may have been executed, and nobody remembers. The next command gets a new session. */
+/**
+ * Dissertation §6.3: the outcome is unknown, because an earlier attempt may have been executed before the session
+ * expired. The next command registers a new session.
+ */
 function onExpired(memory: ClientMemory, { key }: Task, from: NodeId, ctx: ClientCtx): void {
   ctx.note('sessionLost', memory.session, key, from)
   memory.session = null
@@ -185,12 +191,12 @@ function answerCode(op: Task['op'], response: Json): Reason {
   return op === 'cas' && response !== true ? 'casFailed' : `${op}Done`
 }
 
-/** A write is answered with nothing but that it is done. */
+/** The value to display on completion. The reply to a write carries no value, so the written one is used. */
 function answeredValue({ op, value }: Task, { response }: ClientReply): Json {
   return op === 'write' ? value : response
 }
 
-/** A read that got no answer had no effect; a command may have had one, or may still have. */
+/** A read without a reply had no effect. A command may have taken effect, or may still do so. */
 function giveUp(memory: ClientMemory, { op, key }: Task, ctx: ClientCtx): void {
   const outcome = op === 'read' ? 'fail' : 'unknown'
   ctx.note('gaveUp', op, key, outcome, memory.attempts)

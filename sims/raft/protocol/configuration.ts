@@ -1,18 +1,20 @@
-// Who belongs to the cluster, and what a majority of it is (§6; dissertation §4.1). A configuration is an entry of the log,
-// and is in force on a server as soon as that has it, committed or not.
+// Cluster membership and quorums (§6; dissertation §4.1). A configuration is a log entry, and takes effect on a server
+// as soon as that server has it, committed or not.
 
 import type { NodeId, Plan } from '../../../src/kit/index.ts'
 import { compactedIndex, entryAt, lastLogIndex } from './log.ts'
 import type { Configuration, Disk, Members, RaftCtx, State } from './state.ts'
 
-/** The first voters. Where there are spare servers, every server has them as its option `founders`; otherwise all are. */
+/**
+ * The initial voters: those listed in the `founders` option if the cluster has spare servers, otherwise all servers.
+ */
 export function foundersOf(plan: Plan, servers: readonly NodeId[]): readonly NodeId[] {
   return Array.isArray(plan.founders)
     ? servers.filter((id) => (plan.founders as NodeId[]).includes(id))
     : servers
 }
 
-/** The latest one in the log up to an index, else that of the snapshot, else the founders. */
+/** The latest configuration in the log up to `upTo`, else the snapshot's, else the initial voters. */
 export function configurationAt(disk: Disk, upTo: number, founders: readonly NodeId[]): Configuration {
   for (let index = Math.min(upTo, lastLogIndex(disk)); index > compactedIndex(disk); index--) {
     const entry = entryAt(disk, index)
@@ -34,7 +36,7 @@ export function ownConfigurationAt(disk: Disk, upTo: number, ctx: RaftCtx): Conf
   return configurationAt(disk, upTo, foundersOf(ctx.plan, ctx.group('server')))
 }
 
-/** After the log has changed: a truncated one brings the earlier configuration back. */
+/** Updates the active configuration after a log change. Truncation can revert it to an earlier one. */
 export function adoptConfiguration({ disk, memory }: State, ctx: RaftCtx): void {
   const latest = ownConfigurationAt(disk, lastLogIndex(disk), ctx)
   const next = ctx.broken.adoptsAtCommit === true ? ownConfigurationAt(disk, memory.commitIndex, ctx) : latest
@@ -63,7 +65,7 @@ export function isMember(members: Members, id: NodeId): boolean {
   return isVoter(members, id) || members.learners.includes(id)
 }
 
-/** Of these voters; none of none. */
+/** The size of a majority of these voters; 0 if there are none. */
 export function majorityOf(voters: readonly NodeId[], broken: RaftCtx['broken'] = {}): number {
   if (voters.length === 0) return 0
   const needed = Math.floor(voters.length / 2) + 1
@@ -76,7 +78,10 @@ export function countOf(voters: readonly NodeId[], has: (id: NodeId) => boolean)
   return count
 }
 
-/** §6: in a joint configuration, "separate majorities from both the old and new configurations". Learners count nowhere. */
+/**
+ * §6: a joint configuration requires "separate majorities from both the old and new configurations". Learners never
+ * count.
+ */
 export function isQuorum(
   { voters, outgoing }: Members,
   has: (id: NodeId) => boolean,
@@ -88,7 +93,7 @@ export function isQuorum(
   )
 }
 
-/** The highest number that a quorum has reached, this server with `own`: an index, or a heartbeat round. */
+/** The highest log index or heartbeat round that a quorum has reached. `own` is this server's value. */
 export function reachedByQuorum(
   { voters, outgoing }: Members,
   others: Readonly<Record<NodeId, number>>,
@@ -99,7 +104,7 @@ export function reachedByQuorum(
   return outgoing.length === 0 ? reached : Math.min(reached, reachedByMajority(outgoing, others, own, ctx))
 }
 
-/** Reused, since this is asked for most answers. It holds nothing between two calls. */
+/** A scratch buffer, reused because the quorum is computed for most replies. It carries no state between calls. */
 const descending: number[] = []
 
 function reachedByMajority(
@@ -117,14 +122,14 @@ function reachedByMajority(
   return descending[majorityOf(voters, broken) - 1]!
 }
 
-/** This server is a quorum all by itself. */
+/** Whether this server alone forms a quorum. */
 export function decidesAlone({ memory: { configuration: members } }: State, ctx: RaftCtx): boolean {
   return majorityOf(members.voters, ctx.broken) === 1 && isQuorum(members, (id) => id === ctx.id, ctx.broken)
 }
 
 /**
- * Dissertation §4.2.2: a voter that is being removed still starts elections until it knows that to be committed, for it may
- * be the only one that can win.
+ * Whether this server may start an election. Dissertation §4.2.2: a voter that is being removed still may until it
+ * knows that its removal is committed, because it may be the only server that can win.
  */
 export function mayStand({ disk, memory }: State, ctx: RaftCtx): boolean {
   const { index } = memory.configuration
@@ -133,8 +138,9 @@ export function mayStand({ disk, memory }: State, ctx: RaftCtx): boolean {
 }
 
 /**
- * Its votes and acknowledgements were promises that stood on the old disk, so it takes no part under the old name. A cluster
- * without spare servers has no other name to give it: there it comes back, at that risk.
+ * Whether a server with a replaced disk is excluded. It has lost its votes and acknowledged entries, so it must not
+ * participate under its old id. A cluster without spare servers has no other id to offer, so there it rejoins despite
+ * the risk.
  */
 export function isBarred(disk: Disk, { plan, broken }: Pick<RaftCtx, 'plan' | 'broken'>): boolean {
   return disk.isReplacement === true && plan.founders !== undefined && broken.sameNameNewDisk !== true

@@ -1,5 +1,6 @@
-// Leader election: §5.2, the restriction of §5.4.1, and from the dissertation PreVote (§9.6) and the rule that
-// servers which hear a leader disregard candidates (§4.2.3, on with CheckQuorum, leases and changing members).
+// Leader election (§5.2) and the election restriction (§5.4.1). From the dissertation: PreVote (§9.6), and the rule
+// that a server ignores candidates while it hears from a leader (§4.2.3), which applies with CheckQuorum, leases or
+// membership changes.
 
 import type { NodeId } from '../../../src/kit/index.ts'
 import type { Reason } from '../system.ts'
@@ -38,19 +39,25 @@ export function onElectionTimeout(state: State, ctx: RaftCtx, why: 'silence' | '
   if (!mayStand(state, ctx)) return standNever(state, ctx)
   if (mayHaveGivenLease(state, ctx)) return standLater(state, ctx)
   const reason = why === 'told' || role === 'follower' ? why : 'noMajority'
-  // While it led itself there was nobody to hear from.
+  // Time spent as the leader does not count as time without a heartbeat.
   const silenceUs = Math.min(silence(state, ctx), ctx.now() - state.memory.ledUntilUs)
   if (ctx.settings.preVote) startPreVote(state, ctx, reason, silenceUs)
   else startElection(state, ctx, reason, silenceUs)
 }
 
-/** A learner, a spare or a removed server. Its timer runs again when it hears a leader. */
+/**
+ * Learners, spares and removed servers do not start elections. The election timer restarts when they next hear from a
+ * leader.
+ */
 function standNever({ memory }: State, ctx: RaftCtx): void {
   memory.leader = null
   ctx.note('noElection', isMember(memory.configuration, ctx.id) ? 'isLearner' : 'isNoMember')
 }
 
-/** Dissertation §3.10. It skips PreVote, which all would refuse: they hear the leader. */
+/**
+ * Dissertation §3.10. The transfer target skips PreVote, which the other servers would refuse because they still hear
+ * from the leader.
+ */
 export function onTimeoutNow(state: State, from: NodeId, m: TimeoutNow, ctx: RaftCtx): void {
   const { disk, memory } = state
   if (m.term !== disk.currentTerm || memory.role === 'leader' || !mayStand(state, ctx))
@@ -89,7 +96,7 @@ function beginVoting(state: State, ctx: RaftCtx): void {
   askForVotes(state, ctx)
 }
 
-/** "Servers retry RPCs" (§5.1). */
+/** Resends vote requests to the voters that have not replied: "Servers retry RPCs" (§5.1). */
 export function askAgain(state: State, ctx: RaftCtx): void {
   if (silentVoters(state, ctx).length > 0) ctx.note('asksAgain')
   askForVotes(state, ctx)
@@ -99,7 +106,7 @@ function silentVoters({ memory }: State, ctx: RaftCtx): readonly NodeId[] {
   return ctx.peers.filter((peer) => memory.votes[peer] === undefined && isVoter(memory.configuration, peer))
 }
 
-/** Asks everyone who has not answered, and again after a while. */
+/** Sends a vote or pre-vote request to every voter that has not replied, and sets the retry timer. */
 function askForVotes(state: State, ctx: RaftCtx): void {
   const { disk, memory } = state
   const isPreVote = memory.role === 'preCandidate'
@@ -114,7 +121,7 @@ function askForVotes(state: State, ctx: RaftCtx): void {
   ctx.setTimer('retry', ctx.settings.heartbeatUs)
 }
 
-/** §5.2, §5.4.1: one vote a term, first come first served, and only for a log at least as up-to-date as ours. */
+/** §5.2, §5.4.1: one vote per term, first come first served, and only for a log at least as up-to-date as ours. */
 export function onRequestVote(state: State, from: NodeId, m: RequestVote, ctx: RaftCtx): void {
   const { currentTerm, votedFor } = state.disk
   if (m.term < currentTerm) return refuseVote(state, from, ctx, 'oldTerm', m.term, currentTerm) // rule 1
@@ -128,12 +135,15 @@ export function onRequestVote(state: State, from: NodeId, m: RequestVote, ctx: R
   ctx.send(from, { type: 'RequestVoteReply', term: currentTerm, voteGranted: true })
 }
 
-/** Dissertation §4.1: a server votes without a look at its own configuration, which may lack its promotion. */
+/**
+ * True only if the `learnersRefuse` bug is enabled. Dissertation §4.1: a server must vote without consulting its own
+ * configuration, which may not include its promotion yet.
+ */
 function refusesAsLearner({ memory }: State, ctx: RaftCtx): boolean {
   return ctx.broken.learnersRefuse === true && !isVoter(memory.configuration, ctx.id)
 }
 
-/** Giving a vote, but not repeating it, counts as hearing from a candidate. */
+/** Grants a new vote and resets the election timer. Repeating an earlier vote does not reset it. */
 function giveVote(state: State, candidate: NodeId, m: RequestVote, ctx: RaftCtx): void {
   const { votedFor } = state.disk
   const why = votedFor !== null ? 'again' : isUpToDate(state, m) ? 'free' : 'notCompared'
@@ -179,10 +189,10 @@ export function onRequestVoteReply(state: State, from: NodeId, m: RequestVoteRep
   if (recordVote(state, from, m.voteGranted, ctx) && hasMajority(state, ctx)) becomeLeader(state, ctx)
 }
 
-/** False if this answer was known. */
+/** Records a vote reply. Returns false if it adds no new information. */
 function recordVote(state: State, from: NodeId, voteGranted: boolean, ctx: RaftCtx): boolean {
   const { votes } = state.memory
-  // A vote that was given stays given: a refusal that comes after it is an old one.
+  // A granted vote is final, so a refusal that arrives after it is stale.
   if (votes[from] === true || votes[from] === voteGranted) return false
   votes[from] = voteGranted
   ctx.note(voteGranted ? 'voteReceived' : 'voteDenied', from, ...tally(state, 'voters', ctx))
@@ -190,7 +200,7 @@ function recordVote(state: State, from: NodeId, voteGranted: boolean, ctx: RaftC
   return true
 }
 
-/** The votes that it has of one half of its configuration, and those that it needs. */
+/** Returns the votes received and the votes needed in one half of a possibly joint configuration. */
 function tally({ memory }: State, half: 'voters' | 'outgoing', ctx: RaftCtx): [number, number] {
   const voters = memory.configuration[half]
   return [countOf(voters, (id) => memory.votes[id] === true), majorityOf(voters, ctx.broken)]
@@ -200,7 +210,10 @@ function hasMajority({ memory }: State, ctx: RaftCtx): boolean {
   return isQuorum(memory.configuration, (id) => memory.votes[id] === true, ctx.broken)
 }
 
-/** The candidate's own vote counts when it is on disk: with one server, or one too few, that alone decides. */
+/**
+ * The candidate's own vote counts once it is on disk. That vote alone wins with a single server, and can with
+ * `quorumTooSmall`.
+ */
 export function onOwnVoteSynced(state: State, ctx: RaftCtx): void {
   if (state.memory.role === 'candidate' && hasMajority(state, ctx)) becomeLeader(state, ctx)
 }
@@ -223,7 +236,8 @@ function becomeLeader(state: State, ctx: RaftCtx): void {
   memory.syncedIndex = 0
   memory.syncingIndex = 0
   freshRounds(state)
-  // §8: a blank no-op at the start of the term finds out which entries are committed; §5.4.2 forbids counting them.
+  // §8: committing a no-op at the start of the term establishes which earlier entries are committed. §5.4.2 forbids
+  // committing them by counting replicas.
   appendToLog(state, memory.transferRequest === null ? NOOP : { ...NOOP, $meta: memory.transferRequest }, ctx)
   memory.transferRequest = null
   ctx.note('noop', lastLogIndex(disk), disk.currentTerm)
@@ -242,7 +256,7 @@ function dropTail(state: State, ctx: RaftCtx): void {
 
 // Dissertation §9.6, PreVote, and §4.2.3, disruptive servers.
 
-/** Answers without changing anything: whether it would vote for the sender now. */
+/** Replies whether this server would vote for the sender now, without changing any state. */
 export function onRequestPreVote(state: State, from: NodeId, m: RequestPreVote, ctx: RaftCtx): void {
   const { currentTerm } = state.disk
   const why = reasonAgainst(state, m, ctx)
@@ -281,27 +295,30 @@ export function onRequestPreVoteReply(
 }
 
 /**
- * Within the minimum election timeout of hearing from a leader, whatever it has become since. A server that just started
- * counts as one that just heard, for it may have promised a leader to wait.
+ * Whether this server is the leader or heard from one within the minimum election timeout, whatever its role now. A
+ * server that has just started counts too, because it may have acknowledged a lease before it crashed.
  */
 function hearsLeader(state: State, ctx: RaftCtx): boolean {
   return state.memory.role === 'leader' || silence(state, ctx) < ctx.settings.electionMinUs
 }
 
-/** A server that learned of a newer term knows no leader any more, like one that just started. */
+/**
+ * The reason code for `hearsLeader`. After a restart or on learning of a newer term, a server no longer knows who the
+ * leader is.
+ */
 function howItHears({ memory }: State): Reason {
   if (memory.role === 'leader') return 'leads'
   return memory.leader === null ? 'heardLately' : 'heardLeader'
 }
 
-/** Time since it last heard from a leader. */
+/** The time since this server last heard from a leader. */
 function silence(state: State, ctx: RaftCtx): number {
   return ctx.now() - state.memory.leaderHeardUs
 }
 
 /**
  * §4.2.3: "if a server receives a RequestVote request within the minimum election timeout of hearing from a current
- * leader, it does not update its term or grant its vote". Nor does it answer.
+ * leader, it does not update its term or grant its vote". It does not reply either.
  */
 export function disregards(state: State, from: NodeId, m: RequestVote, ctx: RaftCtx): boolean {
   if (m.isTransfer === true || !isLoyal(state, ctx) || !asksForMore(state, m)) return false
@@ -312,9 +329,9 @@ export function disregards(state: State, from: NodeId, m: RequestVote, ctx: Raft
 }
 
 /**
- * §4.2.3 leaves a gap: between two leaders a member adopts a removed server's term, and with it deposes the next leader,
- * again and again. Learners ignore such candidates, which could not get their vote anyway, and so do voters after the
- * first time. The log test lets through a new member that this server has not heard of yet.
+ * Closes a gap in §4.2.3: while there is no leader, a member adopts a removed server's term and then deposes the next
+ * leader with it, repeatedly. Learners ignore such candidates, which could not get their vote anyway, and so do voters
+ * after the first disruption. The log check still admits a new member that this server does not know about yet.
  */
 function isStaleOutsider(state: State, from: NodeId, m: RequestVote, ctx: RaftCtx): boolean {
   const { disk, memory } = state
@@ -323,14 +340,14 @@ function isStaleOutsider(state: State, from: NodeId, m: RequestVote, ctx: RaftCt
   return isOutsider && m.term > disk.currentTerm && !mayLead(state, m, ctx)
 }
 
-/** A newer term, or a vote that is still free in this one. */
+/** Whether the request could change this server's state: it has a newer term, or this term's vote is still free. */
 function asksForMore({ disk }: State, m: RequestVote): boolean {
   return m.term > disk.currentTerm || (m.term === disk.currentTerm && disk.votedFor === null)
 }
 
 /**
- * Do servers stay with a leader that they hear? CheckQuorum asks for it, a lease stands on nothing else, and where members
- * change it keeps out servers that never heard of their removal.
+ * Whether servers ignore candidates while they hear from a leader (leader stickiness). CheckQuorum and leases require
+ * this, and with membership changes it shuts out servers that never learned of their removal.
  */
 function isLoyal({ memory }: State, ctx: RaftCtx): boolean {
   if (memory.lastChangeIndex > 0 || ctx.plan.founders !== undefined)
@@ -340,8 +357,8 @@ function isLoyal({ memory }: State, ctx: RaftCtx): boolean {
 }
 
 /**
- * §6.4.1: a lease counts on all who acknowledged it, so none of them may vote before it ends, not even for itself. Its own
- * timer never runs out so early; a person can make it, or tell the server to stand.
+ * §6.4.1: a lease relies on every server that acknowledged it, so none of them may vote before it expires, even for
+ * itself. The election timer never fires that early on its own, but the user can force a timeout.
  */
 function mayHaveGivenLease(state: State, ctx: RaftCtx): boolean {
   return ctx.settings.reads === 'lease' && hearsLeader(state, ctx)
@@ -354,7 +371,7 @@ function standLater(state: State, ctx: RaftCtx): void {
   ctx.setTimer('election', waitUs)
 }
 
-/** CheckQuorum found the leader alone. */
+/** Steps down because CheckQuorum found that the leader cannot reach a majority. */
 export function resign(state: State, ctx: RaftCtx): void {
   becomeFollower(state, ctx, 'quorumLost', state.disk.currentTerm, ctx.id)
 }

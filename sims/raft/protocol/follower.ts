@@ -30,14 +30,14 @@ export function onAppendEntries(state: State, from: NodeId, m: AppendEntries, ct
 /** The consistency check: "contains an entry at prevLogIndex whose term matches prevLogTerm". */
 function isConsistent(state: State, m: AppendEntries, ctx: RaftCtx): boolean {
   const { disk } = state
-  // What is compacted was committed, so every leader has the same.
+  // Compacted entries were committed, so they match those of every leader.
   if (m.prevLogIndex < compactedIndex(disk)) return ctx.broken.refusesCovered !== true
   return m.prevLogIndex <= lastLogIndex(disk) && termAt(disk, m.prevLogIndex) === m.prevLogTerm
 }
 
 /**
- * Rules 3 and 4: entries in conflict go, with all that follow them; entries not yet in the log are appended. Gives the index
- * of the last one that it has now.
+ * Rules 3 and 4: deletes a conflicting entry and all that follow it, then appends the entries that are not in the log
+ * yet. Returns the index of the last of the message's entries that is now stored.
  */
 function adoptEntries(state: State, from: NodeId, m: AppendEntries, ctx: RaftCtx): number {
   const { disk, memory } = state
@@ -92,7 +92,10 @@ function refuseOldTerm(state: State, from: NodeId, m: AppendEntries, ctx: RaftCt
   refuse(state, from, m, 0, 0, ctx)
 }
 
-/** End of §5.3: the refusal says which term is in conflict and where it begins, so that a whole term is skipped. */
+/**
+ * End of §5.3: the rejection reports the conflicting term and its first index, so that the leader can skip a whole
+ * term.
+ */
 function refuseGap(state: State, from: NodeId, m: AppendEntries, ctx: RaftCtx): void {
   const { disk } = state
   const conflictTerm = termAt(disk, m.prevLogIndex)
@@ -132,7 +135,7 @@ function refuse(
   })
 }
 
-/** First index of a term, searched backwards from an index that has it. */
+/** The first index of a term, found by searching backward from an index in that term. */
 function firstIndexOf(disk: Log, term: number, from: number): number {
   let index = from
   while (termAt(disk, index - 1) === term) index--

@@ -1,5 +1,5 @@
-// Reads at followers and learners (dissertation §6.4): such a server asks the leader for a read index, waits until it has
-// applied that far, and answers from its own state machine.
+// Reads at followers and learners (dissertation §6.4). The server requests a read index from the leader, waits until it
+// has applied that index, and replies from its own state machine.
 
 import type { NodeId } from '../../../src/kit/index.ts'
 import { answer } from './apply.ts'
@@ -9,7 +9,7 @@ import { onClientQuery } from './reads.ts'
 import { redirect } from './roles.ts'
 import type { FollowerRead, RaftCtx, State } from './state.ts'
 
-/** A client has one read under way: a retry takes its place, and asks the leader again. */
+/** A client has at most one pending read. A retry replaces it and requests a new read index. */
 export function onFollowerQuery({ memory }: State, client: NodeId, { sequenceNum, key }: ClientQuery): void {
   const others = memory.followerReads.filter(
     (read) => read.client !== client || read.sequenceNum > sequenceNum,
@@ -17,7 +17,7 @@ export function onFollowerQuery({ memory }: State, client: NodeId, { sequenceNum
   memory.followerReads = [...others, { client, sequenceNum, key, askedTerm: 0, readIndex: -1 }]
 }
 
-/** An index of any term will do: it was confirmed after the client began this read. */
+/** A read index from any term is valid, because it was confirmed after the client began this read. */
 export function onReadIndexReply(state: State, from: NodeId, m: ReadIndexReply, ctx: RaftCtx): void {
   const { memory } = state
   const read = memory.followerReads.find(
@@ -34,12 +34,12 @@ export function onReadIndexReply(state: State, from: NodeId, m: ReadIndexReply, 
   }
 }
 
-/** After every event of a server that has such reads. */
+/** Called after every event on a server with pending follower reads. */
 export function advanceFollowerReads(state: State, ctx: RaftCtx): void {
   state.memory.followerReads = state.memory.followerReads.filter((read) => !advance(state, read, ctx))
 }
 
-/** True when the read waits here no longer. */
+/** Returns true if the read is no longer pending as a follower read. */
 function advance(state: State, read: FollowerRead, ctx: RaftCtx): boolean {
   const { disk, memory } = state
   const { client, sequenceNum, key, readIndex } = read

@@ -1,20 +1,22 @@
-// The replicated state machine: keys with values, and a session for each client (§8). Every server applies the same
-// commands in the same order and so holds the same machine. It is the part a snapshot saves (§7).
+// The replicated state machine: a key-value map and a session for each client (§8). Every server applies the same
+// commands in the same order, and so reaches the same state. This is the state that a snapshot saves (§7).
 
 import type { Json } from '../../../src/kit/index.ts'
 import type { Entry } from './state.ts'
 
-/** The latest request of a client that was executed: its serial number, its answer, and where it stands in the log. */
+/** A client's latest executed request: its serial number, its response and its log index. */
 export interface Session {
   readonly sequenceNum: number
   readonly response: Json
   readonly index: number
-  /** Of a registered session: how long it lasts without a request, and when the last one came. */
+  /** For a registered session: its idle timeout, and the time of its last request. */
   readonly ttlUs?: number
   readonly activeUs?: number
 }
 
-/** By operator, the serial number of its latest leadership transfer. Travels as `$meta`, outside the fingerprint. */
+/**
+ * The serial number of each operator's latest leadership transfer. Stored as `$meta`, which the fingerprint excludes.
+ */
 export interface TransferIds {
   readonly transfers: Readonly<Record<string, number>>
 }
@@ -26,7 +28,7 @@ export interface Machine {
   sessions: Record<string, Session>
   /** The latest time that a leader wrote into an entry. */
   timeUs?: number
-  /** By operator: the serial number of its latest request that changed the members. */
+  /** The serial number of each operator's latest membership change. */
   changes?: Readonly<Record<string, number>>
 }
 
@@ -38,12 +40,15 @@ export function copyOfMachine(machine: Machine): Machine {
   return JSON.parse(JSON.stringify(machine))
 }
 
-/** Does it say what a key holds? Other entries are Raft's own. */
+/** Whether the entry changes a key's value. All other entries are internal to Raft. */
 export function isWrite({ op }: Pick<Entry, 'op'>): boolean {
   return op === 'write' || op === 'cas' || op === 'append'
 }
 
-/** Dissertation §6.3: the index of its entry names a session. No client is called like that. */
+/**
+ * Dissertation §6.3: a session is named after the index of its register entry. The "#" avoids collisions with client
+ * ids.
+ */
 export function sessionName(index: number): string {
   return `#${index}`
 }
@@ -62,7 +67,10 @@ export function register(machine: Machine, entry: Entry, index: number): void {
   }
 }
 
-/** Time never goes back, whatever the clock of the next leader says. Gives the sessions that have expired. */
+/**
+ * Advances the state machine's time, which never goes backward even if a new leader's clock does. Deletes the expired
+ * sessions and returns their ids.
+ */
 export function advanceTime(machine: Machine, timeUs: number): readonly string[] {
   const nowUs = Math.max(machine.timeUs ?? timeUs, timeUs)
   machine.timeUs = nowUs
@@ -74,7 +82,7 @@ export function advanceTime(machine: Machine, timeUs: number): readonly string[]
   return expired
 }
 
-/** null stands for "nothing there". */
+/** The key's value, or null if it has none. */
 export function valueAtKey(values: Readonly<Record<string, Json>>, key: string): Json {
   return Object.hasOwn(values, key) ? values[key]! : null
 }
@@ -85,7 +93,7 @@ export function isExecuted(machine: Machine, clientId: string, sequenceNum: numb
   return session !== undefined && sequenceNum <= session.sequenceNum
 }
 
-/** Executes a command that was not executed before, and remembers its answer in the client's session. */
+/** Executes a new command, and stores its response in the client's session. */
 export function execute(machine: Machine, entry: Entry, index: number): Json {
   const old = valueAtKey(machine.values, entry.key)
   const value = effect(entry, old)
@@ -99,7 +107,7 @@ export function execute(machine: Machine, entry: Entry, index: number): Json {
   return response
 }
 
-/** What the key holds after the command. */
+/** The key's value after the command. */
 export function effect(entry: Entry, old: Json): Json {
   if (entry.op === 'cas') return isSame(old, entry.expect) ? entry.value : old
   if (entry.op === 'append') return Object.freeze([...(Array.isArray(old) ? old : []), entry.value])

@@ -1,6 +1,7 @@
-// Membership change, the leader's side (dissertation chapter 4). An operator says what the cluster should be, and the leader
-// gets there one committed configuration after the other: newcomers become learners, catch up in rounds, and only then vote.
-// One server is added or removed by a single entry (§4.1), several at once by joint consensus (§4.3).
+// Membership changes on the leader (dissertation chapter 4). An operator specifies the target membership, and the
+// leader reaches it one committed configuration at a time: new servers join as learners, catch up in rounds, and only
+// then become voters. A single server is added or removed with one entry (§4.1), and several at once with joint
+// consensus (§4.3).
 
 import type { NodeId } from '../../../src/kit/index.ts'
 import type { Reason } from '../system.ts'
@@ -57,19 +58,20 @@ function namesIn(list: string): NodeId[] {
 }
 
 /**
- * One change at a time. The dissertation lacks the second condition, which its author added in 2015: without it, changes of
- * two leaders can each be one server away from the same configuration, and have majorities that do not overlap.
+ * Why the next configuration entry must wait, or null. Only one change may be uncommitted at a time. The second
+ * condition is not in the dissertation; its author added it in 2015. Without it, two leaders can each make a
+ * single-server change to the same configuration, and end up with majorities that do not overlap.
  */
 function reasonToWait(state: State, ctx: RaftCtx): Reason | null {
   const { lastChangeIndex, commitIndex, configuration, transfer } = state.memory
-  // With `adoptsAtCommit` as well, it would not see its own entry, and append it again at every event.
+  // If `adoptsAtCommit` is also set, the leader would not see its own entry, and would append it again on every event.
   const mayOverlap = ctx.broken.changesOverlap === true && configuration.index === lastChangeIndex
   if (lastChangeIndex > commitIndex && !mayOverlap) return 'changeUncommitted'
   if (!hasCommittedInTerm(state) && ctx.broken.changesTooEarly !== true) return 'noopUncommitted'
   return transfer === null ? null : 'transferring'
 }
 
-/** After every event of a leader: takes the next step, if one can be taken. */
+/** Called after every event on the leader. Takes the next step of a membership change, if possible. */
 export function advanceChange(state: State, ctx: RaftCtx): void {
   const { memory } = state
   if (isJoint(memory.configuration)) return leaveJoint(state, ctx)
@@ -99,7 +101,10 @@ export function advanceChange(state: State, ctx: RaftCtx): void {
   else appendConfiguration(state, change.goal, 'oneServer', ctx, change)
 }
 
-/** A late copy of a request must not undo what was changed since. Asked when every earlier change is applied. */
+/**
+ * Whether this request has already been applied, so that a late duplicate does not undo later changes. Call only after
+ * all earlier changes are applied.
+ */
 export function wasMade({ memory }: State, { client, sequenceNum }: Operator): boolean {
   return sequenceNum <= (memory.machine.changes?.[client] ?? -1)
 }
@@ -112,7 +117,10 @@ function leaveJoint(state: State, ctx: RaftCtx): void {
   appendConfiguration(state, { ...memory.configuration, outgoing: [] }, 'leavesJoint', ctx)
 }
 
-/** The entry that decides a change names the request, so that later leaders know it too. */
+/**
+ * Appends a configuration entry. The entry that decides a change identifies the request (`by`), so that later leaders
+ * can deduplicate it.
+ */
 function appendConfiguration(state: State, members: Members, why: Reason, ctx: RaftCtx, by?: Operator): void {
   const request = by && { clientId: by.client, sequenceNum: by.sequenceNum }
   appendToLog(state, { ...NOOP, ...request, op: 'configure', value: copyOfMembers(members) }, ctx)
@@ -122,7 +130,10 @@ function appendConfiguration(state: State, members: Members, why: Reason, ctx: R
   broadcastAppendEntries(state, ctx)
 }
 
-/** The configuration is committed. Removed servers are told so once; §4.2.2: a removed leader steps down only now. */
+/**
+ * Called once the configuration is committed. Removed servers are notified once. §4.2.2: a removed leader steps down
+ * only now.
+ */
 function concludeChange(state: State, ctx: RaftCtx): void {
   const { change, configuration, followers } = state.memory
   if (change !== null && isSameMembers(change.goal, configuration)) endChange(state, change, 'OK', ctx)
@@ -141,8 +152,9 @@ function endChange(state: State, change: Change, status: AdminReply['status'], c
 }
 
 /**
- * §4.2.1: a round ends when the newcomers have all that the leader had when it began. One that took less than an election
- * timeout leaves so little to send that the cluster can wait for it. If the leader gives up, they stay learners.
+ * §4.2.1: a catch-up round ends when the new servers have every entry that the leader had at its start. If the round
+ * took less than an election timeout, they count as caught up, because little is left to send. If the leader gives up,
+ * they remain learners.
  */
 function haveCaughtUp(state: State, change: Change, newcomers: readonly NodeId[], ctx: RaftCtx): boolean {
   const { disk, memory } = state
@@ -169,7 +181,7 @@ function haveCaughtUp(state: State, change: Change, newcomers: readonly NodeId[]
   return false
 }
 
-/** Changes whenever a follower gets on. */
+/** A string that changes whenever the follower makes replication progress. */
 function positionOf({ memory }: State, id: NodeId): string {
   const progress = memory.progress[id]!
   return `${memory.matchIndex[id]} ${memory.nextIndex[id]} ${progress.mode === 'snapshot' ? progress.offset : 0}`

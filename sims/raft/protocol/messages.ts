@@ -1,5 +1,5 @@
-// What Raft's servers and clients say to each other. Fields are those of Figure 2; `leaderId` and `candidateId`
-// are left out because they are always the sender. `index/term` pairs are printed in that order everywhere.
+// Messages between Raft servers and clients. Fields follow Figure 2, except that `leaderId` and `candidateId` are
+// omitted because they are always the sender. Index and term are always displayed as `index/term`.
 
 import type { Json, NodeId } from '../../../src/kit/index.ts'
 import type { Machine, TransferIds } from './machine.ts'
@@ -11,7 +11,10 @@ export interface RequestVote {
   readonly term: number
   readonly lastLogIndex: number
   readonly lastLogTerm: number
-  /** Dissertation §4.2.3: the leader sent it, so voters answer although they hear that leader. */
+  /**
+   * Dissertation §4.2.3: set for a leadership transfer, so that voters reply even though they hear from the current
+   * leader.
+   */
   readonly isTransfer?: true
 }
 
@@ -21,10 +24,13 @@ export interface RequestVoteReply {
   readonly voteGranted: boolean
 }
 
-/** Dissertation §9.6: "would you vote for me in this term?" It binds nobody and changes no term. */
+/**
+ * Dissertation §9.6: asks whether the receiver would vote for the sender in `term`. The reply is not binding, and no
+ * term changes.
+ */
 export interface RequestPreVote {
   readonly type: 'RequestPreVote'
-  /** The term the sender would stand in: its own plus one. */
+  /** The term in which the sender would campaign: its current term plus one. */
   readonly term: number
   readonly lastLogIndex: number
   readonly lastLogTerm: number
@@ -32,7 +38,7 @@ export interface RequestPreVote {
 
 export interface RequestPreVoteReply {
   readonly type: 'RequestPreVoteReply'
-  /** The term asked about if granted, else the voter's own. */
+  /** The requested term if the pre-vote is granted, otherwise the voter's current term. */
   readonly term: number
   readonly voteGranted: boolean
 }
@@ -45,7 +51,7 @@ export interface AppendEntries {
   readonly prevLogTerm: number
   readonly entries: readonly Entry[]
   readonly leaderCommit: number
-  /** Number of the leader's heartbeat round; comes back in the reply, so that reads can wait for it (§8). */
+  /** The leader's heartbeat round. The reply echoes it, so that reads can wait for a round to be confirmed (§8). */
   readonly round: number
 }
 
@@ -53,11 +59,14 @@ export interface AppendEntriesReply {
   readonly type: 'AppendEntriesReply'
   readonly term: number
   readonly success: boolean
-  /** Success: the follower's log equals the leader's up to here. */
+  /** On success: the follower's log matches the leader's up to this index. */
   readonly matchIndex: number
-  /** Refusal (end of §5.3): term of the conflicting entry, 0 if it is missing, and where that term begins. */
+  /** On rejection (end of §5.3): the term of the conflicting entry, or 0 if the entry is missing. */
   readonly conflictTerm: number
-  /** 0 if no entry is in conflict: the request was of an older term. */
+  /**
+   * On rejection: the first index of `conflictTerm`, or the index after the end of the log if the entry is missing. 0
+   * if the request had a stale term.
+   */
   readonly conflictIndex: number
   readonly round: number
 }
@@ -71,7 +80,7 @@ export interface InstallSnapshot {
   readonly offset: number
   readonly data: readonly (readonly [key: string, value: Json])[]
   readonly done: boolean
-  /** With the last chunk: all that is no key. */
+  /** The rest of the snapshot, other than the keys. Null except in the last chunk. */
   readonly rest: (Omit<Machine, 'values'> & { readonly configuration: Configuration }) | null
 }
 
@@ -81,7 +90,7 @@ export interface InstallSnapshotReply {
   readonly lastIncludedIndex: number
   /** Where the next chunk must begin. */
   readonly offset: number
-  /** As after AppendEntries, once no more chunks are needed; 0 before. */
+  /** As in AppendEntriesReply once no more chunks are needed, and 0 until then. */
   readonly matchIndex: number
 }
 
@@ -89,11 +98,11 @@ export interface InstallSnapshotReply {
 export interface TimeoutNow {
   readonly type: 'TimeoutNow'
   readonly term: number
-  /** The request behind it, if an operator asked. */
+  /** Identifies the operator's transfer request, if there was one. */
   readonly $meta?: TransferIds
 }
 
-/** Dissertation §6.4: a follower asks how far it must have applied to answer this read of a client. */
+/** Dissertation §6.4: a follower requests the index that it must have applied before it can serve this client read. */
 export interface ReadIndex {
   readonly type: 'ReadIndex'
   readonly term: number
@@ -103,25 +112,27 @@ export interface ReadIndex {
 
 export interface ReadIndexReply extends Omit<ReadIndex, 'type'> {
   readonly type: 'ReadIndexReply'
-  /** -1: refused. */
+  /** -1 if the request was refused. */
   readonly readIndex: number
 }
 
-/** AddServer and RemoveServer of the dissertation's Figure 4.1, and their like. */
+/** AddServer and RemoveServer from Figure 4.1 of the dissertation, and related admin operations. */
 export interface AdminRequest {
   readonly type: 'AdminRequest'
   readonly sequenceNum: number
   readonly op: 'add' | 'learner' | 'promote' | 'remove' | 'change' | 'transfer'
-  /** One name; for change all new voters, "n1, n4, n5". Text, because a recorded message keeps no lists. */
+  /**
+   * One server id or, for `change`, all new voters: "n1, n4, n5". A string, because the trace does not store arrays.
+   */
   readonly servers: string
-  /** For change: who becomes a learner. */
+  /** For `change`: the servers that become learners. */
   readonly learners: string
 }
 
 export interface AdminReply {
   readonly type: 'AdminReply'
   readonly sequenceNum: number
-  /** PENDING: this request is under way. BUSY: another one is. */
+  /** PENDING: this request is in progress. BUSY: another one is. */
   readonly status:
     | 'OK'
     | 'NOT_LEADER'
@@ -142,11 +153,11 @@ export interface ClientRequest {
   readonly op: 'register' | 'write' | 'cas' | 'append'
   readonly key: string
   readonly value: Json
-  /** For cas: the value that must be there. */
+  /** For cas: the expected current value. */
   readonly expect: Json
 }
 
-/** §8: a read. It goes into no log. */
+/** §8: a read. It is not written to the log. */
 export interface ClientQuery {
   readonly type: 'ClientQuery'
   readonly sequenceNum: number
@@ -162,7 +173,7 @@ export interface ClientReply {
   readonly leaderHint: NodeId | null
 }
 
-/** Between servers: each carries its sender's term. */
+/** Messages between servers. Each carries a term. */
 export type ServerMessage =
   | RequestVote
   | RequestVoteReply

@@ -1,9 +1,10 @@
-// A client as operator: it asks the leader to change the members or to hand over, and follows redirects as for any request.
-// That goes on beside its reads and writes, and is no part of the history that checkers judge.
+// The operator role of a client: it requests membership changes and leadership transfers from the leader, and follows
+// redirects as for any request. These requests run alongside the client's reads and writes, and are not part of the
+// checked history. Orders:
 //
-//   { name: 'add' | 'learner' | 'promote' | 'remove' | 'transfer', server: 'n4' }
-//   { name: 'change', voters: ['n1', 'n4', 'n5'], learners: ['n3'] }
-//   { name: 'replace', server: 'n3', by: 'n4' }: adds the one, and only if that succeeds removes the other
+// { name: 'add' | 'learner' | 'promote' | 'remove' | 'transfer', server: 'n4' }
+// { name: 'change', voters: ['n1', 'n4', 'n5'], learners: ['n3'] }
+// { name: 'replace', server: 'n3', by: 'n4' }: adds n4, and removes n3 only if that succeeds
 
 import type { ClientDisk, Json, NodeId, Order } from '../../../src/kit/index.ts'
 import type { Ctx } from '../system.ts'
@@ -12,31 +13,34 @@ import type { AdminReply, AdminRequest } from './messages.ts'
 type ClientCtx = Ctx<ClientDisk>
 
 interface Job extends Pick<AdminRequest, 'op' | 'servers' | 'learners'> {
-  /** The server to remove once this has succeeded. */
+  /** The server to remove once this job has succeeded. */
   readonly replaces: NodeId | null
-  /** Whom to ask first, if somebody said so. */
+  /** The server to contact first, if the order names one. */
   readonly to: NodeId | null
 }
 
 export interface Operating {
-  /** The first is under way. */
+  /** The job queue. The first job is in progress. */
   jobs: Job[]
   sequenceNum: number
   server: NodeId
   attempts: number
-  /** The server has answered: it is asked again after a pause, and not the next one. */
+  /** True if the server replied BUSY or PENDING, so the retry goes to it again instead of to the next server. */
   stays: boolean
 }
 
 const OPS: readonly string[] = ['add', 'learner', 'promote', 'remove', 'transfer', 'change', 'replace']
-/** Redirects count too, and a change may have to wait for an election or for another change. */
+/**
+ * This limit is high because redirects count as attempts, and a change may have to wait for an election or for another
+ * change.
+ */
 const MAX_ATTEMPTS = 40
 
 export function isOperatorOrder({ name }: Order): boolean {
   return OPS.includes(name)
 }
 
-/** A later life goes on above all numbers of the ones before. */
+/** Sequence numbers start at the current time, so that they exceed any used before a restart. */
 export function freshOperating(server: NodeId, ctx: ClientCtx): Operating {
   return { jobs: [], sequenceNum: ctx.now(), server, attempts: 0, stays: false }
 }
@@ -46,7 +50,7 @@ export function onOperatorOrder(operating: Operating, order: Order, ctx: ClientC
   const isReplace = order.name === 'replace'
   const named = order.name === 'change' ? listOf(order.voters) : [String(isReplace ? order.by : order.server)]
   const learners = listOf(order.learners)
-  // A server that is to replace itself stays.
+  // Replacing a server with itself does not remove it.
   const replaces = isReplace && order.server !== order.by ? String(order.server) : null
   const stranger = [...named, ...learners, ...listOf(replaces)].find((id) => !servers.includes(id))
   if (stranger !== undefined) return ctx.note('serverUnknown', order.name, stranger)
@@ -57,7 +61,7 @@ export function onOperatorOrder(operating: Operating, order: Order, ctx: ClientC
   else ctx.note('operatorQueues', op, named.join(', '))
 }
 
-/** A list, or names with commas between them. */
+/** Parses an array or a comma-separated string into unique names. */
 function listOf(names: Json | undefined): string[] {
   return [...new Set(String(names ?? '').split(/[\s,]+/))].filter((name) => name !== '')
 }

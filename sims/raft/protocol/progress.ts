@@ -1,8 +1,7 @@
-// What a leader sends to each follower (§5.3; dissertation §10.2.2). It treats a follower in one of three ways:
-//
-//   probe      It sends from nextIndex, which moves only on answers. Without pipelining it never does more.
-//   replicate  The logs are known to agree. nextIndex moves as entries are sent, with several messages under way.
-//   snapshot   The next entry is compacted. The snapshot goes chunk by chunk, and heartbeats carry nothing.
+// Leader-side replication to each follower (§5.3; dissertation §10.2.2). A follower is in one of three modes:
+// probe: the leader sends from nextIndex, which moves only on replies. Used instead of replicate if pipelining is off.
+// replicate: the logs are known to match. nextIndex moves as entries are sent, with several messages in flight.
+// snapshot: the next entry is compacted. The snapshot is sent in chunks, and heartbeats carry no entries.
 
 import type { NodeId } from '../../../src/kit/index.ts'
 import { isMember } from './configuration.ts'
@@ -15,7 +14,7 @@ type Installing = Extract<Progress, { mode: 'snapshot' }>
 
 const PROBE: Progress = Object.freeze({ mode: 'probe' })
 
-/** Begins to send to members that are new to this leader. A learner that is promoted keeps its progress. */
+/** Starts replicating to members that this leader does not track yet. A promoted learner keeps its progress. */
 export function trackMembers({ memory }: State, nextIndex: number, ctx: RaftCtx): void {
   for (const id of ctx.peers) {
     if (!isMember(memory.configuration, id) || memory.followers.includes(id)) continue
@@ -28,7 +27,7 @@ export function trackMembers({ memory }: State, nextIndex: number, ctx: RaftCtx)
   }
 }
 
-/** Ends sending to these. */
+/** Stops replicating to these servers. */
 export function untrack({ memory }: State, ids: readonly NodeId[]): void {
   const { nextIndex, matchIndex, sentIndex, ackedRound, progress } = memory
   for (const record of [nextIndex, matchIndex, sentIndex, ackedRound, progress])
@@ -36,17 +35,17 @@ export function untrack({ memory }: State, ids: readonly NodeId[]): void {
   memory.followers = memory.followers.filter((id) => !ids.includes(id))
 }
 
-/** What the follower needs next; a heartbeat at least. */
+/** Sends the follower its next entries or snapshot chunk, or else a heartbeat. */
 export function sendTo(state: State, to: NodeId, ctx: RaftCtx): void {
   const { disk, memory } = state
   const progress = memory.progress[to]!
   const nextIndex = memory.nextIndex[to]!
   if (progress.mode === 'snapshot') return awaitInstall(state, to, progress, ctx)
-  // Pipelining has been turned off meanwhile.
+  // Pipelining has been turned off since the follower entered this mode.
   if (progress.mode === 'replicate' && ctx.settings.pipelineDepth === 0)
     return probeFrom(state, to, memory.matchIndex[to]! + 1, ctx)
   if (nextIndex <= compactedIndex(disk)) return beginInstall(state, to, ctx)
-  // With a full window the message is empty. If all before it are lost, its refusal says so.
+  // With a full window, send an empty message. If the earlier messages were lost, the follower's rejection reveals it.
   const isFull = progress.mode === 'replicate' && !hasRoom(progress, ctx)
   const entries = isFull ? NO_ENTRIES : entriesFrom(disk, nextIndex, ctx.settings.maxEntriesPerMessage)
   const sentIndex = nextIndex - 1 + entries.length
@@ -81,12 +80,16 @@ function sendEntries(
   else ctx.send(to, message)
 }
 
-/** The follower has all entries up to an index: what is new to us asks for what comes next. */
+/**
+ * Called when the follower has acknowledged entries up to `matchIndex`. Sends further entries if that is new
+ * information.
+ */
 export function sendAfter(state: State, to: NodeId, matchIndex: number, ctx: RaftCtx): void {
   const { disk, memory } = state
   const progress = memory.progress[to]!
   const isPipelined = ctx.settings.pipelineDepth > 0
-  // A copy of an answer asks for nothing: each would bring two more, and a long way behind becomes a storm.
+  // A duplicate reply must not trigger a send. Duplicates would multiply, and catching up a distant follower would
+  // cause a message storm.
   const isNew = matchIndex >= memory.nextIndex[to]!
   if (
     progress.mode === 'snapshot' &&
@@ -113,7 +116,10 @@ export function probeFrom(state: State, to: NodeId, nextIndex: number, ctx: Raft
 
 // InstallSnapshot, the sender's side (§7).
 
-/** The leader holds on to this snapshot until it is through, also if it takes a newer one meanwhile. */
+/**
+ * Starts sending a snapshot. The leader retains it until the transfer completes, even if it takes a newer one in the
+ * meantime.
+ */
 function beginInstall(state: State, to: NodeId, ctx: RaftCtx): void {
   const { disk, memory } = state
   const isSaved = disk.snapshot !== undefined && disk.snapshot.lastIndex >= compactedIndex(disk)
@@ -146,7 +152,10 @@ function sendChunk(
   })
 }
 
-/** A chunk or its answer may be lost, or the follower may crash: after an election timeout it is sent again. */
+/**
+ * Sends a heartbeat, and resends the chunk after an election timeout: the chunk or its reply may be lost, or the
+ * follower may have crashed.
+ */
 function awaitInstall(state: State, to: NodeId, progress: Installing, ctx: RaftCtx): void {
   sendEntries(state, to, 0, NO_ENTRIES, ctx)
   const waitedUs = ctx.now() - progress.sentUs
@@ -156,7 +165,7 @@ function awaitInstall(state: State, to: NodeId, progress: Installing, ctx: RaftC
   else sendChunk(state, to, progress, ctx)
 }
 
-/** The follower says where to go on; at 0 if it has lost what it had. */
+/** Continues from the offset in the follower's reply. Offset 0 means that the follower has lost its earlier chunks. */
 export function onChunkStored(state: State, from: NodeId, m: InstallSnapshotReply, ctx: RaftCtx): void {
   const progress = state.memory.progress[from]
   if (progress?.mode !== 'snapshot' || progress.snapshot.lastIndex !== m.lastIncludedIndex) return

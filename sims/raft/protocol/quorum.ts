@@ -1,10 +1,10 @@
-// What a leader knows of its majority: each heartbeat round is numbered, and a round that a majority acknowledged
-// proves that no newer leader was elected before it was sent. Reads, leases and CheckQuorum stand on it.
+// Tracks the leader's contact with a majority. Heartbeat rounds are numbered, and a round that a majority acknowledged
+// proves that no newer leader was elected before it was sent. Reads, leases and CheckQuorum depend on this.
 
 import { reachedByQuorum } from './configuration.ts'
 import type { RaftCtx, State } from './state.ts'
 
-/** A new leader has heard from nobody yet. */
+/** Resets the round and lease state of a new leader. */
 export function freshRounds(state: State): void {
   const { memory } = state
   memory.round = 0
@@ -23,7 +23,7 @@ export function beginRound(state: State, ctx: RaftCtx): void {
   memory.leaseSentUs = ctx.now()
 }
 
-/** Has a majority acknowledged this round, or a later one? */
+/** Whether a majority has acknowledged this round or a later one. */
 export function isAcked(state: State, round: number, ctx: RaftCtx): boolean {
   const { configuration, ackedRound } = state.memory
   return reachedByQuorum(configuration, ackedRound, round, ctx) >= round
@@ -38,20 +38,27 @@ export function extendLease(state: State, ctx: RaftCtx): void {
   memory.leaseRound = 0
 }
 
-/** A tenth less than a follower waits before it votes for another, so clocks may drift apart by that much. */
+/**
+ * The lease duration: 10% less than the time a follower waits before voting for another server, to allow for clock
+ * drift.
+ */
 function leaseTermUs(ctx: RaftCtx): number {
   const { electionMinUs } = ctx.settings
   return electionMinUs - Math.floor(electionMinUs / 10)
 }
 
-/** Where the election timeout has been made shorter since, followers wait no longer than that. */
+/**
+ * Whether the lease is valid. If the election timeout has been shortened since the lease began, the lease is shortened
+ * too.
+ */
 export function hasLease({ memory }: State, ctx: RaftCtx): boolean {
-  // Voters do not wait for a successor. TimeoutNow may arrive however late, so there is no more lease in this term.
+  // Voters do not wait for the lease before voting for a transfer target. TimeoutNow can arrive arbitrarily late, so
+  // leases are off for the rest of this term.
   if (memory.hasSentTimeoutNow && ctx.broken.keepsLease !== true) return false
   return ctx.now() < Math.min(memory.leaseUntilUs, memory.leaseFromUs + leaseTermUs(ctx))
 }
 
-/** Dissertation §6.2: true if a majority acknowledged some round since this was last asked. */
+/** Dissertation §6.2: true if a majority has acknowledged a new round since the previous call. */
 export function hearsMajority(state: State, ctx: RaftCtx): boolean {
   const { memory } = state
   const hears = isAcked(state, memory.quorumRound + 1, ctx)

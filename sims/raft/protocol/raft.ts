@@ -1,38 +1,31 @@
-// Raft: a cluster of servers that keeps one log, and through it one state machine, although some of them fail.
-// After Ongaro and Ousterhout, "In Search of an Understandable Consensus Algorithm (Extended Version)"; sections
-// are that paper's, or the dissertation's ("Consensus: Bridging Theory and Practice") where it says so.
+// Raft: a cluster of servers maintains one replicated log and state machine despite failures. Based on Ongaro and
+// Ousterhout, "In Search of an Understandable Consensus Algorithm (Extended Version)". Section numbers refer to that
+// paper or, where stated, to the dissertation ("Consensus: Bridging Theory and Practice").
 //
-// Time is divided into terms (§5.1), and each term has at most one leader. Servers are followers until they hear
-// nothing from a leader for a random time; then they stand in the next term and ask all others for their vote
-// (§5.2). A server gives one vote a term, first come first served, and only to a candidate whose log is at least as
-// up-to-date as its own (§5.4.1). Who gets the votes of a majority leads, until it meets a higher term.
+// Elections: time is divided into terms (§5.1), each with at most one leader. A follower that hears nothing from a
+// leader for a randomized timeout becomes a candidate in the next term and requests votes (§5.2). A server grants one
+// vote per term, first come first served, and only to a candidate whose log is at least as up-to-date as its own
+// (§5.4.1). A candidate with a majority leads until it sees a higher term.
 //
-// Only the leader takes commands. It appends each to its log and sends it on; a follower accepts it if its log
-// agrees on the entry before, and otherwise the leader goes back until the logs agree, and overwrites the rest
-// (§5.3). So two logs that agree on the term of one entry agree on all before it. An entry on a majority of servers
-// is committed if it is of the leader's own term; older ones are committed with it, never by counting (§5.4.2).
-// That is why a new leader begins with an entry that does nothing (§8). Committed entries are applied in order.
+// Replication: only the leader accepts commands. It appends each to its log and replicates it. A follower accepts an
+// entry if its log matches at the preceding one; otherwise the leader backs up until the logs match, and overwrites the
+// rest (§5.3). Two logs with the same term at an index are therefore identical up to it. An entry of the leader's own
+// term is committed once a majority stores it. Older entries are committed along with it, never by counting replicas
+// (§5.4.2), which is why a new leader starts with a no-op (§8). Committed entries are applied in order.
 //
-// Term, vote and log are on disk before anyone is told of them (Figure 2): `persist`, then `send`. Everything else
-// is made anew when a server starts.
+// Durability: the term, vote and log are on disk before any message reveals them (Figure 2): `persist`, then `send`.
+// All other state is rebuilt at startup.
 //
-// Clients number their requests, so that one sent twice takes effect once (§8). Reads take no entry: the leader
-// makes sure that it still leads, by a round of heartbeats, and answers from its state machine (§6.4 of the
-// dissertation). Settings add PreVote and CheckQuorum (§9.6, §6.2), and two quicker, less safe kinds of read.
+// Clients: requests are numbered, so that a duplicate takes effect once (§8). Reads bypass the log: the leader confirms
+// its leadership with a round of heartbeats, and replies from its state machine (dissertation §6.4). Settings add
+// PreVote and CheckQuorum (dissertation §9.6, §6.2), and two faster but less safe kinds of read.
 //
-// A server may replace the front of its log by a snapshot, which the leader sends to whoever needs entries that are gone
-// (§7). Who votes is itself an entry of the log, so members change while the cluster works (§6).
+// Snapshots and membership: a server may replace a prefix of its log with a snapshot, which the leader sends to
+// followers that need compacted entries (§7). The set of voters is itself a log entry, so membership can change while
+// the cluster runs (§6).
 //
-// How to read on, with Figure 2 beside you:
-//   messages.ts     the RPCs                      state.ts          the state; log.ts for what a log can be asked
-//   roles.ts        Rules for Servers, Figure 4   election.ts       §5.2, §5.4.1, PreVote
-//   replication.ts  §5.3, §5.4.2, the leader      follower.ts       §5.3, the follower
-//   progress.ts     what each follower is sent    apply.ts          applying, and the state machine in machine.ts
-//   requests.ts     §8, commands                  reads.ts          §8, reads; quorum.ts for rounds and leases
-//   snapshots.ts    §7                            followerReads.ts  reads at followers
-//   membership.ts   §6, changing members          configuration.ts  who they are, and what a majority is
-//   transfer.ts     handing leadership over       operator.ts       the client that asks for these two
-//   observer/       Figure 3, checked             rules.ts          the rules that can be left out
+// This file dispatches events to the handlers. Read them alongside Figure 2, starting with roles, election, replication
+// and follower.
 
 import type { NodeId } from '../../../src/kit/index.ts'
 import type { Process } from '../system.ts'
@@ -105,7 +98,7 @@ export const raft: Process<Disk, Memory> = {
   onMessage(state, from, message, ctx) {
     receive(state, from, message, ctx)
     proceed(state, ctx)
-    ctx.sync() // whatever was written and not promised to anyone goes to disk as well
+    ctx.sync() // also flush writes that no reply is waiting for
   },
 
   onTimer(state, timer, ctx) {
@@ -138,14 +131,14 @@ export const raft: Process<Disk, Memory> = {
   },
 }
 
-/** Where one server decides alone, its own disk is the majority. */
+/** If one server is a quorum, its own disk sync can complete an election or commit entries. */
 function decideAlone(state: State, ctx: RaftCtx): void {
   onOwnVoteSynced(state, ctx)
-  // Who has just become leader has written again: the entry that opens its term.
+  // Check `isSynced` again: a server that has just become leader has appended its no-op.
   if (state.memory.role === 'leader' && ctx.isSynced) advanceCommitIndex(state, ctx)
 }
 
-/** What waits for a condition and not for one message is looked at after every event. */
+/** Runs after every event, and advances the work that waits for a condition rather than for a specific message. */
 function proceed(state: State, ctx: RaftCtx): void {
   const { memory } = state
   if (memory.configuration.index < memory.lastChangeIndex) adoptLate(state, ctx)
@@ -155,7 +148,7 @@ function proceed(state: State, ctx: RaftCtx): void {
   if (memory.change !== null || memory.lastChangeIndex > 0) advanceChange(state, ctx)
 }
 
-/** Only where the rule `adoptsAtCommit` is left out. */
+/** Adopts a configuration once it is committed. Reached only if the `adoptsAtCommit` bug is enabled. */
 function adoptLate(state: State, ctx: RaftCtx): void {
   adoptConfiguration(state, ctx)
   if (state.memory.role === 'leader') trackMembers(state, lastLogIndex(state.disk), ctx)
@@ -232,31 +225,40 @@ function receiveFromServer(state: State, from: NodeId, message: ServerMessage, c
   }
 }
 
-/** Dissertation §9.6: a PreVote asks about a term that nobody is in yet, and so does the answer that grants it. */
+/**
+ * Whether the message's term must be adopted. Dissertation §9.6: a pre-vote request, or a reply that grants it, carries
+ * a term that has not started yet.
+ */
 function isBinding(message: ServerMessage): boolean {
   if (message.type === 'RequestPreVote') return false
   return message.type !== 'RequestPreVoteReply' || !message.voteGranted
 }
 
-/** A removed server raises its term for ever: its late answers must not depose a leader either. */
+/**
+ * Whether a leader received this follower message from a non-member. A removed server keeps raising its term, so its
+ * late replies must not depose the leader.
+ */
 function isFromRemoved({ memory }: State, from: NodeId, { type }: ServerMessage): boolean {
   const isOfFollower = type.endsWith('Reply') || type === 'ReadIndex'
   return memory.role === 'leader' && isOfFollower && !isMember(memory.configuration, from)
 }
 
-/** Rejecting a leader's message deposes it. Remembers if the higher term came from a removed server. */
+/**
+ * Called on a message with a stale term. Rejecting a leader's message deposes that leader, so this records whether the
+ * higher term came from a removed server.
+ */
 function detectDisruption({ memory }: State, { type }: ServerMessage): void {
   if ((type !== 'AppendEntries' && type !== 'InstallSnapshot') || memory.termFrom === null) return
   memory.wasDisrupted ||= !isMember(memory.configuration, memory.termFrom)
 }
 
-/** An election that brought nothing yet: asks again those who did not answer (§5.1). */
+/** While an election is undecided, resends the requests that have no reply (§5.1). */
 function onRetryTimer(state: State, ctx: RaftCtx): void {
   const { role } = state.memory
   if (role === 'candidate' || role === 'preCandidate') askAgain(state, ctx)
 }
 
-/** CheckQuorum, dissertation §6.2: a leader that a majority did not answer for an election timeout steps down. */
+/** CheckQuorum, dissertation §6.2: a leader steps down if it has not heard from a majority for an election timeout. */
 function onQuorumTimer(state: State, ctx: RaftCtx): void {
   if (state.memory.role !== 'leader') return
   const isHeard = hearsMajority(state, ctx)

@@ -1,5 +1,5 @@
-// Client interaction, §8 and dissertation §6.4: reads without the log. A leader may have been deposed without
-// knowing it, so before it answers it makes sure that it still leads (ReadIndex), or trusts its clock (lease).
+// Reads that bypass the log (§8; dissertation §6.4). A leader may have been deposed without knowing it, so before
+// replying it either confirms its leadership (ReadIndex) or relies on its clock (lease).
 
 import type { NodeId } from '../../../src/kit/index.ts'
 import { answer } from './apply.ts'
@@ -20,7 +20,10 @@ export function onClientQuery(state: State, from: NodeId, m: ClientQuery, ctx: R
   beginRead(state, { client: from, sequenceNum: m.sequenceNum, key: m.key, readIndex: -1, round: 0 }, ctx)
 }
 
-/** A follower's read is confirmed like any other. A server that gets no entries could wait for its index for ever. */
+/**
+ * A follower's read is confirmed like any other. Non-members are refused: they receive no entries, and could wait for
+ * the read index forever.
+ */
 export function onReadIndex(
   state: State,
   via: NodeId,
@@ -37,7 +40,10 @@ function knowsCommits(state: State, ctx: RaftCtx): boolean {
   return hasCommittedInTerm(state) || ctx.broken.readsBeforeNoop === true
 }
 
-/** Step 2 of §6.4: remember commitIndex as readIndex. Step 3: a round of heartbeats that begins later must come back. */
+/**
+ * Step 2 of §6.4: record commitIndex as the readIndex. Step 3: wait for a majority to acknowledge a later round of
+ * heartbeats.
+ */
 function beginRead(state: State, read: PendingRead, ctx: RaftCtx): void {
   const { memory } = state
   const { client, sequenceNum, key, via } = read
@@ -54,12 +60,12 @@ function beginRead(state: State, read: PendingRead, ctx: RaftCtx): void {
   advanceReads(state, ctx)
 }
 
-/** A round is under way for some read. */
+/** Whether a heartbeat round is in flight for some pending read. */
 function isConfirming({ memory }: State): boolean {
   return memory.reads.some(({ readIndex, round }) => readIndex >= 0 && round <= memory.round)
 }
 
-/** Something was committed or acknowledged: which reads can go on? */
+/** Serves the pending reads that a new commit or acknowledgement has unblocked. */
 export function advanceReads(state: State, ctx: RaftCtx): void {
   if (state.memory.role !== 'leader') return
   startWaitingReads(state, ctx)
@@ -69,13 +75,13 @@ export function advanceReads(state: State, ctx: RaftCtx): void {
     else open.push(read)
   }
   state.memory.reads = open
-  // Those that came during a round share the next one.
+  // Reads that arrived during a round share the next one.
   if (open.length === 0 || open[0]!.readIndex < 0 || isConfirming(state)) return
   ctx.note('readsBatched', open.length)
   broadcastAppendEntries(state, ctx)
 }
 
-/** Step 1 of §6.4: reads that came before the no-op was committed take their readIndex now. */
+/** Step 1 of §6.4: reads that arrived before the no-op was committed get their readIndex now. */
 function startWaitingReads(state: State, ctx: RaftCtx): void {
   const { memory } = state
   if (memory.reads.every((read) => read.readIndex >= 0) || !hasCommittedInTerm(state)) return
@@ -87,7 +93,9 @@ function startWaitingReads(state: State, ctx: RaftCtx): void {
   broadcastAppendEntries(state, ctx)
 }
 
-/** Steps 4 and 5: the state machine is at least as far as readIndex, since what is committed is applied at once. */
+/**
+ * Steps 4 and 5: the state machine has already reached readIndex, because committed entries are applied immediately.
+ */
 function answerRead(state: State, read: PendingRead, ctx: RaftCtx): void {
   const { client, sequenceNum, key, readIndex, via } = read
   if (via === undefined) {

@@ -1,5 +1,5 @@
-// RegisterClient (dissertation §6.3). A client that needs a session registers as part of its next command; here it is told to
-// do so ahead of time. That is no operation of the history, and gives way to the next one.
+// RegisterClient (dissertation §6.3) on an explicit order. Normally a client registers as part of its next command. An
+// explicit registration is not recorded in the history, and the next operation cancels it.
 
 import type { ClientDisk, NodeId, Requesting } from '../../../src/kit/index.ts'
 import type { Ctx } from '../system.ts'
@@ -13,7 +13,7 @@ export function registerRequest({ clientId, sequenceNum }: Registering, ctx: Cli
   return { type: 'ClientRequest', clientId, sequenceNum, op: 'register', key: '', value: ttlUs, expect: null }
 }
 
-/** A command under way keeps its session, or a retry would be executed again. */
+/** A command in progress must keep its session, or its retry would be executed again. */
 export function onRegisterOrder(memory: Registering, ctx: ClientCtx): void {
   if (ctx.settings.sessionTtlUs === 0) return ctx.note('registerNeedless', 'sessionsKept')
   if (memory.task !== null) return ctx.note('registerNeedless', 'clientBusy')
@@ -26,7 +26,7 @@ export function onRegisterOrder(memory: Registering, ctx: ClientCtx): void {
 
 function ask(memory: Registering, server: NodeId, ctx: ClientCtx): void {
   const { clientRetries, clientTimeoutUs } = ctx.settings
-  // One more than it may retry, for the redirect to the leader.
+  // Allow one extra attempt for the redirect to the leader.
   if (memory.attempts > clientRetries + 1) {
     ctx.note('registerFailed', memory.attempts)
     return end(memory, ctx)

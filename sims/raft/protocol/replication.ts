@@ -12,7 +12,7 @@ import { type Command, type Members, persist, type RaftCtx, type State } from '.
 /** §5.3: "the leader appends the command to its log as a new entry". */
 export function appendToLog(state: State, command: Command, ctx: RaftCtx): void {
   const { disk, memory } = state
-  // It stops running ahead of its disk only when that has caught up.
+  // If `parallelDisk` was turned off, the leader stays ahead of its disk until the disk has caught up.
   memory.isAheadOfDisk = ctx.settings.parallelDisk === true || (memory.isAheadOfDisk && !ctx.isSynced)
   if (waitsForOwnDisk(state, ctx) && ctx.isSynced) {
     memory.syncedIndex = lastLogIndex(disk)
@@ -22,13 +22,16 @@ export function appendToLog(state: State, command: Command, ctx: RaftCtx): void 
   persist(ctx)
 }
 
-/** No follower's reply proves that the leader's own copy is durable, so the leader tracks its syncs. */
+/** Whether the leader must track its own syncs, because no follower's reply proves that its copy is durable. */
 export function waitsForOwnDisk(state: State, ctx: RaftCtx): boolean {
   const { isAheadOfDisk, role, configuration } = state.memory
   return isAheadOfDisk || (configuration.voters.length === 1 && role === 'leader' && decidesAlone(state, ctx))
 }
 
-/** Dissertation §10.2.1: its own disk answers like one more follower. The next sync covers all that is written by now. */
+/**
+ * Dissertation §10.2.1: the leader's own disk acknowledges entries like one more follower. The next sync covers
+ * everything written so far.
+ */
 export function onOwnEntriesSynced(state: State, ctx: RaftCtx): void {
   const { disk, memory } = state
   memory.syncedIndex = ctx.isSynced ? lastLogIndex(disk) : memory.syncingIndex
@@ -36,13 +39,16 @@ export function onOwnEntriesSynced(state: State, ctx: RaftCtx): void {
   advanceCommitIndex(state, ctx)
 }
 
-/** "… then issues AppendEntries RPCs in parallel to each of the other servers"; without news, a heartbeat. */
+/**
+ * "… then issues AppendEntries RPCs in parallel to each of the other servers". Without new entries, this is a
+ * heartbeat.
+ */
 export function broadcastAppendEntries(state: State, ctx: RaftCtx): void {
   beginRound(state, ctx)
   for (const follower of state.memory.followers) sendTo(state, follower, ctx)
 }
 
-/** §5.2: "periodic heartbeats". What is not acknowledged yet goes along, so this is also the retry of §5.3. */
+/** §5.2: "periodic heartbeats". They carry any unacknowledged entries, so this is also the retry of §5.3. */
 export function onHeartbeatTimer(state: State, ctx: RaftCtx): void {
   if (state.memory.role !== 'leader') return
   ctx.note('heartbeats', state.disk.currentTerm)
@@ -73,8 +79,8 @@ export function onInstallSnapshotReply(
 }
 
 /**
- * A leader may have led before, and what it sent then may be refused now, in the term that it leads now. Its rounds of
- * then have the numbers of others now.
+ * Whether this rejects a request from one of this leader's earlier terms. Such a reply carries the current term but
+ * must be ignored, because round numbers restart in each term.
  */
 function answersOlderTerm(m: AppendEntriesReply): boolean {
   return !m.success && m.conflictIndex === 0
@@ -109,7 +115,10 @@ function backUp(state: State, from: NodeId, m: AppendEntriesReply, ctx: RaftCtx)
   probeFrom(state, from, nextIndex, ctx)
 }
 
-/** Behind the leader's own last entry of the conflicting term, or where the follower's entries of it begin. */
+/**
+ * The nextIndex after a rejection: just after the leader's last entry of the conflicting term or, if it has none, the
+ * follower's `conflictIndex`.
+ */
 function nextAfter(m: AppendEntriesReply, nextIndex: number, disk: Log): number {
   let index = nextIndex - 2
   while (index >= m.conflictIndex && termAt(disk, index) !== m.conflictTerm) index--
@@ -132,12 +141,15 @@ export function advanceCommitIndex(state: State, ctx: RaftCtx): void {
   applyCommitted(state, ctx)
 }
 
-/** Without an entry of its own term committed, a leader does not know which entries are (§8). */
+/** Until it has committed an entry of its own term, a leader does not know which entries are committed (§8). */
 export function hasCommittedInTerm({ disk, memory }: State): boolean {
   return termAt(disk, memory.commitIndex) === disk.currentTerm
 }
 
-/** Dissertation §4.2.2: a leader that removes itself "does not count itself in majorities". */
+/**
+ * True only if the `removedCountsItself` bug is enabled. Dissertation §4.2.2: a leader that removes itself "does not
+ * count itself in majorities".
+ */
 export function countsItselfRemoved({ memory }: State, ctx: RaftCtx): boolean {
   return (
     ctx.broken.removedCountsItself === true &&
@@ -146,7 +158,10 @@ export function countsItselfRemoved({ memory }: State, ctx: RaftCtx): boolean {
   )
 }
 
-/** Where that rule is left out, its own copy stands for that of the slowest voter. */
+/**
+ * The members that count toward a commit. With `removedCountsItself`, the removed leader takes the place of the slowest
+ * voter.
+ */
 function countedMembers(state: State, ctx: RaftCtx): Members {
   const { configuration, matchIndex } = state.memory
   if (!countsItselfRemoved(state, ctx)) return configuration
@@ -154,7 +169,10 @@ function countedMembers(state: State, ctx: RaftCtx): Members {
   return { ...configuration, voters: [...ahead, ctx.id] }
 }
 
-/** Up to where its own copy counts. If messages wait for its disk, whatever a follower has is durable here. */
+/**
+ * The highest index for which the leader's own copy counts. If messages wait for the leader's sync, any entry that a
+ * follower has is already durable on the leader.
+ */
 function ownIndex(state: State, ctx: RaftCtx): number {
   const { disk, memory } = state
   if (memory.isAheadOfDisk)

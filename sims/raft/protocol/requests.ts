@@ -1,5 +1,5 @@
-// Client interaction, §8: commands. The leader appends them to its log and answers when they are applied. Serial
-// numbers make them take effect exactly once, however often they are sent.
+// Client commands (§8). The leader appends each to its log and replies once it is applied. Serial numbers make a
+// command take effect exactly once, however often it is sent.
 
 import type { NodeId } from '../../../src/kit/index.ts'
 import { answer, compactIfDue, scalar } from './apply.ts'
@@ -25,7 +25,10 @@ export function onClientRequest(state: State, from: NodeId, m: ClientRequest, ct
   broadcastAppendEntries(state, ctx)
 }
 
-/** A leader that hands over appends nothing, or its successor would never be up to date. One with a full disk hands over. */
+/**
+ * Rejects a write during a leadership transfer, because the target could otherwise never catch up. A leader with a full
+ * disk also rejects it, and starts a transfer.
+ */
 function isRejected(state: State, from: NodeId, { sequenceNum }: ClientRequest, ctx: RaftCtx): boolean {
   const { disk, memory } = state
   const isFull = lastLogIndex(disk) >= lastIndexThatFits(disk, ctx)
@@ -50,10 +53,13 @@ function isExecutedBefore(state: State, from: NodeId, m: ClientRequest, ctx: Raf
     answer(state, from, m.sequenceNum, session.response, ctx)
     return true
   }
-  return false // perhaps it is in the log and not applied yet; then it stands there twice and takes effect once
+  return false // the command may be in the log but not applied yet; it is then appended twice and takes effect once
 }
 
-/** A client has one request under way: a newer one takes the place of the one before. */
+/**
+ * Registers the client as waiting for a reply. A client has one request in progress, so a newer one replaces the
+ * previous one.
+ */
 function awaitAnswer(state: State, client: NodeId, { clientId, sequenceNum }: ClientRequest): void {
   const others = state.memory.waiting.filter((one) => one.clientId !== clientId)
   state.memory.waiting = [...others, { client, clientId, sequenceNum }]

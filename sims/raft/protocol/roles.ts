@@ -1,5 +1,5 @@
-// Figure 4 and "Rules for Servers": how a server changes its role. Every change ends in one of these functions or
-// in election.ts, which makes candidates and leaders.
+// Role transitions from Figure 4 and "Rules for Servers". The transitions to candidate and leader are in the election
+// code.
 
 import type { NodeId } from '../../../src/kit/index.ts'
 import type { Reason } from '../system.ts'
@@ -17,7 +17,7 @@ export function adoptTerm(state: State, term: number, from: NodeId, ctx: RaftCtx
   becomeFollower(state, ctx, 'higherTerm', term, from)
 }
 
-/** A candidate's election timer runs on; a leader had none, so it is armed anew. */
+/** A candidate's election timer keeps running. A leader has none, so its timer is restarted. */
 export function becomeFollower(state: State, ctx: RaftCtx, why: Reason, term: number, from: NodeId): void {
   const { memory } = state
   const { role } = memory
@@ -40,7 +40,7 @@ export function becomeFollower(state: State, ctx: RaftCtx, why: Reason, term: nu
   dismissOperators(state, ctx)
 }
 
-/** Hears from the leader of its term: follows it, and waits for the next silence (§5.2). */
+/** Called on a message from the current term's leader: follows it, and resets the election timer (§5.2). */
 export function followLeader(state: State, leader: NodeId, ctx: RaftCtx): void {
   const { memory } = state
   if (memory.role !== 'follower') becomeFollower(state, ctx, 'leaderFound', state.disk.currentTerm, leader)
@@ -52,7 +52,7 @@ export function followLeader(state: State, leader: NodeId, ctx: RaftCtx): void {
   resetElectionTimer(ctx)
 }
 
-/** Clients that wait for a leader that is none any more are sent away; they ask again with the same serial number. */
+/** After a step-down, rejects all pending client requests. The clients retry with the same serial number. */
 function dismissClients(state: State, ctx: RaftCtx): void {
   const { waiting, reads } = state.memory
   for (const { client, sequenceNum } of waiting) redirect(state, client, sequenceNum, ctx)
@@ -79,7 +79,10 @@ export function refuseRead(
   ctx.send(via, { type: 'ReadIndexReply', term: state.disk.currentTerm, client, sequenceNum, readIndex: -1 })
 }
 
-/** They ask the next leader, which goes on from what its log says. */
+/**
+ * After a step-down, rejects pending admin requests. The operators retry at the next leader, which continues from its
+ * log.
+ */
 function dismissOperators(state: State, ctx: RaftCtx): void {
   const { change, transfer } = state.memory
   for (const operator of [change, transfer?.operator])

@@ -1,5 +1,5 @@
-// Log compaction (§7; dissertation §5.1): every server saves its state machine by itself, and discards the entries that led
-// to it. And the receiver's side of InstallSnapshot (Figure 13), for a follower that needs entries which are gone.
+// Log compaction (§7; dissertation §5.1): each server independently saves its state machine and discards the entries
+// that produced it. Also the receiver of InstallSnapshot (Figure 13), for a follower that needs compacted entries.
 
 import type { NodeId } from '../../../src/kit/index.ts'
 import { applyCommitted } from './apply.ts'
@@ -10,7 +10,7 @@ import type { InstallSnapshot } from './messages.ts'
 import { followLeader } from './roles.ts'
 import { persist, type RaftCtx, type Snapshot, type State } from './state.ts'
 
-/** Of all that is applied. */
+/** Takes a snapshot of all applied entries. */
 export function snapshotOf({ disk, memory }: State, ctx: RaftCtx): Snapshot {
   const lastIndex = memory.lastApplied
   const machine = copyOfMachine(memory.machine)
@@ -19,7 +19,10 @@ export function snapshotOf({ disk, memory }: State, ctx: RaftCtx): Snapshot {
   return Object.freeze({ lastIndex, lastTerm: termAt(disk, lastIndex)!, configuration, machine })
 }
 
-/** Both writes go into one sync, so a crash keeps both or neither. */
+/**
+ * Saves a snapshot and discards the entries that it covers. Both writes share one sync, so they are atomic across a
+ * crash.
+ */
 export function compact(state: State, ctx: RaftCtx): void {
   const { disk, memory } = state
   const { lastApplied } = memory
@@ -37,7 +40,7 @@ export function compact(state: State, ctx: RaftCtx): void {
   discardThrough(disk, through, termAt(disk, through)!, ctx)
 }
 
-/** The second sync, where the rule of one is left out. */
+/** Saves the snapshot in a second sync. Reached only if the `compactsInTwoSyncs` bug is enabled. */
 export function saveSnapshotLate({ memory }: State, snapshot: Snapshot, ctx: RaftCtx): void {
   ctx.note('snapshotSavedLate', snapshot.lastIndex)
   ctx.write('snapshot', snapshot)
@@ -45,7 +48,10 @@ export function saveSnapshotLate({ memory }: State, snapshot: Snapshot, ctx: Raf
   ctx.sync()
 }
 
-/** At a start and after an install: what a snapshot covers is committed and applied. */
+/**
+ * Restores the state machine at startup or after an install. Entries covered by the snapshot count as committed and
+ * applied.
+ */
 export function loadSnapshot({ disk, memory }: State): void {
   if (disk.snapshot !== undefined) memory.machine = copyOfMachine(disk.snapshot.machine)
   memory.commitIndex = Math.max(disk.snapshot?.lastIndex ?? 0, compactedIndex(disk))
@@ -68,7 +74,10 @@ export function onInstallSnapshot(state: State, from: NodeId, m: InstallSnapshot
   })
 }
 
-/** A server that has the snapshot's last entry keeps what follows it (rule 6): it may have acknowledged that. */
+/**
+ * Whether the install can be skipped. A server that has the snapshot's last entry retains the entries that follow it
+ * (rule 6), because it may have acknowledged them.
+ */
 function isNeedless(state: State, from: NodeId, m: InstallSnapshot, ctx: RaftCtx): boolean {
   const { disk, memory } = state
   if (ctx.broken.oldSnapshotWins === true) return false
@@ -87,7 +96,7 @@ function receivedOf({ memory: { incoming } }: State, m: InstallSnapshot): Instal
   return incoming?.term === m.term && incoming.lastIndex === m.lastIncludedIndex ? incoming.data : []
 }
 
-/** Rules 2 to 4. True when it was the last one. */
+/** Rules 2 to 4. Returns true if this was the last chunk. */
 function receiveChunk(state: State, from: NodeId, m: InstallSnapshot, ctx: RaftCtx): boolean {
   const received = receivedOf(state, m)
   if (m.offset !== received.length) {

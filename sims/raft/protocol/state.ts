@@ -1,4 +1,5 @@
-// A server's state as in Figure 2: persistent on disk, volatile in memory, and what only candidates and leaders use.
+// A server's state as in Figure 2: persistent state on disk and volatile state in memory, including that of candidates
+// and leaders.
 
 import type { Json, NodeId, NodeState } from '../../../src/kit/index.ts'
 import type { Ctx, NodeView, RunningServer } from '../system.ts'
@@ -9,39 +10,47 @@ import type { InstallSnapshot } from './messages.ts'
 export interface Command {
   readonly op: 'noop' | 'configure' | 'register' | 'write' | 'cas' | 'append'
   readonly key: string
-  /** For configure: the members. For register: how long the session lasts without a request, µs. */
+  /** For configure: the members. For register: the session's idle timeout in µs. */
   readonly value: Json
-  /** For cas: the value that must be there. */
+  /** For cas: the expected current value. */
   readonly expect: Json
   readonly clientId: string
   readonly sequenceNum: number
-  /** The leader's clock, where sessions expire: all servers go by it (dissertation §6.3). */
+  /**
+   * The leader's wall-clock time, set if sessions can expire. All servers expire sessions by this time (dissertation
+   * §6.3).
+   */
   readonly timeUs?: number
   /** For noop: the transfer request that this leader's election completed. */
   readonly $meta?: TransferIds
 }
 
-/** §8: what a leader opens its term with. */
+/** §8: the entry that a leader appends at the start of its term. */
 export const NOOP: Command = { op: 'noop', key: '', value: null, expect: null, clientId: '', sequenceNum: 0 }
 
-/** One log entry: a command and the term in which a leader received it. Frozen. */
+/** One log entry: a command and the term in which a leader received it. Immutable. */
 export interface Entry extends Command {
   readonly term: number
 }
 
-/** §6. A type and no interface, since an entry holds it as its value. */
+/**
+ * Cluster membership (§6). A type alias rather than an interface, so that it is assignable to an entry's `Json` value.
+ */
 export type Members = {
   readonly voters: readonly NodeId[]
-  /** In a joint configuration, the voters of the old one. One that is to become a learner votes while it is here. */
+  /**
+   * In a joint configuration, the voters of the old one; otherwise empty. A server being demoted to learner still votes
+   * while it is listed here.
+   */
   readonly outgoing: readonly NodeId[]
-  /** They get the log, and count nowhere. */
+  /** Servers that receive the log but never count toward a quorum. */
   readonly learners: readonly NodeId[]
 }
 
-/** With the index of its entry; 0 for the founders. */
+/** A membership and the index of its log entry; 0 for the initial configuration. */
 export type Configuration = Members & { readonly index: number }
 
-/** §7: what the entries up to an index have led to. Frozen. */
+/** §7: the state after applying all entries up to `lastIndex`. Immutable. */
 export interface Snapshot {
   readonly lastIndex: number
   readonly lastTerm: number
@@ -49,53 +58,55 @@ export interface Snapshot {
   readonly machine: Machine
 }
 
-/** Persistent state on all servers, updated on stable storage before answering. */
+/** Persistent state on all servers, updated on stable storage before responding to RPCs. */
 export interface Disk {
   /** Latest term this server has seen. */
   readonly currentTerm: number
-  /** Whom it voted for in that term. */
+  /** The candidate that received this server's vote in the current term, or null. */
   readonly votedFor: NodeId | null
-  /** Read it through log.ts. */
+  /** Use the log accessors such as `entryAt`, because compaction shifts array positions. */
   readonly log: readonly Entry[]
   readonly snapshot?: Snapshot
-  /** The last entry that is gone from the log: the snapshot's last, or one before it. */
+  /** The last entry discarded from the log: the snapshot's last entry or an earlier one. */
   readonly compacted?: { readonly index: number; readonly term: number }
-  /** It stands in the place of a lost one, and lacks the record that the founding of a cluster leaves on a disk. */
+  /**
+   * Set if this disk replaced a lost one. A real server would detect this from the missing cluster bootstrap record.
+   */
   readonly isReplacement?: true
 }
 
 /** Figure 4; preCandidate is the dissertation's §9.6. */
 export type Role = 'follower' | 'preCandidate' | 'candidate' | 'leader'
 
-/** A client's request that stands in the log and is not applied yet. */
+/** A client request that is in the log but not applied yet. */
 export interface WaitingRequest {
   readonly client: NodeId
   readonly clientId: string
   readonly sequenceNum: number
 }
 
-/** A read that waits until the leader knows that it still leads. */
+/** A read that is waiting for the leader to confirm its leadership. */
 export interface PendingRead {
   readonly client: NodeId
   readonly sequenceNum: number
   readonly key: string
-  /** commitIndex when it came; -1 while no entry of this term is committed. */
+  /** The commitIndex when the read arrived; -1 until an entry of this term is committed. */
   readIndex: number
   /** The heartbeat round that must be acknowledged by a majority. */
   round: number
-  /** The follower that asks for the index, and answers the client itself. */
+  /** For a follower read: the follower that requested the index and replies to the client. */
   readonly via?: NodeId
 }
 
 export interface FollowerRead extends Omit<PendingRead, 'round' | 'via'> {
-  /** The term whose leader was asked for the index; 0 before. */
+  /** The term in which the read index was requested from the leader; 0 if it has not been yet. */
   askedTerm: number
 }
 
-/** See progress.ts. */
+/** The leader's replication mode for one follower. */
 export type Progress =
   | { readonly mode: 'probe' }
-  /** `inFlight`: the last index of each message that is not answered. */
+  /** `inFlight` holds the last index of each unacknowledged message. */
   | { readonly mode: 'replicate'; inFlight: number[] }
   | {
       readonly mode: 'snapshot'
@@ -104,22 +115,22 @@ export type Progress =
       readonly sentUs: number
     }
 
-/** Who waits for the answer to an AdminRequest. */
+/** Identifies an AdminRequest that is waiting for a reply. */
 export interface Operator {
   readonly client: NodeId
   readonly sequenceNum: number
 }
 
-/** A membership change under way. */
+/** A membership change in progress. */
 export interface Change extends Operator {
   readonly goal: Members
   readonly isJoint: boolean
   catchUp: {
     readonly round: number
-    /** The round ends when the newcomers have this entry. */
+    /** The round ends when the new servers have this entry. */
     readonly lastIndex: number
     readonly beganUs: number
-    /** How far they are, and since when. */
+    /** The replication progress of the new servers, and when it last changed. */
     readonly position: string
     readonly movedUs: number
   } | null
@@ -127,7 +138,7 @@ export interface Change extends Operator {
 
 export interface Transfer {
   readonly target: NodeId
-  /** Null where the leader decided it itself. */
+  /** Null if the leader started the transfer on its own. */
   readonly operator: Operator | null
   /** TimeoutNow has been sent. */
   isSent: boolean
@@ -136,29 +147,29 @@ export interface Transfer {
 export interface Memory {
   // Volatile state on all servers
   role: Role
-  /** Who leads currentTerm, as far as this server knows. */
+  /** The leader of currentTerm, or null if this server does not know it. */
   leader: NodeId | null
-  /** When it last heard from that leader, on its own clock. */
+  /** When this server last heard from a leader, by its own clock. */
   leaderHeardUs: number
-  /** When it last stopped leading itself; -1 for never. */
+  /** When this server last stepped down as leader; -1 if it never has. */
   ledUntilUs: number
   commitIndex: number
   lastApplied: number
   machine: Machine
-  /** The one in force, and the index of the latest in the log. Both follow from the disk. */
+  /** The active configuration, and the index of the latest configuration in the log. Both are derived from the disk. */
   configuration: Configuration
   lastChangeIndex: number
-  /** From whom it last learnt of a higher term. */
+  /** The server from which this one last learned of a higher term. */
   termFrom: NodeId | null
-  /** It has rejected a leader because of a term that it took from a removed server. */
+  /** True once this server has rejected a leader because of a term that it adopted from a removed server. */
   wasDisrupted: boolean
-  /** By operator: the highest serial number that it has seen. */
+  /** The highest serial number seen from each operator. */
   operators: Record<NodeId, number>
-  /** Only where the rule `compactsInTwoSyncs` is left out. */
+  /** A snapshot that is not on disk yet. Used only if the `compactsInTwoSyncs` bug is enabled. */
   unsavedSnapshot: Snapshot | null
 
   // Volatile state on followers
-  /** The chunks of a snapshot so far. */
+  /** The snapshot chunks received so far. */
   incoming: {
     readonly term: number
     readonly lastIndex: number
@@ -167,30 +178,32 @@ export interface Memory {
   followerReads: FollowerRead[]
 
   // Volatile state on candidates
-  /** Answers so far: true granted, false refused. */
+  /** Vote replies so far: true if granted, false if refused. */
   votes: Record<NodeId, boolean>
-  /** It stands because the leader told it to. */
+  /** True if this election was started by a leadership transfer. */
   isSuccessor: boolean
-  /** The transfer request to record in the log once it wins. */
+  /** The transfer request to record in the log if this candidate wins. */
   transferRequest: TransferIds | null
 
-  // Volatile state on leaders, made anew by each election
-  /** Whom it sends to: the other members, and removed ones until their removal is committed. */
+  // Volatile state on leaders, reinitialized after each election
+  /**
+   * The servers that the leader replicates to: the other members, and removed ones until their removal is committed.
+   */
   followers: NodeId[]
   progress: Record<NodeId, Progress>
   nextIndex: Record<NodeId, number>
   matchIndex: Record<NodeId, number>
-  /** Highest entry sent to each follower, so that an answer does not send again what is on its way. */
+  /** The highest entry sent to each follower, so that a reply does not trigger a resend of entries in flight. */
   sentIndex: Record<NodeId, number>
   /** Number of the latest heartbeat round, and the latest that each follower acknowledged. */
   round: number
   ackedRound: Record<NodeId, number>
-  /** CheckQuorum: the round at which the quorum was last looked at. */
+  /** CheckQuorum: the round at the time of the last check. */
   quorumRound: number
   /** Lease: the round being measured (0: none) and when it was sent. */
   leaseRound: number
   leaseSentUs: number
-  /** The lease it has: from when it runs, and until when. */
+  /** The start and end of the current lease. */
   leaseFromUs: number
   leaseUntilUs: number
   /** Requests to be answered when they are applied. */
@@ -199,9 +212,12 @@ export interface Memory {
   change: Change | null
   transfer: Transfer | null
   hasSentTimeoutNow: boolean
-  /** Dissertation §10.2.1: it sends entries before they are on its own disk. */
+  /** Dissertation §10.2.1: true while the leader sends entries before they are on its own disk. */
   isAheadOfDisk: boolean
-  /** Then, or as the sole voter: its last durable entry, and the last that the sync under way is known to cover. */
+  /**
+   * For a leader that is ahead of its disk or is the sole voter: its last durable entry, and the last entry that the
+   * sync in progress is known to cover.
+   */
   syncedIndex: number
   syncingIndex: number
 }
@@ -253,8 +269,8 @@ export function freshMemory(nowUs: number, configuration: Configuration): Memory
 }
 
 /**
- * Figure 2: persistent state is "updated on stable storage before responding to RPCs". What is sent from now on
- * leaves when everything written so far is durable.
+ * Figure 2: persistent state is "updated on stable storage before responding to RPCs". Messages sent after this call
+ * are held until all earlier writes are durable.
  */
 export function persist(ctx: RaftCtx): void {
   if (ctx.broken.answersBeforeSync !== true) ctx.sync()

@@ -1,5 +1,6 @@
-// Leadership transfer, the leader's side (dissertation §3.10): it takes no more commands, brings the target up to date, and
-// tells it to start an election at once. If that does not end its term within an election timeout, it leads on.
+// Leadership transfer on the leader (dissertation §3.10). The leader stops accepting commands, brings the target up to
+// date, and tells it to start an election immediately. If its term has not ended after an election timeout, it aborts
+// the transfer.
 
 import type { NodeId } from '../../../src/kit/index.ts'
 import { entryAt, lastLogIndex } from './log.ts'
@@ -25,7 +26,10 @@ export function onTransferRequest(state: State, client: NodeId, m: AdminRequest,
   else answerOperator(state, operator, 'NO_VOTER', ctx)
 }
 
-/** A successor's first entry names the request, so a retry or late copy cannot take the leadership back. */
+/**
+ * Whether this transfer request has already completed. The successor's first entry identifies the request, so that a
+ * retry or late duplicate cannot move the leadership again.
+ */
 function wasTransferred({ disk, memory }: State, { client, sequenceNum }: Operator): boolean {
   const covers = (ids?: TransferIds) => sequenceNum <= (ids?.transfers[client] ?? -1)
   for (let index = lastLogIndex(disk); index > memory.lastApplied; index--)
@@ -33,7 +37,7 @@ function wasTransferred({ disk, memory }: State, { client, sequenceNum }: Operat
   return covers(memory.machine.$meta)
 }
 
-/** A leader that cannot go on makes way for the voter that has most of its log. */
+/** Starts a transfer to the most up-to-date voter, for a leader that cannot continue. */
 export function transferToBest(state: State, ctx: RaftCtx): void {
   const { configuration, matchIndex, ackedRound } = state.memory
   const [best] = configuration.voters
@@ -50,7 +54,7 @@ function beginTransfer(state: State, target: NodeId, operator: Operator | null, 
   if (lacks > 0 && ctx.broken.transfersEarly !== true) sendTo(state, target, ctx)
 }
 
-/** After every event of a leader that transfers. */
+/** Called after every event on a leader with a transfer in progress. */
 export function advanceTransfer(state: State, ctx: RaftCtx): void {
   const { disk, memory } = state
   const { transfer } = memory
@@ -70,7 +74,10 @@ export function advanceTransfer(state: State, ctx: RaftCtx): void {
   ctx.send(transfer.target, { type: 'TimeoutNow', term: disk.currentTerm, ...request })
 }
 
-/** Writes and membership changes wait for a transfer, which is pointless if its target is silent and about to lose its vote. */
+/**
+ * Whether the transfer is blocking the removal of its own unresponsive target. Writes and membership changes wait for a
+ * transfer, so such a transfer is canceled.
+ */
 function blocksRemoval(state: State, { target }: Transfer): boolean {
   const { change, round, ackedRound } = state.memory
   if (change === null || change.goal.voters.includes(target) || wasMade(state, change)) return false

@@ -1,5 +1,6 @@
-// One follower can speak but not hear. It loses patience again and again, and each time its higher term deposes the
-// leader. PreVote with CheckQuorum makes it ask first, and nobody who hears a leader listens.
+// An asymmetric partition: one follower can send but not receive. It times out repeatedly, and each time its higher
+// term deposes the leader. With PreVote and CheckQuorum it must win a pre-vote first, which servers that hear from a
+// leader refuse.
 
 import { by, type Intervention, MS, oneWay, promisesHold, write } from '../../../src/kit/index.ts'
 import type { Scenario, Story } from '../system.ts'

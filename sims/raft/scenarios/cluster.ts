@@ -1,4 +1,4 @@
-// What scenarios of Raft have in common: clusters, logs written as their terms, and the usual beginning.
+// Shared helpers for Raft lessons: topologies, preloaded logs and the initial election.
 
 import {
   type Intervention,
@@ -20,7 +20,7 @@ export function topology(serverCount: number, clientCount: number): ScenarioNode
   return [...numberedNodes('n', serverCount, 'server'), ...numberedNodes('c', clientCount, 'client')]
 }
 
-/** The same with more servers, which run but are no members yet. */
+/** Like `topology`, with extra servers that are running but are not members yet. */
 export function withSpares(founderCount: number, spareCount: number, clientCount: number): ScenarioNode[] {
   const plan = { founders: servers(founderCount) }
   return topology(founderCount + spareCount, clientCount).map((node) =>
@@ -30,12 +30,12 @@ export function withSpares(founderCount: number, spareCount: number, clientCount
   )
 }
 
-/** An entry from before the story began, by a client that is long gone. */
+/** A preloaded log entry, written by a client that is not part of the run. */
 export function entry(term: number, key: string, value: Json, sequenceNum: number): Json {
   return { term, op: 'write', key, value, expect: null, clientId: 'c0', sequenceNum }
 }
 
-/** A disk whose log has entries of these terms. Entries of the same index and term are the same entry. */
+/** A disk whose log has entries with these terms. Entries with the same index and term are identical across disks. */
 export function diskWith(
   currentTerm: number,
   terms: readonly number[],
@@ -48,7 +48,7 @@ export function diskWith(
   }
 }
 
-/** Nobody else times out before 150 ms, so n1 leads, in every seed. */
+/** Makes n1 the leader with every seed, because no other server times out before 150 ms. */
 export const n1Stands: Intervention = timeout('n1-stands', 20, 'n1')
 
 export function timeout(id: string, atMs: number, node: string): Intervention {
@@ -76,18 +76,18 @@ export function leads(node: NodeView): boolean {
   return isRunning(node) && node.memory.role === 'leader'
 }
 
-/** An intervention on a server that leads just then; null if it does not lead in this run. */
+/** The row of an intervention if `server` is the leader just before it, otherwise null. */
 export function onLeader(story: Story, intervention: string, server: string): Row | null {
   const row = story.intervention(intervention)
   return row !== null && leads(story.node(server, row - 1)) ? row : null
 }
 
-/** Does its log hold this write of a client? */
+/** Whether the server's log contains this write. */
 export function stores({ disk }: ServerView, key: string, value: Json): boolean {
   return disk.log.some((one) => one.key === key && one.value === value)
 }
 
-/** Does the server know that this write is committed? */
+/** Whether the server knows that this write is committed. */
 export function isCommitted({ disk, memory }: ServerView, key: string, value: Json): boolean {
   const log = disk.log.slice(0, memory?.commitIndex ?? 0)
   return log.some((one) => one.key === key && one.value === value)

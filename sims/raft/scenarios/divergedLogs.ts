@@ -17,10 +17,10 @@ const LOGS: Readonly<Record<string, readonly number[]>> = {
 }
 
 const HEIR = 'n1'
-/** Why a server refuses its vote to an older log. */
+/** The reasons for which a server refuses to vote for an outdated log. */
 const NEWER: ReadonlySet<string> = new Set(['logTermBehind', 'logShorter'])
 
-/** The entries that came last, if all logs are equal with them. */
+/** The last `appended` note if all logs are identical at that point, otherwise null. */
 function equalLogs(story: Story): StoryNote<'appended'> | null {
   const last = story.last('appended')
   if (last === null) return null

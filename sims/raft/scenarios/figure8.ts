@@ -1,6 +1,6 @@
-// Figure 8 of the paper, with S1 to S5 as n1 to n5. It begins at (c): S1 led term 2 and put an entry on itself and S2;
-// S5 led term 3 and put another on itself alone, and is down. Latencies are equal and elections are triggered by
-// hand, so that the figure comes out as it is drawn, whatever the seed.
+// Figure 8 of the paper, with S1 to S5 as n1 to n5. The run begins at (c): S1 led term 2 and replicated an entry to S2;
+// S5 led term 3, appended another entry only to its own log, and is down. Latencies are constant and elections are
+// triggered explicitly, so that the run matches the figure with any seed.
 
 import { between, crash, MS, nodeNamed, promisesHold, restart } from '../../../src/kit/index.ts'
 import type { Scenario, Story, StoryNote } from '../system.ts'
@@ -19,7 +19,7 @@ const LOGS: Readonly<
 
 const S5_STANDS_US = 400 * MS
 
-/** The moment of the figure: a server learns that index 2 is on n3 as well, a majority. */
+/** The key moment of the figure: n1 learns that n3 also has index 2, which puts it on a majority. */
 function onMajority(story: Story) {
   return story.first(
     'matched',
@@ -37,7 +37,7 @@ function isOfOwnTerm(story: Story) {
     node === 'n5' && fields.term === story.node('n5', row, 'server').disk.currentTerm
 }
 
-/** With the rule switch, n1 commits the entry as soon as it is on a majority. */
+/** Whether n1 commits index 2 as soon as it is on a majority, as it does with `commitsOldTerms`. */
 function isCountedByN1(story: Story): boolean {
   const row = onMajority(story)?.row
   return row !== undefined && story.node('n1', row, 'server').memory!.commitIndex >= 2

@@ -1,11 +1,11 @@
-// How a cluster that has just started finds its first leader.
+// Lesson on how a new cluster elects its first leader.
 
 import { MS, promisesHold } from '../../../src/kit/index.ts'
 import type { Scenario, Story } from '../system.ts'
 import { isServer, topology } from './cluster.ts'
 import { candidacies, timeWithoutLeader } from './measures.ts'
 
-/** Whoever wins has three votes, and nobody votes twice. */
+/** Whether the voting rules are intact: a winner needs three votes, and no server votes twice. */
 function isByMajority(story: Story): boolean {
   return (['quorumTooSmall', 'votesTwice', 'voteNotPersisted'] as const).every(story.follows)
 }

@@ -1,12 +1,12 @@
-// The leader dies with a write in its hands. The write was on its way to the others, so it survives; the client,
-// who was told nothing, asks again with the same serial number, and it takes effect once.
+// The leader crashes before it replies to a write. The entry was already in flight to the followers, so it survives.
+// The client retries with the same serial number, and the write takes effect once.
 
 import { crash, isWaiting, MS, operation, promisesHold, type Row, write } from '../../../src/kit/index.ts'
 import type { Scenario, Story, StoryNote } from '../system.ts'
 import { entry, isServer, n1Stands, onLeader, servers, stores, violates } from './cluster.ts'
 import { duplicateWrites } from './measures.ts'
 
-/** What the cluster agreed on before the story begins. */
+/** The initial disk of every server. */
 const BEFORE = {
   currentTerm: 2,
   votedFor: null,
@@ -15,12 +15,12 @@ const BEFORE = {
 const CRASH_US = 418 * MS
 const isX7 = (value: unknown) => value === 7
 
-/** The write reaches a leader while its client still waits. */
+/** The note at which a leader appends the write while its client is still waiting. */
 function firstWrite(story: Story): StoryNote<'proposed'> | null {
   return story.first('proposed', ({ row }) => isWaiting(operation(story, 'c1', 0), row))
 }
 
-/** n1 leads and owes c1 an answer when it crashes. */
+/** The row of the crash if n1 is the leader and c1's request is pending at that point, otherwise null. */
 function crashOfLeader(story: Story): Row | null {
   const row = onLeader(story, 'crash', 'n1')
   const asked = operation(story, 'c1', 0)
@@ -29,7 +29,7 @@ function crashOfLeader(story: Story): Row | null {
   return isWaiting ? row : null
 }
 
-/** The server of the note has x=7 in its log. */
+/** A predicate for notes whose server has x=7 in its log. */
 function isHolding(story: Story) {
   return ({ node, row }: StoryNote) => stores(story.node(node, row, 'server'), 'x', 7)
 }

@@ -1,17 +1,20 @@
-// What stories ask of their runs: who votes, which write is acknowledged, how long nothing was committed.
+// Queries that lessons run against a trace: leaders, configurations, commits and client results.
 
 import type { Intervention, Json, Row, ToldMoment } from '../../../src/kit/index.ts'
 import { MS, nodeNamed, withFields } from '../../../src/kit/index.ts'
 import type { NoteCode, Story, StoryNote } from '../system.ts'
 import { leads, servers, timeout } from './cluster.ts'
 
-/** Where members can change, a server grants no vote for 150 ms after its start. Then n1 is first, in every seed. */
+/**
+ * Makes n1 the leader with every seed. If membership can change, a server grants no vote for its first 150 ms, so n1
+ * times out only then.
+ */
 export function n1LeadsFounders(count: number): Intervention[] {
   const later = { kind: 'align', timer: 'election', nodes: servers(count), inUs: 300 * MS } as const
   return [{ id: 'others-wait', atUs: MS, do: later }, timeout('n1-stands', 150, 'n1')]
 }
 
-/** The moment, if there is one and this is so of it. */
+/** Returns `moment` if it is non-null and satisfies the predicate, otherwise null. */
 export function provided<T>(moment: T | null, isSo: (moment: T) => boolean): T | null {
   return moment !== null && isSo(moment) ? moment : null
 }
@@ -29,12 +32,12 @@ export function n1LeadsAt(story: Story, atMs: number): Row | null {
   return provided(story.at(atMs * MS), (row) => leads(story.node('n1', row)))
 }
 
-/** Sentences that count a majority are true only while these rules are in force. */
+/** Whether the quorum rules are intact. Captions that count a majority are true only then. */
 export function countsByTheBook(story: Story): boolean {
   return story.follows('quorumTooSmall') && story.follows('adoptsAtCommit')
 }
 
-/** A leader appends the configuration with these members, written as "n1, n2". */
+/** The note at which a leader appends the configuration with these members, written as "n1, n2". */
 export function configured(
   story: Story,
   voters: string,
@@ -47,7 +50,7 @@ export function configured(
   )
 }
 
-/** A leader commits the first configuration whose voters are as wanted. */
+/** The note at which a leader commits the first configuration whose voters satisfy `areWanted`. */
 export function committedBy(
   story: Story,
   areWanted: (voters: readonly string[]) => boolean,
@@ -59,14 +62,14 @@ export function committedBy(
   return story.first('committed', isCovered, adopted.atUs)
 }
 
-/** A leader appends the write of this value to x. */
+/** The note at which a leader appends the write of this value to x. */
 export function proposed(story: Story, value: number): StoryNote<'proposed'> | null {
   return story.first('proposed', ({ fields }) => fields.key === 'x' && fields.value === value)
 }
 
 export type TimedMoment = ToldMoment & { readonly fields: { readonly elapsedUs: number } }
 
-/** A client gets its OK for writing this value to x. */
+/** The moment at which a client gets its OK for writing this value to x. */
 export function acknowledged(story: Story, value: number): TimedMoment | null {
   const write = story.history.find((one) => one.f === 'write' && one.key === 'x' && one.value === value)
   if (write?.outcome !== 'ok') return null
@@ -76,7 +79,7 @@ export function acknowledged(story: Story, value: number): TimedMoment | null {
   )
 }
 
-/** A client reads this value of x. */
+/** The note at which a client reads this value of x. */
 export function readAs(story: Story, value: number): StoryNote<'completed'> | null {
   return story.first(
     'completed',
@@ -88,7 +91,7 @@ export function commitsNothing(story: Story, fromUs: number, toUs = story.endUs)
   return story.first('committed', ({ atUs }) => atUs <= toUs, fromUs) === null
 }
 
-/** What a server has applied by the end of the run; null if it is down. */
+/** A server's applied values at the end of the run; null if it is down. */
 export function valuesOf(story: Story, server: string): Readonly<Record<string, Json>> | null {
   return nodeNamed(story, server, 'server').memory?.machine.values ?? null
 }

@@ -1,4 +1,4 @@
-// The stories that the first page does not wait for, in the order in which they are best read.
+// The lazily loaded Raft lessons, in recommended order.
 
 import type { Scenario } from '../system.ts'
 import { asymmetricCut } from './asymmetricCut.ts'

@@ -1,5 +1,5 @@
-// Three of five servers die, one after the other. The majority stays three: it is counted over all servers, not over
-// those that live. So the last two wait, and lose nothing by it.
+// Three of five servers crash, one after the other. A majority is still three, because it is counted over all servers
+// and not only the running ones. The last two therefore cannot commit, but no data is lost.
 
 import { crash, MS, promisesHold, restart, write } from '../../../src/kit/index.ts'
 import type { Scenario, Story, StoryNote } from '../system.ts'
@@ -10,12 +10,12 @@ const LAST_CRASH_US = 900 * MS
 const RESTART_US = 2_500 * MS
 const OPENS_US = 290 * MS
 
-/** A client learns that x has this value before then. */
+/** The note at which a client's operation completes with this value, if that happens before `beforeUs`. */
 function answerTo(story: Story, value: number, beforeUs: number): StoryNote<'completed'> | null {
   return story.first('completed', ({ atUs, fields }) => fields.value === value && atUs < beforeUs)
 }
 
-/** With two servers left, n1 leads and can commit nothing until a third is back. */
+/** Whether n1 leads the last two servers and commits nothing until a third restarts. */
 function isStuck(story: Story): boolean {
   const row = story.intervention('third')
   if (row === null || !leads(story.node('n1', row))) return false

@@ -1,4 +1,5 @@
-// Four servers lose patience at the same moment, each votes for itself, and nobody wins: chance has to part them.
+// A split vote: four servers time out at the same moment, each votes for itself, and none wins. Randomized timeouts
+// then break the tie.
 
 import { crash, MS, promisesHold, type Row, withFields } from '../../../src/kit/index.ts'
 import type { Scenario, Story, StoryNote } from '../system.ts'
@@ -20,7 +21,7 @@ function isFollowedByAll(story: Story, row: Row): boolean {
   )
 }
 
-/** After the crash: the moment in which all four servers that are left are candidates in one term. */
+/** The note at which all four remaining servers are candidates in the same term after the crash, or null. */
 function fourthCandidate(story: Story): StoryNote<'candidate'> | null {
   const first = story.first('candidate', undefined, CRASH_US)
   if (first === null) return null
@@ -34,7 +35,7 @@ function fourthCandidate(story: Story): StoryNote<'candidate'> | null {
   return areAll ? fourth : null
 }
 
-/** Four candidates in one term, and none of them wins it. */
+/** Whether a term had four candidates and no winner. */
 function isTermLost(story: Story): boolean {
   const term = fourthCandidate(story)?.fields.term
   return term !== undefined && story.first('elected', ({ fields }) => fields.term === term) === null

@@ -1,5 +1,6 @@
-// Links fail so that only one server still reaches all others. With PreVote it could win, but it hears its leader; the
-// leader reaches no majority, and without CheckQuorum it stays. All are up, and nothing is committed any more.
+// Links fail so that only one server can still reach all the others. That server could win an election, but it still
+// hears from the leader, so it neither campaigns nor grants pre-votes. The leader cannot reach a majority, and without
+// CheckQuorum it does not step down. All servers are up, but nothing is committed.
 
 import { between, type Intervention, MS, promisesHold, write } from '../../../src/kit/index.ts'
 import type { Scenario, Story, StoryNote } from '../system.ts'
@@ -9,10 +10,10 @@ import { acknowledgedWrites, timeUntil } from './measures.ts'
 const CUT_US = 300 * MS
 const OPENS_US = 290 * MS
 
-/** The client whose write stays without an answer, when it gives up. */
+/** The note at which the client gives up on its write. */
 const gaveUp = (story: Story) => story.first('gaveUp', undefined, CUT_US)
 
-/** n1 leads to the end, and what it was asked for after the cut is never committed. */
+/** Whether, with PreVote on, n1 leads to the end and commits nothing after the partition. */
 function isStuck(story: Story): boolean {
   return (
     story.count('elected') === 1 &&
@@ -22,7 +23,7 @@ function isStuck(story: Story): boolean {
   )
 }
 
-/** n3 hears n1, so it lets nobody take its place. */
+/** The note at which n3 refuses a pre-vote because it still hears from n1. */
 function refusal(story: Story): StoryNote<'preVoteRefused'> | null {
   return story.first(
     'preVoteRefused',

@@ -1,5 +1,6 @@
-// The old leader is cut off with one follower. It goes on believing that it leads; the majority elects another. One
-// leader a term, and only one of them can commit. What a client reads from the old one depends on how reads are done.
+// The leader is partitioned with one follower and still considers itself the leader, while the majority elects another.
+// The two are in different terms, and only the new one can commit. What a client reads from the old leader depends on
+// the read mode.
 
 import {
   between,
@@ -26,7 +27,7 @@ function newLeader(story: Story) {
   return story.first('elected', ({ node }) => NEW_SIDE.includes(node), CUT_US)
 }
 
-/** n1 leads, and all five know that x=5 is committed. */
+/** Whether n1 is the leader and all five servers know that x=5 is committed. */
 function isEverywhere(story: Story, row: Row): boolean {
   return (
     servers(5).every((id) => isCommitted(story.node(id, row, 'server'), 'x', 5)) &&
@@ -34,7 +35,7 @@ function isEverywhere(story: Story, row: Row): boolean {
   )
 }
 
-/** The other side elects a leader while n1 still leads. */
+/** The moment at which the majority side elects a leader while n1 still considers itself the leader, or null. */
 function secondLeader(story: Story): ToldMoment | null {
   const elected = newLeader(story)
   if (elected === null || elected.atUs >= HEAL_US) return null
@@ -47,13 +48,13 @@ function secondLeader(story: Story): ToldMoment | null {
     : null
 }
 
-/** It happens on n1 while n1 leads and is cut off. */
+/** A predicate for notes on n1 while it is the leader and partitioned. */
 function isCutOff(story: Story) {
   return ({ node, row, atUs }: StoryNote) =>
     node === 'n1' && atUs > CUT_US && atUs < HEAL_US && leads(story.node('n1', row))
 }
 
-/** Has a client been told by then that this write is done? */
+/** Whether this write has been acknowledged by `row`. */
 function isDone({ history }: Story, key: string, value: number, row: Row): boolean {
   return history.some(
     (one) =>

@@ -1,5 +1,5 @@
-// How long servers that start together take to elect a leader, and how often a vote is split: measured on thousands of
-// elections, beside the dissertation's simulation of a wide area network and the arithmetic of split votes.
+// Measures, over thousands of elections, how long servers that start together take to elect a leader and how often the
+// vote is split. The results are compared with the dissertation's WAN simulation and its formula for split votes.
 
 import {
   createWorld,
@@ -16,7 +16,7 @@ import { defaults } from '../settings.ts'
 
 const WAN: Distribution = { kind: 'uniform', minUs: 30 * MS, maxUs: 40 * MS }
 const WAN_TIMEOUTS = { electionMinUs: 300 * MS, electionMaxUs: 600 * MS }
-/** Long enough that nobody stands again before the first votes are counted. */
+/** Long enough that no server starts a second election before the first votes are counted. */
 const PATIENT = { electionMinUs: 1_000 * MS, electionMaxUs: 1_300 * MS }
 
 export const elections: Table = {
@@ -27,15 +27,15 @@ export const elections: Table = {
     'the sum of C(s,k) l^k (1-l)^(s-k) for k from s - n/2 to s, n/2 rounded down',
   *rows(effort) {
     const count = effort === 'full' ? 10_000 : 1_000
-    // Of a thousand elections, one alone would decide the last.
+    // The short run omits p99.9, which a single one of its 1,000 samples would decide.
     yield* effort === 'full' ? wanRows(count, WAN_TIMES, 1) : wanRows(count, WAN_TIMES.slice(0, -1), 2)
     for (const [servers, live, share] of SPLITS) yield splitRow(servers, live, share, count)
   },
 }
 
-// Over a WAN.
+// Election times over a WAN.
 
-/** What is published in ms, and how far 10,000 elections may be off. */
+/** The published values in ms, and the relative tolerance for a sample of 10,000 elections. */
 const WAN_TIMES: readonly (readonly [
   label: string,
   ms: number,
@@ -73,7 +73,7 @@ function quantile(sorted: readonly number[], share: number): number {
 
 // Split votes.
 
-/** Servers, those that live, and the share of the range of timeouts that a message takes. */
+/** Cluster size, live servers, and message latency as a fraction of the election timeout range. */
 const SPLITS = [
   [5, 5, 0.1],
   [5, 5, 0.2],
@@ -96,7 +96,7 @@ function splitRow(servers: number, live: number, share: number, count: number): 
   }
 }
 
-/** Does the first term end without a leader? */
+/** Whether the first term ends without a leader. */
 function isSplit(seed: string, servers: number, live: number, share: number): boolean {
   const us = Math.floor(share * (PATIENT.electionMaxUs - PATIENT.electionMinUs))
   const world = cluster(seed, servers, live, { kind: 'constant', us }, PATIENT)
@@ -105,7 +105,10 @@ function isSplit(seed: string, servers: number, live: number, share: number): bo
   return isSecondTerm()
 }
 
-/** That so many stand before they hear of the first that it finds no majority: k others do, in time l after it. */
+/**
+ * The probability of a split vote: so many servers time out within one message latency of the first that it cannot win
+ * a majority.
+ */
 function splitShare(servers: number, live: number, share: number): number {
   let sum = 0
   for (let k = live - Math.floor(servers / 2); k <= live; k++)
@@ -117,9 +120,9 @@ function choose(n: number, k: number): number {
   return k === 0 ? 1 : (choose(n, k - 1) * (n - k + 1)) / k
 }
 
-// Both.
+// Shared helpers.
 
-/** Servers that all start now, on disks that take no time. The last ones are down from the start. */
+/** A cluster whose servers start together, with zero-latency disks. Only the first `live` servers are up. */
 function cluster(
   seed: string,
   servers: number,

@@ -1,4 +1,4 @@
-// What a crash lost, and what a restarted server has yet to rebuild.
+// Explains what a crash lost, and what a restarted server still has to rebuild.
 
 import { listNodes, milliseconds } from '../../../src/kit/index.ts'
 import { compactedIndex, entryAt, type Log, lastLogIndex } from '../protocol/log.ts'
@@ -16,7 +16,7 @@ function findCrashTime(id: string, { faults }: PictureView): number | null {
   return faults.find(({ command }) => command.kind === 'crash' && command.node === id)?.sinceUs ?? null
 }
 
-/** Beside a former leader whose disk lacks writes that it appended in its term. */
+/** Explains why a former leader's disk lacks writes that it appended in its term. */
 export function explainUnsyncedWrites(node: ServerView, view: PictureView): string | null {
   const { id, disk } = node
   const crashedUs = findCrashTime(id, view)
@@ -63,7 +63,7 @@ function findRequest(log: Log, write: Entry, fromIndex: number): number | null {
   return null
 }
 
-/** Only the first server with committed entries that it has not reapplied says so. */
+/** Explains why a restarted server has not reapplied its committed entries. Shown only on the first such server. */
 export function explainUnappliedLog({ id }: RunningServer, { nodes, truth }: PictureView): string | null {
   const first = serversIn(nodes).find((server) => {
     if (server.memory === null || server.paused || server.memory.role === 'leader') return false
@@ -77,7 +77,7 @@ export function explainUnappliedLog({ id }: RunningServer, { nodes, truth }: Pic
     : null
 }
 
-/** For a write sent to a crashed leader that has no successor yet. */
+/** Explains a write that was sent to a crashed leader before a new one was elected. */
 export function explainUnreceivedWrite({ id, memory }: NodeView<'client'>, view: PictureView): string | null {
   if (!memory?.task || memory.task.op === 'read' || memory.isBackingOff) return null
   const { server, operation } = memory

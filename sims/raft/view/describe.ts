@@ -1,5 +1,5 @@
-// Messages for people: one compact line, a mark with its hue, and a sentence. Except in `fullCaption`, they use only
-// scalars and lengths, which is all that a recorded message keeps.
+// How each message is displayed: a compact line, a mark with its hue, and a sentence. The trace stores only scalars and
+// array lengths, so only `fullCaption` may use array items.
 
 import { describeMessages, hueOf, type NodeId } from '../../../src/kit/index.ts'
 import type {
@@ -160,7 +160,7 @@ function statusCaption({ status }: { readonly status: string }): string {
   return status === 'OK' ? status : status.toLowerCase().replace('_', ' ')
 }
 
-/** A recorded list has lost its items. */
+/** Formats an array as its length, because the trace does not store its items. */
 function shown(value: unknown): string {
   return Array.isArray(value) ? `[${value.length}]` : String(value)
 }
@@ -171,7 +171,7 @@ function arrivalOfReply(m: AppendEntriesReply, from: NodeId, to: NodeId): string
   return `${from} acknowledges ${to}’s entries up to ${m.matchIndex} in term ${m.term}`
 }
 
-/** How a request of a client reads in a history. */
+/** The label of a client request in a history. */
 export function requestLabel(op: ClientRequest['op'] | 'read', key: string, value: unknown): string {
   if (op === 'register') return 'new session'
   if (op === 'read') return `read ${key}`

@@ -1,4 +1,4 @@
-// Why no election starts, why none succeeds, and why a change of leader lost nothing.
+// Explains why no election starts, why none succeeds, and why a failover lost no writes.
 
 import { haltOf, isApart, isCut, listNodes } from '../../../src/kit/index.ts'
 import { isQuorum, isVoter, majorityOf } from '../protocol/configuration.ts'
@@ -24,7 +24,10 @@ function activeServers({ nodes }: PictureView): Active[] {
   return nodes.filter((node): node is Active => isRunning(node) && !node.paused)
 }
 
-/** One follower speaks for all that are in the same position. */
+/**
+ * Explains why a follower starts no election. For followers in the same situation, the text is shown on the first one
+ * only.
+ */
 export function explainFollower(node: RunningServer, view: PictureView): string | null {
   const { leader } = node.memory
   if (leader === null) return null
@@ -53,7 +56,7 @@ export function explainFollower(node: RunningServer, view: PictureView): string 
     : `${leader}’s heartbeats still reach ${names} and reset its timer, so it starts no election`
 }
 
-/** Only the first candidate without a reachable majority says so. */
+/** Explains why a candidate cannot reach a majority. Shown on the first such candidate only. */
 export function explainCandidate(node: RunningServer, view: PictureView): string | null {
   const reachedBy = ({ id, memory }: RunningServer) =>
     memory.configuration.voters.filter((voter) => haltOf(view, voter) === null && !isApart(view, id, voter))
@@ -74,7 +77,7 @@ export function explainCandidate(node: RunningServer, view: PictureView): string
   return `${node.id} ${source}, and needs ${neededBy(node)}. Each new attempt raises its term${effect}`
 }
 
-/** Beside a crashed leader that has been replaced. */
+/** Explains, beside a crashed leader that has been replaced, why no acknowledged write was lost. */
 export function explainSafeFailover({ id }: ServerView, view: PictureView): string | null {
   const { truth, nowUs, broken, nodes } = view
   if (truth.wrong.some(({ word }) => word === 'lost') || Object.values(broken).includes(true)) return null

@@ -1,5 +1,6 @@
-// What a server or a client of Raft knows: itself, the part that others claimed in their last message, and of their
-// logs what Log Matching lets it conclude: where index and term agree, everything before is the same as its own.
+// "See as one node": what a Raft server or client knows. That is its own state, the role that each other node showed in
+// its last message, and what Log Matching implies about their logs: if index and term match, all earlier entries equal
+// its own.
 
 import {
   type Heard,
@@ -22,13 +23,13 @@ import { server, type View } from './server.ts'
 
 export const knowing: Knowing = { self, claim, table, operations }
 
-// Itself.
+// The node's own card.
 
 function self(past: OwnPast): KnownNode {
   return past.self.process === 'server' ? server(past.self, viewFrom(past)) : drawnClient(past)
 }
 
-/** What pictures are made from, with nothing in it but the node's own. */
+/** Builds a PictureView that contains only the node's local state. */
 function viewFrom({ nowUs, self: own, settings, broken }: OwnPast): PictureView {
   const leaders =
     isRunning(own) && own.memory.leader !== null ? { [`t${own.disk.currentTerm}`]: own.memory.leader } : {}
@@ -51,9 +52,12 @@ function drawnClient({ operations: asked, nowUs }: OwnPast): KnownNode {
   }
 }
 
-// Others.
+// Other nodes.
 
-/** No message says that its sender has no vote: a server reads that off its own configuration. */
+/**
+ * The sender's role as implied by its message. No message says that its sender is a non-voter, so that comes from the
+ * viewer's own configuration.
+ */
 function claim(message: Heard['message'], from: string, past: OwnPast): SenderClaim | null {
   const said = claimIn(message, past.settings)
   const members = isRunning(past.self) ? past.self.memory.configuration : undefined
@@ -104,7 +108,7 @@ function claimIn(message: Heard['message'], settings: OwnPast['settings']): Send
     case 'ClientReply':
     case 'AdminReply':
       if (m.status === 'NOT_LEADER') return part('follower', 'F', 'follows', 'not the leader', 0)
-      // Where followers answer reads, an answer does not show who leads.
+      // If followers can serve reads, a reply does not imply that its sender is the leader.
       return m.type === 'ClientReply' && (settings.reads === 'follower' || settings.reads === 'local')
         ? part('follower', '·', 'follows', 'answered', 0)
         : part('leader', 'L', 'leads', 'leader', 0)
@@ -134,7 +138,7 @@ function requested(m: ClientRequest | ClientQuery): string {
 
 // Logs.
 
-/** Its own log, and beside it as much of each other's as it can be sure of. */
+/** The server's own log, and the prefix of each other server's log that it can be sure of. */
 function table(past: OwnPast): TablePicture | null {
   const own = past.self
   if (own.process !== 'server') return null
@@ -156,7 +160,7 @@ function table(past: OwnPast): TablePicture | null {
   return { ...drawn, rows }
 }
 
-/** Another server as far as this one can tell. */
+/** Reconstructs another server's state from what `viewer` can infer. */
 function believed(viewer: View, id: string, heard: Heard | null): View {
   const { disk: own, memory } = viewer
   const m = heard === null ? null : (heard.message as RaftMessage)
@@ -177,7 +181,7 @@ function believed(viewer: View, id: string, heard: Heard | null): View {
   }
 }
 
-/** The sender's log and its own are the same up to here. */
+/** The index up to which this message proves that the sender's log matches the receiver's. */
 function sameUpTo(m: RaftMessage, own: Disk): number {
   switch (m.type) {
     case 'AppendEntries':
@@ -201,7 +205,7 @@ function agrees(own: Disk, index: number, term: number): boolean {
 
 // Requests.
 
-/** What it was asked for and what it said, from when it heard of it. */
+/** The client requests that this server received, timed from their arrival, with its replies. */
 function operations({ heard, sent }: OwnPast): readonly OperationPicture[] {
   const asked = new Map<string, OperationPicture>()
   for (const { from, message, atUs } of heard) {

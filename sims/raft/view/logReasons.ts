@@ -9,7 +9,7 @@ import { serversIn } from './members.ts'
 
 export const REPLACED_SHOWN_US = 10_000_000
 
-/** Only the first server that diverges at an index says so. */
+/** Explains where this log diverges from the leader's. Shown only on the first server that diverges at that index. */
 export function explainDivergence(node: ServerView, view: PictureView): string | null {
   const servers = serversIn(view.nodes)
   const leader = servers.find(({ id }) => id === view.truth.leaders[`t${view.truth.ledTerm}`])
@@ -28,7 +28,7 @@ export function findDivergence(a: Log, b: Log): number | null {
   )
 }
 
-/** Only the first server that replaced entries from an index says so. */
+/** Explains recently overwritten entries. Shown only on the first server that overwrote entries from that index. */
 export function explainReplaced(node: ServerView, { truth, nodes, nowUs }: PictureView): string | null {
   const recent = truth.servers.map((memo) =>
     memo?.replaced && nowUs - memo.replaced.atUs <= REPLACED_SHOWN_US ? memo.replaced : null,

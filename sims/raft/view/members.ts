@@ -1,4 +1,4 @@
-// Who belongs to the cluster and what a majority is, for people. Every server goes by its own configuration.
+// Membership and majority helpers for display. Each server uses its own configuration.
 
 import type { NodeId } from '../../../src/kit/index.ts'
 import { nodesRunning } from '../../../src/kit/index.ts'
@@ -21,7 +21,7 @@ export function serversIn<Node extends NodeView>(nodes: readonly Node[]): (Node 
   return nodesRunning(nodes, 'server')
 }
 
-/** Of a server that is down: the one that it will start with. */
+/** The server's active configuration or, if it is down, the one that it will restart with. */
 export function configurationOf(
   { disk, memory, plan }: ServerView,
   servers: readonly ServerView[],
@@ -30,7 +30,7 @@ export function configurationOf(
   return memory?.configuration ?? configurationAt(disk, lastLogIndex(disk), foundersOf(plan, ids))
 }
 
-/** The server whose log is most up-to-date (§5.4.1): it has all that the latest leader has. */
+/** The server with the most up-to-date log (§5.4.1), which has every entry that the latest leader has. */
 export function latestLog<Server extends { readonly disk: Disk }>(servers: readonly Server[]): Server {
   const lead = (a: Disk, b: Disk) => lastLogTerm(a) - lastLogTerm(b) || lastLogIndex(a) - lastLogIndex(b)
   return servers.reduce((best, each) => (lead(each.disk, best.disk) > 0 ? each : best))
@@ -40,14 +40,17 @@ export function latestConfiguration(servers: readonly ServerView[]): Configurati
   return configurationOf(latestLog(servers), servers)
 }
 
-/** Where all servers vote and always did, pictures say nothing of configurations. */
+/** Whether membership can change or has changed in this run. If not, the views omit configurations. */
 export function membersChange(servers: readonly ServerView[]): boolean {
   return servers.some(({ plan, memory }) => plan.founders !== undefined || (memory?.lastChangeIndex ?? 0) > 0)
 }
 
 export type Standing = 'voter' | 'learner' | 'joining' | 'spare' | 'removed' | 'not a member' | 'barred'
 
-/** By its own disk; a newcomer, whose log does not name it yet, by the latest log. A snapshot forgets who was a member before. */
+/**
+ * The server's membership status according to its own disk or, for a new server whose log does not list it yet, the
+ * latest log. A snapshot does not record former members.
+ */
 export function standingOf(node: ServerView, servers: readonly ServerView[], broken: Broken): Standing {
   const { id, disk, plan } = node
   const own = configurationOf(node, servers)
@@ -61,7 +64,7 @@ export function standingOf(node: ServerView, servers: readonly ServerView[], bro
   return wasMember ? 'removed' : 'not a member'
 }
 
-/** Voters of whom a majority is needed. A joint configuration has two such halves. */
+/** A set of voters of which a majority is required. A joint configuration has two such halves. */
 export interface Half {
   readonly age: '' | 'new ' | 'old '
   readonly voters: readonly NodeId[]

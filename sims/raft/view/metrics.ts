@@ -1,4 +1,4 @@
-// What snapshots, batched reads and follower reads cost and save. Each number appears only where its mechanism is in use.
+// Metrics for snapshots, batched reads and follower reads. Each appears only if its mechanism is in use.
 
 import { answersTo, count, type KeptNote, type Metric, within } from '../../../src/kit/index.ts'
 import { lastLogIndex } from '../protocol/log.ts'
@@ -33,7 +33,7 @@ function ofSnapshots({ nodes, settings }: PictureView, noted: Noted): readonly M
 
 function ofReads({ history, nowUs, settings }: PictureView, noted: Noted): readonly Metric[] {
   const [atFollowers, isBatched] = [settings.reads === 'follower', settings.batchReads === true]
-  // Where most of the load is reads, the plain way needs its number too, to be compared with.
+  // With a read-heavy workload, also report latency for plain reads, as a baseline.
   if (!atFollowers && !isBatched && Number(settings.workloadReads) <= 0.5) return []
   const reads = answersTo(
     history.filter(({ f }) => f === 'read'),

@@ -1,4 +1,4 @@
-// What an operator can do about one server, as far as it makes sense just now. Requests to the cluster go through a client.
+// The operator actions currently available for a server. Admin requests are sent through a client.
 
 import { type NodeAction, nextRead, type Order } from '../../../src/kit/index.ts'
 import { isBarred, isMember } from '../protocol/configuration.ts'
@@ -73,7 +73,7 @@ function requests(node: ServerView, view: NodeActionsView): readonly Request[] {
   ].filter((request) => request !== false)
 }
 
-/** A server that was removed has seen terms; it was probably removed for a reason. */
+/** Sorts unused spares before removed servers, which have a higher term and were probably removed for a reason. */
 function unusedFirst(a: ServerView, b: ServerView): number {
   return a.disk.currentTerm - b.disk.currentTerm
 }

@@ -1,9 +1,8 @@
-// English for what a cluster in operation needs beyond elections and replication: snapshots, changing members, leadership
-// transfer, reads at followers, and sessions that expire.
+// The text of the notes for snapshots, membership changes, leadership transfer, follower reads and session expiry.
 
 const MEMBERS = 'voters {voters}{outgoing?; old voters }{learners?; learners }'
 
-/** Sentences by the section that they stand on. */
+/** Note texts, grouped by the section of the paper or dissertation that they cite. */
 const BY_RULE = {
   '§7': {
     'compacted(index, count)':

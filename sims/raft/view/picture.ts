@@ -1,4 +1,4 @@
-// Raft as pictures: servers with their cards; clients with what they wait for; logs side by side.
+// Draws the server cards, the clients with their pending requests, and the logs side by side.
 
 import {
   type CellPicture,
@@ -24,7 +24,7 @@ import { explainClient, explainServer } from './reasons.ts'
 import { chartOf } from './roleChart.ts'
 import { server, type View } from './server.ts'
 
-/** Columns of the log that a table shows; earlier entries are counted. */
+/** The maximum number of log entries in the table. Earlier entries are shown only as a count. */
 const MAX_COLUMNS = 40
 
 export function picture(view: PictureView) {
@@ -99,14 +99,14 @@ export function logTable(view: PictureView, servers: readonly View[]): TablePict
 }
 
 interface Overwritten {
-  /** Index of the first entry that is gone. */
+  /** The index of the first removed entry. */
   readonly from: number
   readonly entries: readonly Entry[]
 }
 
 const NOTHING: Overwritten = { from: 1, entries: [] }
 
-/** Entries that this event removed: they are shown struck for as long as the playhead stands here. */
+/** The entries that the current event removed. They are shown struck through while the playhead is at this event. */
 function overwrittenBy({ before, nodes }: PictureView): Overwritten {
   if (before === null || before.process !== 'server') return NOTHING
   const was = before.disk
@@ -117,7 +117,7 @@ function overwrittenBy({ before, nodes }: PictureView): Overwritten {
   return NOTHING
 }
 
-/** The leader of the highest term is the one whose bookkeeping counts. */
+/** The leader with the highest term, whose matchIndex values the table shows. */
 function leaderOf(servers: readonly View[]): View | null {
   const leaders = servers.filter(({ memory }) => memory?.role === 'leader')
   return leaders.reduce<View | null>(

@@ -1,4 +1,4 @@
-// The rule behind a lasting unusual state, shown beside the node's card.
+// Explanations shown beside the card of a node that stays in an unusual state.
 
 import {
   ALL_COPIES_LOST,
@@ -19,7 +19,7 @@ import { isDiskFull, serversIn } from './members.ts'
 import { isResponding } from './status.ts'
 
 export const LOSS_SHOWN_US = 10_000_000
-/** A new leader's callout first says how it was elected. */
+/** For this long after an election, the leader's callout is reserved for how it was elected. */
 const ELECTION_SHOWN_US = 2_500_000
 const STALE_READ_SHOWN_US = 5_000_000
 
@@ -71,7 +71,7 @@ function explainFullDisk({ id, memory }: RunningServer, view: PictureView): stri
     : `${id} can still vote and answer heartbeats, but cannot store or acknowledge new entries`
 }
 
-/** Beside the latest leader, whose log decides what survives. */
+/** Explains lost acknowledged writes. Shown on the latest leader, whose log determines which writes survive. */
 function explainLoss({ id }: ServerView, view: PictureView): string | null {
   const { truth, nodes } = view
   if (id !== truth.leaders[`t${truth.ledTerm}`]) return null
@@ -204,7 +204,7 @@ function explainStaleRead({ id, memory }: NodeView<'client'>, view: PictureView)
     ({ word, request }) => word === 'stale' && request.client === id,
   )
   if (stale === undefined || memory === null) return null
-  // The client remembers only who answered its latest read.
+  // The client remembers only which server served its latest read.
   const isLatest = !view.history
     .slice(stale.operation + 1)
     .some(({ f, client }) => f === 'read' && client === id)

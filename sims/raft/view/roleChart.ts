@@ -1,5 +1,5 @@
-// Figure 4: server states and what moves a server between them, as data. It is drawn beside the run with the live
-// states highlighted. Tests check every role change against it.
+// Figure 4 as data: the server roles and the transitions between them. It is drawn beside the run with the current
+// roles highlighted. Tests check every role change against it.
 
 import type { ChartPicture, Settings } from '../../../src/kit/index.ts'
 import { isVoter } from '../protocol/configuration.ts'
@@ -7,19 +7,22 @@ import type { Role } from '../protocol/state.ts'
 import type { NodeView, ServerView } from '../system.ts'
 import { membersChange } from './members.ts'
 
-/** Down is no role of the paper's; it is where a crashed server waits to start up as a follower. */
+/** `down` is not a role in the paper. It stands for a crashed server, which restarts as a follower. */
 export type ChartRole = Role | 'down'
 
-/** To the protocol, a learner or a spare is a follower that starts no election. The chart shows them apart. */
+/**
+ * In the protocol, a learner or spare is a follower that never starts an election. The chart shows them as a separate
+ * state.
+ */
 type Place = ChartRole | 'nonVoter'
 
 export interface Move<End = ChartRole> {
   readonly from: End
   readonly to: End
   readonly event: string
-  /** null: it happens and is not drawn, because an arrow from everywhere says nothing. */
+  /** Null hides the arrow. Used for crashes, because an arrow from every state adds no information. */
   readonly label: string | null
-  /** Drawn only where it is in use. */
+  /** The arrow is drawn only if this condition applies to the run. */
   readonly only?: 'noPreVote' | 'checkQuorum' | 'transfer'
 }
 
@@ -78,7 +81,7 @@ const TITLES: Readonly<Record<Place, string>> = {
   leader: 'Leader',
 }
 
-/** The chart with the live states lit. PreVote and crashes appear when they are there to be seen. */
+/** The chart with the current roles highlighted. The pre-candidate and down states appear only if they are relevant. */
 export function chartOf(
   servers: readonly ServerView[],
   before: NodeView | null,
@@ -105,7 +108,10 @@ export function chartOf(
   }
 }
 
-/** From where to where an event moved a server; null if it stayed. A candidate that stands again moves too. */
+/**
+ * The transition that an event caused, or null if there was none. A candidate that starts a new election counts as a
+ * transition.
+ */
 export function moveMade(
   before: ServerView,
   after: ServerView,
@@ -115,7 +121,7 @@ export function moveMade(
   return from === to && !standsAgain ? null : { from, to }
 }
 
-/** Moves with the same ends share one arrow. */
+/** Transitions between the same two states share one arrow. */
 function arrowsBetween(roles: readonly Place[], servers: readonly ServerView[], settings: Settings) {
   const isOn = {
     noPreVote: settings.preVote !== true,

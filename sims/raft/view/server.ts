@@ -38,7 +38,7 @@ const ROLES: Readonly<Record<Role, { glyph: DrawnNode['glyph']; letter: string; 
 const LEARNER = { glyph: 'follower', letter: 'N', word: 'learner' } as const
 const BARE: DrawnNode = { ...PLAIN, glyph: 'follower', letter: 'F' }
 
-/** How far back the original of a retried request is looked for. */
+/** How many entries back to search for the original of a retried request. */
 const MAX_RETRY_DISTANCE = 64
 
 export function server(node: View, view: PictureView, marks: LogMarks = NO_MARKS): DrawnNode {

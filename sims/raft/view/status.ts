@@ -1,4 +1,4 @@
-// The last line of a server's card: what it is waiting for, from its own memory.
+// The status line of a server's card: what the server is waiting for, according to its own memory.
 
 import { counted, describeCrashLoss, LOG_WINDOW } from '../../../src/kit/index.ts'
 import type { ServerMemo } from '../observer/truth.ts'
@@ -75,7 +75,7 @@ function describeVotes({ role, votes }: Memory, halves: readonly Half[]): string
 
 function describeLeader({ id, disk, memory }: RunningServer, halves: readonly Half[]): string | null {
   const { commitIndex, matchIndex, ackedRound, reads } = memory
-  /** Null if every majority has acknowledged. */
+  /** Describes the missing acknowledgements. Null if every required majority has acknowledged. */
   const shortfall = (hasAcked: (server: string) => boolean) => {
     const acks = ({ voters }: Half) => countOf(voters, (server) => server === id || hasAcked(server))
     const half = halves.find((each) => acks(each) < each.needed)

@@ -1,4 +1,4 @@
-// English for what servers, clients and the observer note. Each decision says why, and so does each refusal.
+// The text of the notes that servers, clients and the observer emit. Each decision and refusal states its reason.
 
 import { defineWords, noteReader } from '../../../src/kit/index.ts'
 import type { NoteCode, RaftSystem } from '../system.ts'
@@ -62,7 +62,7 @@ export const notes = {
   'applied(index, key, value, op)': '{node} applies entry {index}: {op:reason}',
   'appliedMany(index, lastIndex)': '{node} applies entries {index} to {lastIndex}',
 
-  // Clients and servers
+  // Client requests on servers
   'duplicateSkipped(index, client, sequenceNum)':
     'Entry {index} duplicates request {sequenceNum} of {client}, which {node} has executed, so it is not applied again',
   'duplicateRequest(client, sequenceNum, why)':
@@ -93,7 +93,7 @@ export const notes = {
   'replyIgnored(server, sequenceNum)': '{node} is no longer waiting, so it ignores the reply from {server}',
   'orderUnknown(order)': '{node} does not support the command “{order}”',
 
-  // The world
+  // Observer
   'truth(key, value, index)':
     '{key}={value} is committed at entry {index}: it is now the latest committed value',
 }

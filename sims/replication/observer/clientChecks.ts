@@ -1,6 +1,6 @@
-// What clients were told, against what took effect. A read is judged by the versions that were known when it began: those
-// that any client had been told of, those that its own client had written, and those that it had seen. Judged key by key,
-// which is enough for linearizability of reads and writes.
+// Checks client results against the writes that took effect. A read is compared with the versions known when it began:
+// those returned to any client, those its own client wrote, and those its own client read. Each key is checked
+// separately, which is sufficient for linearizability of reads and writes.
 
 import { allowedBecause, isApart, markWrong, type Operation } from '../../../src/kit/index.ts'
 import { whyNotDurable, whyNotFresh, whyNotOneHistory } from '../guaranteeLimits.ts'
@@ -59,7 +59,7 @@ function onBegun(
   if (op !== 'read') know(truth, idOf({ clientId, sequenceNum }), { operation })
 }
 
-/** While a cut keeps any client from the master, who decides where the system is: on which side this one asks. */
+/** The client's side of the partition, relative to the master. null unless some client is cut off from the master. */
 function sideOf({ faults, nodes }: WorldView, id: string): Side | null {
   const master = nodes.find((node) => node.process === 'master')?.id
   if (master === undefined) return null
@@ -78,7 +78,7 @@ function onEnded(
 ): void {
   const operation = world.history[memory.finished]!
   if (operation.outcome !== 'ok') return
-  // What is answered after the heal is not answered by a side.
+  // A reply that arrives after the partition heals does not count for either side.
   if (memo.side !== null && sideOf(world, client) === memo.side) truth[memo.side].answered++
   if (operation.f === 'read') judgeRead(truth, world, operation, memory, memo, report)
   else onAcknowledged(truth, world, operation, memory, report)
@@ -86,7 +86,10 @@ function onEnded(
 
 // Writes.
 
-/** From now on every client may know of it, and it must be with whoever is in charge, or with one who is cut off. */
+/**
+ * Records an acknowledged write. It counts as lost unless it is in the primary's log or held by a replica that accepted
+ * it while isolated.
+ */
 function onAcknowledged(
   truth: Truth,
   world: WorldView,
@@ -137,7 +140,7 @@ function judgeRead(
   const id = memory.finishedVersion
   let place = versionNumber(truth, key, id)
   if (place === 0 && id !== '') {
-    // Shown before it was committed: for this client it has taken effect.
+    // The read returned an uncommitted write, so treat that write as having taken effect.
     know(truth, id, { sinceUs: world.nowUs })
     addVersion(truth, key, id, result, report)
     place = versionNumber(truth, key, id)
@@ -162,7 +165,7 @@ interface Behind {
   readonly seen: number
 }
 
-/** Versions after one place, up to another, that are not lost. */
+/** Counts the versions numbered in (after, upTo] that are not lost. */
 function versionsBetween(truth: Truth, key: string, after: number, upTo: number): number {
   if (upTo <= after) return 0
   return versionsOf(truth, key)
@@ -187,7 +190,7 @@ function onStale(
   markWrong(truth, world, answer, allowedBecause(whyNotFresh(settingsInEffect(truth, world))))
 }
 
-/** When the first client was told of a newer version than this one. */
+/** The earliest time at which a client saw a version newer than `place`, or -1 if none has. */
 function outdatedSinceUs(truth: Truth, key: string, place: number): number {
   const told = versionsOf(truth, key)
     .slice(place)
@@ -209,7 +212,7 @@ function checkPromises(
   const version = (place: number) => shown(latest(truth, key, place)?.value ?? null)
   if (memo.level === 'strong' && whyNotOneHistory(settings) === null)
     report.violate('freshReads', id, key, shown(result), version(memo.floor))
-  // A read that asks for no more than whatever is there is bound to its client only by a token.
+  // Session guarantees apply to a weaker read only if the client sends a session token.
   const isBound = memo.level === 'strong' || settings.session === 'token'
   if (!isBound || whyNotOneHistory(settings) !== null) return
   if (behind.own > 0) report.violate('readYourWrites', client, key, shown(result), version(memo.ownFloor))

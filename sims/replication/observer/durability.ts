@@ -1,4 +1,4 @@
-// Losses and duplicates that clients suffer whether or not a guarantee covers them.
+// Detects lost and duplicated writes, whether or not a guarantee covers them.
 
 import { ALL_COPIES_LOST, allowedBecause, markWrong } from '../../../src/kit/index.ts'
 import { whyLogsMayPart, whyNotOnce } from '../guaranteeLimits.ts'

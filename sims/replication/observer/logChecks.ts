@@ -1,5 +1,5 @@
-// What replicas do, against what they owe: nobody ahead of the one before, the same entries committed everywhere, each
-// executed once, one in charge at a time, and whoever takes charge has every write that was acknowledged.
+// Checks replica invariants: no replica is ahead of its predecessor, all replicas commit the same entries, each write
+// is applied once, there is one primary at a time, and a new primary has every acknowledged write.
 
 import { markRecovered, markWrong, nodeNamed } from '../../../src/kit/index.ts'
 import { whyLogsMayPart, whyNotDurable, whyNotOnce } from '../guaranteeLimits.ts'
@@ -62,7 +62,10 @@ export function watchReplica(
   memo.answers = memory.answers
 }
 
-/** By induction it is enough to compare the last entry that it has from the one before. */
+/**
+ * Checks that the replica's matched log is a prefix of its predecessor's. By induction, comparing the last matched
+ * entry is enough.
+ */
 function checkPropagation(world: WorldView, replica: ReplicaView, report: Report): void {
   const { disk, memory, id } = replica
   const configuration = configurationOf(replica)
@@ -80,9 +83,9 @@ function isSame(a: Entry, b: Entry): boolean {
   return a === b || (a.epoch === b.epoch && idOf(a) === idOf(b))
 }
 
-// What takes effect.
+// Writes taking effect.
 
-/** What one who is cut off takes, takes effect there and then. */
+/** Records the writes that an isolated replica accepted. They take effect immediately. */
 function watchAlone(
   truth: Truth,
   world: WorldView,
@@ -133,7 +136,7 @@ function isInChiefLog({ chief }: Truth, world: WorldView, entry: Entry, index: n
 function takeEffect(truth: Truth, world: WorldView, entry: Entry, index: number, report: Report): void {
   const id = idOf(entry)
   const known = truth.writes[id]
-  // A copy of a request that is in the log twice takes no effect.
+  // A retried request that appears in the log twice takes effect only once.
   if (known !== undefined && known.index > 0 && !known.isLost) return
   const isNew = known === undefined || known.isLost || known.sinceUs < 0
   know(truth, id, { index, isLost: false, sinceUs: isNew ? world.nowUs : known.sinceUs })
@@ -144,7 +147,7 @@ function takeEffect(truth: Truth, world: WorldView, entry: Entry, index: number,
   for (const dropped of entry.drops ?? []) drop(truth, world, dropped, entry, report)
 }
 
-/** Which keys change, and to what. */
+/** The keys that an entry changes, with their new values. */
 function effects(truth: Truth, { op, key, value }: Entry): readonly (readonly [string, Version['value']])[] {
   if (op === 'snapshot') return []
   if (op === 'wipe') return Object.keys(truth.versions).map((each) => [each, null])
@@ -161,7 +164,7 @@ function nowOf(truth: Truth): Record<string, Version> {
   >
 }
 
-/** A conflict was decided against it. */
+/** Records that conflict resolution discarded a write. */
 function drop(truth: Truth, world: WorldView, id: string, { key }: Entry, report: Report): void {
   const known = know(truth, id, { isDropped: true })
   if (!known.isAcknowledged) return
@@ -173,7 +176,7 @@ function drop(truth: Truth, world: WorldView, id: string, { key }: Entry, report
     report.violate('noLostWrite', known.operation, text, 'the log', 0)
 }
 
-/** A copy of a request executed before must not be executed: its session still names the first. */
+/** Checks that duplicate log entries are not applied: the client's session must still point to the first copy. */
 function checkOnce(
   truth: Truth,
   world: WorldView,
@@ -196,7 +199,7 @@ function checkOnce(
   }
 }
 
-// Who is in charge.
+// Changes of primary.
 
 function watchCharge(
   truth: Truth,
@@ -219,7 +222,10 @@ function watchCharge(
   checkComplete(truth, world, replica, report)
 }
 
-/** Whatever took effect before must be in the log of whoever takes charge, or with one who was cut off. */
+/**
+ * Marks as lost every write that took effect but is neither in the new primary's log nor held by a replica that
+ * accepted it while isolated.
+ */
 function checkComplete(truth: Truth, world: WorldView, chief: ReplicaView, report: Report): void {
   const there = survivingWrites(world, [chief.disk.log])
   const kept = new Set([...there].map((id) => truth.writes[id]?.operation))
@@ -232,7 +238,7 @@ function checkComplete(truth: Truth, world: WorldView, chief: ReplicaView, repor
   for (const id of gone) lose(truth, world, id, chief.id, report)
 }
 
-/** The write is gone; if a client was told of it, a promise may be too. */
+/** Marks a write as lost. If it was acknowledged, reports the loss, and a violation if durability was guaranteed. */
 export function lose(truth: Truth, world: WorldView, id: string, chief: string, report: Report): void {
   const known = know(truth, id, { isLost: true, source: '' })
   recordLoss(truth, known.index, world.nowUs)
@@ -254,7 +260,7 @@ export function lose(truth: Truth, world: WorldView, id: string, chief: string, 
   for (const key of keys) tellTruth(key, latest(truth, key)?.value ?? null, report)
 }
 
-/** Pb1: who answers for all must be the one in charge, or of its configuration. */
+/** Pb1: a replica may serve authoritative replies only in the epoch of the current primary or a later one. */
 function checkOnePrimary(truth: Truth, { id, memory }: ReplicaView, report: Report): void {
   if (memory.answerEpoch < truth.chiefEpoch)
     report.violate('onePrimary', id, memory.answerEpoch, truth.chief, truth.chiefEpoch)

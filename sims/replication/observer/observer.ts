@@ -1,5 +1,5 @@
-// Checks the promises after every event, looking only at the node that moved. What replicas do is compared with what
-// was seen of them before (logChecks.ts), what clients are told with what took effect (clientChecks.ts).
+// Checks the guarantees after every event, looking only at the node that handled it. Replicas are compared with their
+// previous state, and client results with the writes that took effect.
 
 import type { Observer } from '../system.ts'
 import { watchClient } from './clientChecks.ts'

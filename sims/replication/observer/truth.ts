@@ -1,5 +1,5 @@
-// What the observer knows: every write that ever took effect, in order; which of them clients were told of; and who was in
-// charge. From it each answer is judged: how many versions and how long it is behind. No replica can see any of it.
+// The observer's global state, which replicas cannot see: every write that took effect, in order, which of them clients
+// have seen, and the current primary. It determines how stale each reply is, in versions and in time.
 
 import type { CrashRecord, EventRef, Json, NodeId, WrongOperation } from '../../../src/kit/index.ts'
 import type { Entry } from '../protocol/log.ts'
@@ -9,29 +9,32 @@ import type { ReplicationSettings } from '../settings.ts'
 import type { Report, WorldView } from '../system.ts'
 import type { GroupChanges } from './groupChanges.ts'
 
-/** A write that took effect, or was acknowledged. Frozen; a newer one takes its place. */
+/** A write that took effect or was acknowledged. Frozen: an update replaces the record. */
 export interface Known {
   readonly id: string
-  /** Its operation in the history; -1 for none. */
+  /** The write's operation id in the history, or -1 if it has none. */
   readonly operation: number
-  /** Where it stands in the log; 0 while it stands in none. */
+  /** The write's log index, or 0 if it is not in the committed log. */
   readonly index: number
-  /** When it took effect; -1 for never. */
+  /** When the write took effect, or -1 if it has not. */
   readonly sinceUs: number
-  /** When a client was first told of it, by an acknowledgement or by a read; -1 for never. */
+  /** When a client first saw the write, through an acknowledgement or a read. -1 if none has. */
   readonly toldUs: number
   readonly isAcknowledged: boolean
-  /** It was acknowledged while durability was promised. */
+  /** The write was acknowledged while the settings guaranteed durability. */
   readonly isSafe: boolean
-  /** Whoever is in charge does not have it any more. */
+  /** The current primary does not have the write. */
   readonly isLost: boolean
   /** Conflict resolution discarded it. */
   readonly isDropped: boolean
-  /** Who put it into the committed log: its client, or a replica that handed it over. Empty until then. */
+  /**
+   * The id of the client, or of the replica that handed the write over, that put it in the committed log. Empty until
+   * then.
+   */
   readonly source: string
 }
 
-/** A value of a key, from some moment on. Frozen. */
+/** One version of a key: a value and the write that produced it. Frozen. */
 export interface Version {
   readonly id: string
   readonly value: Json
@@ -44,7 +47,7 @@ export interface ReplicaMemo {
   matched: number
   answers: number
   alone: number
-  /** Writes accepted while cut off that are not handed over yet. */
+  /** The number of writes accepted while isolated that have not been handed over yet. */
   held: number
   isInCharge: boolean
   lastIndex: number
@@ -63,32 +66,37 @@ export interface ClientMemo {
   finished: number
   operation: number
   level: Level
-  /** Latest version of the operation's key that some client, or this one, had been told of when it began. */
+  /**
+   * The latest versions of the key when the operation began: seen by any client (`floor`), written by this client
+   * (`ownFloor`) and read by this client (`seenFloor`).
+   */
   floor: number
   ownFloor: number
   seenFloor: number
-  /** Where it was asked; null while no client was cut off from the master. */
+  /** The side of the partition on which the operation began. null if no client was cut off from the master. */
   side: Side | null
-  /** Its latest stale read and the replica that served it, unless a retry leaves that in doubt. */
+  /**
+   * The client's latest stale read and the replica that served it. Not recorded if a retry makes the replica uncertain.
+   */
   stale: { readonly operation: number; readonly replica: string } | null
 }
 
 export type Side = 'reached' | 'cutOff'
 
-/** Operations asked and answered while a cut kept clients from the master, on one side of it. */
+/** Counts of requests and successful replies on one side of a partition that cut some clients off from the master. */
 export interface Tally {
   asked: number
   answered: number
 }
 
 export interface Truth {
-  /** By index of the node; null for nodes of another kind. */
+  /** Indexed by node. null for nodes of another kind. */
   replicas: (ReplicaMemo | null)[]
   clients: (ClientMemo | null)[]
-  /** Who last took charge, and in which epoch. */
+  /** The most recently activated primary. */
   chief: NodeId
   chiefEpoch: number
-  /** When it replaced another primary; -1 if it was the first. */
+  /** When the current primary replaced another one, or -1 if it is the first. */
   promotedUs: number
   groupChanges: GroupChanges
   /** The first index at which a log differed from the primary's, and the first write that the latest loss removed. */
@@ -98,14 +106,14 @@ export interface Truth {
   writes: Record<string, Known>
   /** By key, in the order in which they took effect. */
   versions: Record<string, Version[]>
-  /** By key: values when a snapshot was last taken. */
+  /** By key: the version at the last snapshot. */
   snapshot: Record<string, Version>
-  /** Ids by index - 1 of what some replica first took to be committed there. */
+  /** The id of the write committed at each log index (array position = index - 1). */
   committed: string[]
-  /** By client and key: the latest version it wrote, and the latest it read. */
+  /** By client and key: the latest version that the client wrote (`own`) and read (`seen`). */
   own: Record<string, Record<string, number>>
   seen: Record<string, Record<string, number>>
-  /** Answers known to be wrong. */
+  /** Operations whose results are known to be wrong. */
   wrong: WrongOperation[]
   /** By id of the write: the event that applied it a second time. */
   duplicates: Record<string, EventRef>
@@ -116,7 +124,10 @@ export interface Truth {
   cutOff: Tally
 }
 
-/** One write that asked for availability gives up the same guarantees as the setting that does so for all of them. */
+/**
+ * The settings by which guarantees are judged. A single write accepted by an isolated replica forfeits the same
+ * guarantees as setting `whenCutOff` to 'answer'.
+ */
 export function settingsInEffect({ hasWrittenAlone }: Truth, { settings }: WorldView): ReplicationSettings {
   return hasWrittenAlone && settings.whenCutOff !== 'answer'
     ? { ...settings, whenCutOff: 'answer' }
@@ -175,13 +186,16 @@ export function freshClientMemo(): ClientMemo {
   }
 }
 
-// Versions count from 1; 0 is before the first.
+// Version numbers start at 1. 0 means before the first version.
 
 export function versionsOf(truth: Truth, key: string): readonly Version[] {
   return Object.hasOwn(truth.versions, key) ? truth.versions[key]! : []
 }
 
-/** Place of a write among the versions of a key; 0 if it is none of them. Without an id: where there was nothing. */
+/**
+ * The version number of a write for this key, or 0 if it has none. An empty id selects the latest version with a null
+ * value.
+ */
 export function versionNumber(truth: Truth, key: string, id: string): number {
   const isIt = (version: Version) => (id === '' ? version.value === null : version.id === id)
   return versionsOf(truth, key).findLastIndex(isIt) + 1
@@ -200,7 +214,7 @@ export function latest(truth: Truth, key: string, upTo = Number.MAX_SAFE_INTEGER
   )
 }
 
-/** Place of the latest version that some client was told of. */
+/** The number of the latest version that some client has seen and that is not lost. */
 export function latestTold(truth: Truth, key: string): number {
   const isTold = ({ id }: Version) => (truth.writes[id]?.toldUs ?? -1) >= 0 && !isLost(truth, id)
   return versionsOf(truth, key).findLastIndex(isTold) + 1
@@ -213,13 +227,13 @@ export function addVersion(truth: Truth, key: string, id: string, value: Json, r
   if (JSON.stringify(before) !== JSON.stringify(value)) tellTruth(key, value, report)
 }
 
-/** From now on this is so. */
+/** Records a note of the key's new true value. */
 export function tellTruth(key: string, value: Json, report: Report): void {
   if (value === null) report.note('gone', key)
   else report.note('truth', key, shown(value))
 }
 
-/** Changes what is known of a write, or begins to know of it. */
+/** Updates or creates the record of a write, and returns it. */
 export function know(truth: Truth, id: string, change: Partial<Known>): Known {
   const known = truth.writes[id] ?? UNKNOWN
   const next = Object.freeze({ id, ...known, ...change })

@@ -1,7 +1,7 @@
-// Going on alone: with the setting that lets a replica answer when it is cut off, it takes writes that nobody else has.
-// They stand apart from the log, because the log belongs to the others too. When it is back it hands them over, each key
-// once, and the primary puts them into the log: as they are, or, where the key was written on both sides, as the rule for
-// conflicts says. They are kept until the primary says that they are committed.
+// Isolated writes. If the settings allow it, a partitioned replica accepts writes that no other replica has. It stores
+// them separately from the shared log. After it reconnects, it hands them over to the primary, one per key. The primary
+// appends them to the log, applying the conflict policy to keys that were written on both sides. The replica retains
+// them until the primary confirms that they are committed.
 
 import type { NodeId } from '../../../src/kit/index.ts'
 import { seenAt } from './apply.ts'
@@ -23,7 +23,7 @@ import {
 
 type Taken = Pick<Request, 'clientId' | 'sequenceNum' | 'key' | 'value'> & { readonly op: 'write' | 'append' }
 
-/** OK, as far as this replica goes. */
+/** Stores a write on this replica only, and acknowledges it. */
 export function takeAlone(state: State, from: NodeId, m: Taken, ctx: ReplicaCtx): void {
   const { disk, memory } = state
   const isHere = disk.alone.some(
@@ -46,7 +46,10 @@ export function takeAlone(state: State, from: NodeId, m: Taken, ctx: ReplicaCtx)
   ctx.send(from, { type: 'Reply', sequenceNum, status: 'OK', response: null, version, index, hint: null })
 }
 
-/** The lease is out: who waited for the others is answered without them, if he would have it so. */
+/**
+ * Called when the lease expires. Pending writes at level `available` are accepted locally, without waiting for the
+ * other replicas.
+ */
 export function goAlone(state: State, ctx: ReplicaCtx): void {
   const { memory } = state
   for (const { client, level, op, ...write } of memory.waiting)
@@ -55,9 +58,12 @@ export function goAlone(state: State, ctx: ReplicaCtx): void {
   memory.waiting = memory.waiting.filter(({ level }) => level !== 'available')
 }
 
-// Coming back.
+// Handover after reconnecting.
 
-/** Every heartbeat, until it is done: to the primary, or if it is the primary itself, into the log. */
+/**
+ * Called on every heartbeat until the handover is complete. Sends the isolated writes to the primary or, on the primary
+ * itself, appends them to the log.
+ */
 export function handOver(state: State, ctx: ReplicaCtx): void {
   const { disk, memory } = state
   const first = configurationOf(state)?.members[0]
@@ -71,7 +77,7 @@ export function handOver(state: State, ctx: ReplicaCtx): void {
   else if (mayAct(state, ctx) && integrate(state, ctx.id, writes, ctx)) forget(state, last(writes), ctx)
 }
 
-/** Each key once, as it stood here when it was last written alone, in that order. */
+/** Collapses the isolated writes to one per key, with the key's value after its last write, ordered by that write. */
 function handedWrites({ disk: { alone } }: State): readonly HandedWrite[] {
   const keys = [...new Set(alone.map(({ key }) => key))]
   const writes = keys.map((key): HandedWrite => {
@@ -101,7 +107,7 @@ export function onHandover(state: State, from: NodeId, m: Handover, ctx: Replica
   ctx.send(from, { type: 'HandedOver', upTo: last(m.writes) })
 }
 
-/** Puts into the log what is not there yet. True when all of it is committed. */
+/** Appends the handed-over writes that are not in the log yet. Returns true once all of them are committed. */
 function integrate(state: State, from: NodeId, writes: readonly HandedWrite[], ctx: ReplicaCtx): boolean {
   const { memory } = state
   const done = memory.machine.sessions[sessionOf(from)]?.sequenceNum ?? 0
@@ -115,7 +121,7 @@ function integrate(state: State, from: NodeId, writes: readonly HandedWrite[], c
   return done >= last(writes)
 }
 
-/** A replica's own name as a writer. */
+/** The session id under which a replica's isolated writes are logged. */
 export function sessionOf(replica: NodeId): string {
   return `${replica}!`
 }
@@ -141,7 +147,7 @@ function integrateOne(state: State, from: NodeId, mine: HandedWrite, ctx: Replic
   ctx.note(theirs === null ? 'handedIn' : 'conflict', from, mine.key, shown(value), conflicts)
 }
 
-/** What a key will hold when the whole log is followed. */
+/** The value that a key will have once the whole log is applied. */
 function valueInLog({ disk, memory }: State, key: string) {
   const { machine } = memory
   let value = cellOf(machine, key)?.value ?? null

@@ -1,15 +1,18 @@
-// Following the log as far as it is committed, and the answers to the clients that wait for it. Backups may follow with
-// a delay: what they have and do not show yet is their lag.
+// Applies committed log entries, and replies to the clients that are waiting for them. Backups may apply entries after
+// a delay, which is their replication lag.
 
 import type { Json, NodeId } from '../../../src/kit/index.ts'
 import { type Entry, entryAt, idOf } from './log.ts'
 import { added, cellOf, execute, isExecuted, shown } from './machine.ts'
 import { configurationOf, isFirst, isReader, mayAct, type ReplicaCtx, type State } from './state.ts'
 
-/** After a restart everything is followed again; more than this is told as one. */
+/**
+ * A larger batch of applied entries, such as the replay after a restart, gets one summary note instead of a note per
+ * entry.
+ */
 const MAX_TOLD = 4
 
-/** Everything up to this index is committed. */
+/** Advances the commit index to `upTo`, and applies the entries now or after the apply delay. */
 export function commit(state: State, upTo: number, ctx: ReplicaCtx): void {
   const { disk, memory } = state
   const index = Math.min(upTo, disk.log.length)
@@ -31,13 +34,13 @@ export function onApplyTimer(state: State, ctx: ReplicaCtx): void {
   follow(state, index, ctx)
 }
 
-/** Whoever answers reads for all does not lag. */
+/** Applies all committed entries immediately. The replica that serves strong reads must not lag. */
 export function catchUp(state: State, ctx: ReplicaCtx): void {
   state.memory.toApply = []
   follow(state, state.memory.commitIndex, ctx)
 }
 
-/** Applies entries up to an index that are not applied yet. */
+/** Applies the unapplied entries up to `index`. */
 export function follow(state: State, index: number, ctx: ReplicaCtx): void {
   const { disk, memory } = state
   const isTold = index - memory.machine.applied <= MAX_TOLD
@@ -62,9 +65,12 @@ function followEntry(state: State, entry: Entry, index: number, isTold: boolean,
   answerWriter(state, entry, index, ctx)
 }
 
-// Answers.
+// Replies.
 
-/** The primary answers who waits with it; the tail of a chain answers for the head. */
+/**
+ * Replies to the client of an applied write. A primary replies to its waiting clients; in a chain, the tail replies on
+ * behalf of the head.
+ */
 function answerWriter(state: State, entry: Entry, index: number, ctx: ReplicaCtx): void {
   const { memory, disk } = state
   const isMine = (one: { readonly clientId: string; readonly sequenceNum: number }) =>
@@ -76,7 +82,7 @@ function answerWriter(state: State, entry: Entry, index: number, ctx: ReplicaCtx
   if (isOwed && isReader(state, ctx.id)) answerWrite(state, entry.client, entry, index, ctx)
 }
 
-/** A client is told OK only by one who may speak for all. Without that it must ask again. */
+/** Acknowledges a write only if this replica may act for the group. Otherwise the client has to retry. */
 export function answerWrite(state: State, to: NodeId, write: WriteId, index: number, ctx: ReplicaCtx): void {
   if (!mayAct(state, ctx)) return ctx.note('mayNotAnswer', to, write.sequenceNum)
   ctx.note('answered', to, write.sequenceNum)
@@ -88,7 +94,7 @@ interface WriteId {
   readonly sequenceNum: number
 }
 
-/** An answer in the name of all. */
+/** Sends an authoritative reply on behalf of the group. */
 export function answer(
   state: State,
   to: NodeId,
@@ -104,7 +110,7 @@ export function answer(
   ctx.send(to, { type: 'Reply', sequenceNum, status: 'OK', response, version, index, hint: null })
 }
 
-/** An answer from what this replica has, in nobody's name but its own. */
+/** Replies to a read from this replica's local state, which may be stale. */
 export function answerFromHere(
   state: State,
   to: NodeId,
@@ -117,7 +123,7 @@ export function answerFromHere(
   ctx.send(to, { type: 'Reply', sequenceNum, status: 'OK', response: value, version, index, hint: null })
 }
 
-/** What a key holds here, with what this replica wrote alone. */
+/** A key's value and version on this replica, including its isolated writes. */
 export function seenAt({ disk, memory }: Pick<State, 'disk' | 'memory'>, key: string) {
   const cell = cellOf(memory.machine, key)
   let value: Json = cell?.value ?? null
@@ -130,7 +136,7 @@ export function seenAt({ disk, memory }: Pick<State, 'disk' | 'memory'>, key: st
   return { value, version }
 }
 
-/** Reads that waited for this replica to follow the log as far as their client had seen. */
+/** Serves the reads that were waiting for this replica to apply the log up to their session token. */
 function answerReads(state: State, ctx: ReplicaCtx): void {
   const { memory } = state
   const ready = memory.reads.filter(({ seen }) => seen <= memory.machine.applied)

@@ -1,9 +1,10 @@
-// Chain replication, after van Renesse and Schneider, "Chain Replication for Supporting High Throughput and Availability"
-// (OSDI 2004). Updates enter at the head and go down the chain; each server has them on disk before it passes them on,
-// so what a server has, all before it have too (Update Propagation Invariant, §3). What reaches the tail is done: the
-// tail answers the client, and word of it goes up the chain, so that each server knows what need not be sent again.
-// Queries are answered by the tail alone. When a server fails, the master takes it out of the chain: a new head has all
-// that was done, a new tail has more, and in the middle the predecessor sends what the successor lacks.
+// Chain replication, based on van Renesse and Schneider, "Chain Replication for Supporting High Throughput and
+// Availability" (OSDI 2004). Updates enter at the head and flow down the chain. Each server syncs an update to disk
+// before forwarding it, so its predecessors have every update that it has (Update Propagation Invariant, §3). An update
+// commits when it reaches the tail. The tail replies to the client, and its acknowledgement flows back up, so that each
+// server knows what it need not resend. Only the tail serves queries.
+// When a server fails, the master removes it from the chain. A new head has every committed update, and a new tail has
+// at least as many as the old one. If a middle server fails, its predecessor sends what the successor lacks.
 
 import type { NodeId } from '../../../src/kit/index.ts'
 import { commit } from './apply.ts'
@@ -11,8 +12,8 @@ import { acknowledge } from './hops.ts'
 import { configurationOf, durableLength, isReader, type ReplicaCtx, type State } from './state.ts'
 
 /**
- * An entry arrived from the predecessor. The tail, a backup, and whoever had nothing new to pass on, says at once what it
- * has; the others wait for word from the tail.
+ * Acknowledges entries from the predecessor. A tail or backup does so immediately. A middle server waits for the tail's
+ * acknowledgement, unless the message contained nothing new.
  */
 export function tellPredecessor(
   state: State,
@@ -30,7 +31,7 @@ export function tellPredecessor(
   if (!isMiddle || !isNews) acknowledge(state, from, epoch, ctx)
 }
 
-/** Word from the tail: everything up to there is at every server of the chain. */
+/** Handles the tail's acknowledgement, which means that every server in the chain has the entries up to `tailMatch`. */
 export function onTailWord(state: State, tailMatch: number, ctx: ReplicaCtx): void {
   const { memory } = state
   const configuration = configurationOf(state)
@@ -42,7 +43,10 @@ export function onTailWord(state: State, tailMatch: number, ctx: ReplicaCtx): vo
   onChainProgress(state, ctx)
 }
 
-/** What is at the tail is committed, once the chain is confirmed. At the tail itself, what is on its disk. */
+/**
+ * In an active chain, commits the entries that the tail has acknowledged. The tail itself commits the entries on its
+ * disk.
+ */
 export function onChainProgress(state: State, ctx: ReplicaCtx): void {
   const { memory } = state
   if (configurationOf(state)?.shape !== 'chain' || !memory.isActive) return
@@ -54,7 +58,7 @@ export function onChainProgress(state: State, ctx: ReplicaCtx): void {
   commit(state, index, ctx)
 }
 
-/** Of a tail that is not the head too, only what is known to be the head's. */
+/** The length of the log prefix that is known to match the head's log. On the head itself, that is the whole log. */
 function ownLength({ disk, memory }: State, ctx: ReplicaCtx): number {
   return memory.configuration?.members[0] === ctx.id ? disk.log.length : memory.matched
 }

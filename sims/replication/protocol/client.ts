@@ -1,6 +1,6 @@
-// A client. It asks the replica that should know, and follows where it is pointed. Requests carry its name and a serial number, so
-// that a write takes effect once. One that it gave up may still take effect, even if everyone refused it, for the network may
-// have kept a copy.
+// A client. It sends each request to the replica that it expects to serve it, and follows redirects. Requests carry the
+// client's id and a serial number, so that a write takes effect once. An abandoned write may still take effect even if
+// every replica refused it, because a copy may still be in flight.
 
 import {
   type ClientDisk,
@@ -18,36 +18,36 @@ import type { Ctx, Process } from '../system.ts'
 import { shown } from './machine.ts'
 import type { Level, Op, ReplicationMessage, Reply } from './messages.ts'
 
-/** What it was told to do. */
+/** An operation for the client to run. */
 export interface Task {
   readonly op: Op
   readonly key: string
   readonly value: Json
-  /** What the order asks for; null for what the settings say. */
+  /** The consistency level in the order; null to derive it from the settings. */
   readonly level: Level | null
-  /** The replica to ask; null for whoever should know. */
+  /** The replica to contact; null to choose one automatically. */
   readonly to: NodeId | null
 }
 
 export interface ClientMemory extends Requesting<Task> {
-  /** How much the operation under way insists. */
+  /** The consistency level of the current operation. */
   level: Level
-  /** Which write the latest answer showed. */
+  /** The id of the write whose value the latest reply reflected. */
   finishedVersion: string
-  /** Who takes writes and who answers reads, as far as it knows. */
+  /** The replicas that this client believes to serve writes and reads. */
   writer: NodeId
   reader: NodeId
   followed: number
-  /** Someone it asked has refused. */
+  /** True if some replica has refused the current operation. */
   isRefused: boolean
-  /** How far the log had been followed where it was answered: its token. */
+  /** The session token: the highest applied log index in any reply so far. */
   seen: number
 }
 
 type State = NodeState<ClientDisk, ClientMemory>
 type ClientCtx = Ctx<ClientDisk>
 
-/** The result of an operation that was refused, by all who answered at all. */
+/** The recorded result of an operation that a replica refused and none served. */
 export const REFUSED = 'refused'
 
 const requester = new Requester<Task, ClientMemory, ReplicationMessage>({
@@ -120,7 +120,7 @@ function begin(memory: ClientMemory, task: Task, ctx: ClientCtx): Request {
   return { f: task.op, key: task.key, value: task.value, level: memory.level }
 }
 
-/** What the order says; otherwise what the settings make of it. */
+/** The consistency level in the order, or else the one that the settings imply. */
 function levelOf({ op, level }: Task, ctx: ClientCtx): Level {
   const { reads, whenCutOff } = ctx.settings
   if (level !== null && (level !== 'eventual' || op === 'read')) return level
@@ -128,7 +128,7 @@ function levelOf({ op, level }: Task, ctx: ClientCtx): Level {
   return whenCutOff === 'answer' ? 'available' : 'strong'
 }
 
-/** Reads that may be old go to the nearest replica: each client has another one. */
+/** Chooses the first replica to contact. Eventual reads go to a nearby replica, a different one for each client. */
 function guess(memory: ClientMemory, { op }: Task, ctx: ClientCtx): NodeId {
   if (memory.level !== 'eventual') return op === 'read' ? memory.reader : memory.writer
   const replicas = ctx.nearest('replica')
@@ -147,7 +147,7 @@ function onReply({ memory }: State, from: NodeId, m: Reply, ctx: ClientCtx): voi
   if (m.status !== 'OK') return onTurnedAway(memory, from, m, ctx)
   const { op, key, value } = task
   memory.seen = Math.max(memory.seen, m.index)
-  // In a chain the tail answers writes, but the head takes them.
+  // In a chain, the tail replies to writes but the head accepts them, so remember the server that was contacted.
   if (op === 'read' && memory.level !== 'eventual') memory.reader = from
   if (op !== 'read') memory.writer = memory.server
   if (op === 'read' && m.response === null) ctx.note('foundNothing', key, from)
@@ -162,7 +162,10 @@ function onTurnedAway(memory: ClientMemory, from: NodeId, { status, hint }: Repl
   if (waits && isRefused) memory.isRefused = true
 }
 
-/** A read that got no answer had no effect. Of a write nobody knows, also if it was refused: copies may be under way. */
+/**
+ * A read without a reply had no effect. A write's outcome is unknown even if it was refused, because copies may still
+ * be in flight.
+ */
 function giveUp(memory: ClientMemory, { op, key }: Task, ctx: ClientCtx): void {
   const outcome = op === 'read' ? 'fail' : 'unknown'
   ctx.note('gaveUp', op, key, memory.isRefused ? REFUSED : outcome, memory.attempts)

@@ -1,6 +1,6 @@
-// What becomes of a key that was written on both sides of a cut. Pure: the rule, what stands in the log, and what a
-// replica wrote alone. The three ways are those people choose between: the later clock (Thomas's rule, RFC 677, 1975),
-// both (Dynamo, SOSP 2007, §4.4), or what the application makes of them (its shopping cart).
+// Pure functions that resolve a key written on both sides of a partition, given the policy, the log and a replica's
+// isolated writes. The policies are last write wins (Thomas's rule, RFC 677, 1975), keeping both values as siblings
+// (Dynamo, SOSP 2007, §4.4), and an application-level merge (Dynamo's shopping cart).
 
 import type { Json } from '../../../src/kit/index.ts'
 import type { ReplicationSettings } from '../settings.ts'
@@ -8,21 +8,23 @@ import { type Entry, idOf } from './log.ts'
 import { isSiblings } from './machine.ts'
 import type { HandedWrite } from './messages.ts'
 
-/** What the log says of a key since the one who was cut off last heard of it. */
+/** The log's side of a conflict: the writes to a key that the partitioned replica had not seen. */
 export interface Theirs {
   readonly value: Json
   readonly stampUs: number
-  /** Writes whose effect is in it and would be gone without it. */
+  /** The writes that make up `value`, and that are lost if it is discarded. */
   readonly ids: readonly string[]
 }
 
 export interface Resolution {
   readonly value: Json
-  /** Writes whose effect is gone. */
+  /** The ids of the writes that the resolution discards. */
   readonly drops: readonly string[]
 }
 
-/** Writes of a key after an index by anybody else; null if there are none: then there is no conflict. */
+/**
+ * The writes to the key by others after index `mine.after`. Null if there are none, in which case there is no conflict.
+ */
 export function theirsIn(
   log: readonly Entry[],
   value: Json,
@@ -50,8 +52,8 @@ export function resolve(
 }
 
 /**
- * Clocks decide, right or wrong, and the log wins a tie. A write can be on both sides, if it was logged just before the
- * lease ran out or was retried. It does not lose to itself.
+ * Last write wins by wall clock, even if the clocks are wrong; the log wins a tie. A write can be on both sides if it
+ * was logged just before the lease expired or was retried. Such a write is not counted as dropped.
  */
 function laterOf(mine: HandedWrite, theirs: Theirs): Resolution {
   if (mine.stampUs > theirs.stampUs)

@@ -1,9 +1,9 @@
-// Who is to be the next primary, and with whom. Pure: from the configuration that counts, what each fenced replica said it
-// has, and the rule.
+// Chooses the next primary and its group. These are pure functions of the active configuration, the logs that the
+// fenced replicas reported, and the failover rule.
 //
-// A write that was acknowledged is on its primary and `acks` more of n members. So among any n - acks members there is one
-// that has it, and of fenced members the one whose log goes furthest has every such write: its last entry is of the
-// highest epoch, and of an epoch there is one writer. Fewer answers prove nothing, unless one is the primary's.
+// An acknowledged write is on the primary and on `acks` more of the n members, so any n - acks members include one that
+// has it. Among those, the most up-to-date log has every acknowledged write: its last entry has the highest epoch, and
+// each epoch has a single writer. Fewer replies prove nothing, unless one is from the primary.
 
 import type { NodeId } from '../../../src/kit/index.ts'
 import type { ReplicationSettings } from '../settings.ts'
@@ -17,24 +17,30 @@ export interface FencedLog extends LogEnd {
 
 export type Fenced = Readonly<Record<NodeId, FencedLog>>
 
-/** Members of the configuration that must have answered the fence. */
+/** The number of members that must reply to the fence before a primary can be chosen safely. */
 export function answersNeeded({ members, acks }: Configuration): number {
   return acks === 0 ? 1 : Math.max(1, members.length - acks)
 }
 
-/** Fenced members of the configuration, in the order in which they answered. */
+/** The members of the configuration that replied to the fence, in order of reply. */
 export function fencedMembers({ members }: Configuration, fenced: Fenced): readonly NodeId[] {
   return Object.keys(fenced).filter((id) => members.includes(id))
 }
 
-/** A wiped member's answer proves nothing. Once every member has answered, though, waiting cannot find a better log. */
+/**
+ * Counts the members' replies to the fence. A member with a wiped disk counts only once every member has replied,
+ * because waiting cannot then find a better log.
+ */
 export function countAnswers(base: Configuration, fenced: Fenced): number {
   const answered = fencedMembers(base, fenced)
   if (answered.length === base.members.length) return answered.length
   return answered.filter((id) => !fenced[id]!.isWiped).length
 }
 
-/** A wiped member is a candidate only if it has since copied more than every intact member has. */
+/**
+ * The fenced members that may become primary. A wiped member is eligible only if its log is now ahead of every intact
+ * member's.
+ */
 export function candidates(base: Configuration, fenced: Fenced): readonly NodeId[] {
   const answered = fencedMembers(base, fenced)
   const intact = answered.filter((id) => !fenced[id]!.isWiped)
@@ -43,7 +49,10 @@ export function candidates(base: Configuration, fenced: Fenced): readonly NodeId
   )
 }
 
-/** The primary stores every write before acknowledging it, so with its disk intact it only needs enough backups. */
+/**
+ * Whether the current primary can stay. It stores every write before acknowledging it, so if its disk is intact it only
+ * needs enough backups.
+ */
 export function canKeepPrimary(base: Configuration, fenced: Fenced): boolean {
   const primary = base.members[0]!
   const hasItsDisk = !fenced[primary]?.isWiped && (fenced[primary]?.verifiedEpoch ?? -1) >= base.epoch
@@ -56,13 +65,16 @@ export function canKeepPrimary(base: Configuration, fenced: Fenced): boolean {
 
 export interface Choice {
   readonly rule: ReplicationSettings['failover']
-  /** Whom a person wants; null for nobody. */
+  /** The replica that the operator asked to promote, or null. */
   readonly wanted: NodeId | null
-  /** Which rule is left out, if one is: the one with least is taken, or the first to answer. */
+  /**
+   * The rule that is deliberately broken, if any. 'most' promotes the replica that is furthest behind; 'enough'
+   * promotes the first to reply.
+   */
   readonly leftOut: 'most' | 'enough' | null
 }
 
-/** The next primary; null while there is nobody to take. */
+/** Returns the next primary, or null if none can be chosen yet. */
 export function nextPrimary(base: Configuration, fenced: Fenced, choice: Choice): NodeId | null {
   const { rule, wanted, leftOut } = choice
   const able = candidates(base, fenced)
@@ -71,7 +83,7 @@ export function nextPrimary(base: Configuration, fenced: Fenced, choice: Choice)
   const old = base.members[0]!
   if (leftOut === 'enough') return Object.keys(fenced)[0] ?? null
   if (leftOut === 'most') return furthest(Object.keys(fenced), fenced, -1)
-  // Who wrote the log has all of it, whatever the rule.
+  // Under every rule, prefer the old primary if no other log is ahead of its own.
   if (isAble(old) && isBest(old, able, fenced)) return old
   if (rule === 'byHand') return null
   if (rule === 'fastest') return able[0] ?? null
@@ -86,7 +98,7 @@ function isBest(id: NodeId, able: readonly NodeId[], fenced: Fenced): boolean {
   return able.every((other) => compareLogs(fenced[id]!, fenced[other]!) >= 0)
 }
 
-/** The one with most, or least; of equals the first of the list. */
+/** The replica with the most (sign 1) or least (sign -1) up-to-date log. Ties go to the first in the list. */
 function furthest(able: readonly NodeId[], fenced: Fenced, sign: 1 | -1): NodeId | null {
   return able.reduce<NodeId | null>(
     (best, id) => (best === null || sign * compareLogs(fenced[id]!, fenced[best]!) > 0 ? id : best),
@@ -94,7 +106,10 @@ function furthest(able: readonly NodeId[], fenced: Fenced, sign: 1 | -1): NodeId
   )
 }
 
-/** The primary first, then the others in the order they had, then whoever joins. */
+/**
+ * The members of the next configuration: the primary, the remaining members in their old order, then the joining
+ * replicas.
+ */
 export function nextMembers(
   base: Configuration,
   primary: NodeId,

@@ -1,4 +1,5 @@
-// What a replica keeps of each that it sends to, the messages that go from one to the next, and their acknowledgements.
+// Log shipping between replicas: each follower's replication progress (a `Hop`), Append messages and their
+// acknowledgements.
 
 import type { NodeId } from '../../../src/kit/index.ts'
 import { entriesAfter, epochAt } from './log.ts'
@@ -13,16 +14,21 @@ import {
   targetsOf,
 } from './state.ts'
 
-/** An event changes a log at most this far from its end; observers rely on it. */
+/**
+ * Maximum entries per Append. The observers rely on one event changing at most this many entries at the end of a log.
+ */
 export const MAX_ENTRIES = 64
 
-/** Entries that may be sent: all of the first's that are old enough, and of others what is known to be the first's. */
+/**
+ * The highest index that may be sent. The primary may send entries whose replication delay has passed; other replicas
+ * only entries known to match the primary's log.
+ */
 export function sendable(state: State, ctx: ReplicaCtx): number {
   const { disk, memory } = state
   return Math.min(disk.log.length, isFirst(state, ctx.id) ? memory.shippable : memory.matched)
 }
 
-/** What the others were not sent yet goes to them; to whom nothing was sent in this epoch, a first question. */
+/** Sends unsent entries to each follower, and an initial probe to followers not yet contacted in this epoch. */
 export function sendNews(state: State, ctx: ReplicaCtx): void {
   if (!isVerified(state, ctx)) return
   persist(state, ctx)
@@ -32,15 +38,15 @@ export function sendNews(state: State, ctx: ReplicaCtx): void {
   }
 }
 
-/** Every heartbeat: what was sent and not acknowledged is sent again, and what is committed is told. */
+/** Called on every heartbeat. Resends unacknowledged entries and propagates the commit index. */
 export function sendAgain(state: State, ctx: ReplicaCtx): void {
   if (!isVerified(state, ctx)) return
   for (const to of targetsOf(state, ctx)) if (isOwed(state, to, ctx)) sendTo(state, to, ctx)
 }
 
 /**
- * It lacks entries, or has not said that it has them, or that the tail has; or it does not know what is committed. Whoever
- * is no member is asked every time, for it may have restarted.
+ * True if the follower has unacknowledged entries or an old commit index, or if the tail of the chain is behind. Always
+ * true for a non-member, which may have restarted.
  */
 function isOwed(state: State, to: NodeId, ctx: ReplicaCtx): boolean {
   const { hops, commitIndex, configuration, tailMatch } = state.memory
@@ -51,7 +57,7 @@ function isOwed(state: State, to: NodeId, ctx: ReplicaCtx): boolean {
   return configuration.shape === 'chain' && tailMatch < length
 }
 
-/** A log of which nobody knows yet whether it is that of this epoch is sent to nobody. */
+/** Whether this replica's log has been checked against the primary's in this epoch. An unchecked log is never sent. */
 function isVerified(state: State, ctx: ReplicaCtx): boolean {
   return isFirst(state, ctx.id) || state.memory.matched >= 0
 }
@@ -77,14 +83,14 @@ export function sendTo(state: State, to: NodeId, ctx: ReplicaCtx): void {
   })
 }
 
-/** It begins with the guess that the other has everything. */
+/** Returns the follower's progress record. A new record assumes that the follower is up to date. */
 function hopTo(state: State, to: NodeId, ctx: ReplicaCtx): Hop {
   const length = sendable(state, ctx)
   state.memory.hops[to] ??= { next: length + 1, match: 0, sent: length, committed: 0, heardUs: ctx.now() }
   return state.memory.hops[to]
 }
 
-/** Members that were sent something and have not answered for two leases. */
+/** The members that have unacknowledged entries and have not replied for two lease periods. */
 export function missing(state: State, ctx: ReplicaCtx): readonly NodeId[] {
   const configuration = configurationOf(state)
   if (configuration === null) return []
@@ -95,21 +101,24 @@ export function missing(state: State, ctx: ReplicaCtx): readonly NodeId[] {
   })
 }
 
-/** To the sender's own epoch. Leaves when what it speaks of is on disk. */
+/** Acknowledges an Append in its sender's epoch. The reply is sent once the acknowledged entries are on disk. */
 export function acknowledge(state: State, to: NodeId, epoch: number, ctx: ReplicaCtx): void {
   const { tailMatch, commitIndex, matched } = state.memory
   persist(state, ctx)
   ctx.send(to, { type: 'Appended', epoch, success: true, match: matched, tailMatch, commitIndex })
 }
 
-/** `match`: from where the sender should try next. */
+/** Rejects an Append. The sender should retry with the entries after index `match`. */
 export function refuse(state: State, to: NodeId, match: number, ctx: ReplicaCtx): void {
   const { tailMatch, commitIndex } = state.memory
   persist(state, ctx)
   ctx.send(to, { type: 'Appended', epoch: state.disk.epoch, success: false, match, tailMatch, commitIndex })
 }
 
-/** What was sent may be lost: the next try begins after this entry. */
+/**
+ * Rewinds the follower's progress so that the next Append starts after `index`. Entries already sent may have been
+ * lost.
+ */
 export function tryAfter(hop: Hop, index: number): void {
   hop.next = index + 1
   hop.match = Math.min(hop.match, index)

@@ -1,27 +1,32 @@
-// The log that replicas share: its entries, and what it can be asked. It counts from 1; only this file knows that the
-// array counts from 0.
+// The replicated log: entries and accessors. Log indexes start at 1, and this file converts them to array indexes.
 
 import type { Json, NodeId } from '../../../src/kit/index.ts'
 
-/** A write, and the epoch in which it was taken. Frozen. */
+/** A write, with the epoch in which it was accepted. Frozen. */
 export interface Entry {
   readonly epoch: number
   readonly op: 'write' | 'append' | 'wipe' | 'snapshot' | 'restore' | 'resolve'
   readonly key: string
   readonly value: Json
-  /** The client's name and its number for this write; for what a replica wrote alone, the replica's. */
+  /**
+   * With `sequenceNum`, identifies the write. For a write that a replica accepted while isolated, this is the replica's
+   * id.
+   */
   readonly clientId: string
   readonly sequenceNum: number
-  /** The node that waits for the answer; the tail of a chain tells it. Empty for none. */
+  /** The node waiting for the reply, so that the tail of a chain can send it. Empty if there is none. */
   readonly client: NodeId
-  /** When it was taken, by the wall clock of who took it. */
+  /** When the write was accepted, by the accepting replica's wall clock. */
   readonly stampUs: number
-  /** resolve: ids of the writes that it takes in, and of those whose effect it drops. */
+  /**
+   * For `resolve` entries: the ids of the writes that are merged in (`takes`) and of those that are discarded
+   * (`drops`).
+   */
   readonly takes?: readonly string[]
   readonly drops?: readonly string[]
 }
 
-/** "c1#3": names a write wherever it turns up. */
+/** The unique id of a write, such as "c1#3". */
 export function idOf({
   clientId,
   sequenceNum,
@@ -36,7 +41,7 @@ export function entryAt(log: readonly Entry[], index: number): Entry {
   return log[index - 1]!
 }
 
-/** Epoch of the entry at an index; 0 before the first and after the last. */
+/** The epoch of the entry at `index`, or 0 if the index is out of range. */
 export function epochAt(log: readonly Entry[], index: number): number {
   return index < 1 || index > log.length ? 0 : log[index - 1]!.epoch
 }
@@ -53,8 +58,8 @@ export function entriesAfter(log: readonly Entry[], index: number, most: number)
 const NONE: readonly Entry[] = Object.freeze([])
 
 /**
- * Whether one log has everything that another may have acknowledged: of two logs the one whose last entry is of the
- * higher epoch, and of two with the same epoch the longer one, for an epoch has one writer.
+ * Positive if log `a` is more up to date than `b`. Compares the epochs of the last entries, then the lengths, which is
+ * valid because each epoch has a single writer.
  */
 export function compareLogs(a: LogEnd, b: LogEnd): number {
   return a.lastEpoch - b.lastEpoch || a.length - b.length

@@ -1,28 +1,28 @@
-// What a log amounts to: keys with their values, and for each client the last of its writes that took effect. Replicas
-// that followed the same log hold the same machine.
+// The state machine: a key-value store plus each client's last applied write. Replicas that apply the same log reach
+// the same state.
 
 import type { Json, Scalar } from '../../../src/kit/index.ts'
 import { type Entry, idOf } from './log.ts'
 
-/** The value of a key, and the write it is from. Frozen. */
+/** The value of a key, and the write that produced it. Frozen. */
 export interface Cell {
   readonly value: Json
   readonly id: string
   readonly index: number
 }
 
-/** The last write of a client that took effect, and where it stands. */
+/** The sequence number and log index of a client's last applied write. */
 export interface Session {
   readonly sequenceNum: number
   readonly index: number
 }
 
 export interface Machine {
-  /** Entries followed so far. */
+  /** The number of log entries applied so far. */
   applied: number
   cells: Record<string, Cell>
   sessions: Record<string, Session>
-  /** What all keys held when a snapshot was last taken. Frozen. */
+  /** The values of all keys at the last snapshot. Frozen. */
   snapshot: Readonly<Record<string, Json>>
 }
 
@@ -34,20 +34,20 @@ export function cellOf(machine: Machine, key: string): Cell | null {
   return Object.hasOwn(machine.cells, key) ? machine.cells[key]! : null
 }
 
-/** A copy of a write that took effect must not take effect again, however often it was sent. */
+/** Whether this write has already been applied. Used to deduplicate retries. */
 export function isExecuted(machine: Machine, clientId: string, sequenceNum: number): boolean {
   const session = machine.sessions[clientId]
   return session !== undefined && sequenceNum <= session.sequenceNum
 }
 
-/** A value of one's own: state must not share what may still be changed, or is only lent. */
+/** A frozen deep copy, so that node state never shares a mutable or borrowed object. */
 export function ownCopy(value: Json): Json {
   if (typeof value !== 'object' || value === null) return value
   if (Array.isArray(value)) return Object.freeze(value.map(ownCopy)) as Json
   return Object.freeze(Object.fromEntries(Object.entries(value).map(([key, part]) => [key, ownCopy(part)])))
 }
 
-/** Follows the next entry of the log. */
+/** Applies the next log entry. */
 export function execute(machine: Machine, entry: Entry, index: number): void {
   const id = idOf(entry)
   machine.applied = index
@@ -62,7 +62,9 @@ function effect(machine: Machine, { op, key, value }: Entry): Json {
   return op === 'append' ? added(cellOf(machine, key)?.value ?? null, value) : value
 }
 
-/** A list with one more item; what was no list becomes the first item of one. */
+/**
+ * Returns the list `old` with `item` appended. null counts as an empty list, and any other non-list as a list of one.
+ */
 export function added(old: Json, item: Json): Json {
   const before = old === null ? [] : Array.isArray(old) ? old : [old]
   return ownCopy([...before, item])
@@ -79,7 +81,7 @@ export function valuesOf(machine: Machine): Record<string, Json> {
   return Object.fromEntries(Object.entries(machine.cells).map(([key, { value }]) => [key, ownCopy(value)]))
 }
 
-/** Two values for one key, after a conflict that nobody decided. */
+/** Conflicting values of one key, left for the client to resolve. */
 export interface Siblings {
   readonly either: readonly Json[]
 }
@@ -88,7 +90,7 @@ export function isSiblings(value: Json): value is Json & Siblings {
   return typeof value === 'object' && value !== null && !Array.isArray(value) && 'either' in value
 }
 
-/** Values as notes and pictures have them: "7", "[tea milk]", "7 or 9". */
+/** Formats a value for notes and pictures: "7", "[tea milk]", "7 or 9". */
 export function shown(value: Json): Scalar {
   if (Array.isArray(value)) return `[${value.map((item) => shown(item)).join(' ')}]`
   if (isSiblings(value)) return value.either.map((one) => shown(one)).join(' or ')

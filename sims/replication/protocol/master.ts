@@ -1,10 +1,10 @@
-// The master: it hears from every replica, decides which of them are the configuration and which is the primary, and
-// gives leases. It is one process with a disk, as in the papers ("we assume a single master that never fails"; a real one
-// is replicated). Here it may crash like any other: what it decided is on its disk before it tells anyone.
+// The master (failover manager) receives replica heartbeats, chooses the members and the primary, and grants leases. It
+// is one process with a disk, as in the papers ("we assume a single master that never fails"; a real one is
+// replicated). Here it can crash, so it persists each decision before announcing it.
 //
-// To change anything it begins a new epoch: it fences all replicas, waits until enough of them have promised and the
-// leases of the rest have run out, chooses, and announces a configuration. That one is pending until its first member says
-// that enough of the others have everything; till then the old configuration is still the one whose members are asked.
+// Every change starts a new epoch. The master fences all replicas, waits until enough have replied and the leases of
+// the rest have expired, and announces a new configuration. That configuration is pending until its primary reports
+// that enough members have caught up. Until then, fence replies are still counted against the old configuration.
 
 import type { NodeId, NodeState } from '../../../src/kit/index.ts'
 import { acksFor } from '../settings.ts'
@@ -22,21 +22,24 @@ import {
 import type { Configuration, Report, View } from './messages.ts'
 
 export interface MasterDisk {
-  /** The highest epoch it ever began. */
+  /** The highest epoch that the master has started. */
   readonly epoch: number
-  /** The configuration that counts: what was acknowledged, was so by its rules. null before the first. */
+  /** The active configuration, under whose rules writes were acknowledged. null before the first. */
   readonly base: Configuration | null
-  /** Announced, but its members may not have everything yet. */
+  /** A configuration that has been announced but whose members may not have caught up yet. */
   readonly pending: Configuration | null
-  /** It lost the configuration. Any replica may hold the only copy of a write, so all of them must answer the fence. */
+  /**
+   * The master lost its configuration. Any replica may hold the only copy of a write, so all of them must reply to the
+   * fence.
+   */
   readonly isRecovering?: boolean
 }
 
-/** Changing the configuration: the fence of its disk's epoch is out. */
+/** A configuration change in progress. The fence for `disk.epoch` has been sent. */
 export interface Change {
   readonly why: string
   readonly sinceUs: number
-  /** What those who promised said they have, in the order of their answers. */
+  /** The log that each fenced replica reported, in order of reply. */
   readonly fenced: Record<NodeId, FencedLog>
   readonly joining: readonly NodeId[]
   readonly leaving: readonly NodeId[]
@@ -44,10 +47,10 @@ export interface Change {
 
 export interface MasterMemory {
   change: Change | null
-  /** When it last heard each replica, and until when their leases run, on its own clock. */
+  /** By replica, on the master's clock: when its last report arrived, and when its lease expires. */
   heardUs: Record<NodeId, number>
   leaseUntilUs: Record<NodeId, number>
-  /** What each reported last. */
+  /** Each replica's latest report. */
   reports: Record<NodeId, Pick<Report, 'epoch' | 'length' | 'matched'>>
   pendingSinceUs: number
   /** How many configurations were not ready in time, and the size of the largest. */
@@ -55,14 +58,14 @@ export interface MasterMemory {
   timedOutSize: number
   /** Members reported unreachable during the retries. */
   unreachable: readonly NodeId[]
-  /** Whom a person wants to be primary; null for nobody. */
+  /** The replica that the operator asked to promote, or null. */
   wanted: NodeId | null
 }
 
 type State = NodeState<MasterDisk, MasterMemory>
 type MasterCtx = Ctx<MasterDisk>
 
-/** Clocks may run this much apart: a lease is over for the one who gave it only so much later. */
+/** Safety factor for clock drift: the master treats a lease as lasting this many times its nominal duration. */
 const CAUTION = 1.25
 /** The deadline for a pending configuration grows to at most 64 times its initial value. */
 const MAX_DOUBLINGS = 6
@@ -72,7 +75,7 @@ export const master: Process<MasterDisk, MasterMemory> = {
 
   format: (isRecovering) => ({ epoch: 0, base: null, pending: null, ...(isRecovering && { isRecovering }) }),
 
-  /** It has forgotten whom it gave leases, so it takes it that it gave them to all a moment ago. */
+  /** Leases are not persisted, so after a restart the master assumes that it has just granted one to every replica. */
   boot(disk, ctx) {
     const nowUs = ctx.now()
     const replicas = ctx.group('replica')
@@ -109,19 +112,21 @@ export function cautious(us: number): number {
   return Math.ceil(us * CAUTION)
 }
 
-/** What it works with now: the announced one, if there is one. */
+/** The pending configuration if there is one, otherwise the active one. */
 export function currentOf({ base, pending }: MasterDisk): Configuration | null {
   return pending ?? base
 }
 
-/** The one whose members are asked; before the first, all replicas, which have nothing. */
+/**
+ * The configuration against which fence replies are counted. Before the first one exists, it consists of all replicas.
+ */
 function baseOf({ base }: MasterDisk, ctx: MasterCtx): Configuration {
   if (base !== null) return base
   const members = ctx.group('replica')
   return { epoch: 0, members, shape: 'star', acks: members.length - 1, leaseUs: ctx.settings.leaseUs }
 }
 
-// Watching.
+// Monitoring.
 
 function onTick(state: State, ctx: MasterCtx): void {
   ctx.setTimer('tick', ctx.settings.heartbeatUs)
@@ -135,7 +140,7 @@ function onTick(state: State, ctx: MasterCtx): void {
   watch(state, current, ctx)
 }
 
-/** What would make it change the configuration. */
+/** Starts a configuration change if one is needed. */
 function watch(state: State, current: Configuration, ctx: MasterCtx): void {
   const { disk } = state
   if (current.epoch < disk.epoch) return beginChange(state, 'interrupted', ctx)
@@ -172,7 +177,10 @@ function isSilent({ memory }: State, id: NodeId, { leaseUs }: Configuration, ctx
   return ctx.now() - (memory.heardUs[id] ?? 0) > cautious(leaseUs)
 }
 
-/** A fence that not enough can answer would stop a primary that still gets its acknowledgements. */
+/**
+ * Whether the group can be reconfigured without the silent members. A fence that too few can reply to would stop a
+ * primary that still gets enough acknowledgements.
+ */
 function canDoWithout(state: State, silent: readonly NodeId[], ctx: MasterCtx): boolean {
   const base = baseOf(state.disk, ctx)
   const left = base.members.filter((id) => !silent.includes(id)).length
@@ -183,7 +191,7 @@ function acksOf(members: number, ctx: MasterCtx): number {
   return acksFor(ctx.settings, members, ctx.group('replica').length)
 }
 
-/** A setting was changed that is part of the configuration. */
+/** Whether the settings have changed in a way that needs a new configuration. */
 function isOutdated({ shape, acks, leaseUs, members }: Configuration, ctx: MasterCtx): boolean {
   const { settings } = ctx
   return shape !== shapeOf(ctx) || acks !== acksOf(members.length, ctx) || leaseUs !== settings.leaseUs
@@ -193,7 +201,7 @@ function shapeOf(ctx: MasterCtx): Configuration['shape'] {
   return ctx.settings.protocol === 'chain' ? 'chain' : 'star'
 }
 
-/** Replicas outside that report, of this epoch, all that the primary reported. */
+/** The live non-members that have caught up with the primary's reported log in this epoch. */
 function caughtUp(state: State, current: Configuration, ctx: MasterCtx): readonly NodeId[] {
   const { members, epoch } = current
   const { reports } = state.memory
@@ -230,7 +238,10 @@ function onReport(state: State, from: NodeId, m: Report, ctx: MasterCtx): void {
   ctx.send(from, viewFor(state, current, m.sentUs, ctx))
 }
 
-/** The replica may have its epoch from before the master's disk lost data. No epoch may be used twice. */
+/**
+ * Whether the report carries an epoch that may date from before the master's disk lost data. No epoch may be used
+ * twice.
+ */
 function revealsLostEpoch({ disk, memory }: State, from: NodeId, m: Report): boolean {
   if (m.epoch !== disk.epoch) return m.epoch > disk.epoch
   if (!disk.isRecovering || memory.change === null) return false
@@ -245,7 +256,7 @@ function recoverAbove(state: State, epoch: number, ctx: MasterCtx): void {
   beginChange(state, 'recovering', ctx)
 }
 
-/** Members that the others cannot reach though the master can: the rest go on without them. */
+/** Starts removing members that the master can reach but the reporting replica cannot. */
 function leaveOut(state: State, from: NodeId, leaving: readonly NodeId[], ctx: MasterCtx): void {
   ctx.note('unreachable', from, leaving.join(' '))
   beginChange(state, 'unreachable', ctx, { leaving, about: leaving[0]! })
@@ -257,7 +268,7 @@ function viewFor(state: State, current: Configuration, sentUs: number, ctx: Mast
   return { type: 'View', ...current, isActive, spares, sentUs }
 }
 
-/** From now on this is the configuration whose members are asked. */
+/** Makes the pending configuration the active one and announces it. */
 function countFromNow(state: State, pending: Configuration, ctx: MasterCtx): void {
   ctx.write('base', pending)
   if (state.disk.isRecovering) ctx.write('isRecovering', false)
@@ -272,12 +283,12 @@ function announce(state: State, current: Configuration, ctx: MasterCtx): void {
   for (const id of ctx.group('replica')) ctx.send(id, viewFor(state, current, -1, ctx))
 }
 
-// Changing.
+// Reconfiguration.
 
 interface Occasion {
   readonly joining?: readonly NodeId[]
   readonly leaving?: readonly NodeId[]
-  /** The replica that it is about. */
+  /** The replica that triggered the change. */
   readonly about?: NodeId
 }
 
@@ -296,7 +307,10 @@ function fenceOthers({ disk, memory }: State, ctx: MasterCtx): void {
     if (memory.change?.fenced[id] === undefined) ctx.send(id, { type: 'Fence', epoch: disk.epoch })
 }
 
-/** A report that comes after the fence of this epoch is a promise; one from before is fenced at the next tick. */
+/**
+ * Records a report in the current epoch as the reply to the fence. A replica that reports an older epoch is fenced
+ * again at the next tick.
+ */
 function onPromised(state: State, from: NodeId, m: Report, ctx: MasterCtx): void {
   const { change } = state.memory
   if (change === null || m.epoch !== state.disk.epoch || change.fenced[from] !== undefined) return
@@ -314,7 +328,9 @@ function onPromote(state: State, from: NodeId, ctx: MasterCtx): void {
   if (!isPrimary) beginChange(state, 'byHand', ctx, { about: from })
 }
 
-/** Announces the next configuration, if it is time; says what it waits for, if it is not. */
+/**
+ * Announces the next configuration if it can be chosen now. Otherwise records a note of what the master is waiting for.
+ */
 function decide(state: State, ctx: MasterCtx): void {
   const { disk, memory } = state
   const { change } = memory
@@ -356,10 +372,13 @@ function appoint(state: State, next: Configuration, ctx: MasterCtx): void {
   announce(state, pending, ctx)
 }
 
-/** How long it waits for more answers than it needs. */
+/**
+ * How long the master waits for further fence replies beyond the required number, measured from the start of the
+ * change.
+ */
 const GATHER_US = 100_000
 
-/** What stands in the way of a decision; null for nothing. */
+/** The reason why the next configuration cannot be chosen yet, or null if it can. */
 function obstacleTo(state: State, base: Configuration, change: Change, ctx: MasterCtx): Reason | null {
   const { failover } = ctx.settings
   const answered = countAnswers(base, change.fenced)
@@ -377,7 +396,7 @@ function obstacleTo(state: State, base: Configuration, change: Change, ctx: Mast
   return isGathering && base.members.some(isAwaited) ? 'more' : null
 }
 
-/** Until nobody who did not promise can believe that he may act. */
+/** The time until the leases of all unfenced replicas have expired. */
 function leaseLeftUs({ memory }: State, change: Change, ctx: MasterCtx): number {
   if (ctx.broken.noFencing === true) return 0
   const others = ctx.group('replica').filter((id) => change.fenced[id] === undefined)

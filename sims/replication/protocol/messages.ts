@@ -1,76 +1,81 @@
-// What replicas, their master and the clients say to each other. What is between replicas carries the epoch of its
-// sender; `index/epoch` pairs are printed in that order everywhere.
+// Messages between replicas, the master and clients. Replication messages carry the sender's epoch. `index/epoch` pairs
+// are always printed in that order.
 
 import type { Json, NodeId } from '../../../src/kit/index.ts'
 import type { Entry } from './log.ts'
 
-/** How replicas work together in one epoch. Frozen. */
+/** The membership and replication rules of one epoch. Frozen. */
 export interface Configuration {
   readonly epoch: number
   /** The primary first, or the chain from head to tail. */
   readonly members: readonly NodeId[]
   readonly shape: 'star' | 'chain'
-  /** Members besides the one that took it that must have a write on disk before its client is told. */
+  /** How many members besides the primary must have a write on disk before it is acknowledged to the client. */
   readonly acks: number
   readonly leaseUs: number
 }
 
 // Between the master and the replicas.
 
-/** "I am here, and this is what I have." Sent every heartbeat, and in answer to a fence. */
+/** A replica's status. Sent on every heartbeat and in reply to a fence. */
 export interface Report {
   readonly type: 'Report'
-  /** The highest epoch it has promised to obey; it accepts nothing from lower ones. */
+  /** The highest epoch that the replica has accepted. It rejects messages from lower epochs. */
   readonly epoch: number
-  /** Its log on disk: how many entries, and the epoch of the last. */
+  /** The length of the replica's log on disk. `lastEpoch` is the epoch of the last entry. */
   readonly length: number
   readonly lastEpoch: number
-  /** Up to where its log was found to be that of this epoch; -1 if nobody looked yet. */
+  /**
+   * The index up to which the replica's log is known to match the primary's in this epoch, or -1 if not yet checked.
+   */
   readonly matched: number
-  /** As the first of its configuration: enough members have everything that it began with. */
+  /** Primary only: enough members have all the entries that the primary had at the start of the epoch. */
   readonly isReady: boolean
-  /** As the first of its configuration: it restarted, and must not go on in this epoch. */
+  /** Primary only: the replica has restarted and must not continue in this epoch. */
   readonly cannotLead: boolean
-  /** Members that it has sent something and that have not answered for long; ids with blanks between. */
+  /** Space-separated ids of the members whose acknowledgements are overdue. */
   readonly missing: string
   /** While fenced: the last epoch whose log this disk held. A wiped disk reports 0. */
   readonly $meta?: { readonly verifiedEpoch: number; readonly isWiped?: boolean }
-  /** When it was sent, on the sender's clock: a lease runs from here. */
+  /** The send time on the sender's clock. The lease is measured from this time. */
   readonly sentUs: number
 }
 
-/** "Obey nobody below this epoch any more, and tell me what you have." */
+/** Tells a replica to reject all epochs below this one and to report its log. */
 export interface Fence {
   readonly type: 'Fence'
   readonly epoch: number
 }
 
-/** The configuration in force, in answer to a report: with it comes a lease. */
+/** The current configuration. When sent in reply to a report, it also grants a lease. */
 export interface View extends Configuration {
   readonly type: 'View'
-  /** The master has noted that enough members have everything: from now on clients may be answered. */
+  /** The master has recorded that enough members have caught up, so clients may be served. */
   readonly isActive: boolean
-  /** Replicas that are no members and want what they lack. */
+  /** Non-member replicas that need to catch up. */
   readonly spares: readonly NodeId[]
-  /** Of the report that this answers; -1 when it answers none, and then it brings no lease. */
+  /** The `sentUs` of the report being replied to. -1 for an unsolicited view, which grants no lease. */
   readonly sentUs: number
 }
 
-/** A person wants this replica to be the primary. */
+/** An operator's request to make the sending replica the primary. */
 export interface Promote {
   readonly type: 'Promote'
 }
 
 // Between replicas.
 
-/** Entries on their way to a backup, or down the chain; without entries it asks where the other stands. */
+/**
+ * Log entries for a backup or for the next replica in the chain. With no entries, it probes the receiver's log
+ * position.
+ */
 export interface Append {
   readonly type: 'Append'
   readonly epoch: number
   readonly prevIndex: number
   readonly prevEpoch: number
   readonly entries: readonly Entry[]
-  /** Length of the sender's log: what a log of an older epoch has beyond it is not part of this one. */
+  /** The length of the primary's log. The receiver's entries from older epochs beyond this index are obsolete. */
   readonly length: number
   readonly commitIndex: number
 }
@@ -79,14 +84,17 @@ export interface Appended {
   readonly type: 'Appended'
   readonly epoch: number
   readonly success: boolean
-  /** Success: the sender's log is the receiver's up to here, on disk. Refusal: it may be, up to here. */
+  /**
+   * On success, the index up to which the replica's log on disk matches. On rejection, the highest index that may
+   * match.
+   */
   readonly match: number
-  /** In a chain: what is at the tail. */
+  /** Chain only: the highest index known to have reached the tail. */
   readonly tailMatch: number
   readonly commitIndex: number
 }
 
-/** What a replica wrote while it was cut off: each key once, as it stands there. */
+/** The writes that a replica accepted while isolated, collapsed to one item per key. */
 export interface Handover {
   readonly type: 'Handover'
   readonly writes: readonly HandedWrite[]
@@ -95,33 +103,33 @@ export interface Handover {
 export interface HandedWrite {
   readonly key: string
   readonly value: Json
-  /** Ids of the writes that are in it, in order. */
+  /** The ids of the writes collapsed into this one, in order. */
   readonly ids: readonly string[]
-  /** All of them add to a list, so none takes the place of another. */
+  /** All of the writes are list appends, so they overwrite nothing. */
   readonly isAddition: boolean
-  /** By the clock of who took it, when the last of them was written. */
+  /** The time of the last write, by the accepting replica's clock. */
   readonly stampUs: number
-  /** Entries up to here were known when the first of them was written. */
+  /** The highest log index that the replica knew of when it accepted the first of the writes. */
   readonly after: number
-  /** Counts what this replica wrote alone; rising within a handover. */
+  /** The replica's sequence number for writes accepted while isolated. Increases within a handover. */
   readonly number: number
 }
 
 export interface HandedOver {
   readonly type: 'HandedOver'
-  /** Everything up to this number is in the log, and acknowledged like any other write. */
+  /** All handed-over writes up to this sequence number are in the log and acknowledged like any other write. */
   readonly upTo: number
 }
 
 // Between clients and replicas.
 
-/** How much an operation insists. */
+/** The consistency level of an operation. */
 export type Level =
-  /** The answer of the one that may act now, or none. */
+  /** Only the replica with current authority may reply. Otherwise the operation fails. */
   | 'strong'
-  /** The same; but who is cut off answers from what it has, and takes writes of its own. */
+  /** Like 'strong', but an isolated replica serves reads from its local state and accepts writes. */
   | 'available'
-  /** Reads only: whoever is asked answers from what it has. */
+  /** Reads only: any replica replies from its local state. */
   | 'eventual'
 
 export interface Request {
@@ -132,7 +140,7 @@ export interface Request {
   readonly key: string
   readonly value: Json
   readonly level: Level
-  /** The index up to which this client has seen; 0 if it does not say. */
+  /** Session token: the highest log index that this client has seen, or 0 if it sends none. */
   readonly seen: number
 }
 
@@ -143,11 +151,11 @@ export interface Reply {
   readonly sequenceNum: number
   readonly status: 'OK' | 'ELSEWHERE' | 'REFUSED'
   readonly response: Json
-  /** Which write the answer shows, or the one it acknowledges; empty for none. */
+  /** The id of the write that was read or acknowledged. Empty if there is none. */
   readonly version: string
-  /** How far the log had been followed. */
+  /** The log index that the reply reflects. */
   readonly index: number
-  /** Who may know better. */
+  /** The replica that the client should try instead, if known. */
   readonly hint: NodeId | null
 }
 

@@ -1,6 +1,7 @@
-// What is the primary's own: when a write counts as done. Alsberg and Day (1976) let the client be told when two hosts
-// have it; here it is none, one, k or all of the backups. With a timeout it falls back to none when they do not answer,
-// and returns when they do, as MySQL's semisynchronous replication does (rpl_semi_sync_source_timeout).
+// The commit rule of primary-backup replication. Alsberg and Day (1976) acknowledge a write once two hosts have it;
+// here the primary waits for none, one, k or all of the backups. With a timeout, it falls back to async when the
+// backups do not reply and resumes waiting once they catch up, like MySQL's semisynchronous replication
+// (rpl_semi_sync_source_timeout).
 
 import { commit } from './apply.ts'
 import {
@@ -12,10 +13,10 @@ import {
   type State,
 } from './state.ts'
 
-/** How long it waits where it should wait for ever, with that rule left out. */
+/** The fallback timeout under the broken rule `fallsBackSilently`, where a correct primary would keep waiting. */
 const IMPATIENCE_US = 60_000
 
-/** A backup has more, or its own disk has. */
+/** Advances the primary's commit index. Called after a backup acknowledges entries or the local disk syncs. */
 export function onBackupProgress(state: State, ctx: ReplicaCtx): void {
   const { memory } = state
   const configuration = configurationOf(state)
@@ -31,7 +32,7 @@ export function onBackupProgress(state: State, ctx: ReplicaCtx): void {
   commit(state, index, ctx)
 }
 
-/** The highest entry that so many backups have; none of them need have the whole log. */
+/** The highest index that at least `backups` backups have stored. */
 export function storedBy(state: State, backups: number, ctx: ReplicaCtx): number {
   if (backups === 0) return state.disk.log.length
   const matches = matchesOf(state, ctx).sort((a, b) => b - a)
@@ -44,14 +45,14 @@ function matchesOf(state: State, ctx: ReplicaCtx): number[] {
   return membersAfter(configuration, ctx.id).map((id) => state.memory.hops[id]?.match ?? 0)
 }
 
-/** Backups that have an entry. */
+/** The number of backups that have the entry at `index`. */
 function copies(state: State, index: number, ctx: ReplicaCtx): number {
   return matchesOf(state, ctx).filter((match) => match >= index).length
 }
 
-// Falling back.
+// Fallback from semi-sync to async.
 
-/** A write was taken: from now on the primary waits for it to be acknowledged. */
+/** Starts the semi-sync timeout when the first pending write is accepted. */
 export function beginPatience(state: State, ctx: ReplicaCtx): void {
   const us = patienceUs(ctx)
   if (us > 0 && state.memory.waiting.length === 1) ctx.setTimer('patience', us)
@@ -62,7 +63,7 @@ function patienceUs(ctx: ReplicaCtx): number {
   return ctx.settings.semiSyncTimeoutUs
 }
 
-/** Nobody acknowledged the oldest write in time: it is answered without. */
+/** Falls back to async replication if the oldest pending write has timed out waiting for backups. */
 export function onPatienceTimer(state: State, ctx: ReplicaCtx): void {
   const { memory } = state
   const oldest = memory.waiting[0]

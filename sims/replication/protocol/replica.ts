@@ -1,30 +1,20 @@
-// A replica: one copy of the data, in primary-backup replication or in a chain. This is where to begin to read.
+// The replica process: one copy of the data, in primary-backup or chain replication. Start reading here.
+// Primary-backup (Alsberg and Day, "A Principle for Resilient Sharing of Distributed Resources", 1976; Budhiraja,
+// Marzullo, Schneider and Toueg, "The Primary-Backup Approach", 1993): one replica accepts all writes, appends them to
+// its log and sends them to the others. The key choice is how many backups must have a write before it is acknowledged.
+// With none, a failover loses the writes that only the primary had. With all, the slowest backup determines latency. A
+// chain (van Renesse and Schneider, OSDI 2004) instead forwards each write from head to tail and replies at the tail.
 //
-// Primary-backup (Alsberg and Day, "A Principle for Resilient Sharing of Distributed Resources", 1976; Budhiraja, Marzullo,
-// Schneider and Toueg, "The Primary-Backup Approach", 1993): one replica takes all writes, puts them into its log and sends
-// them to the others. How many of them must have a write before the client is told OK is the whole question: none, and
-// a failover loses what was only here; all, and the slowest sets the pace. A chain (van Renesse and Schneider, OSDI 2004)
-// sends each write from head to tail instead, and answers at the tail.
+// A master, which is not replicated here, chooses the primary, as in both papers and most real systems. It detects
+// failures only by missing heartbeats, so it cannot tell a dead replica from a slow, paused or partitioned one. Every
+// configuration therefore has an epoch, and the master fences the old epoch before starting a new one: replicas agree
+// to reject lower epochs and report their logs. Enough of them must reply to cover every acknowledged write, and the
+// leases of the rest must have expired. The master then promotes the most up-to-date replica, which brings the others
+// in line with its log before it serves clients. Only then does the new configuration become active. This is Lamport,
+// Malkhi and Zhou's "Vertical Paxos and Primary-Backup Replication" (PODC 2009).
 //
-// Who is primary is decided by a master that is not replicated here, as both papers and most systems have it. It is told
-// by silence that a replica is gone, and silence has many causes: dead, slow, paused, cut off. So it never assumes. Every
-// configuration has an epoch. To make a new one the master first fences the old: replicas promise to obey no lower epoch
-// and say what they have. Enough of them must answer that no acknowledged write can be missing among them, and the leases
-// of the others must have run out. It promotes the one that has most, and that one brings the others to its own log before
-// it answers anybody; only then does the new configuration count. This is Lamport, Malkhi and Zhou's "Vertical Paxos and
-// Primary-Backup Replication" (PODC 2009).
-//
-// A replica that hears nothing from the master cannot know whether it was replaced. It may refuse, or answer from what it
-// has and take writes of its own, to be reconciled later: the choice of CAP, as a setting.
-//
-// How to read on:
-//   messages.ts       what is said            log.ts, machine.ts   what is kept
-//   state.ts          a replica's state       views.ts             reports, fences, leases
-//   requests.ts       clients                 replication.ts       from one replica to the next (hops.ts)
-//   primaryBackup.ts  when a write is done    chain.ts             the same in a chain
-//   apply.ts          following the log       alone.ts             cut off (conflicts.ts)
-//   master.ts         who is primary (failover.ts)
-//   observer.ts       what was promised, checked        rules.ts   the rules that can be left out
+// A replica that cannot reach the master does not know whether it has been replaced. It can reject requests, or serve
+// local reads and accept writes that are reconciled later. This CAP choice is a setting.
 
 import type { NodeId } from '../../../src/kit/index.ts'
 import type { Process } from '../system.ts'
@@ -50,7 +40,7 @@ import { MASTER, noteLeaseOut, onFence, onTick, onView } from './views.ts'
 export const replica: Process<Disk, Memory> = {
   name: 'replica',
 
-  /** Of what comes in, requests and copies take time; what only keeps the replicas in step does not. */
+  /** Only client requests and Appends that carry entries take service time. Control messages are free. */
   serviceUs(message, settings) {
     const { queryUs, updateUs, copyUs } = settings
     if (message.type === 'Request') return message.op === 'read' ? queryUs : updateUs
@@ -59,7 +49,7 @@ export const replica: Process<Disk, Memory> = {
 
   format: freshDisk,
 
-  /** It knows its log, and that what it once knew to be committed still is. Its place it must be told. */
+  /** Recovers the log and the persisted commit index. The replica must learn its role from the master again. */
   boot(disk, ctx) {
     const memory = freshMemory(disk.epoch, disk.log.length, ctx.now(), ctx.settings.leaseUs)
     if (disk.epoch > 0) ctx.note('restarted', disk.epoch, disk.log.length, disk.committed)
@@ -70,7 +60,7 @@ export const replica: Process<Disk, Memory> = {
 
   onMessage(state, from, message, ctx) {
     receive(state, from, message, ctx)
-    flush(state, ctx) // whatever was written and not promised to anyone goes to disk as well
+    flush(state, ctx) // Also sync writes that no outgoing message depends on.
   },
 
   onTimer(state, timer, ctx) {
@@ -95,7 +85,7 @@ export const replica: Process<Disk, Memory> = {
     ctx.send(master, { type: 'Promote' })
   },
 
-  /** Where a write is done when it is on one's own disk. */
+  /** A local disk sync can be the last step that a write needs in order to commit. */
   onSynced(state, ctx) {
     noteSynced(state, ctx)
     onBackupProgress(state, ctx)

@@ -1,10 +1,10 @@
-// How entries get from one replica to the next, in a star as in a chain: the sender says what stands before them, the
-// receiver accepts them if its own log agrees there, and refuses otherwise, until the sender has gone back far enough.
-// What was accepted is on disk before it is acknowledged. Nothing from a lower epoch is accepted: that is the fence.
+// Log replication, for both primary-backup and chains. An Append names the entry that precedes the new ones. The
+// receiver accepts it if its log matches there; otherwise the sender backs up and retries. Entries are synced to disk
+// before they are acknowledged. Appends from lower epochs are rejected (fencing).
 //
-// A log of an older epoch may be longer than it should: entries that nobody else had when the epoch ended. They go when
-// the log is first compared in the new epoch. What agrees is never removed, not even to be sent again: it may be the
-// only copy left of something acknowledged.
+// A log from an older epoch may end in entries that were never replicated. They are truncated when the log is first
+// checked in the new epoch. Matching entries are never removed, even temporarily, because they may be the last copy of
+// an acknowledged write.
 
 import type { NodeId } from '../../../src/kit/index.ts'
 import { commit, follow } from './apply.ts'
@@ -17,7 +17,7 @@ import { configurationOf, cutLog, type Hop, isFirst, persist, type ReplicaCtx, t
 
 // The sender.
 
-/** A new entry of the first may be sent at once, or when the lag of this system has passed. */
+/** Sends the primary's newest entry, immediately or after the configured replication delay. */
 export function shipNew(state: State, ctx: ReplicaCtx): void {
   const { disk, memory } = state
   const index = disk.log.length
@@ -29,13 +29,13 @@ export function shipNew(state: State, ctx: ReplicaCtx): void {
 }
 
 /**
- * When a new entry leaves. Batches are at least an interval apart, so a write on an idle primary does not wait. An entry
- * joins the batch nearest to its due time, which keeps the mean lag.
+ * Returns the time at which a new entry is sent. Batches are at least an interval apart, so a write on an idle primary
+ * does not wait. An entry joins the batch nearest to its due time, which preserves the mean lag.
  */
 function scheduleShipment({ memory }: State, ctx: ReplicaCtx): number {
   const { acks, shipDelayUs, batchIntervalUs = 0 } = ctx.settings
   const dueUs = ctx.now() + shipDelayUs
-  // What an async primary holds back can be lost, so without lag it holds nothing back.
+  // Entries that an async primary holds back can be lost, so batching is limited to the configured lag.
   const intervalUs = acks === 'none' ? Math.min(batchIntervalUs, shipDelayUs) : batchIntervalUs
   if (intervalUs === 0) return dueUs
   const latestUs = memory.latestBatchUs ?? -intervalUs
@@ -44,7 +44,7 @@ function scheduleShipment({ memory }: State, ctx: ReplicaCtx): number {
   return memory.latestBatchUs
 }
 
-/** Entries that have waited long enough are sent. */
+/** Sends the entries whose replication delay has passed. */
 export function onShipTimer(state: State, ctx: ReplicaCtx): void {
   const { memory } = state
   while (memory.toShip.length > 0 && memory.toShip[0]!.atUs <= ctx.now())
@@ -67,7 +67,8 @@ function onMatch(state: State, from: NodeId, hop: Hop, m: Appended, ctx: Replica
   if (m.match > hop.match && ctx.isRecorded) ctx.note('stored', from, m.match)
   hop.match = Math.max(hop.match, m.match)
   hop.committed = Math.max(hop.committed, m.commitIndex)
-  // A copy of an answer asks for nothing: each would bring two more, and a long way behind becomes a storm.
+  // Send nothing in response to a duplicate ack. Duplicates would multiply and cause a message storm when a follower is
+  // far behind.
   const isAnswer = m.match >= hop.next
   hop.next = Math.max(hop.next, m.match + 1)
   if (isAnswer && hop.sent < sendable(state, ctx)) sendTo(state, from, ctx)
@@ -75,21 +76,23 @@ function onMatch(state: State, from: NodeId, hop: Hop, m: Appended, ctx: Replica
   onTailWord(state, m.tailMatch, ctx)
 }
 
-/** The other's log differs, or ends, before what was sent: the next try begins earlier. */
+/** Retries from an earlier index, because the follower's log is too short or does not match. */
 function goBack(state: State, to: NodeId, hop: Hop, match: number, ctx: ReplicaCtx): void {
   tryAfter(hop, match)
   ctx.note('goesBack', to, hop.next)
   sendTo(state, to, ctx)
 }
 
-/** Someone obeys a newer epoch: this one is over. */
+/** Steps down after learning that another replica is in a newer epoch. */
 function onHigherEpoch(state: State, from: NodeId, epoch: number, ctx: ReplicaCtx): void {
   if (ctx.broken.noFencing === true) return
   ctx.note('outdated', from, epoch, state.disk.epoch)
   promise(state, epoch, ctx)
 }
 
-/** From now on nothing below this epoch is obeyed. What was found out in the one before counts no more. */
+/**
+ * Moves to a higher epoch, so that lower ones are rejected from now on, and resets the match state of the old epoch.
+ */
 export function promise({ disk, memory }: State, epoch: number, ctx: ReplicaCtx): void {
   if (epoch <= disk.epoch) return
   ctx.write('epoch', epoch)
@@ -119,24 +122,24 @@ export function onAppend(state: State, from: NodeId, m: Append, ctx: ReplicaCtx)
   onChainProgress(state, ctx)
 }
 
-/** It has everything that the primary began this epoch with. */
+/** Whether the replica has all the entries that the primary had at the start of this epoch. */
 function hasCaughtUp(state: State): boolean {
   const { disk, memory } = state
   if (configurationOf(state) === null) return false
   return memory.matched >= memory.firstLength || epochAt(disk.log, memory.matched) === disk.epoch
 }
 
-/** With the rule of fencing left out, whoever sends is obeyed, except by one who leads himself. */
+/** Under the broken rule `noFencing`, every replica except an active primary accepts Appends from old epochs. */
 function isUnfenced(state: State, ctx: ReplicaCtx): boolean {
   return ctx.broken.noFencing === true && !(state.memory.isActive && isFirst(state, ctx.id))
 }
 
-/** "My log agrees with yours" at the entry before the new ones. */
+/** The log consistency check: whether the log matches the sender's at the entry before the new ones. */
 function agrees(log: readonly Entry[], { prevIndex, prevEpoch }: Append): boolean {
   return prevIndex <= log.length && epochAt(log, prevIndex) === prevEpoch
 }
 
-/** Once an epoch: what stands beyond the end of the first's log was acknowledged to nobody. */
+/** Once per epoch, truncates the entries beyond the end of the primary's log. They were never acknowledged. */
 function dropForeignEnd(state: State, m: Append, ctx: ReplicaCtx): void {
   const { disk } = state
   if (disk.verifiedEpoch >= m.epoch) return
@@ -144,10 +147,13 @@ function dropForeignEnd(state: State, m: Append, ctx: ReplicaCtx): void {
   ctx.write('verifiedEpoch', m.epoch)
 }
 
-/** Entries in conflict go, with all that follow them; entries not yet in the log are appended. Whether any were. */
+/**
+ * Truncates the log at the first conflicting entry, then appends the entries it lacks. Returns whether any were
+ * appended.
+ */
 function takeEntries(state: State, from: NodeId, { entries, prevIndex }: Append, ctx: ReplicaCtx): boolean {
   const { log } = state.disk
-  // Reached only with the check of what stands before left out.
+  // Reached only under the broken rule `skipsGaps`.
   if (prevIndex > log.length) return appendAll(state, from, entries, ctx)
   let known = 0
   while (known < entries.length && epochAt(log, prevIndex + 1 + known) === entries[known]!.epoch) known++
@@ -171,7 +177,9 @@ function dropFrom(state: State, index: number, ctx: ReplicaCtx): void {
   follow(state, state.memory.commitIndex, ctx)
 }
 
-/** A backup knows what is committed when the sender says so; if nobody waits for backups, when it has it. */
+/**
+ * Advances a backup's commit index to the sender's. Under async replication, every matched entry counts as committed.
+ */
 function learnCommit(state: State, m: Append, ctx: ReplicaCtx): void {
   const { memory } = state
   const configuration = configurationOf(state)
@@ -187,7 +195,10 @@ function refuseOld(state: State, to: NodeId, m: Append, ctx: ReplicaCtx): void {
   refuse(state, to, 0, ctx)
 }
 
-/** Where the epochs differ, the whole of the wrong epoch is passed over. */
+/**
+ * Rejects an Append that fails the consistency check. On an epoch mismatch, the retry index skips the whole conflicting
+ * epoch.
+ */
 function refuseGap(state: State, to: NodeId, m: Append, ctx: ReplicaCtx): void {
   const { log } = state.disk
   const own = epochAt(log, m.prevIndex)

@@ -1,4 +1,4 @@
-// What replicas do for clients: take a write, answer a read, point elsewhere, or refuse.
+// Client request handling on a replica: accept a write, serve a read, redirect or reject.
 
 import type { NodeId } from '../../../src/kit/index.ts'
 import { takeAlone } from './alone.ts'
@@ -26,7 +26,7 @@ export function onRequest(state: State, from: NodeId, m: Request, ctx: ReplicaCt
   turnAway(state, from, m, ctx)
 }
 
-/** The primary, or the head: into the log, and on to the others. */
+/** On the primary or head: appends the write to the log and replicates it. */
 function takeWrite(state: State, from: NodeId, m: Request, ctx: ReplicaCtx): void {
   const { disk, memory } = state
   const { op, key, value, clientId, sequenceNum, level } = m
@@ -44,7 +44,10 @@ function takeWrite(state: State, from: NodeId, m: Request, ctx: ReplicaCtx): voi
     answerWrite(state, from, m, disk.log.length, ctx)
 }
 
-/** A request that was sent before: done, still under way, or older than what its client asked since. */
+/**
+ * Whether the request is a duplicate: already applied, in progress, or superseded by a later one. Resends the reply if
+ * it is the client's latest applied write.
+ */
 function isKnown(state: State, from: NodeId, m: Request, ctx: ReplicaCtx): boolean {
   const { machine, waiting } = state.memory
   const session = machine.sessions[m.clientId]
@@ -71,7 +74,7 @@ function onRead(state: State, from: NodeId, m: Request, ctx: ReplicaCtx): void {
   turnAway(state, from, m, ctx)
 }
 
-/** What is committed, from the one that would know of anything newer. */
+/** Serves a strongly consistent read from the committed state of the primary or tail. */
 function readForAll(state: State, from: NodeId, m: Request, ctx: ReplicaCtx): void {
   const { memory } = state
   ctx.note('read', from, m.key)
@@ -79,7 +82,9 @@ function readForAll(state: State, from: NodeId, m: Request, ctx: ReplicaCtx): vo
   answer(state, from, m.sequenceNum, cell?.value ?? null, cell?.id ?? '', memory.machine.applied, ctx)
 }
 
-/** From what this replica has; for a client that brings how far it has seen, not before it is there. */
+/**
+ * Serves a read from local state. If the client sent a session token, waits until the replica has applied that index.
+ */
 function readHere(state: State, from: NodeId, m: Request, ctx: ReplicaCtx): void {
   const { memory } = state
   if (m.seen > memory.machine.applied && ctx.broken.ignoresToken !== true) {
@@ -92,7 +97,10 @@ function readHere(state: State, from: NodeId, m: Request, ctx: ReplicaCtx): void
   answerFromHere(state, from, m.sequenceNum, m.key, ctx)
 }
 
-/** To who may act, if this replica knows; who is cut off knows nothing, and says so. */
+/**
+ * Redirects the client to the replica that can serve the request, if known. An isolated replica rejects the request
+ * instead.
+ */
 function turnAway(state: State, from: NodeId, m: Request, ctx: ReplicaCtx): void {
   const configuration = configurationOf(state)
   const isRefused = isCutOff(state, ctx)

@@ -1,5 +1,4 @@
-// A replica's state: what its disk keeps, what it believes about the configuration, and what it knows of the replicas
-// that it sends to.
+// A replica's state: its disk, its view of the configuration, and the progress of the replicas that it sends to.
 
 import type { Json, NodeId, NodeState } from '../../../src/kit/index.ts'
 import type { Ctx } from '../system.ts'
@@ -8,22 +7,22 @@ import { freshMachine, type Machine } from './machine.ts'
 import type { Configuration, Level, Op } from './messages.ts'
 
 export interface Disk {
-  /** The highest epoch it has promised to obey. */
+  /** The highest epoch that the replica has accepted. It rejects messages from lower epochs. */
   readonly epoch: number
-  /** The epoch in which its log was last found to be that of its configuration. */
+  /** The last epoch in which the log was checked against the primary's. */
   readonly verifiedEpoch: number
   readonly log: readonly Entry[]
-  /** Entries that it knew to be committed when it last wrote. */
+  /** The commit index at the time of the last log write. */
   readonly committed: number
-  /** What it took while it was cut off and has not handed over yet. */
+  /** Writes accepted while isolated that have not been handed over yet. */
   readonly alone: readonly AloneWrite[]
-  /** Writes it ever took alone; numbers the next. */
+  /** The total number of writes ever accepted while isolated. Used to number the next one. */
   readonly aloneCount: number
   /** This disk replaces a lost one and has not caught up, so it may lack writes that the replica acknowledged. */
   readonly isWiped?: boolean
 }
 
-/** A write that was taken without the others. Frozen. */
+/** A write that an isolated replica accepted without replicating it. Frozen. */
 export interface AloneWrite {
   readonly number: number
   readonly op: 'write' | 'append'
@@ -32,27 +31,27 @@ export interface AloneWrite {
   readonly clientId: string
   readonly sequenceNum: number
   readonly stampUs: number
-  /** What the key then held here. */
+  /** The key's value on this replica after the write. */
   readonly result: Json
-  /** Entries up to here were known to be committed. */
+  /** The replica's commit index when it accepted the write. */
   readonly after: number
 }
 
-/** What a replica knows of one that it sends to. */
+/** The replication progress of one follower, as tracked by the replica that sends to it. */
 export interface Hop {
-  /** The next entry to send. */
+  /** The index of the next entry to send. */
   next: number
-  /** Its log is the same up to here. */
+  /** The follower's log is known to match up to this index. */
   match: number
-  /** The last entry on its way to it. */
+  /** The highest index sent to the follower. */
   sent: number
-  /** What it knows to be committed. */
+  /** The commit index that the follower last reported. */
   committed: number
-  /** When it last answered, or was first sent to, on our clock. */
+  /** When the follower last replied, or the wait for its reply began, on the sender's clock. */
   heardUs: number
 }
 
-/** A client that waits until its write is committed. */
+/** A write whose client is waiting for it to commit. */
 export interface WaitingWrite {
   readonly client: NodeId
   readonly clientId: string
@@ -64,7 +63,7 @@ export interface WaitingWrite {
   readonly sinceUs: number
 }
 
-/** A read that waits until this replica has followed the log far enough. */
+/** A read that waits until this replica has applied index `seen`. */
 export interface WaitingRead {
   readonly client: NodeId
   readonly sequenceNum: number
@@ -73,52 +72,62 @@ export interface WaitingRead {
 }
 
 export interface Memory {
-  /** Its epoch when it started: it must not lead that one, for it has forgotten what it had promised. */
+  /**
+   * The epoch at boot. The replica must not be primary in that epoch, because it has lost the epoch's in-memory state.
+   */
   readonly bootEpoch: number
-  /** After a disk loss: the epoch whose fence it answered as wiped, and the epoch whose role it refused. */
+  /**
+   * After a disk loss: the epoch whose fence the replica replied to as wiped, and the epoch in which it refused its
+   * role.
+   */
   rejoinEpoch?: number
   refusedEpoch?: number
-  /** The latest it was told; in force only while it is of the epoch on disk. */
+  /** The latest configuration received. Valid only while its epoch equals the epoch on disk. */
   configuration: Configuration | null
-  /** The master has confirmed it: clients may be answered. */
+  /** The master has activated the configuration, so clients may be served. */
   isActive: boolean
-  /** It was primary, and was fenced off with the rule of fencing left out: it goes on as before. */
+  /** Under the broken rule `noFencing`: this primary was fenced but continues to act as primary. */
   isDefiant: boolean
   spares: readonly NodeId[]
-  /** When the master last sent it anything, or it started, on its own clock. */
+  /** When the last message from the master arrived, or the boot time, on the replica's clock. */
   masterHeardUs: number
-  /** Until when the master's last answer allows it to act, on its own clock. */
+  /** When the lease expires, on the replica's clock. */
   leaseUntilUs: number
-  /** From when on it counts as cut off: when the lease runs out, or a while after it started. */
+  /**
+   * The time from which the replica considers itself isolated: when its lease expires, or one lease period after boot.
+   */
   cutOffFromUs: number
-  /** Up to where its log was found to be that of this epoch; -1 before anyone looked. */
+  /** The index up to which the log is known to match the primary's in this epoch, or -1 if not yet checked. */
   matched: number
-  /** Length of the log of the first of its configuration, as far as it was told. */
+  /** The last known length of the primary's log. */
   firstLength: number
-  /** As the first of its configuration: length of its log when it took it over. */
+  /** Primary only: the length of its log when it took over. */
   inherited: number
-  /** Leading entries of its log that are on disk, and those that the sync under way covers; -1 if none is. */
+  /**
+   * `durable` is the number of log entries on disk. `syncing` is the number covered by the sync in progress, or -1 if
+   * there is none.
+   */
   durable: number
   syncing: number
-  /** In a chain: what is at the tail, as far as it was told. */
+  /** Chain only: the highest index known to have reached the tail. */
   tailMatch: number
   commitIndex: number
   machine: Machine
   hops: Record<NodeId, Hop>
   waiting: WaitingWrite[]
   reads: WaitingRead[]
-  /** Delayed work: entries become visible, or are sent on, at these moments of its own clock. */
+  /** Delayed entries, with the time on the replica's clock at which each is applied (`toApply`) or sent (`toShip`). */
   toApply: { readonly index: number; readonly atUs: number }[]
   toShip: { readonly index: number; readonly atUs: number }[]
-  /** When the latest batch left or will leave, on its own clock. Absent without batching. */
+  /** When the latest batch was or will be sent, on the replica's clock. Absent without batching. */
   latestBatchUs?: number
-  /** Entries that are old enough to be sent. */
+  /** The highest index whose replication delay has passed. */
   shippable: number
-  /** It no longer waits for acknowledgements. */
+  /** The primary has fallen back to async and no longer waits for acknowledgements. */
   isAsync: boolean
-  /** Of each replica: the highest number of a handover that stands in the log. */
+  /** By replica: the highest sequence number of a handed-over write that is in the log. */
   integrating: Record<NodeId, number>
-  /** Answers it gave as the one that may act, and the epoch of the last: what the observer looks at. */
+  /** For the observer: the number of authoritative replies sent, and the epoch of the last one. */
   answers: number
   answerEpoch: number
 }
@@ -169,20 +178,20 @@ export function freshMemory(bootEpoch: number, durable: number, nowUs: number, l
   }
 }
 
-// Its place in the configuration.
+// Role in the configuration.
 
-/** The configuration, while nothing newer was promised. */
+/** The replica's configuration, or null if it has none or has since accepted a newer epoch. */
 export function configurationOf({ disk, memory }: Pick<State, 'disk' | 'memory'>): Configuration | null {
   const { configuration, isDefiant } = memory
   return configuration !== null && (configuration.epoch === disk.epoch || isDefiant) ? configuration : null
 }
 
-/** It is the primary, or the head of the chain; whether it may act is another question. */
+/** Whether the replica is the primary or the head of the chain. See `mayAct` for whether it may serve clients. */
 export function isFirst(state: Pick<State, 'disk' | 'memory'>, id: NodeId): boolean {
   return configurationOf(state)?.members[0] === id
 }
 
-/** It is where reads are answered: the primary, or the tail of the chain. */
+/** Whether the replica is the one that serves strong reads: the primary, or the tail of the chain. */
 export function isReader(state: Pick<State, 'disk' | 'memory'>, id: NodeId): boolean {
   const configuration = configurationOf(state)
   return configuration !== null && readerOf(configuration) === id
@@ -192,15 +201,15 @@ export function readerOf({ members, shape }: Configuration): NodeId {
   return shape === 'chain' ? members[members.length - 1]! : members[0]!
 }
 
-/** Members that it sends entries to. */
+/** The members to which replica `id` sends entries. */
 export function membersAfter({ members, shape }: Configuration, id: NodeId): readonly NodeId[] {
   const place = members.indexOf(id)
   if (shape === 'chain') return place < 0 ? [] : members.slice(place + 1, place + 2)
-  // Copied first: a slice of a frozen list is slow, and this is asked at every answer of a backup.
+  // Copy first: slicing a frozen array is slow, and this runs on every ack from a backup.
   return place === 0 ? [...members].slice(1) : []
 }
 
-/** Everyone it sends entries to: members, and from the primary or the tail also those who want to join. */
+/** All replicas to which this one sends entries: its downstream members and, on the primary or tail, the spares. */
 export function targetsOf(state: State, ctx: ReplicaCtx): readonly NodeId[] {
   const configuration = configurationOf(state)
   if (configuration === null) return []
@@ -209,30 +218,31 @@ export function targetsOf(state: State, ctx: ReplicaCtx): readonly NodeId[] {
   return readerOf(configuration) === ctx.id ? [...members, ...spares] : members
 }
 
-// What it may do.
+// Authority to serve clients.
 
-/**
- * The master promotes nobody else before this has run out. A restarted replica has no lease: it forgot it.
- */
+/** The master promotes no other replica until this lease has expired. A lease does not survive a restart. */
 export function hasLease(state: State, ctx: ReplicaCtx): boolean {
   return ctx.now() < state.memory.leaseUntilUs
 }
 
-/** It may speak for all: its configuration is confirmed and in force, and nobody can have taken its place. */
+/**
+ * Whether the replica may serve clients authoritatively: its configuration is current and active, its inherited entries
+ * are committed, and it holds a lease.
+ */
 export function mayAct(state: State, ctx: ReplicaCtx): boolean {
   const { isActive, commitIndex, inherited } = state.memory
   if (!isActive || commitIndex < inherited || configurationOf(state) === null) return false
   return hasLease(state, ctx) || ctx.broken.ignoresLease === true || state.memory.isDefiant
 }
 
-/** It hears nothing from the master: for all it knows the others go on without it. */
+/** Whether the replica has lost contact with the master, and so may have been removed or replaced. */
 export function isCutOff({ memory }: State, ctx: ReplicaCtx): boolean {
   return ctx.now() >= memory.cutOffFromUs
 }
 
-// Its disk.
+// Disk.
 
-/** What is sent from now on leaves when everything written so far is on disk. */
+/** Holds back subsequent messages until everything written so far is on disk. */
 export function persist(state: State, ctx: ReplicaCtx): void {
   if (ctx.broken.answersBeforeSync !== true) flush(state, ctx)
 }
@@ -243,18 +253,21 @@ export function flush({ disk, memory }: State, ctx: ReplicaCtx): void {
   ctx.sync()
 }
 
-/** A sync is finished: what stood in the log when it began is durable, and the next may have begun. */
+/**
+ * Handles a finished sync: the entries that were in the log when it began are durable. The next sync may already be in
+ * progress.
+ */
 export function noteSynced({ disk, memory }: State, ctx: ReplicaCtx): void {
   memory.durable = Math.max(memory.durable, Math.min(memory.syncing, disk.log.length))
   memory.syncing = ctx.isSynced ? -1 : disk.log.length
 }
 
-/** Leading entries that may count as being on this replica's disk. */
+/** The number of log entries that count as being on this replica's disk. */
 export function durableLength({ disk, memory }: State, ctx: ReplicaCtx): number {
   return ctx.broken.answersBeforeSync === true ? disk.log.length : memory.durable
 }
 
-/** Removes everything after an index, also from what was noted about it. */
+/** Truncates the log to `length` entries and rolls back the state derived from the removed ones. */
 export function cutLog({ disk, memory }: State, length: number, ctx: ReplicaCtx): void {
   ctx.truncate('log', length)
   memory.durable = Math.min(memory.durable, length)

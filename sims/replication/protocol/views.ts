@@ -1,7 +1,7 @@
-// A replica and its master. The replica reports every heartbeat; the master answers with the configuration in force, and
-// each answer is a lease: until it runs out the replica may act in its place, and the master gives the place to nobody
-// else (Gray and Cheriton, "Leases", SOSP 1989). A fence ends an epoch: who has promised to obey a higher one accepts
-// nothing from a lower, so what an old primary still sends comes to nothing.
+// The replica's side of the protocol with the master. The replica reports on every heartbeat, and the master replies
+// with the current configuration. Each reply is a lease: until it expires, the replica may act in its role and the
+// master gives that role to no other replica (Gray and Cheriton, "Leases", SOSP 1989). A fence ends an epoch: a fenced
+// replica rejects messages from lower epochs, so an old primary's writes have no effect.
 
 import { catchUp } from './apply.ts'
 import { onChainProgress } from './chain.ts'
@@ -37,7 +37,10 @@ export function report(state: State, ctx: ReplicaCtx): void {
   })
 }
 
-/** As the first, before it counts: enough members have everything that it began with, and can do without it. */
+/**
+ * Whether this is the primary of a pending configuration in which enough members have all the entries that it
+ * inherited.
+ */
 function isReady(state: State, ctx: ReplicaCtx): boolean {
   const { memory } = state
   const configuration = configurationOf(state)
@@ -48,15 +51,15 @@ function isReady(state: State, ctx: ReplicaCtx): boolean {
 }
 
 /**
- * Before it restarted, the first may have sent entries of this epoch that it no longer knows of; and where reads are
- * answered, answers may have been given from what it no longer knows to be committed.
+ * Whether the replica restarted in this epoch as the primary or tail, and so needs a new epoch. A primary may have sent
+ * entries that it no longer has, and either may have served reads from a commit index that it has forgotten.
  */
 function cannotLead(state: State, ctx: ReplicaCtx): boolean {
   const { bootEpoch, configuration } = state.memory
   return bootEpoch === configuration?.epoch && (isFirst(state, ctx.id) || isReader(state, ctx.id))
 }
 
-/** Every heartbeat. */
+/** Handles the heartbeat timer. */
 export function onTick(state: State, ctx: ReplicaCtx): void {
   sendAgain(state, ctx)
   report(state, ctx)
@@ -66,7 +69,7 @@ export function onTick(state: State, ctx: ReplicaCtx): void {
 export function onFence(state: State, m: Fence, ctx: ReplicaCtx): void {
   if (m.epoch < state.disk.epoch || defies(state, m.epoch, ctx)) return
   if (m.epoch > state.disk.epoch) ctx.note('fenced', m.epoch, state.disk.epoch)
-  // The first fence after a disk loss may repeat one that it answered with its old log.
+  // The first fence after a disk loss may be a repeat of one that the replica answered with its old log.
   if (state.disk.isWiped && state.disk.epoch > 0 && m.epoch > state.disk.epoch)
     state.memory.rejoinEpoch = m.epoch
   promise(state, m.epoch, ctx)
@@ -89,12 +92,12 @@ export function onView(state: State, m: View, ctx: ReplicaCtx): void {
   sendNews(state, ctx)
 }
 
-/** The master may have assigned this role on the strength of a log that no longer exists. */
+/** Whether the master may have assigned this role based on a log that the replica has since lost. */
 function isRoleOfLostDisk({ disk, memory }: State, { epoch, members }: View, ctx: ReplicaCtx): boolean {
   return disk.isWiped === true && memory.rejoinEpoch !== epoch && members.includes(ctx.id)
 }
 
-/** With the rule of fencing left out, who acts as the first goes on whatever he hears. */
+/** Whether the replica ignores a newer epoch. An active primary does so under the broken rule `noFencing`. */
 function defies(state: State, epoch: number, ctx: ReplicaCtx): boolean {
   const { memory } = state
   const isOverruled = memory.configuration !== null && epoch > memory.configuration.epoch
@@ -127,7 +130,7 @@ function adopt(state: State, { epoch, members, shape, acks, leaseUs }: View, ctx
   ctx.note('takesOver', epoch, disk.log.length, acks)
 }
 
-/** "primary", "middle", "spare" … */
+/** The replica's role in its configuration: "primary", "middle", "spare" and so on. */
 export function placeIn(state: Pick<State, 'disk' | 'memory'>, ctx: { readonly id: string }): Place {
   const configuration = configurationOf(state)
   const at = configuration?.members.indexOf(ctx.id) ?? -1
@@ -139,7 +142,7 @@ export function placeIn(state: Pick<State, 'disk' | 'memory'>, ctx: { readonly i
 
 export type Place = 'primary' | 'backup' | 'head' | 'middle' | 'tail' | 'spare'
 
-/** The master has noted that this configuration can do without the one before: now it counts. */
+/** Starts serving clients, now that the master has made this configuration the active one. */
 function activate(state: State, ctx: ReplicaCtx): void {
   const { memory } = state
   memory.isActive = true
@@ -157,7 +160,7 @@ function activate(state: State, ctx: ReplicaCtx): void {
 
 // The lease.
 
-/** It runs from when the report was sent, so that it ends before the master thinks it does. */
+/** The lease is measured from when the report was sent, so it expires on the replica before it does on the master. */
 function extendLease(state: State, m: View, ctx: ReplicaCtx): void {
   const { memory } = state
   const untilUs = m.sentUs + m.leaseUs
@@ -169,7 +172,7 @@ function extendLease(state: State, m: View, ctx: ReplicaCtx): void {
   if (untilUs > ctx.now()) ctx.setTimer('lease', untilUs - ctx.now())
 }
 
-/** Nothing came from the master for a lease: for all it knows it has been replaced. */
+/** Records a note that the lease expired without word from the master, so the replica may have been replaced. */
 export function noteLeaseOut(state: State, ctx: ReplicaCtx): void {
   const acts = state.memory.isActive && (isFirst(state, ctx.id) || isReader(state, ctx.id))
   ctx.note(acts ? 'leaseOut' : 'cutOff', state.disk.epoch, ctx.now() - state.memory.masterHeardUs)

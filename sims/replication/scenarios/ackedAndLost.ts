@@ -1,5 +1,5 @@
-// Asynchronous replication, and a primary that dies just after it said OK. The write was on its way to nobody: the next
-// primary never heard of it, and the client never hears that it is gone.
+// Lesson: with async replication, the primary crashes right after acknowledging a write that it has not sent yet. The
+// new primary does not have the write, and the client is never notified.
 
 import {
   clientRows,
@@ -20,7 +20,7 @@ function lateRead(story: Story) {
   return operation(story, 'c2', 0)
 }
 
-/** c1 is told OK for x=7 before the crash, and before any other replica has it. */
+/** Whether x=7 is acknowledged to c1 before the crash and before any other replica has it. */
 function isAlone(story: Story): boolean {
   const done = told(story, 'c1', 7)
   return done !== null && done.atUs < CRASH_US && !['n2', 'n3'].some((id) => has(story, id, done.row, 'x', 7))

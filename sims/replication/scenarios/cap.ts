@@ -1,5 +1,5 @@
-// The same cut, twice: once the replica that is cut off refuses, once it answers. Nothing else differs, and there is no
-// third way.
+// Lesson: the CAP choice. In the same partition, the isolated primary either rejects writes or, in the variant, accepts
+// them.
 
 import {
   between,
@@ -24,7 +24,7 @@ const MAJORITY = ['n2', 'n3', 'm', 'c2']
 const writeOfC1 = (story: Story) => operation(story, 'c1', 1)
 const writeOfC2 = (story: Story) => operation(story, 'c2', 0)
 
-/** n1 refuses the write of c1 while the two are cut off. */
+/** The note in which n1 rejects c1's write during the partition. */
 function refusal(story: Story): StoryNote<'refused'> | null {
   return story.first(
     'refused',
@@ -34,7 +34,7 @@ function refusal(story: Story): StoryNote<'refused'> | null {
   )
 }
 
-/** c1 gives up while the network is still cut. */
+/** The row at which c1's write finally fails, if that happens before the partition heals. */
 function refusedForGood(story: Story): Row | null {
   const asked = writeOfC1(story)
   const isOverInTime = asked !== null && (asked.completedUs ?? HEAL_US) < HEAL_US

@@ -21,7 +21,7 @@ const HEAL_US = 1_000 * MS
 
 const partitionedRead = (story: Story) => operation(story, 'c2', 1)
 
-/** Alice's second write is acknowledged, and n3 has missed it. */
+/** The acknowledgement of Alice's second write, if n3 has missed that write. */
 function missedWrite(story: Story): StoryNote<'completed'> | null {
   const done = told(story, 'c1', 2)
   const isMissed = done !== null && has(story, 'n2', done.row, 'x', 2) && !has(story, 'n3', done.row, 'x', 2)

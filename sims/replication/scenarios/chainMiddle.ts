@@ -1,5 +1,5 @@
-// A chain loses a server in the middle, with a write in its hands. The one before it still has the write, and sends it to the
-// one after: what is not at the tail is not forgotten by anyone before it (van Renesse and Schneider, §3).
+// Lesson: the middle server of a chain crashes while holding a write. Its predecessor resends the write to its
+// successor, because every server retains a write until the tail has it (van Renesse and Schneider, §3).
 
 import { clientRows, MS, operation, promisesHold, requestLatencyRow, write } from '../../../src/kit/index.ts'
 import type { Scenario, Story } from '../system.ts'
@@ -10,7 +10,7 @@ const HEAD_CRASH_US = 310_500
 
 const secondWrite = (story: Story) => operation(story, 'c1', 1)
 
-/** n2 crashes with a write that n3 does not have. */
+/** Whether n2 crashes with a write that n3 does not have yet. */
 function isHeldUp(story: Story): boolean {
   const row = story.intervention('crash')
   return (

@@ -1,5 +1,5 @@
-// Reads anywhere in a chain: the tempting variant. The tail is the only one that knows what is done when it is done; the
-// others learn it one after the other, against the stream.
+// Lesson: reading from any node of a chain can return stale data. The tail is the first to know that a write is
+// committed, and the other nodes learn it as the acknowledgement travels back to the head.
 
 import { clientRows, count, MS, operation, promisesHold, read, write } from '../../../src/kit/index.ts'
 import type { Scenario, Story, StoryNote } from '../system.ts'
@@ -7,7 +7,7 @@ import { asked, has, shownAt, told, topology } from './cluster.ts'
 
 const lateRead = (story: Story) => operation(story, 'c2', 0)
 
-/** The head answers a read without the write that it was the first to have. */
+/** The note in which the head serves a stale read, although the newer write is already in its log. */
 function oldAnswer(story: Story): StoryNote<'readHere'> | null {
   return story.first(
     'readHere',

@@ -1,5 +1,5 @@
-// The later clock wins. But clocks are wrong: here the one that is ahead belongs to the earlier write, and the newer one is
-// dropped, acknowledged as it was.
+// Lesson: last write wins under clock skew. The earlier write gets its timestamp from a fast clock, so the newer,
+// acknowledged write is dropped.
 
 import {
   between,
@@ -19,7 +19,7 @@ import { told, topology, valueAt } from './cluster.ts'
 
 const dropped = (story: Story) => story.first('writeDropped')?.fields.write ?? null
 
-/** x was written on both sides before the partition heals, first by n1. */
+/** Whether x is written on both sides before the partition heals, first on n1. */
 function isTwice(story: Story): boolean {
   const [alone, other] = [story.first('takenAlone'), story.first('taken', ({ fields }) => fields.value === 2)]
   return (

@@ -1,4 +1,4 @@
-// What scenarios of replication have in common: who takes part, and the usual interventions.
+// Shared helpers for the replication scenarios: topologies, interventions and story queries.
 
 import {
   type Intervention,
@@ -15,7 +15,7 @@ import {
 import type { Entry } from '../protocol/log.ts'
 import type { NodeView, Story, StoryNote } from '../system.ts'
 
-/** Replicas, their master, and idle clients. n1 becomes primary, for nobody has more than it. */
+/** Replicas, their master, and idle clients. All logs start empty, so n1 becomes the primary. */
 export function topology(replicas: number, clients: number): ScenarioNode[] {
   return [
     ...numberedNodes('n', replicas, 'replica'),
@@ -41,42 +41,42 @@ export function slowDisk(id: string, atMs: number, node: string, syncMs: number)
   return { id, atUs: atMs * MS, do: { kind: 'slowDisk', node, syncUs: syncMs * MS } }
 }
 
-// Asking a story.
+// Story queries.
 
-/** What a client asks for at once, when an intervention tells it to. */
+/** The request that a client sends in the same event as the given intervention, or null. */
 export function asked(story: Story, intervention: string): StoryNote<'invoked'> | null {
   const row = story.intervention(intervention)
   return row === null ? null : story.first('invoked', (note) => note.row === row)
 }
 
-/** Is first in the configuration that it follows, and that one counts. */
+/** Whether the replica considers itself the primary of an active configuration. */
 export function isPrimary({ id, memory }: NodeView<'replica'>): boolean {
   return memory?.isActive === true && memory.configuration?.members[0] === id
 }
 
-/** An intervention that comes while n1 is the primary, or the head of the chain; null if it is not. */
+/** The row of the intervention, if n1 is the primary or head at that point. Otherwise null. */
 export function onPrimary(story: Story, intervention: string): Row | null {
   const row = story.intervention(intervention)
   return row !== null && isPrimary(story.node('n1', row - 1, 'replica')) ? row : null
 }
 
-/** Is this write in the log of a replica just after the event? */
+/** Whether the replica's log contains this write just after `row`. */
 export function has(story: Story, replica: string, row: Row, key: string, value: Json): boolean {
   const log: readonly Entry[] = story.node(replica, row, 'replica').disk.log
   return log.some((one) => one.key === key && one.value === value)
 }
 
-/** What a replica shows of a key just after the event. */
+/** The replica's applied value of the key just after `row`. */
 export function shownAt(story: Story, replica: string, row: Row, key: string): Json {
   return story.node(replica, row, 'replica').memory?.machine.cells[key]?.value ?? null
 }
 
-/** Has the client of this refusal still been waiting for its answer? */
+/** Whether the client was still waiting for a reply when this rejection was sent. */
 export function isRefused(story: Story, { row, fields }: StoryNote<'refused'>): boolean {
   return story.history.some((one) => one.client === fields.client && isWaiting(one, row))
 }
 
-/** The first time after then that a client is told a value, whoever tells it. */
+/** The first completion, from `fromUs` on, in which the client reads this value or has a write of it acknowledged. */
 export function told(story: Story, client: string, value: Json, fromUs = 0): StoryNote<'completed'> | null {
   return story.first('completed', ({ node, fields }) => node === client && fields.value === value, fromUs)
 }
@@ -85,7 +85,7 @@ export function tookUs(one: Operation | null): number | null {
   return one === null || one.completedUs === null ? null : one.completedUs - one.invokedUs
 }
 
-/** How long each answered operation of a client took. */
+/** The latency of each completed operation of a client. */
 export function latenciesUs(story: Story, client: string): readonly number[] {
   return story.history
     .filter((one) => one.client === client && one.completedUs !== null)

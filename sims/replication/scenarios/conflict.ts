@@ -1,5 +1,5 @@
-// Both sides of a cut put something into the same cart. At the heal somebody has to decide what the cart is: nobody, and then
-// the next reader sees both; or the application, which knows that carts are united.
+// Lesson: both sides of a partition add to the same cart. After the heal, the store either keeps both versions for the
+// next reader or, in the variant, merges them into their union.
 
 import { between, clientRows, cut, heal, MS, operation, promisesHold, read } from '../../../src/kit/index.ts'
 import type { Scenario, Story, StoryNote } from '../system.ts'
@@ -8,10 +8,12 @@ import { append, has, nothingLost, shownAt, told, topology } from './cluster.ts'
 const HEAL_US = 1_300 * MS
 const MERGED = '["tea","eggs","milk"]'
 
-/** Nothing where the read is left out. */
+/** The result of c2's final read as JSON, or "null" if the run has no such read. */
 const lastRead = (story: Story) => JSON.stringify(operation(story, 'c2', 1)?.result ?? null)
 
-/** The other side has changed the cart before the partition heals, and n1 has done so alone. */
+/**
+ * The acknowledgement of c2's "eggs", if it arrives before the heal while n1 holds an unreplicated change to the cart.
+ */
 function eggs(story: Story): StoryNote<'completed'> | null {
   const done = told(story, 'c2', 'eggs', 700 * MS)
   const isApart = story.count('takenAlone') > 0 && done !== null && done.atUs < HEAL_US

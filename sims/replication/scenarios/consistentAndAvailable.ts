@@ -1,5 +1,5 @@
-// "Pick two of three, and we picked C and A." While nothing is cut, every system has both. The run goes on until the wall
-// stands; then it shows which of the two was given up, and by which operation.
+// Lesson on "pick two of three, and we picked C and A". Without a partition, every system has both. Once the network
+// partitions, the run shows which one is given up, and by which operation.
 
 import {
   between,
@@ -20,7 +20,7 @@ const CUT_US = 700 * MS
 const before = (story: Story) => story.history.filter(({ invokedUs }) => invokedUs < CUT_US)
 const lastRead = (story: Story) => operation(story, 'c1', 3)
 
-/** Everything before the partition is answered, and nothing of it stale. */
+/** Whether every request before the partition succeeds without a stale read. */
 function isFine(story: Story): boolean {
   const isAnswered =
     before(story).length === 5 &&

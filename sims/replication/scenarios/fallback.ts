@@ -1,5 +1,5 @@
-// Semi-synchronous with a timeout, as MySQL has it: when no backup answers in time, the primary answers alone. The client
-// cannot tell the two kinds of OK apart.
+// Lesson: semi-sync replication with a timeout, as in MySQL. If no backup replies in time, the primary acknowledges the
+// write anyway. The client cannot tell the two kinds of OK apart.
 
 import {
   between,
@@ -22,12 +22,12 @@ function toldUs(story: Story): number {
   return operation(story, 'c1', 1)?.completedUs ?? Number.POSITIVE_INFINITY
 }
 
-/** c1 is told OK for x=7 before the crash. */
+/** Whether x=7 is acknowledged to c1 before the crash. */
 function isToldOk(story: Story): boolean {
   return toldUs(story) < CRASH_US && operation(story, 'c1', 1)?.outcome === 'ok'
 }
 
-/** n1 takes x=7 and needs a replica that it cannot reach. */
+/** The note in which n1 accepts x=7 while it needs an ack from a replica that it cannot reach. */
 function waitsInVain(story: Story): StoryNote<'taken'> | null {
   return story.first(
     'taken',

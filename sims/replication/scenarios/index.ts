@@ -1,4 +1,4 @@
-// The stories about replication, in the order in which they are best read.
+// The replication lessons, in the recommended order.
 
 import type { Scenario } from '../system.ts'
 import { ackedAndLost } from './ackedAndLost.ts'

@@ -1,5 +1,5 @@
-// No fault anywhere. Still there is something to choose: how long a write takes, or how many have it when it is done. That is
-// the other half of the trade, which CAP does not mention (Abadi, "Consistency Tradeoffs …", PACELC, 2012).
+// Lesson: even without faults there is a trade-off between write latency and the number of copies at commit. CAP does
+// not cover this case (Abadi, "Consistency Tradeoffs …", PACELC, 2012).
 
 import {
   count,
@@ -16,7 +16,7 @@ import { asked, latenciesUs, topology } from './cluster.ts'
 
 const ONE_WAY_US = 40 * MS
 
-/** A moment, with the time since the first write was sent. */
+/** The moment of a note, with `tookUs` set to the time since the first write was sent. */
 function since(story: Story, note: StoryNote | null): ToldMoment | null {
   const sent = asked(story, 'x1')
   return note === null || sent === null

@@ -1,4 +1,4 @@
-// With a token everybody finds their own writes. That is a guarantee for one client; it says nothing about another's.
+// Lesson: a session token lets each client read its own writes, but guarantees nothing about other clients' writes.
 
 import {
   clientRows,

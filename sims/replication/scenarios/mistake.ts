@@ -1,4 +1,4 @@
-// Somebody deletes everything. Replication does what it is there for: it copies that, too, to every replica, at once.
+// Lesson: replicas are not backups. An accidental deletion of all data is replicated immediately, like any other write.
 
 import { count, MS, nodeNamed, operation, promisesHold, read, tell, write } from '../../../src/kit/index.ts'
 import type { Scenario, Story } from '../system.ts'

@@ -1,5 +1,5 @@
-// A primary is paused, replaced, and comes back. It does not know that any time has passed. What stops it is not that it
-// is told, but that everybody else has promised not to listen.
+// Lesson: a primary is paused, replaced, and resumes unaware of the failover. Its expired lease and the fencing of the
+// other replicas stop it, without any notification.
 
 import { breaks, clientRows, MS, operation, promisesHold, write } from '../../../src/kit/index.ts'
 import type { Scenario, Story } from '../system.ts'
@@ -12,7 +12,7 @@ const FENCED_AGAIN_US = 1_500 * MS
 const answerOfN1 = (story: Story) =>
   story.first('answered', ({ node }) => node === 'n1', RESUME_US)?.row ?? null
 
-/** n1 wakes up as a primary, and the others follow another one. */
+/** Whether n1 resumes still acting as primary while n2 is already in a newer epoch. */
 function isReplaced(story: Story): boolean {
   const row = story.intervention('resume')
   if (row === null) return false

@@ -1,5 +1,5 @@
-// A cut need not make two sides. Here one line is cut, the one between the primary and the master. Everybody else reaches
-// everybody, and to every client n1 looks perfectly healthy.
+// Lesson: a partial partition. Only the link between the primary and the master is down, so n1 still looks healthy to
+// every client.
 
 import {
   between,
@@ -19,7 +19,7 @@ const CUT_US = 300 * MS
 
 const lateRead = (story: Story) => operation(story, 'c1', 1)
 
-/** c1 reads at n1, which is no longer the primary and does not have the latest write. */
+/** Whether c1 sends its read after x=7 was acknowledged, while the old primary n1 still has x=5. */
 function isReplaced(story: Story): boolean {
   const request = asked(story, 'read')
   const written = told(story, 'c2', 7)

@@ -1,5 +1,5 @@
-// "Is it a CP or an AP database?" Both, in one run: two reads of the same key, at the same replica, at the same moment. One
-// asks for the truth or nothing, the other for whatever is there.
+// Lesson: one database can be both CP and AP. Two clients read the same key from the same isolated replica at the same
+// time, one with strong consistency and one with eventual consistency.
 
 import {
   between,
@@ -21,7 +21,7 @@ const HEAL_US = 1_300 * MS
 const strong = (story: Story) => operation(story, 'c1', 0)
 const eventual = (story: Story) => operation(story, 'c2', 0)
 
-/** Both reads wait for n3 when the second one is sent. */
+/** Whether both reads are pending when the second one is sent. */
 function isAskedTwice(story: Story): boolean {
   const row = story.intervention('eventual')
   return row !== null && isWaiting(strong(story), row) && isWaiting(eventual(story), row)

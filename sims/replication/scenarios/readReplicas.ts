@@ -1,4 +1,4 @@
-// Replicas that answer reads share the reads. They cannot share the writes: each of them has to make every one.
+// Lesson: read replicas scale reads but not writes, because every replica must apply every write.
 
 import { clientRows, count, MS, withFields } from '../../../src/kit/index.ts'
 import type { Scenario, Story } from '../system.ts'
@@ -8,7 +8,7 @@ const BEGIN_US = 200 * MS
 const SHIFT_US = 800 * MS
 const END_US = 1_400 * MS
 
-/** Operations answered between two moments. */
+/** The number of operations that succeeded in [fromUs, untilUs). */
 function answered(story: Story, fromUs: number, untilUs: number): number {
   return story.history.filter(
     ({ outcome, completedUs }) =>
@@ -22,7 +22,7 @@ const isAsManyWrites = (story: Story) => {
   return writing >= 35 && writing <= 48
 }
 
-/** Nine of ten operations before the shift are reads, and not only the primary answers them. */
+/** Whether replica reads are enabled and over 70% of the operations before the shift are reads. */
 function isMostlyReads(story: Story): boolean {
   const early = story.history.filter(({ invokedUs }) => invokedUs < SHIFT_US)
   const reads = early.filter(({ f }) => f === 'read').length

@@ -1,5 +1,5 @@
-// A comment is written at the primary and the page is loaded from a replica that lags. One's own comment is missing. A token
-// of how far one has seen cures that, and costs the wait.
+// Lesson: a client posts a comment on the primary, reloads from a lagging replica, and does not see it. A session token
+// fixes that at the cost of a slower read.
 
 import {
   clientRows,

@@ -1,4 +1,5 @@
-// Semi-synchronous: one backup has the write before the client is told. But which one, and which one is promoted?
+// Lesson: with semi-sync replication, one backup has each acknowledged write. The write survives a failover only if
+// that backup is promoted.
 
 import {
   between,
@@ -16,7 +17,7 @@ import { asked, has, nothingLost, onPrimary, told, topology } from './cluster.ts
 
 const CRASH_US = 400 * MS
 
-/** n3 is promoted without x=7, which n2 has. */
+/** Whether n3 is promoted without x=7, which n2 has. */
 function isLaggard(story: Story): boolean {
   const row = story.intervention('promote')
   return row !== null && has(story, 'n2', row, 'x', 7) && !has(story, 'n3', row, 'x', 7)

@@ -1,5 +1,5 @@
-// All must have it, or any one: with one slow disk among the backups, that decides how long a write takes, and what
-// happens when the slow one dies.
+// Lesson: waiting for all backups versus any one. With one slow disk among them, this choice determines write latency
+// and what happens when the slow replica crashes.
 
 import {
   count,
@@ -17,21 +17,21 @@ import type { Scenario, Story, StoryNote } from '../system.ts'
 import { asked, has, latenciesUs, slowDisk, told, tookUs, topology } from './cluster.ts'
 
 const CRASH_US = 900 * MS
-/** Longer than any write takes that need not wait for the slow disk, shorter than any that must. */
+/** A latency threshold that separates the writes that wait for the slow disk from those that do not. */
 const SLOW_US = 65 * MS
 
 const early = (story: Story) => latenciesUs(story, 'c1').slice(0, 4)
 
-/** The replicas whose acknowledgement a primary needs, if it needs all of them. */
+/** The primary's backups if it waits for all of them, otherwise an empty list. */
 function waitsFor(story: Story, primary: string, row: Row): readonly string[] {
-  // In a changed run it may be down by then.
+  // In a modified run, the primary may be down by then.
   const configuration = story.node(primary, row, 'replica').memory?.configuration
   if (configuration?.members[0] !== primary) return []
   const others: readonly string[] = configuration?.members.filter((id: string) => id !== primary) ?? []
   return configuration?.acks === others.length ? others : []
 }
 
-/** n2 has the first write on disk, and the primary may not say OK before n3 has it too. */
+/** The note in which n2 has stored the first write while the primary still has to wait for n3. */
 function waitsForSlow(story: Story): StoryNote<'stored'> | null {
   return story.first(
     'stored',

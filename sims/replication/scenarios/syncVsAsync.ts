@@ -23,7 +23,10 @@ const START_US = 190 * MS
 const CRASH_US = 560 * MS
 const LINK = between(['n1'], ['n2'])
 
-/** Alice's OK for x=value, if the replica has the write by then (or lacks it). */
+/**
+ * The acknowledgement of Alice's write of x=value, with its latency. null unless `isReplicated` matches whether n2 has
+ * the write by then.
+ */
 function acknowledged(story: Story, value: number, isReplicated: boolean): StoryNote<'completed'> | null {
   const done = told(story, 'c1', value)
   if (done?.fields.result !== 'writeDone' || has(story, 'n2', done.row, 'x', value) !== isReplicated)

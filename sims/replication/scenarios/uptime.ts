@@ -1,12 +1,12 @@
-// Three of four clients notice next to nothing. In the sense of CAP the system is not available: a replica that is alive was
-// asked and did not answer. Uptime is another number.
+// Lesson: CAP availability is not uptime. Three of four clients are barely affected, but the system is not
+// CAP-available because a live replica rejects requests.
 
 import { between, cut, MS, promisesHold } from '../../../src/kit/index.ts'
 import type { Scenario, Story, StoryNote } from '../system.ts'
 import { isRefused, topology } from './cluster.ts'
 
 const CUT_US = 400 * MS
-/** By then n3 knows that it is cut off, and the others go on without it. */
+/** By this time n3 has detected that it is isolated, and the other replicas have continued without it. */
 const SETTLED_US = 800 * MS
 const REST = ['n1', 'n2', 'm', 'c2', 'c3', 'c4']
 
@@ -22,7 +22,7 @@ function shareAnswered(story: Story, isC1: boolean): number {
   return all.filter(({ outcome }) => outcome === 'ok').length / Math.max(1, all.length)
 }
 
-/** Each client has been answered, and nobody refused, before the partition. */
+/** Whether, before the partition, every client completed a request and none failed. */
 function isServed(story: Story): boolean {
   const early = story.history.filter(({ completedUs }) => completedUs !== null && completedUs < CUT_US)
   const served = new Set(early.filter(({ outcome }) => outcome === 'ok').map(({ client }) => client))

@@ -1,4 +1,4 @@
-// Replicas under a measured load: the same processes as everywhere, with clients made for the purpose.
+// Benchmark setup for replication: the normal replica and master processes, with purpose-built clients.
 
 import {
   type AnyProcess,
@@ -22,7 +22,7 @@ export interface Bench {
   readonly interventions: readonly Intervention[]
 }
 
-/** A world without an observer: nothing is judged, only counted. */
+/** Creates a world without an observer, since benchmarks check no guarantees. */
 export function benchWorld({ seed, replicas, clients, client, settings, interventions }: Bench): World {
   const defaults = Object.fromEntries(specs.map((spec) => [spec.key, spec.default]))
   return createWorld({
@@ -41,5 +41,5 @@ export function benchWorld({ seed, replicas, clients, client, settings, interven
   })
 }
 
-/** Every replica has its place by then. */
+/** By this time the first configuration is active. */
 export const READY_US = 1_000_000

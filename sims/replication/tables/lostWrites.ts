@@ -1,5 +1,5 @@
-// How many acknowledged writes an asynchronous failover loses: those that came within one replication lag of the crash. If
-// they come at random, that is a Poisson number with mean rate × lag.
+// Measures how many acknowledged writes an async failover loses: those that arrived within one replication lag of the
+// crash. With random arrivals, the count is Poisson distributed with mean rate × lag.
 
 import {
   type Ctx,
@@ -25,7 +25,7 @@ interface Memory {
   acked: string[]
 }
 
-/** Writes at random moments, however many are still under way; each in a session of its own. */
+/** An open-loop client: sends writes at random times, however many are pending. Each write uses its own session. */
 const restlessClient: Process<object, Memory, ReplicationMessage> = {
   name: 'client',
   format: () => ({}),
@@ -51,7 +51,7 @@ function pauseUs(ctx: Ctx<object, ReplicationMessage>): number {
   return Math.ceil((-ln(1 - ctx.random('pause')) * 1_000_000) / RATE)
 }
 
-/** Runs until another replica is primary, and counts what it lacks. */
+/** Runs until another replica is primary, and returns the number of acknowledged writes that it lacks. */
 function lostIn(seed: string): number {
   const world = benchWorld({
     seed,
@@ -80,7 +80,7 @@ function rows(effort: 'short' | 'full'): readonly TableRow[] {
   const mean = lost.reduce((sum, n) => sum + n, 0) / trials
   const variance = lost.reduce((sum, n) => sum + (n - mean) * (n - mean), 0) / (trials - 1)
   const expected = (RATE * LAG_US) / 1_000_000
-  // Three standard errors of a Poisson number's mean and variance.
+  // The tolerance is three standard errors of the sample mean and variance of a Poisson distribution.
   const error = 3 * Math.sqrt(expected / trials)
   const spread = 3 * Math.sqrt((expected + 2 * expected * expected) / trials)
   const row = (label: string, measured: number, published: number, allowed: number) => ({

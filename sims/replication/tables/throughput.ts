@@ -1,6 +1,6 @@
-// Figure 4 of van Renesse and Schneider (OSDI 2004, §5.1): how many requests a chain of three answers, and how many a
-// primary with two backups, as the share of updates grows. 25 clients ask again as soon as they are answered; a message
-// takes 1 ms, a query 5 ms, an update 50 ms where it enters and 20 ms at each of the others.
+// Reproduces Figure 4 of van Renesse and Schneider (OSDI 2004, §5.1): the throughput of a chain of three and of a
+// primary with two backups as the share of updates grows. There are 25 closed-loop clients. A message takes 1 ms, a
+// query 5 ms, and an update 50 ms on the first replica and 20 ms on each of the others.
 
 import type { Ctx, NodeId, Process, Table, TableRow } from '../../../src/kit/index.ts'
 import { MS } from '../../../src/kit/index.ts'
@@ -13,11 +13,11 @@ const ALLOWED = 0.03
 interface Memory {
   n: number
   isUpdate: boolean
-  /** Who takes updates, and who answers queries. */
+  /** The replicas to which the client sends updates (`writer`) and queries (`reader`). */
   writer: NodeId
   reader: NodeId
   sentUs: number
-  /** Answers since the measurement began, and how long each took. */
+  /** The number of replies since the measurement began, and the sum of their latencies. */
   answered: number
   totalUs: number
 }
@@ -90,7 +90,7 @@ function measure(
       leaseUs: 60_000 * MS,
       heartbeatUs: 20 * MS,
     },
-    // Once all is in place, heartbeats need not disturb the measurement.
+    // Once the configuration is active, slow the heartbeats so that they do not disturb the measurement.
     interventions: [
       { id: 'calm', atUs: READY_US / 2, do: { kind: 'set', key: 'heartbeatUs', value: 10_000 * MS } },
     ],
@@ -104,7 +104,7 @@ function measure(
   return { perSecond: answered / seconds, meanMs: totalUs / answered / MS }
 }
 
-/** Share of updates, and requests a second for a chain and for a primary with backups. */
+/** Published values: share of updates, chain req/s, primary-backup req/s. */
 const FIGURE_4 = [
   [0, 199.7, 199.7],
   [0.15, 133.2, 84.9],

@@ -1,4 +1,4 @@
-// Why a client's request was stale, refused or unanswered. Each sentence names the request.
+// Explains why a client's request was stale, refused or unanswered. Each sentence names the request.
 
 import {
   counted,
@@ -43,7 +43,7 @@ function describeTimeout(view: PictureView): string {
   return `${milliseconds(view.settings.clientTimeoutUs)} ms timeout`
 }
 
-/** For a write to a crashed primary that has no successor yet. */
+/** Explains a write that was sent to a crashed primary that has no successor yet. */
 function explainCrashedPrimary({ id, memory }: Client, view: PictureView): string | null {
   if (!memory?.task || memory.task.op === 'read' || memory.server !== view.truth.chief) return null
   const { server, clientId, sequenceNum } = memory

@@ -1,5 +1,5 @@
-// How each message is shown. A recorded message keeps only its scalars and the lengths of its lists, so only
-// `fullCaption` may use their items.
+// Captions and details for each message type. A recorded message retains only its scalars and the lengths of its lists,
+// so only `fullCaption` may use list items.
 
 import { describeMessages, hueOf } from '../../../src/kit/index.ts'
 import type { Append, Appended, ReplicationMessage, Reply, Request, View } from '../protocol/messages.ts'
@@ -98,7 +98,7 @@ export const { describe, look, arrival } = describeMessages<ReplicationMessage>(
 
 const MAX_NAMED_IN_CHAIN = 4
 
-/** The manager's decision, as opposed to a lease renewal or a confirmation. */
+/** Whether the view announces a new configuration, as opposed to renewing a lease or confirming activation. */
 function isAnnouncement({ sentUs, isActive }: View): boolean {
   return sentUs < 0 && !isActive
 }

@@ -1,5 +1,5 @@
-// What each living replica shows of each key: who agrees, who lags, and which keys have come apart, because both sides of a
-// cut took writes.
+// Each live replica's value of each key: which replicas agree, which lag, and which keys have diverged because both
+// sides of a partition accepted writes.
 
 import { agreementOn, type Copy, type Hue, hueOf, type KeyPicture } from '../../../src/kit/index.ts'
 import { seenAt } from '../protocol/apply.ts'
@@ -10,7 +10,7 @@ import type { PictureView } from '../system.ts'
 
 export function keysShown({ truth }: PictureView, replicas: readonly Replica[]): readonly KeyPicture[] {
   const live = replicas.filter((each): each is LiveReplica => each.memory !== null)
-  // A hue is an epoch in these pictures: values take those that no epoch of now has.
+  // Hues denote epochs in these pictures, so values use only hues that no current epoch has.
   const epochs = [...new Set(live.map(({ disk }) => hueOf(disk.epoch)))]
   return Object.keys(truth.versions).map((key) => keyShown(key, live, epochs))
 }
@@ -21,7 +21,7 @@ function keyShown(key: string, live: readonly LiveReplica[], epochs: readonly Hu
   const lacks = (one: Copy, other: Copy) =>
     [...seen.get(other.node)!].some((id) => !seen.get(one.node)!.has(id))
   const { shows, ...rest } = agreementOn(key, copies, lacks, epochs)
-  // Where all agree there is nothing to tell apart.
+  // A key on which all replicas agree needs no hue.
   return { ...rest, shows: shows.length > 1 ? shows : shows.map((each) => ({ ...each, hue: null })) }
 }
 
@@ -40,12 +40,12 @@ export function valueText(value: Parameters<typeof shown>[0]): string {
   return isSiblings(value) ? value.either.map((one) => String(shown(one))).join('|') : String(shown(value))
 }
 
-/** Of "c1#3": the numbers in it, added up. */
+/** The sum of the numbers in a write id such as "c1#3". */
 function toneOf(id: string): number {
   return (id.match(/\d+/g) ?? []).reduce((sum, digits) => sum + (Number(digits) % 1000), 0)
 }
 
-/** Ids of all writes that made the key here what it is. */
+/** The ids of all writes that contributed to the key's value on this replica. */
 function writesSeen({ disk, memory }: LiveReplica, key: string): ReadonlySet<string> {
   const followed = disk.log.slice(0, memory.machine.applied)
   const log = followed.filter((entry) => entry.key === key || WHOLE.includes(entry.op))
@@ -54,5 +54,5 @@ function writesSeen({ disk, memory }: LiveReplica, key: string): ReadonlySet<str
   return new Set([...ids, ...alone.map(idOf)])
 }
 
-/** Operations on all keys at once. */
+/** Operations that affect all keys. */
 const WHOLE: readonly Entry['op'][] = ['wipe', 'restore']

@@ -1,4 +1,4 @@
-// "See as one node": its own card, without the observer's verdicts.
+// The "See as one node" view: the node's own card, without the observer's verdicts.
 
 import { CLIENT, type Knowing } from '../../../src/kit/index.ts'
 import type { ReplicationSystem } from '../system.ts'

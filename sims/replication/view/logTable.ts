@@ -1,5 +1,6 @@
-// The logs side by side. A bar runs through all of them after the last write that a client was told of: whoever has less
-// than that is what a failover would lose. What a replica wrote alone stands after its log, with no epoch.
+// A table of the replicas' logs side by side. A vertical bar marks the last write that a client has seen: promoting a
+// replica whose log ends before it would lose data. Writes that a replica accepted while isolated follow its log and
+// have no epoch.
 
 import { type CellPicture, hueOf, type TablePicture, type TableRowPicture } from '../../../src/kit/index.ts'
 import type { Truth } from '../observer/truth.ts'
@@ -9,7 +10,7 @@ import type { AloneWrite, Disk } from '../protocol/state.ts'
 import { chiefOf, type LiveReplica, type Replica } from '../replicas.ts'
 import type { PictureView } from '../system.ts'
 
-/** Columns that a table shows; earlier entries are counted. */
+/** Earlier entries are hidden and shown only as a count. */
 const MAX_COLUMNS = 40
 
 export function logTable(view: PictureView, replicas: readonly Replica[]): TablePicture {
@@ -32,21 +33,21 @@ export function logTable(view: PictureView, replicas: readonly Replica[]): Table
   }
 }
 
-/** The highest entry of any log that a client was told OK about. */
+/** The highest index, in any log, of a write that a client has seen. */
 function lastTold(truth: Truth, replicas: readonly Replica[]): number {
   const isTold = (entry: Entry) => (truth.writes[idOf(entry)]?.toldUs ?? -1) >= 0
   return Math.max(0, ...replicas.map(({ disk }) => disk.log.findLastIndex(isTold) + 1))
 }
 
 interface Removed {
-  /** Index of the first entry that is gone. */
+  /** The index of the first removed entry. */
   readonly from: number
   readonly entries: readonly Entry[]
 }
 
 const NOTHING: Removed = { from: 1, entries: [] }
 
-/** Entries that this event removed: they are shown struck for as long as the playhead stands here. */
+/** The entries that the current event truncated. They are shown struck through while the playhead is on this event. */
 function removedBy({ before, nodes }: PictureView): Removed {
   if (before === null || before.process !== 'replica') return NOTHING
   const was = before.disk.log
@@ -122,7 +123,7 @@ const SHORT_NAMES: Readonly<Partial<Record<Entry['op'], string>>> = {
   resolve: 'merge',
 }
 
-/** Fits a log cell on a card. */
+/** The entry's text, shortened to fit a log cell on a card. */
 export function shortEntryText(entry: Pick<Entry, 'op' | 'key' | 'value'>): string {
   const text = entryText(entry)
   if (text.length <= MAX_SHORT_LENGTH) return text

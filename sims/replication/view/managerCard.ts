@@ -24,7 +24,7 @@ const LATE_HEARTBEATS = 2.5
 
 export function drawManager(node: Manager, view: Settings): DrawnNode {
   const { disk, memory } = node
-  // A fence counts answers from the last active configuration, not from one that was only announced.
+  // Fence replies are counted against the last active configuration, not one that was only announced.
   const current = (memory?.change && disk.base) || currentOf(disk)
   const isChain = view.settings.protocol === 'chain'
   const live = memory === null ? null : (node as LiveManager)

@@ -31,7 +31,10 @@ export function explainManager(node: Manager, view: PictureView): string | null 
   )
 }
 
-/** Answers to a fence get a moment to arrive first. */
+/**
+ * Explains what a configuration change is waiting for. Returns null for the first two heartbeat intervals, while fence
+ * replies arrive.
+ */
 function explainBlocked(node: LiveManager, { fenced, sinceUs }: Change, view: PictureView): string | null {
   const { id, disk, memory, clock } = node
   const { base } = disk
@@ -91,7 +94,7 @@ function explainOwnFault(id: string, { faults }: PictureView): string | null {
   return null
 }
 
-/** The primary's heartbeats arrive, although a fault gets in the way of its work. */
+/** Explains why an impaired primary is not replaced: its heartbeats still arrive. */
 function explainNoFailover(id: string, { members }: Configuration, view: PictureView): string | null {
   const primary = members[0]!
   if (isApart(view, id, primary) || hasRecentStaleRead(view)) return null
@@ -110,7 +113,10 @@ function explainNoFailover(id: string, { members }: Configuration, view: Picture
     : null
 }
 
-/** A spare that runs and holds a lease explains its own removal. */
+/**
+ * Explains the removal of a replica that is halted or has no lease. Other removals are explained on the spare's own
+ * card.
+ */
 function explainRemoval({ members }: Configuration, view: PictureView): string | null {
   const removed = replicasIn(view).find(
     (node) => !members.includes(node.id) && (haltOf(view, node.id) !== null || isLeaseExpired(node)),

@@ -1,5 +1,4 @@
-// What replication is measured by: what was lost and how stale reads were, how long writes took, who was answered on
-// which side of a cut, and which keys have come apart.
+// Replication metrics: lost writes, stale reads, latency, availability on each side of a partition, and diverged keys.
 
 import {
   type Answers,
@@ -43,7 +42,7 @@ function answersOf({ history, nowUs }: PictureView, isRead: boolean): Answers {
   )
 }
 
-/** Of operations asked while a cut keeps clients from the master, those answered while it did. */
+/** For each side of a partition, how many of the requests sent during it also succeeded during it. */
 function sides({ reached, cutOff }: Truth): readonly Metric[] {
   if (cutOff.asked === 0) return []
   return [

@@ -1,4 +1,5 @@
-// Replication as pictures: a card for each replica and the failover manager, the clients, and the logs side by side.
+// Builds the replication picture: a card for each replica and the failover manager, the clients, and the logs side by
+// side.
 
 import { CLIENT, type DrawnNode, type Operation, told, waiting } from '../../../src/kit/index.ts'
 import { REFUSED } from '../protocol/client.ts'

@@ -1,4 +1,4 @@
-// The rule behind a replica's lasting unusual state, shown beside the card.
+// Explains why a replica is in an unusual state. The text is shown beside its card.
 
 import {
   ALL_COPIES_LOST,
@@ -99,7 +99,10 @@ function explainLoss(view: PictureView): string | null {
   return `${loss}: ${cause}${isUnmerged ? '. Only writes accepted after a lease expired are merged' : ''}`
 }
 
-/** The primary, unless its callout is busy with a merge: then the replica that handed over its local writes. */
+/**
+ * The replica whose callout reports a lost write: the primary or, just after a merge, the replica that handed over its
+ * local writes.
+ */
 function findLossReporter(view: PictureView): string {
   const { truth, nowUs } = view
   const replicas = replicasIn(view)
@@ -259,7 +262,7 @@ function explainOwnFault(id: string, { faults }: PictureView): string | null {
   return null
 }
 
-/** The stage has room for few callouts, so those about what still works give way to a stale read. */
+/** The stage has room for few callouts, so those about what still works are suppressed after a stale read. */
 export function hasRecentStaleRead(view: PictureView): boolean {
   return recentWrongAnswers(view, STALE_READ_NEWS_US).some(({ word }) => word === 'stale')
 }

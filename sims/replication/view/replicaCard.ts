@@ -88,13 +88,13 @@ function drawRole(
   return { ...drawn, glyph: isFirst ? 'leader' : 'follower', caption: `${role}, epoch ${disk.epoch}` }
 }
 
-/** The longest log is the primary's, and this one has not diverged from it. */
+/** Whether this log is merely behind: the primary has the longest log, and this one has not diverged from it. */
 function isOnlyBehind({ disk: { log } }: Replica, longest: number, view: PictureView): boolean {
   const primaryLog = replicasIn(view).find(({ id }) => id === view.truth.chief)?.disk.log
   return primaryLog?.length === longest && primaryLog[log.length - 1]?.epoch === log.at(-1)?.epoch
 }
 
-/** What was applied is in memory, so a crashed replica's entries are neither applied nor pending. */
+/** The applied index is held in memory, so a crashed replica's entries are drawn as neither applied nor pending. */
 function drawLog(node: Replica, observed: PictureView | null, hueFor: (epoch: number) => Hue): NodePart {
   const { disk, memory, syncedLengths } = node
   const lengths = (observed === null ? [node] : replicasIn(observed)).map((each) => each.disk.log.length)
@@ -130,7 +130,7 @@ interface DataItem extends PartValue {
   readonly value: string
 }
 
-/** Stale and lost values come first. A key that it should have and lacks is stale too. */
+/** The replica's key-value pairs, stale and lost ones first. A missing key that it should have also counts as stale. */
 function dataItems(node: Replica, observed: PictureView | null): DataItem[] {
   if (node.memory === null) return []
   const own = [...Object.keys(node.memory.machine.cells), ...node.disk.alone.map(({ key }) => key)]
@@ -146,7 +146,10 @@ function dataItems(node: Replica, observed: PictureView | null): DataItem[] {
   return items.sort((a, b) => Number(a.state === 'committed') - Number(b.state === 'committed'))
 }
 
-/** Writes that it accepted without a lease. They stay outside the log until the primary has merged them. */
+/**
+ * Draws the writes that the replica accepted without a lease. They stay outside the log until the primary has merged
+ * them.
+ */
 function drawLocalWrites({ disk, syncedLengths }: Replica, observed: PictureView | null): NodePart {
   const start = Math.max(0, disk.alone.length - MAX_LOCAL_WRITES)
   const items = disk.alone.slice(start).map(

@@ -1,6 +1,6 @@
-// The places of a replica and what moves it from one to another, as data: drawn beside the run with the live ones lit.
-// Every way into another place leads through a fence, except out of it: who was not heard when the others were fenced is
-// left out, and learns so from the next configuration. The sweeps hold every change of place to this.
+// The state chart of a replica's roles, drawn beside the run with the current roles highlighted. Every role change
+// passes through the fenced state except removal: a replica that missed the fence learns from the next configuration
+// that it is a spare. The sweeps check every role change against this chart.
 
 import type { ChartPicture } from '../../../src/kit/index.ts'
 import { configurationOf, isFirst } from '../protocol/state.ts'
@@ -13,7 +13,7 @@ export interface Move {
   readonly from: Role
   readonly to: Role
   readonly event: string
-  /** null: it happens and is not drawn, because an arrow from everywhere says nothing. */
+  /** null for a transition that is not drawn, because an arrow from every state would add nothing. */
   readonly label: string | null
 }
 
@@ -58,7 +58,7 @@ const TITLES: Readonly<Record<Role, string>> = {
   down: 'Down',
 }
 
-/** Spares and crashes appear when they are there to be seen. */
+/** Builds the chart. The spare and down states appear only while some replica is in them. */
 export function chartOf(replicas: readonly NodeView<'replica'>[], before: NodeView | null): ChartPicture {
   const isSeen = (role: Role) => replicas.some((node) => roleOf(node) === role)
   const roles = (['follows', 'waits', 'takesOver', 'leads'] as Role[]).concat(

@@ -1,4 +1,4 @@
-// What triggered a removal or a failover, worded to stay true for as long as its effect is shown.
+// Describes what triggered a removal or a failover, in wording that stays true for as long as it is shown.
 
 import type { Trigger } from '../observer/groupChanges.ts'
 import type { PictureView } from '../system.ts'
@@ -18,7 +18,7 @@ export function describeRemoval(id: string, { truth }: PictureView): string {
     : `${removal}: it did not answer the manager’s fence for epoch ${trigger.epoch} in time`
 }
 
-/** " after n1 lost its disk", or nothing if the old primary was not the trigger. */
+/** A suffix such as " after n1 lost its disk", or an empty string if the old primary was not the trigger. */
 export function describeFailoverTrigger({ truth }: PictureView): string {
   const { failover } = truth.groupChanges
   if (failover === null) return ''

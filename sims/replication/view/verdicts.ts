@@ -1,4 +1,4 @@
-// What the observer adds to a replica's card: which values are stale or lost, and what other replicas lack.
+// The observer's annotations on a replica's card: which values are stale or lost, and which writes other replicas lack.
 
 import { ALL_COPIES_LOST, counted, recentWrongAnswers } from '../../../src/kit/index.ts'
 import { isLost, latestTold, type Truth, versionNumber } from '../observer/truth.ts'
@@ -42,7 +42,7 @@ export function describeSoleCopies(node: Replica, view: PictureView): string | n
   return sole.length === 1 ? shortEntryText(sole[0]!) : 'writes'
 }
 
-/** On the replica that holds a lost write, and on the primary that lacks it. */
+/** The status text for a lost write, shown on the replica that holds it and on the primary that lacks it. */
 export function describeLoss(node: Replica, view: PictureView): string | null {
   const { truth } = view
   const held = node.disk.log.slice(-RECENT_ENTRIES).findLast((entry) => {
@@ -70,7 +70,7 @@ export function recentLosses(view: PictureView): ReturnType<typeof recentWrongAn
   )
 }
 
-/** Stays on the primary's card for the rest of the run. */
+/** Text with the total number of lost writes. It stays on the primary's card for the rest of the run. */
 export function countLosses({ truth }: PictureView): string | null {
   const { length } = truth.wrong.filter(({ word }) => word !== 'stale')
   return length === 0 ? null : `${counted(length, 'acked write')} lost so far`

@@ -1,10 +1,11 @@
-// English for what replicas, the master, clients and the observer note. Each decision says why, and so does each refusal.
+// Sentence templates for the notes of replicas, the master, clients and the observer. Each decision and rejection
+// states its reason.
 
 import type { Words } from '../../../src/kit/index.ts'
 import { defineWords } from '../../../src/kit/index.ts'
 
 export const notes = {
-  // Who is in charge
+  // Failover and leases
   'fences(epoch, why, replica, silentUs)':
     '{node} begins epoch {epoch} and fences all replicas: {why:reason}',
   'fenced(epoch, ownEpoch)':
@@ -37,7 +38,7 @@ export const notes = {
     '{node} has not heard from the failover manager for {silentUs:ms}, so it assumes it is partitioned',
   'leaseBack(epoch, isPrimary)': '{node} is back in contact with the failover manager',
 
-  // Writes on their way
+  // Log replication
   'taken(op, key, value, index)': '{node} appends entry {index} to its log: {op:reason}',
   'ships(index)': 'After the replication delay, {node} sends entries up to {index} to its replicas',
   'appended(index, count, from)': '{node} appends {count:entries} from {from}, starting at index {index}',
@@ -61,7 +62,7 @@ export const notes = {
     'A write has waited {waitedUs:ms} for other replicas. The rule is off, so {node} answers without them',
   'waitsAgain(acks)': 'The other replicas have caught up, so {node} waits for {acks} of them again',
 
-  // Clients and replicas
+  // Request handling
   'answered(client, sequenceNum)': '{node} acknowledges {client}’s write',
   'mayNotAnswer(client, sequenceNum)':
     '{node} has no valid lease, so it must not acknowledge {client}’s write',
@@ -79,7 +80,7 @@ export const notes = {
   'notReady(client)': '{node} knows of no active primary, so it rejects {client}’s request',
   'pointedOn(client, hint)': '{node} redirects {client} to {hint}',
 
-  // Alone, and back
+  // Isolated writes and reconciliation
   'takenAlone(client, key, value)':
     '{node} has no lease but stays available: it accepts {key}={value} from {client} without replicating it',
   'handedIn(replica, key, value, policy)':
@@ -107,7 +108,7 @@ export const notes = {
   'replyIgnored(server, sequenceNum)': '{node} ignores a late reply from {server}',
   'orderUnknown(order)': '{node} does not support the command “{order}”',
 
-  // The world
+  // Observer
   'truth(key, value)': '{key}={value} has taken effect: it is now the latest value',
   'gone(key)': '{key} has been deleted: from now on, a read must find nothing',
   'staleRead(client, reply, versions, behindUs)':

@@ -1,4 +1,5 @@
-// AC1 to AC4 of Bernstein, Hadzilacos and Goodman, section 7.3, from what stands in the logs and what coordinators decided.
+// Checks AC1 to AC4 of Bernstein, Hadzilacos and Goodman, section 7.3, against the logs and the coordinators'
+// decisions.
 
 import { writersOf } from '../protocol/phases/transaction.ts'
 import type { Outcome, ParticipantRecord } from '../protocol/state.ts'
@@ -9,10 +10,13 @@ import { checkIsolation, onCommitted, onInstalled } from './isolation.ts'
 import { addHalfTime, onLostRecord, onSagaRecord, onStepRecord } from './sagas.ts'
 import { type Fate, fateOf, isParted, type Logged, type NodeMemo, requestOf, type Truth } from './truth.ts'
 
-/** More than one sync can take back. */
+/** Step records tracked per node. This is more than a crash can lose from one unfinished sync. */
 const MAX_STEPS = 512
 
-/** What is new in its log. A crash may have taken some of it back, but not that it was once promised or decided. */
+/**
+ * Processes the new records in a node's log. A crash may erase records, but votes and decisions already observed still
+ * count.
+ */
 export function watchLog(
   truth: Truth,
   world: WorldView,
@@ -52,7 +56,7 @@ function loseSteps(truth: Truth, memo: NodeMemo, length: number): void {
 
 const MAX_LOGGED = 300
 
-/** The latest of what came to any log. */
+/** Adds a record to the bounded list of recent log records from all nodes. */
 export function note(truth: Truth, logged: Logged): void {
   truth.logged.push(logged)
   if (truth.logged.length > MAX_LOGGED) truth.logged.shift()
@@ -79,7 +83,10 @@ function onRecord(
   }
 }
 
-/** AC1: all that decide decide the same. AC2: nobody decides anew. */
+/**
+ * Records a participant's outcome. Checks AC1 (all nodes reach the same decision) and AC2 (no node reverses its
+ * decision).
+ */
 function end(
   truth: Truth,
   fate: Fate,
@@ -103,7 +110,9 @@ function end(
   if (outcome === 'commit') checkAllYes(fate, node, report)
 }
 
-/** From the first site that shows it to the last. Locks keep others from seeing both halves. */
+/**
+ * Accumulates the time between the first and last site's commit. Locks hide this partial state from other transactions.
+ */
 function halfway(truth: Truth, fate: Fate, nowUs: number): void {
   const done = fate.writers.filter((site) => fate.ended[site] === 'commit').length
   if (done > 0 && done < fate.writers.length) addHalfTime(truth, fate, nowUs)
@@ -116,7 +125,7 @@ function checkAllYes({ tx, writers, yes }: Fate, node: string, report: Report): 
   if (missing !== undefined) report.violate('ac3', tx, node, missing)
 }
 
-/** A request takes effect at a site once, whatever the transactions are called that carry it. */
+/** Checks that a request is committed by only one transaction, however many attempts it has. */
 function onEffect(truth: Truth, { tx }: Fate, node: string, report: Report): void {
   const request = requestOf(tx)
   const known = truth.done[request]
@@ -124,19 +133,19 @@ function onEffect(truth: Truth, { tx }: Fate, node: string, report: Report): voi
   else if (known !== tx) report.violate('onceOnly', request, node, known, tx)
 }
 
-/** Reasons for an abort: others had a row, or had changed it. */
+/** The abort reasons that count as conflicts with other transactions. */
 const CONFLICTS = ['lockTimeout', 'deadlock', 'changed', 'locked']
 
-/** What coordinators decided in this event. */
+/** Processes the decisions that a coordinator made in this event. */
 export function watchTransactions(truth: Truth, world: WorldView, node: SiteView, report: Report): void {
   const memory = node.memory!
   for (const tx of memory.touched) {
     const transaction = memory.deals[tx]
     if (transaction !== undefined) watchPromises(truth, world, transaction, report)
     const known = transaction === undefined ? memory.requests[requestOf(tx)] : undefined
-    // A saga is counted when its end is on a log.
+    // A saga is counted separately, when its end record is logged.
     if ((transaction === undefined && known?.tx !== tx) || truth.sagas[tx] !== undefined) continue
-    // Its beginning is seen by all; what is not known any more was over long ago.
+    // The observer sees every transaction begin, so an untracked one must have finished long ago.
     if (truth.fates[tx] === undefined && (transaction === undefined || transaction.phase === 'tells'))
       continue
     const fate = fateOf(truth, tx, world.nowUs)
@@ -157,7 +166,7 @@ export function watchTransactions(truth: Truth, world: WorldView, node: SiteView
   }
 }
 
-/** Each once. An abort that sites presume is none the less one. */
+/** Counts each transaction once, under its latest outcome. A presumed abort counts as an abort. */
 function count(truth: Truth, fate: Fate, outcome: Outcome): void {
   if (fate.counted === outcome) return
   if (fate.counted !== null) truth[COUNTS[fate.counted]]--
@@ -188,10 +197,10 @@ function onDecided(
   checkNonTriviality(fate, world, report)
 }
 
-/** AC4: if nothing fails and all vote yes, it is a commit. That somebody lost patience counts as a failure. */
+/** AC4: if nothing fails and all vote yes, the transaction commits. A timeout counts as a failure. */
 function checkNonTriviality(fate: Fate, world: WorldView, report: Report): void {
   const { coordinator, writers, yes, sinceUs, decidedUs, tx } = fate
-  // A second attempt may find that the first was committed after all.
+  // A retry may abort because the first attempt has already committed.
   if (tx !== requestOf(tx)) return
   if (coordinator !== 'abort' || writers.length === 0 || !writers.every((site) => yes[site] === true)) return
   const { settings } = world
@@ -199,7 +208,10 @@ function checkNonTriviality(fate: Fate, world: WorldView, report: Report): void 
   if (isCalm && decidedUs - sinceUs < patienceUs(settings)) report.violate('ac4', tx)
 }
 
-/** Until nobody can have given up. Where others may finish it, a participant in doubt asks them to. */
+/**
+ * The shortest timeout that can cause an abort. If other coordinators can finish a transaction, a participant's inquiry
+ * can cause one too.
+ */
 function patienceUs({ voteTimeoutUs, inquireUs, place, protocol }: TransactionSettings): number {
   const isOpenToAll = place === 'replicated' || protocol === 'paxosCommit'
   return isOpenToAll ? Math.min(voteTimeoutUs, inquireUs) : voteTimeoutUs

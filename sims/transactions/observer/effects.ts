@@ -1,4 +1,4 @@
-// Compares what each client was told with what the participants' logs hold for its request.
+// Compares each client's result with the records of its request in the participants' logs.
 
 import {
   completionOf,
@@ -17,17 +17,17 @@ import { requestOf, type Truth } from './truth.ts'
 interface Logged extends LogChange {
   readonly record: ParticipantRecord | StepRecord
   erasedBy: EventRef | null
-  /** The values it replaced, for rows that an earlier record of this log wrote. */
+  /** The values that the record replaced, for rows that an earlier record of this log wrote. */
   readonly replaced: readonly (number | undefined)[]
 }
 
-/** What one part of a request has come to at its site. */
+/** The effect of one part of a request at its site. */
 interface Effect {
   /** Commits, and saga steps that were not compensated. */
   readonly applied: readonly EventRef[]
   /** Prepared on disk, so it can still commit. */
   readonly isInDoubt: boolean
-  /** Applications whose value was not computed from the one it replaced. */
+  /** Applications whose new value was not computed from the value they replaced (lost updates). */
   readonly overwrites: readonly EventRef[]
   readonly last: Logged | undefined
 }
@@ -37,7 +37,7 @@ interface Index {
   /** By site and row: the records that wrote it, oldest first. */
   readonly rows: Map<string, Logged[]>
   readonly records: Map<string, Logged[]>
-  /** By request, until its records change. */
+  /** Cached by request, until the request's records change. */
   readonly effects: Map<string, { readonly id: number; readonly parts: readonly Effect[] }>
 }
 
@@ -88,7 +88,7 @@ function notBeforeAnswer(event: EventRef, operation: Operation): EventRef {
   return event.row > operation.completedRow! ? event : completionOf(operation)
 }
 
-/** One for each part that changes a value. */
+/** Returns one effect for each part of the request that writes. */
 function effectsOf(
   { id, client }: Operation,
   index: Index,

@@ -1,6 +1,6 @@
-// What is chosen in the instances of Paxos Commit, from what stands on acceptors' disks: a vote is chosen when a majority has
-// accepted it in one ballot, whether that came to the disk with all votes or with a promise. No two are ever chosen in one
-// instance, and no leader commits what is not chosen.
+// Tracks the chosen values of Paxos Commit instances from the acceptors' disks. A vote is chosen once a majority has
+// accepted it in one ballot, whether it was logged with the full set of votes or with a promise. Checks that each
+// instance chooses at most one value, and that a leader commits only chosen votes.
 
 import { majorityOf } from '../protocol/paxosCommit/acceptorGroup.ts'
 import type { AcceptorRecord, Transaction } from '../protocol/state.ts'
@@ -10,8 +10,8 @@ import type { Fate, Instances, NodeMemo, Truth } from './truth.ts'
 import { fateOf } from './truth.ts'
 
 /**
- * On its log, and not on its disk before a sync is finished: the acceptor knows which, of what it logged last. What it logged in the
- * same event before that is there with the next sync.
+ * Tracks an acceptor record until it is durable. For a transaction's latest record, the acceptor's memory says which
+ * sync covers it. Earlier records from the same event are covered by the next sync.
  */
 export function onAcceptorRecord(memo: NodeMemo, node: SiteView, at: number, record: AcceptorRecord): void {
   const { memory } = node
@@ -22,7 +22,7 @@ export function onAcceptorRecord(memo: NodeMemo, node: SiteView, at: number, rec
   memo.accepting.push({ at, after, record })
 }
 
-/** What has come to the disk by now counts; after a crash, what is left of it. */
+/** Counts the acceptor records that are now durable or, after a crash, those that survived. */
 export function watchAcceptor(
   truth: Truth,
   node: SiteView,
@@ -58,7 +58,7 @@ function instancesOf(fate: Fate): Instances {
   return fate.instances
 }
 
-/** A leader has heard promises: whoever gave one may not forget it. */
+/** Records the promises that a leader has received, and checks that each acceptor still remembers its promise. */
 export function watchPromises(
   truth: Truth,
   world: WorldView,
@@ -75,7 +75,7 @@ export function watchPromises(
   }
 }
 
-/** An acceptor has started again. */
+/** Checks that a restarted acceptor remembers all its promises. */
 export function checkPromises({ fates }: Truth, acceptor: SiteView, report: Report): void {
   for (const { tx, instances } of Object.values(fates))
     checkPromise(tx, acceptor, instances?.promised[acceptor.id] ?? 0, report)
@@ -87,7 +87,7 @@ function checkPromise(tx: string, { id, memory }: SiteView, ballot: number, repo
   if (kept < ballot) report.violate('promiseKept', id, tx, ballot, kept)
 }
 
-/** A leader has just said that it is a commit. */
+/** Checks, when a leader decides to commit, that every member's instance has chosen a vote other than no. */
 export function checkChosen(
   { tx, instances }: Fate,
   members: readonly string[],

@@ -1,10 +1,10 @@
-// Serializability, whoever looks: which version of each row a transaction saw, in which order versions came to stand, and
-// whether the latest transactions fit into any order one after the other.
+// Checks serializability. Tracks which version of each row a transaction read and the order of versions, and tests
+// whether the most recent transactions have an equivalent serial order.
 //
-// Mostly the order of their commits is such an order, and each transaction shows that by its own rows: what it read is still the
-// newest when it commits, and nobody who committed later has used a row that it writes. One that cannot show it is a suspect.
-// Every cycle has a dependency against the order of commits, and every such dependency has a suspect at one end, so the graph is
-// built only while there is a suspect among the latest.
+// Usually commit order is such an order, which each transaction can verify on its own rows: what it read is still
+// current when it commits, and no transaction that committed later has used a row that it writes. A transaction that
+// fails this test is a suspect. Every cycle contains a dependency against commit order, and every such dependency has a
+// suspect at one end, so the graph is built only while the window contains a suspect.
 
 import {
   type Anomaly,
@@ -18,7 +18,7 @@ import type { Effect } from '../protocol/state.ts'
 import type { Report, SiteView } from '../system.ts'
 import type { Fate, Truth } from './truth.ts'
 
-/** Of a row: its name, and the transaction that wrote what was seen; empty for what was there at the start. */
+/** A read of a row. `by` is the transaction that wrote the version read, or empty for the initial value. */
 export interface Sight {
   readonly node: string
   readonly key: string
@@ -27,14 +27,14 @@ export interface Sight {
 
 interface Write {
   readonly key: string
-  /** The how many-th of all rows. */
+  /** A sequence number shared by the writes to all rows. */
   readonly version: number
 }
 
 interface RowUse {
-  /** Who wrote the newest version; empty for what was there at the start. */
+  /** The transaction that wrote the newest version, or empty for the initial value. */
   by: string
-  /** The highest `commitRank` of those who read or wrote it. */
+  /** The highest `commitRank` among the transactions that read or wrote the row. */
   commitRank: number
 }
 
@@ -43,7 +43,7 @@ export interface Isolation {
   seen: Record<string, Sight[]>
   wrote: Record<string, Write[]>
   versions: number
-  /** The latest that are committed, in the order in which they began. */
+  /** The most recent committed transactions, in the order in which they began. */
   latest: { readonly tx: string; readonly nth: number }[]
   commits: number
   rows: Record<string, RowUse>
@@ -65,10 +65,10 @@ export function freshIsolation(): Isolation {
   }
 }
 
-/** Transactions that are judged together. What lies further back is taken for what was there at the start. */
+/** How many transactions are checked together. Older writes are treated as initial values. */
 const WINDOW = 48
 
-/** A transaction that has all its locks at a site sees its rows there as they stand. */
+/** Records the row versions that a transaction reads at a site once it holds all its locks there. */
 export function watchSight(
   { isolation, fates }: Truth,
   { id, memory }: SiteView,
@@ -101,7 +101,7 @@ export function onInstalled(isolation: Isolation, fate: Fate, effects: readonly 
   }
 }
 
-/** At the first sign of its commit it takes the next place in the order of commits. */
+/** Assigns the transaction the next position in commit order, the first time that it is seen to commit. */
 function rank(isolation: Isolation, fate: Fate): void {
   if (fate.commitRank >= 0) return
   fate.commitRank = isolation.commits++
@@ -117,12 +117,12 @@ function rowIn({ rows }: Isolation, key: string): RowUse {
   return rows[key]
 }
 
-/** It may not fit into the order of commits. */
+/** Marks a transaction that may not be serializable in commit order. */
 export function suspect(isolation: Isolation, { nth }: Fate): void {
   isolation.lastSuspect = Math.max(isolation.lastSuspect, nth)
 }
 
-/** Somebody says that it is committed: a site may know before the coordinator is seen to. */
+/** Adds a committed transaction to the window. A participant's commit may be observed before the coordinator's. */
 export function onCommitted(isolation: Isolation, fate: Fate): void {
   rank(isolation, fate)
   const { latest } = isolation
@@ -134,14 +134,14 @@ export function onCommitted(isolation: Isolation, fate: Fate): void {
   if (latest.length > WINDOW) latest.shift()
 }
 
-/** Nobody will ask any more what it saw and wrote. */
+/** Discards a transaction's read and write sets. */
 export function forget(isolation: Isolation, tx: string): void {
   delete isolation.seen[tx]
   delete isolation.wrote[tx]
   if (isolation.latest[0]?.tx === tx) isolation.latest.shift()
 }
 
-/** After every commit: the latest transactions are still as if each had been alone. */
+/** Checks after a commit that the transactions in the window are serializable. */
 export function checkIsolation(truth: Truth, report: Report): void {
   const { isolation } = truth
   if (isolation.isBroken || isolation.lastSuspect < isolation.latest[0]!.nth) return
@@ -153,7 +153,7 @@ export function checkIsolation(truth: Truth, report: Report): void {
   report.violate('serializable', anomaly.name, names[one]!, names[other]!, key)
 }
 
-/** Two transactions that do not go together, and the row that shows it. */
+/** The two conflicting transactions of an anomaly, and the row on which they conflict. */
 function shownBy({ cycle, read }: Anomaly): {
   readonly one: number
   readonly other: number
@@ -179,7 +179,7 @@ function historyOf({ seen, wrote }: Isolation, names: readonly string[]): Transa
   return { transactions, installed }
 }
 
-/** By row: which of these wrote it, oldest version first. */
+/** By row: the indexes in `names` of its writers, oldest version first. */
 function versionsOf(wrote: Isolation['wrote'], names: readonly string[]): Map<string, number[]> {
   const installed = new Map<string, number[]>()
   for (const [i, name] of names.entries())
@@ -190,8 +190,9 @@ function versionsOf(wrote: Isolation['wrote'], names: readonly string[]): Map<st
 }
 
 /**
- * A version of somebody who began long ago may stand between those that are judged: then it says nothing of them, and nor does
- * one of somebody who is forgotten.
+ * Whether the version written by `by`, which is outside the window, precedes the one written by `first`. Otherwise the
+ * read is ignored: a long-running transaction's version may fall between those in the window, and a forgotten one's
+ * position is unknown.
  */
 function isBefore(wrote: Isolation['wrote'], by: string, first: string | undefined, key: string): boolean {
   if (by === '' || first === undefined) return true

@@ -1,4 +1,4 @@
-// What each client asked for, every change to the participants' logs, and when each kind of harm first happened.
+// Records each client request, every change to the participants' logs, and the first occurrence of each kind of harm.
 
 import type { EventRef, NodeId } from '../../../src/kit/index.ts'
 import type { ClientMemory } from '../protocol/client.ts'
@@ -17,7 +17,7 @@ export interface Requested extends Pick<TransactionSettings, 'protocol' | 'seat'
 
 export interface LogChange extends EventRef {
   readonly site: NodeId
-  /** The length of the log after it. */
+  /** The length of the log after the change. */
   readonly length: number
   /** The record appended; null if a crash shortened the log. */
   readonly record: LogRecord | null
@@ -28,9 +28,9 @@ export interface Takeover {
   readonly tx: string
   readonly coordinator: NodeId
   readonly atUs: number
-  /** The first participant that it knew to have the pre-commit, which can be itself. */
+  /** The first participant known to have the pre-commit, possibly the one taking over. */
   readonly preCommitAt: NodeId | undefined
-  /** The states that its peers reported. */
+  /** The states that the peers reported. */
   readonly standings: Readonly<Record<NodeId, Standing>>
 }
 

@@ -1,5 +1,5 @@
-// AC5: when nothing has been broken for long enough, everybody has decided, and nobody holds a lock for a transaction that is
-// over. While something is broken, and for a while after that, nothing is judged.
+// Checks AC5: after a long enough period without faults, every node has decided and no locks are held for finished
+// transactions. Nothing is checked during a fault or for a while afterwards.
 
 import { atFarthest } from '../../../src/kit/index.ts'
 import type { Memory } from '../protocol/state.ts'
@@ -11,10 +11,13 @@ import { openSpans, type Span, type Truth } from './truth.ts'
 
 const LOOK_EVERY_US = 100_000
 const SLACK_US = 1_000_000
-/** A charge that nobody answered is asked about, and asked for again. */
+/** The provider calls that a charge with an unknown outcome may need: the charge, a lookup and a retry. */
 const CHARGE_TRIES = 3
 
-/** Every patience there is, twice over, and some messages: by then all have asked and been answered. */
+/**
+ * The fault-free time within which every transaction must finish: enough for all timeouts to fire repeatedly, plus some
+ * message delays.
+ */
 export function calmUs(settings: TransactionSettings, hasProvider = false): number {
   const { lockTimeoutUs, voteTimeoutUs, idleUs, inquireUs, resendUs, sendGapUs } = settings
   const patienceUs = lockTimeoutUs + voteTimeoutUs + idleUs + inquireUs + resendUs + 10 * sendGapUs
@@ -35,7 +38,7 @@ export function checkLiveness(truth: Truth, world: WorldView, report: Report): v
   checkMoney(truth, world, report)
 }
 
-/** In the end, whatever the protocol: no money has come or gone. */
+/** Checks that total money is conserved once all sites are idle, under any protocol. */
 function checkMoney(truth: Truth, world: WorldView, report: Report): void {
   if (!isAllIdle(world.nodes)) return
   const names = Object.keys(truth.initial).filter(isMoney)
@@ -44,7 +47,7 @@ function checkMoney(truth: Truth, world: WorldView, report: Report): void {
   if (now !== before) report.violate('totalAtEnd', now, before)
 }
 
-/** Every site is up, and nothing is under way at any. */
+/** Whether every site is up and has no work in progress. */
 export function isAllIdle(nodes: readonly NodeView[]): boolean {
   return nodes.every((node) => !isSite(node) || (node.memory !== null && isIdle(node.memory)))
 }

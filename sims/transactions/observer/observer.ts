@@ -1,4 +1,5 @@
-// Checks the promises after every event, looking only at the node that moved and at the transactions that it touched.
+// Checks the guarantees after every event, looking only at the node that handled it and at the transactions that it
+// touched.
 
 import type { Operation } from '../../../src/kit/index.ts'
 import { accountName, ITEM } from '../protocol/requests.ts'
@@ -84,7 +85,7 @@ function watchSite(truth: Truth, world: WorldView, node: SiteView, memo: NodeMem
   memo.up = node.up
 }
 
-/** Of a site that has just started. */
+/** The transactions in progress at a site that has just started. */
 function underWay(truth: Truth, { id, memory }: SiteView): readonly string[] {
   const { tasks, errands } = memory!
   const unknown = openSpans(truth, id)
@@ -109,7 +110,7 @@ function watchClient(
   if (operation.f === 'audit') checkTotal(truth, world, operation, report)
 }
 
-/** Of the items that there were, each can be told of once. */
+/** Counts a confirmed order and checks that no more items were sold than were in stock. */
 function onSold(truth: Truth, client: string, report: Report): void {
   truth.sold++
   if (oversold(truth) > 0) report.violate('notOversold', client, truth.initial[ITEM] ?? 0)

@@ -1,5 +1,5 @@
-// What is promised of charges, from the books of the provider and those of the company: an order is charged once, and when
-// nothing is under way both say the same.
+// Checks the payment guarantees against the provider's and the company's records: each order is charged at most once,
+// and the two agree whenever the system is idle.
 
 import { heldOn, takenFrom } from '../protocol/payment/provider.ts'
 import { isCard } from '../protocol/requests.ts'
@@ -10,7 +10,7 @@ import { note } from './atomicity.ts'
 import { isAllIdle } from './liveness.ts'
 import { requestOf, type Truth } from './truth.ts'
 
-/** What the provider wrote in this event. */
+/** Processes the charge that the provider changed in this event. */
 export function watchProvider(
   truth: Truth,
   world: WorldView,
@@ -32,19 +32,22 @@ export function watchProvider(
   checkCharges(truth, world, report)
 }
 
-/** What came to a site in this event may have been the last of it. */
+/** Rechecks the charges after a site's event, which may have finished the last work in progress. */
 export function watchBooks(truth: Truth, world: WorldView, { memory }: SiteView, report: Report): void {
   if (truth.hasProvider && memory!.touched.length > 0) checkCharges(truth, world, report)
 }
 
-/** Nothing is under way at any site, so nobody is looking into it any more. */
+/**
+ * Checks that the provider's and the company's records agree. Applies only when all sites are idle, so no
+ * reconciliation is pending.
+ */
 function checkCharges(truth: Truth, world: WorldView, report: Report): void {
   if (!isAllIdle(world.nodes)) return
   const wrong = cardsOf(truth, world.nodes).find(isOff)
   if (wrong !== undefined) report.violate('chargesMatch', wrong.card, wrong.paid + wrong.held, wrong.booked)
 }
 
-/** One card: what has been taken from it, what is held on it, and what the company has booked. */
+/** The amounts for one card: captured by the provider, on hold, and booked by the company. */
 interface Card {
   readonly card: string
   readonly paid: number
@@ -56,7 +59,7 @@ function isOff({ paid, held, booked }: Card): boolean {
   return paid + held !== booked
 }
 
-/** What each card has paid to the provider, and what the company has booked for it. */
+/** The amounts for each card. Empty if there is no provider or it is down. */
 export function cardsOf({ initial }: Pick<Truth, 'initial'>, nodes: readonly NodeView[]): readonly Card[] {
   const memory = nodes.find(isProvider)?.memory
   if (!memory) return []
@@ -75,7 +78,7 @@ function valueIn(card: string, nodes: readonly NodeView[]): number {
   return keeper?.memory?.rows[card]?.value ?? 0
 }
 
-/** Charges that a site has put down, and nothing of what came of them. */
+/** The charges that a site has logged without a result. */
 export function openCharges(log: readonly LogRecord[]): readonly string[] {
   const open = new Set<string>()
   for (const record of log) {
@@ -86,7 +89,7 @@ export function openCharges(log: readonly LogRecord[]): readonly string[] {
   return [...open]
 }
 
-/** Somebody has paid what is not booked, or the other way round, and nobody who asked for it is still at it. */
+/** Whether the provider's and the company's records disagree although all sites are idle. */
 export function isAdrift(truth: Truth, nodes: readonly NodeView[]): boolean {
   return isAllIdle(nodes) && cardsOf(truth, nodes).some(isOff)
 }

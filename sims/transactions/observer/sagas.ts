@@ -1,12 +1,12 @@
-// What is promised of sagas, from what stands in the logs: each step takes effect once, a saga that ends is done whole or undone
-// whole, and what is undone is undone in reverse. What is on a log but not on disk yet, a crash may take back.
+// Checks the saga guarantees against the logs: each step takes effect once, a finished saga is either fully done or
+// fully compensated, and compensations run in reverse order. A crash may erase log records that were not yet synced.
 
 import { isAccount, isCard } from '../protocol/requests.ts'
 import type { SagaRecord, StepRecord } from '../protocol/state.ts'
 import type { NodeView, Report, WorldView } from '../system.ts'
 import { type Fate, requestOf, type SagaFate, type Truth } from './truth.ts'
 
-/** Of those that are over. */
+/** Only finished sagas are evicted to stay within this limit. */
 const MAX_SAGAS = 400
 
 function sagaOf(truth: Truth, tx: string, nowUs: number): SagaFate {
@@ -32,7 +32,7 @@ function sagaOf(truth: Truth, tx: string, nowUs: number): SagaFate {
   return saga
 }
 
-/** "2" of "c1.1/2". */
+/** The step number in the record's name: "2" for "c1.1/2". */
 function stepOf({ name }: StepRecord): string {
   return name.slice(name.lastIndexOf('/') + 1)
 }
@@ -75,7 +75,7 @@ function numberOf(step: string): number {
   return Number(step.slice(1))
 }
 
-/** A crash took back what was not on disk. */
+/** Reverts the effect of a step record that a crash erased before it was synced. */
 export function onLostRecord(truth: Truth, record: StepRecord): void {
   const saga = truth.sagas[record.tx]
   if (saga === undefined || record.effects.length === 0) return
@@ -101,20 +101,20 @@ export function onSagaRecord(truth: Truth, world: WorldView, record: SagaRecord,
   checkEnd(saga, record.step, report)
 }
 
-/** All steps, or none that was not undone. */
+/** Checks that a committed saga applied every step once, and that an aborted one left none uncompensated. */
 function checkEnd({ tx, net, ended }: SagaFate, steps: number, report: Report): void {
   const wanted = ended === 'commit' ? 1 : 0
   for (let step = 1; step <= steps; step++)
     if ((net[`s${step}`] ?? 0) !== wanted) return report.violate('wholeOrUndone', tx, `${tx}/${step}`)
 }
 
-/** Time in which some of it was done and it had not ended is counted when it moves on. */
+/** Records that the saga made progress, adding the time since its last progress if it was partially applied. */
 function move(truth: Truth, saga: SagaFate, nowUs: number): void {
   if (isHalfDone(saga)) addHalfTime(truth, saga, nowUs)
   saga.movedUs = nowUs
 }
 
-/** It moves on, and some of it had been done since it last did. */
+/** Adds the time since `movedUs` to the time that a saga or transaction has spent partially applied. */
 export function addHalfTime(truth: Truth, one: Pick<SagaFate, 'movedUs' | 'halfUs'>, nowUs: number): void {
   one.halfUs += nowUs - one.movedUs
   truth.longestHalfUs = Math.max(truth.longestHalfUs, one.halfUs)
@@ -124,7 +124,7 @@ export function isHalfDone({ net, ended }: SagaFate): boolean {
   return ended === null && Object.keys(net).some((step) => net[step]! > 0)
 }
 
-/** The longest that a saga, or a transaction at its sites, was done by half, and whether it still is. */
+/** The longest time that any saga or transaction was partially applied, and whether it still is. */
 export function longestHalf(
   { longestHalfUs, sagas, fates }: Truth,
   nowUs: number,
@@ -134,13 +134,13 @@ export function longestHalf(
   return openUs > longestHalfUs ? { us: openUs, isOpen: true } : { us: longestHalfUs, isOpen: false }
 }
 
-/** Committed at some sites, and not at all. */
+/** Whether the transaction is committed at some of its writers but not yet at all of them. */
 export function isEnding({ writers, ended }: Fate): boolean {
   const done = writers.filter((site) => ended[site] === 'commit').length
   return done > 0 && done < writers.length
 }
 
-/** Sagas that should have moved on long ago. */
+/** Reports partially applied sagas that have made no progress since `sinceUs`. */
 export function checkStuck(truth: Truth, sinceUs: number, report: Report): void {
   for (const tx of truth.sagaNames) {
     const saga = truth.sagas[tx]!
@@ -148,7 +148,7 @@ export function checkStuck(truth: Truth, sinceUs: number, report: Report): void 
   }
 }
 
-/** Money, wherever it is, when nothing is under way. */
+/** The sum of all money rows at the participants. Meaningful only when no transaction is in progress. */
 export function totalMoney(nodes: readonly NodeView[]): number {
   let total = 0
   for (const { process, memory } of nodes) {

@@ -1,5 +1,5 @@
-// How long transactions wait for rows, hold them, and hold them in doubt, node by node. A crash does not end a doubt: what
-// was promised is on disk, and nobody else may touch those rows.
+// Tracks, per node, how long transactions wait for locks, hold them, and hold them in doubt. A crash does not end an
+// in-doubt span, because the prepare record is on disk and the rows stay locked.
 
 import { keysOf } from '../protocol/site/rows.ts'
 import { opsOf } from '../protocol/site/step.ts'
@@ -10,7 +10,7 @@ import { openSpans, type Span, type SpanKind, type Truth } from './truth.ts'
 
 const MAX_PAST = 300
 
-/** What changed for the transactions that this event touched. */
+/** Opens and closes spans for the transactions that this event touched. */
 export function watchTasks(truth: Truth, node: SiteView, touched: readonly string[], nowUs: number): void {
   const memory = node.memory!
   const open = truth.open[node.id]!
@@ -30,10 +30,10 @@ export function watchTasks(truth: Truth, node: SiteView, touched: readonly strin
   }
 }
 
-/** The order in which one follows another, and in which those of a transaction at a node are kept. */
+/** The order in which spans occur. A transaction's open spans at a node are stored in this order. */
 const KINDS: readonly SpanKind[] = ['waits', 'locks', 'doubts', 'unknown']
 
-/** While a provider is asked no row is locked. */
+/** A step holds no row locks while it waits for the provider. */
 function kindsOfPendingStep({ phase, payment }: PendingStep): readonly SpanKind[] {
   if (phase !== 'pays') return [phase === 'waits' ? 'waits' : 'locks']
   return payment?.isUnknown === true ? ['unknown'] : []
@@ -66,8 +66,8 @@ function close(truth: Truth, span: Span, nowUs: number): void {
 }
 
 /**
- * It is down. What it had not promised is gone, and with it the locks; what was promised stands, also if its end is lost, and
- * so does a charge that it had put down.
+ * Updates the spans of a node that has crashed. Unprepared work and its locks are lost. Prepared transactions stay in
+ * doubt, even if the crash erased their outcome record, and logged charges stay unknown.
  */
 export function onDown(truth: Truth, node: SiteView, nowUs: number): void {
   const promised = openPromises(node.disk)
@@ -86,7 +86,7 @@ export function onDown(truth: Truth, node: SiteView, nowUs: number): void {
       for (const kind of ['locks', 'doubts'] as const) begin(truth, node.id, tx, kind, promised[tx]!, nowUs)
 }
 
-/** By transaction: how many rows it is to change. */
+/** For each prepared transaction with no outcome in the log, the number of rows that it writes. */
 function openPromises({ log }: Disk): Readonly<Record<string, number>> {
   const promised: Record<string, number> = {}
   for (const record of log) {
@@ -97,7 +97,7 @@ function openPromises({ log }: Disk): Readonly<Record<string, number>> {
   return promised
 }
 
-/** The longest span of a kind, and whether it still lasts. */
+/** The duration of the longest span of a kind, and whether that span is still open. */
 export function longestOf(
   truth: Truth,
   kind: SpanKind,
@@ -109,7 +109,7 @@ export function longestOf(
   return openUs > overUs ? { us: openUs, isOpen: true } : { us: overUs, isOpen: false }
 }
 
-/** Of all spans of a kind, over or not, times the rows concerned. */
+/** The total of duration × rows over all spans of a kind, open or closed. */
 export function spentUs(truth: Truth, kind: SpanKind, nowUs: number): number {
   return openSpans(truth)
     .filter((span) => span.kind === kind)

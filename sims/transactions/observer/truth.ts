@@ -1,5 +1,5 @@
-// What the observer knows and no node does: how everybody voted on each transaction and how it ended everywhere, and for how
-// long locks were waited for, held, and held in doubt.
+// The observer's global state, which no node can see: the votes and outcomes of each transaction, and how long locks
+// were waited for, held, and held in doubt.
 
 import type { NodeId, WrongAnswer } from '../../../src/kit/index.ts'
 import type { Choice, Part } from '../protocol/messages.ts'
@@ -9,84 +9,87 @@ import type { AcceptorRecord, LogRecord, Outcome, StepRecord } from '../protocol
 import { forget, type Isolation, suspect } from './isolation.ts'
 import type { Ledger } from './ledger.ts'
 
-/** One transaction, as seen from outside. */
+/** The observer's record of one transaction. */
 export interface Fate {
   readonly tx: string
-  /** The how many-th to begin. */
+  /** The transaction's position in start order. */
   readonly nth: number
-  /** The how many-th to commit; -1 before. */
+  /** The transaction's position in commit order, or -1 if it has not committed. */
   commitRank: number
-  /** Sites that were to change something; empty until known. */
+  /** The sites that write in this transaction. Empty until known. */
   writers: readonly NodeId[]
-  /** Who voted yes, in whatever life. */
+  /** The sites that ever voted yes, including before a crash. */
   yes: Record<NodeId, true>
-  /** The first word of each writer, and of the coordinator. */
+  /** The first outcome that each writer logged. `coordinator` holds the coordinator's. */
   ended: Record<NodeId, Outcome>
   coordinator: Outcome | null
-  /** How it was counted: by its coordinator, or by its sites if that has not said. */
+  /** The outcome under which the transaction is counted: the coordinator's or, until it decides, the sites'. */
   counted: Outcome | null
   readonly sinceUs: number
-  /** When its coordinator decided; -1 before. */
+  /** When the coordinator decided, or -1 if it has not. */
   decidedUs: number
-  /** When a site last ended it, and for how long it had been done by half by then. */
+  /** When a site last logged an outcome. `halfUs` is the time spent partially committed up to then. */
   movedUs: number
   halfUs: number
-  /** Under Paxos Commit. */
+  /** Set only under Paxos Commit. */
   instances?: Instances
 }
 
 export interface Instances {
-  /** By site, ballot and vote: who has it on disk. */
+  /** By "site ballot vote": the acceptors that have that vote on disk. */
   readonly acceptors: Record<string, readonly NodeId[]>
-  /** By site. */
+  /** The chosen vote of each site's instance. */
   readonly chosen: Record<NodeId, Choice>
-  /** By acceptor: the highest ballot that a leader knows it has promised itself to. */
+  /** By acceptor: the highest ballot for which a leader has received its promise. */
   readonly promised: Record<NodeId, number>
 }
 
 export type SpanKind = 'waits' | 'locks' | 'doubts' | 'unknown'
 
 /**
- * A stretch of time in which a transaction waited for, held, or held in doubt some rows of a node, or in which the outcome
- * of a charge was unknown to it.
+ * An interval during which a transaction waited for locks at a node, held them, or held them in doubt, or during which
+ * the outcome of its charge was unknown.
  */
 export interface Span {
-  /** The how many-th to begin. */
+  /** The span's position in start order. */
   readonly nth: number
   readonly node: NodeId
   readonly tx: string
   readonly kind: SpanKind
   readonly rows: number
   readonly fromUs: number
-  /** -1 while it lasts. */
+  /** -1 while the span is open. */
   untilUs: number
 }
 
-/** One saga, as seen from outside. Steps are named s1, s2 … */
+/** The observer's record of one saga. Steps are keyed s1, s2 and so on. */
 export interface SagaFate {
   readonly tx: string
-  /** How often each step stands done, compensations taken off. */
+  /** By step: executions minus compensations. */
   net: Record<string, number>
   undone: Record<string, true>
-  /** What was to be done where; empty until known. */
+  /** The saga's steps and their sites. Empty until known. */
   parts: readonly Part[]
-  /** The step that was refused; null if none was. */
+  /** The step that was rejected, or null. */
   refused: string | null
   isGoingBack: boolean
   ended: Outcome | null
   readonly sinceUs: number
-  /** When it last came further, and for how long it had been done by half by then. */
+  /** When the saga last made progress. `halfUs` is the time spent partially applied up to then. */
   movedUs: number
   halfUs: number
 }
 
 export interface NodeMemo {
   up: boolean
-  /** Records of its log that were looked at. */
+  /** The number of the node's log records processed so far. */
   log: number
-  /** The latest steps on it, with their places: a crash may take them back. */
+  /** The latest step records with their log positions, retained because a crash may erase them. */
   steps: { readonly at: number; readonly record: StepRecord }[]
-  /** What it has accepted, with its place, that comes to its disk with that sync of this life. */
+  /**
+   * Acceptor records that are not durable yet: `at` is the log position, and `after` the sync count since boot at which
+   * the record is on disk.
+   */
   accepting: { readonly at: number; readonly after: number; readonly record: AcceptorRecord }[]
 }
 
@@ -94,7 +97,7 @@ export interface Wrong extends WrongAnswer {
   readonly operation: number
 }
 
-/** A record, when it came to a log. */
+/** A log record and the time at which it was appended. */
 export interface Logged {
   readonly node: NodeId
   readonly atUs: number
@@ -105,43 +108,43 @@ export interface Logged {
 
 export interface Truth {
   readonly ledger: Ledger
-  /** By index of the node; null for clients. */
+  /** Indexed by node. null for nodes that are not sites. */
   nodes: (NodeMemo | null)[]
   clients: ({ finished: number } | null)[]
-  /** The latest transactions; their names, oldest first. */
+  /** The most recent transactions. `names` lists their ids, oldest first. */
   fates: Record<string, Fate>
   names: string[]
   begun: number
   sagas: Record<string, SagaFate>
   sagaNames: string[]
-  /** The longest that a saga, or a transaction at its sites, was done by half. */
+  /** The longest time that any saga or transaction was partially applied. */
   longestHalfUs: number
   /** By request: the transaction that committed it. */
   done: Record<string, string>
-  /** What rows held at the start. */
+  /** The initial value of each row. */
   initial: Readonly<Record<string, number>>
-  /** Those that last, by node and transaction. */
+  /** The open spans, by node and transaction. */
   open: Record<NodeId, Record<string, Span[]>>
   spans: number
   past: Span[]
   isolation: Isolation
   /** The latest records of all logs. */
   logged: Logged[]
-  /** Time in µs, each times the rows concerned, of spans that are over; and the longest of these spans. */
+  /** For closed spans, by kind: the total of duration in µs × rows (`spent`) and the longest duration (`longestUs`). */
   spent: Record<SpanKind, number>
   longestUs: Record<SpanKind, number>
   committed: number
   aborted: number
-  /** That ended one way at one site and another way at another. */
+  /** The number of transactions that committed at one site and aborted at another. */
   parted: number
-  /** Of those aborted: because of a row that another had, or had changed. */
+  /** The number of aborts caused by a row that another transaction had locked or changed. */
   conflicts: number
-  /** Cards are kept by a provider outside. */
+  /** Cards are charged through an external payment provider. */
   hasProvider: boolean
-  /** By order: the key under which it was charged last. */
+  /** By order: the idempotency key of its latest charge. */
   charged: Record<string, string>
   doubleCharges: number
-  /** Orders whose clients were told that all is done. */
+  /** The number of orders confirmed to their clients. */
   sold: number
   records: number
   forced: number
@@ -149,7 +152,7 @@ export interface Truth {
   wrong: Wrong[]
 }
 
-/** Of those that are over; those under way are all kept, however many there are. */
+/** Only finished transactions are evicted to stay within this limit. */
 const MAX_FATES = 400
 
 function isOver({ coordinator, writers, ended }: Fate): boolean {
@@ -157,7 +160,7 @@ function isOver({ coordinator, writers, ended }: Fate): boolean {
   return coordinator !== null && writers.every((site) => ended[site] !== undefined)
 }
 
-/** Committed at one site and aborted at another: that stays so. */
+/** Whether the transaction committed at one site and aborted at another. */
 export function isParted({ writers, ended }: Fate): boolean {
   return writers.some((site) => ended[site] === 'abort') && writers.some((site) => ended[site] === 'commit')
 }
@@ -181,7 +184,7 @@ export function fateOf(truth: Truth, tx: string, nowUs: number): Fate {
   }
   truth.fates[tx] = fate
   truth.names.push(tx)
-  // It may have been forgotten, and with it its first place in the order of commits.
+  // An earlier record of this transaction may have been evicted, losing its position in commit order.
   if (truth.done[requestOf(tx)] !== undefined) suspect(truth.isolation, fate)
   while (truth.names.length > MAX_FATES && isOver(truth.fates[truth.names[0]!]!)) {
     const oldest = truth.names.shift()!
@@ -191,19 +194,19 @@ export function fateOf(truth: Truth, tx: string, nowUs: number): Fate {
   return fate
 }
 
-/** Those that last, at one node or at all, the oldest first. */
+/** The open spans at one node or at all nodes, oldest first. */
 export function openSpans({ open }: Truth, node?: NodeId): readonly Span[] {
   const nodes = node === undefined ? Object.values(open) : [open[node] ?? {}]
   return nodes.flatMap((byTx) => Object.values(byTx).flat()).sort((a, b) => a.nth - b.nth)
 }
 
-/** What a client called it: a coordinator that begins a request anew adds to the name. */
+/** The client's request id for a transaction, without the suffix that a coordinator adds for a new attempt. */
 export function requestOf(tx: string): string {
   for (let i = 0; i < tx.length; i++) if (tx[i] === '@' || tx[i] === '+') return tx.slice(0, i)
   return tx
 }
 
-/** Orders that were told that they have an item, beyond the items there were. */
+/** The number of confirmed orders beyond the initial stock. */
 export function oversold({ sold, initial }: Truth): number {
   return Math.max(0, sold - (initial[ITEM] ?? 0))
 }

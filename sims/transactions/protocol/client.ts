@@ -1,5 +1,5 @@
-// A client: asks for one transaction at a time, again under the same name until it is answered, and remembers on its disk
-// how many names it has given, so that none is given twice.
+// A client that runs one transaction at a time and retries with the same request id until it gets a reply. It persists
+// its request counter so that no id is reused.
 
 import { type NodeId, type NodeState, type Order as Told, think } from '../../../src/kit/index.ts'
 import type { Ctx, Process } from '../system.ts'
@@ -11,14 +11,14 @@ export interface ClientDisk {
 }
 
 export interface ClientMemory {
-  /** What it asks for now; null between two. */
+  /** The request in progress, or null when idle. */
   wish: Wish | null
   request: string
   coordinator: NodeId
   attempts: number
   operation: number
   queue: Wish[]
-  /** The latest operation that ended, for the observer. */
+  /** The latest finished operation, for the observer. */
   finished: { readonly operation: number; readonly request: string } | null
 }
 
@@ -78,7 +78,9 @@ function begin(state: State, wish: Wish, ctx: ClientCtx): void {
   ask(memory, wish, ctx)
 }
 
-/** Clients share the coordinators there are. Retries go where the first try went. */
+/**
+ * Picks the node that coordinates a request. Clients are spread over the coordinators, and retries go to the same one.
+ */
 function coordinatorFor(wish: Wish, ctx: ClientCtx): NodeId {
   const { settings } = ctx
   const { protocol, place } = settings
@@ -86,7 +88,7 @@ function coordinatorFor(wish: Wish, ctx: ClientCtx): NodeId {
   if (protocol === 'choreographed') return partsOf(wish, ctx.id, sites, settings)[0]!.site
   if (place === 'beside') return sites[0]!
   const all = ctx.nearest('coordinator')
-  // There may be a thousand clients: none looks for its place among them for nothing.
+  // There may be a thousand clients, so skip the index search when there is only one coordinator.
   return all.length === 1 ? all[0]! : all[ctx.group('client').indexOf(ctx.id) % all.length]!
 }
 
@@ -146,9 +148,9 @@ function end(
   if (next !== undefined) begin(state, next, ctx)
 }
 
-// What it asks for by itself.
+// Generated workload.
 
-/** The same draws whatever they come to. */
+/** Issues a random request. The random draws do not depend on which kind of request results. */
 function onWorkload(state: State, ctx: ClientCtx): void {
   const { workload, workloadReads, workloadKeys } = ctx.settings
   const isAudit = ctx.random('workload read') < workloadReads

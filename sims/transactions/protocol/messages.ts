@@ -1,27 +1,30 @@
-// What clients, coordinators and participants say to each other. One transaction has one name in all of them.
+// Messages between clients, coordinators and participants. A transaction has the same id in all of them.
 
 import type { NodeId } from '../../../src/kit/index.ts'
 import type { ProviderMessage } from './payment/providerMessages.ts'
 
-/** What happens to a transaction that its coordinator has no memory of. Lampson and Lomet 1993. */
+/** The outcome presumed for a transaction of which the coordinator has no record. Lampson and Lomet 1993. */
 export type Presumption = 'nothing' | 'abort' | 'commit'
 
-/** One thing to do to one row. */
+/** One operation on one row. */
 export interface Op {
   readonly key: string
-  /** A saga may hold a row that it reads, so that no other saga changes it, and set it later from what it read. */
+  /**
+   * In a saga, 'hold' reads a row and takes a semantic lock on it, and 'set' later writes a value computed from that
+   * read.
+   */
   readonly kind: 'read' | 'add' | 'hold' | 'set'
-  /** By how much; for a row that is set, more than was read. */
+  /** The amount to add. For 'set', it is added to `base`. */
   readonly add: number
-  /** Of a row that is set: what was read. */
+  /** For 'set': the value that was read earlier. */
   readonly base?: number
-  /** The row must not fall below this; null where anything goes. */
+  /** The row's minimum allowed value, or null for no limit. */
   readonly least: number | null
-  /** The row is a card: a provider outside takes the money, and the row follows. */
+  /** The row is a card balance: the external payment provider takes the money, and the row records it. */
   readonly isCharged?: true
 }
 
-/** What one site has to do. */
+/** The operations of a transaction at one site. */
 export interface Part {
   readonly site: NodeId
   readonly ops: readonly Op[]
@@ -35,7 +38,7 @@ export interface Seen {
 
 // Between clients and the coordinator.
 
-/** All of this, or nothing of it. Sent again with the same name until it is answered. */
+/** A client's request to run all parts atomically. Retried with the same `request` id until it gets a reply. */
 export interface Order {
   readonly type: 'Order'
   readonly request: string
@@ -46,23 +49,23 @@ export interface Answer {
   readonly type: 'Answer'
   readonly request: string
   readonly outcome: 'commit' | 'abort'
-  /** A reason's code; empty for a commit. */
+  /** The abort reason code. Empty for a commit. */
   readonly why: string
   readonly values: readonly Seen[]
 }
 
-// The work, before anything is agreed on.
+// The work phase, before voting.
 
 export interface Work {
   readonly type: 'Work'
   readonly tx: string
   readonly presumption: Presumption
   readonly ops: readonly Op[]
-  /** Everybody who is to change something. */
+  /** All sites that write in this transaction. */
   readonly writers: readonly NodeId[]
-  /** All others have done their part: it need not be asked to prepare. */
+  /** All other sites have finished their work, so this one votes without waiting for a Prepare. */
   readonly isLast: boolean
-  /** Under Paxos Commit. */
+  /** Set only under Paxos Commit. */
   readonly council?: AcceptorGroup
 }
 
@@ -74,7 +77,7 @@ export interface Worked {
   readonly values: readonly Seen[]
 }
 
-/** Nobody was asked to prepare, so there is nothing to agree on: drop it. */
+/** Discards a transaction's work before the prepare phase, when no agreement is needed. */
 export interface Cancel {
   readonly type: 'Cancel'
   readonly tx: string
@@ -86,7 +89,7 @@ export interface Prepare {
   readonly type: 'Prepare'
   readonly tx: string
   readonly presumption: Presumption
-  /** It is asked for reads only. */
+  /** The receiver's part is read-only. */
   readonly isReader: boolean
 }
 
@@ -114,13 +117,13 @@ export interface Abort {
 export interface Ack {
   readonly type: 'Ack'
   readonly tx: string
-  /** It was not told by a coordinator, but learned it from the acceptors. */
+  /** Set if the participant learned the outcome from the acceptors rather than from a coordinator. */
   readonly outcome?: 'commit'
 }
 
 // Termination.
 
-/** "I voted yes. What became of it?" */
+/** A request for the outcome of a transaction that is in doubt. */
 export interface Inquiry {
   readonly type: 'Inquiry'
   readonly tx: string
@@ -129,13 +132,13 @@ export interface Inquiry {
   readonly council?: AcceptorGroup
 }
 
-/** "I voted yes too, and know no more than you." */
+/** A peer's reply to an inquiry: the peer is also in doubt. */
 export interface Unsure {
   readonly type: 'Unsure'
   readonly tx: string
 }
 
-/** To oneself: what was written before is on disk. */
+/** A message from a node to itself, delivered once its earlier writes are on disk. */
 export interface Logged {
   readonly type: 'Logged'
   readonly tx: string
@@ -143,22 +146,22 @@ export interface Logged {
 
 // Deadlocks.
 
-/** "Somebody waits for this one. Whom does it wait for?" To its coordinator, and from there to the sites where it works. */
+/** A deadlock probe. It goes to the coordinator of `tx`, and from there to the sites where `tx` may be waiting. */
 export interface Probe {
   readonly type: 'Probe'
   readonly asks: 'coordinator' | 'site'
-  /** Who began to wait, and where. */
+  /** The transaction whose wait started the probe. `at` is the site of that wait. */
   readonly initiator: string
   readonly at: NodeId
-  /** Whom it follows now. */
+  /** The transaction that the probe is currently following. */
   readonly tx: string
-  /** Of all on its way, the one that began to wait last; where, and when on the clock there. */
+  /** The transaction on the probe's path that began waiting last, with its site and the time on that site's clock. */
   readonly last: string
   readonly lastAt: NodeId
   readonly lastUs: number
 }
 
-/** "You wait in a circle, and came last." */
+/** Tells a site to abort `tx` as the deadlock victim. */
 export interface GiveWay {
   readonly type: 'GiveWay'
   readonly tx: string
@@ -166,7 +169,7 @@ export interface GiveWay {
 
 // Three-phase commit.
 
-/** "All said yes. It will be a commit." */
+/** Announces that all participants voted yes and that the transaction will commit. */
 export interface PreCommit {
   readonly type: 'PreCommit'
   readonly tx: string
@@ -177,7 +180,10 @@ export interface PreAck {
   readonly tx: string
 }
 
-/** Of a site, when those who are left finish alone; "recovered" of one that was down meanwhile, and has no say. */
+/**
+ * A participant's state during 3PC termination. 'recovered' means that it has restarted and cannot influence the
+ * outcome.
+ */
 export type Standing = 'commit' | 'abort' | 'pre' | 'uncertain' | 'recovered'
 
 export interface StateAsk {
@@ -191,22 +197,25 @@ export interface StateTell {
   readonly standing: Standing
 }
 
-// Paxos Commit. Ballots are numbers here; ballot 0 is that of the participants themselves.
+// Paxos Commit. Ballots are plain numbers, and ballot 0 is reserved for the participants' own votes.
 
-/** Who votes, each in an instance of Paxos of its own, and who keeps the votes. The first acceptor leads to begin with. */
+/**
+ * The voting sites (`members`), each with its own Paxos instance, and the acceptors that store the votes. The first
+ * acceptor is the initial leader.
+ */
 export interface AcceptorGroup {
   readonly members: readonly NodeId[]
   readonly acceptors: readonly NodeId[]
 }
 
-/** What was accepted in the instance of one site, and in which ballot. */
+/** The vote accepted in one site's Paxos instance, and its ballot. */
 export interface Kept {
   readonly site: NodeId
   readonly vote: Choice
   readonly ballot: number
 }
 
-/** Phase 1a: "I lead this ballot. What have you accepted?" */
+/** Phase 1a: a leader starts a ballot and asks what the acceptor has accepted. */
 export interface Claim {
   readonly type: 'Claim'
   readonly tx: string
@@ -214,7 +223,7 @@ export interface Claim {
   readonly council: AcceptorGroup
 }
 
-/** Phase 1b: "This, and from now on nothing in a lower ballot." */
+/** Phase 1b: the acceptor reports its accepted votes and promises to reject lower ballots. */
 export interface Promised {
   readonly type: 'Promised'
   readonly tx: string
@@ -222,7 +231,10 @@ export interface Promised {
   readonly kept: readonly Kept[]
 }
 
-/** Phase 2a: in ballot 0 from a participant, which says its own vote; above it from a leader, for all. */
+/**
+ * Phase 2a. In ballot 0, a participant proposes its own vote. In higher ballots, a leader proposes the votes of all
+ * sites.
+ */
 export interface Propose {
   readonly type: 'Propose'
   readonly tx: string
@@ -231,7 +243,7 @@ export interface Propose {
   readonly kept: readonly Kept[]
 }
 
-/** Phase 2b, of all instances at once. */
+/** Phase 2b, for all instances at once. */
 export interface Accepted {
   readonly type: 'Accepted'
   readonly tx: string
@@ -239,23 +251,23 @@ export interface Accepted {
   readonly kept: readonly Kept[]
 }
 
-/** "I have promised myself to a higher ballot." */
+/** A rejection: the acceptor has promised a higher ballot. */
 export interface Outbid {
   readonly type: 'Outbid'
   readonly tx: string
   readonly ballot: number
 }
 
-/** To whoever led at first: another one has finished it. */
+/** Tells the initial leader that another leader has finished the transaction. */
 export interface Settled {
   readonly type: 'Settled'
   readonly tx: string
   readonly outcome: 'commit' | 'abort'
 }
 
-// Sagas. A step is named by its saga and its number, and so is its compensation.
+// Sagas. A step and its compensation are identified by the saga id and the step number.
 
-/** "Do this now, for good." */
+/** Executes a saga step and commits it locally. */
 export interface Step {
   readonly type: 'Step'
   readonly tx: string
@@ -263,7 +275,7 @@ export interface Step {
   readonly ops: readonly Op[]
 }
 
-/** "Make up for that step", whether or not it was done. */
+/** Compensates a step, whether or not the step was executed. */
 export interface Undo {
   readonly type: 'Undo'
   readonly tx: string
@@ -271,7 +283,7 @@ export interface Undo {
   readonly ops: readonly Op[]
 }
 
-/** What became of a step or of its compensation. */
+/** The result of a step or of its compensation. */
 export interface Stepped {
   readonly type: 'Stepped'
   readonly tx: string
@@ -282,7 +294,7 @@ export interface Stepped {
   readonly values: readonly Seen[]
 }
 
-/** Where nobody conducts: a site tells the next what happened, and it knows what to do. */
+/** A choreography event, sent directly from one site to the next without an orchestrator. */
 export interface Event {
   readonly type: 'Event'
   readonly tx: string
@@ -296,7 +308,7 @@ export interface Event {
   readonly values: readonly Seen[]
 }
 
-/** An event has been taken up, and its effect is on disk. */
+/** Acknowledges an event once its effect is on disk. */
 export interface Got {
   readonly type: 'Got'
   readonly tx: string

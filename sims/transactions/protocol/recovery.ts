@@ -1,6 +1,6 @@
-// What a site makes of its log when it starts. A participant does again what was committed, and is in doubt about what it
-// promised and has no outcome for: it takes those locks before anything else. A coordinator goes on telling what it decided,
-// and aborts what it had begun and not decided.
+// Crash recovery from a site's log. A participant redoes committed transactions, and first reacquires the locks of
+// those that it prepared without an outcome, which are in doubt. A coordinator resumes sending its logged decisions,
+// and aborts transactions that it began but did not decide.
 
 import { acceptanceFrom } from './paxosCommit/acceptor.ts'
 import { freshLead } from './paxosCommit/acceptorGroup.ts'
@@ -24,7 +24,7 @@ import {
   type Transaction,
 } from './state.ts'
 
-/** `isForgetful`: a rule is left out, and what was promised is forgotten. */
+/** Rebuilds a site's memory from its disk. `isForgetful` is the broken rule that drops prepared transactions. */
 export function recover(disk: Disk, nowUs: number, isForgetful: boolean): Memory {
   const memory = freshMemory({ ...disk.rows })
   const promised: Record<string, ParticipantRecord> = {}
@@ -90,16 +90,19 @@ function doubt(memory: Memory, record: ParticipantRecord, nowUs: number): void {
   for (const key of reads) acquire(memory.locks, key, { tx, mode: 'shared', sinceUs: nowUs })
 }
 
-/** A beginning without a decision is an abort that all must hear of. */
+/**
+ * Replays a coordinator record. A begin record without a decision becomes an abort that must be sent to all
+ * participants.
+ */
 function remember(memory: Memory, record: CoordinatorRecord, nowUs: number): void {
   const { tx, kind, request, presumption, values, sites } = record
   const why = kind === 'commit' ? '' : 'restarted'
   if (kind === 'end' || (kind === 'commit' && presumption === 'commit')) delete memory.deals[tx]
   else memory.deals[tx] = transactionOf(record, nowUs, why)
-  // Three-phase commit, and Paxos Commit: others may have finished it meanwhile.
+  // Under three-phase commit and Paxos Commit, other nodes may have finished the transaction in the meantime.
   if (kind === 'begin' && presumption === 'nothing' && sites.length > 0) {
     const phase = record.council === undefined ? 'asks' : 'claims'
-    // What was read stands in the log too: the client is told it if it turns out to be a commit.
+    // Keep the logged read values, which the client needs if the transaction turns out to have committed.
     Object.assign(memory.deals[tx]!, { phase, outcome: null, values })
     memory.requests[request] = { tx, outcome: null, why: '', values: [] }
     return
@@ -144,7 +147,9 @@ function goTo(saga: Saga, { kind, step, why, values }: SagaRecord): void {
   saga.why = why
 }
 
-/** What was changed and what was to leave with it: what was not taken up is sent again. */
+/**
+ * Replays a step record: reapplies its writes and puts its event back in the outbox, until a 'sent' record removes it.
+ */
 function redo(memory: Memory, { kind, tx, name, effects, emits }: StepRecord, nowUs: number): void {
   if (kind === 'sent') {
     delete memory.outbox[name]

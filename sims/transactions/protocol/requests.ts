@@ -1,5 +1,6 @@
-// What clients ask for, in parts for sites. An order takes one item from the stock, money from a card and one slot of a
-// courier. Accounts a1, a2 … are spread over the sites; a transfer moves money from one to another, and an audit adds all up.
+// Client requests and how they split into per-site parts. An order takes one item from the stock, money from a card and
+// one courier slot. Accounts a1, a2 and so on are spread over the sites. A transfer moves money between two accounts,
+// and an audit sums them all.
 
 import type { IsAnswer, Json, NodeId } from '../../../src/kit/index.ts'
 import type { TransactionSettings } from '../settings.ts'
@@ -8,25 +9,28 @@ import { isSagaIn } from './state.ts'
 
 export const PRICE = 40
 
-/** The row that says how many are left. */
+/** The key of the row that holds the number of items in stock. */
 export const ITEM = 'item'
 
-/** What a client may ask for. */
+/** A client's request. */
 export type Wish =
   | { readonly f: 'order' }
   | { readonly f: 'transfer'; readonly from: string; readonly to: string; readonly amount: number }
-  /** Reads an account, takes money from another, and then sets the first to what it read and the amount. */
+  /** A read-modify-write transfer: reads `to`, debits `from`, then sets `to` to the value read plus `amount`. */
   | { readonly f: 'deposit'; readonly from: string; readonly to: string; readonly amount: number }
   | { readonly f: 'audit'; readonly accounts: number }
 
-/** Reasons to refuse that would hold another time as well. */
+/** Business rejections, which a retry would not change. */
 const NO: readonly Json[] = ['tooFew', 'declined']
 
-/** Who is told that too little is left has been answered; who is told that a row was locked has not. */
+/**
+ * Whether the client got a real answer: a success or a business rejection, but not a transient abort such as a lock
+ * timeout.
+ */
 export const isAnswered: IsAnswer = ({ outcome, result }) =>
   outcome === 'ok' || (outcome === 'fail' && NO.includes(result))
 
-/** The part of each site, by the order of the sites. */
+/** Splits a request into per-site parts, in execution order. */
 export function partsOf(
   wish: Wish,
   client: NodeId,
@@ -51,7 +55,7 @@ function orderOps(place: number, client: NodeId, isCharged: boolean): readonly O
   return [take(place === 2 ? 'slot' : ITEM, 1)]
 }
 
-/** The item is looked at and marked first, and taken when all else is done. */
+/** An order saga that first reserves the item with a semantic lock and takes it in the last step. */
 function reservedOrder(client: NodeId, sites: readonly NodeId[], isCharged: boolean): readonly Part[] {
   const look: Part = { site: sites[0]!, ops: [{ key: ITEM, kind: 'hold', add: 0, least: 1 }] }
   const takeIt: Part = { site: sites[0]!, ops: [{ key: ITEM, kind: 'set', add: -1, least: null }] }
@@ -91,7 +95,7 @@ function give(key: string, amount: number): Op {
   return { key, kind: 'add', add: amount, least: null }
 }
 
-/** The nth account from 0: a1, a2 … */
+/** The name of the account with zero-based index n: a1, a2 and so on. */
 export function accountName(n: number): string {
   return `a${n + 1}`
 }
@@ -100,7 +104,7 @@ export function isAccount(key: string): boolean {
   return /^a\d+$/.test(key)
 }
 
-/** A client's card is the row of its name, which may be any that no other row has. */
+/** Whether the row is a client's card. Cards are keyed by client name, so any key without another meaning is one. */
 export function isCard(key: string): boolean {
   return key !== ITEM && key !== 'slot' && key !== 'shop' && !isAccount(key)
 }
@@ -113,7 +117,7 @@ export function total(values: readonly Seen[]): number {
   return values.reduce((sum, { value }) => sum + value, 0)
 }
 
-/** As a history holds it. */
+/** The `key` of the request's operation in the client history. */
 export function keyOf(wish: Wish): string {
   if (wish.f === 'order') return 'one'
   return wish.f === 'audit' ? 'accounts' : `${wish.from} to ${wish.to}`
@@ -123,7 +127,7 @@ export function amountOf(wish: Wish): Json {
   return 'amount' in wish ? wish.amount : null
 }
 
-/** Shares nothing with what may still change: for what goes on a log. */
+/** A deep copy for a log record, which must share no mutable state. */
 export function copyOf(parts: readonly Part[]): readonly Part[] {
   return parts.map(({ site, ops }) => ({ site, ops: ops.map((op) => ({ ...op })) }))
 }
@@ -132,7 +136,7 @@ export function copyOfSeen(values: readonly Seen[]): readonly Seen[] {
   return values.map(({ key, value }) => ({ key, value }))
 }
 
-/** Copies: what is on a log shares nothing with what may still change. */
+/** A deep copy for a log record, which must share no mutable state. */
 export function copyOfAcceptorGroup({ members, acceptors }: AcceptorGroup): AcceptorGroup {
   return { members: [...members], acceptors: [...acceptors] }
 }

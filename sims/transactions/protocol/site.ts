@@ -1,37 +1,24 @@
-// Two-phase commit: one transaction on several sites, all of it or nothing of it, although sites crash and messages get lost.
-// After Gray 1978; Bernstein, Hadzilacos and Goodman, "Concurrency Control and Recovery", chapter 7; Mohan, Lindsay and
-// Obermarck 1986 for presumed abort and presumed commit; Lampson and Lomet 1993 for what each of them costs.
+// The site process, which acts as coordinator, participant or both, and dispatches the messages of all protocols.
+// Two-phase commit makes a transaction atomic across several sites, despite crashes and lost messages. See Gray 1978;
+// Bernstein, Hadzilacos and Goodman, "Concurrency Control and Recovery", chapter 7; Mohan, Lindsay and Obermarck 1986
+// for presumed abort and presumed commit; Lampson and Lomet 1993 for the cost of each.
 //
-// A client asks a coordinator for a transaction with a part on each of several participants. The coordinator hands the parts
-// out; each participant locks the rows, reads, and works out what they are to become. So far anybody may give up.
+// A client sends a coordinator a transaction with one part per participant. The coordinator distributes the parts. Each
+// participant locks its rows, reads them and computes their new values. Up to this point, any node may abort.
 //
-// Then, in the first phase, the coordinator asks all to prepare. A participant that can keep its part writes so to its log,
-// forces the log to disk, and votes yes; one that cannot votes no; one that only read votes "read" and is done. In the
-// second phase the coordinator decides, commit if nobody said no, forces that to its own log, and tells everybody. They do as
-// they are told, let go of their locks and acknowledge. When all have, the coordinator may forget.
+// In phase one, the coordinator asks all participants to prepare. A participant that can commit forces a prepare record
+// to disk and votes yes. One that cannot votes no. A read-only one votes "read" and is done. In phase two, the
+// coordinator decides to commit if no participant voted no, forces the decision to its log, and sends it out. The
+// participants apply it, release their locks and acknowledge. Once all have, the coordinator may forget the
+// transaction.
 //
-// Between its yes and the outcome a participant is in doubt. It may neither commit nor abort, and must keep its locks. If
-// the coordinator dies in that time, all who voted yes are blocked until it is back: that is the price of this protocol,
-// and the reason for the others.
+// Between its yes vote and the outcome, a participant is in doubt: it may neither commit nor abort, and must hold its
+// locks. If the coordinator crashes then, all participants that voted yes are blocked until it restarts. Three-phase
+// commit avoids this as long as the network never partitions, and Paxos Commit as long as a majority of acceptors is
+// reachable. Sagas use compensations instead of a commit protocol.
 //
-// A coordinator that remembers nothing of a transaction must still answer who asks. It presumes: an abort, unless it made
-// sure beforehand that only commits are ever forgotten. Each presumption saves messages and forced writes somewhere else.
-//
-// A third phase between the two takes that price away, as long as the network never splits: threePhase.ts. Paxos Commit takes
-// it away for good, as long as a majority of acceptors can be reached: paxosCommit/, where council.ts says how it goes.
-//
-// How to read on: messages.ts, and state.ts for what is on disk and in memory. Then the folders, each of which imports only those
-// named before it:
-//   site         rows, locks, the log, who loses patience when, and requests that come twice
-//   payment      money at a provider outside: charged by a step, or held until a vote is over
-//   phases       what all commit protocols share: a transaction at its coordinator, a task at a participant, the two phases
-//   paxosCommit  votes that acceptors keep
-//   commit       participant.ts and coordinator.ts; termination.ts, what one in doubt may do; probes.ts, for deadlocks; and
-//                replicated.ts, decisions that a Raft cluster keeps
-//   saga         the other way to come to all or nothing: steps.ts at a site, saga.ts where one node conducts, outbox.ts where
-//                nobody does
-// recovery.ts says what a log is worth after a crash, observer checks the promises AC1 to AC5, and rules.ts has what can be left
-// out.
+// A coordinator must reply to inquiries about transactions of which it has no record. It presumes abort, unless it has
+// ensured that only commits are ever forgotten. Each presumption saves different messages and forced writes.
 
 import type { NodeId } from '../../../src/kit/index.ts'
 import type { Process } from '../system.ts'
@@ -65,7 +52,7 @@ import { actual, appointAll, nextUs, takeDue } from './site/deadlines.ts'
 import { nextOwn, onForced, wakeAt } from './site/siteLog.ts'
 import type { Disk, Memory, PendingStep, SiteCtx, State } from './state.ts'
 
-/** Participants and coordinators run the same code: a coordinator may stand beside a participant. */
+/** Creates the site process. Participants and coordinators run the same code, so that one node can be both. */
 export function siteNamed(name: 'participant' | 'coordinator'): Process<Disk, Memory> {
   return {
     name,
@@ -125,7 +112,7 @@ function hearOneself(state: State, ctx: SiteCtx): void {
   }
 }
 
-/** Those who got a lock go on. */
+/** Resumes the tasks and saga steps that were granted a lock in this event. */
 function serveLucky(state: State, ctx: SiteCtx): void {
   const { memory } = state
   for (let id = memory.ready.shift(); id !== undefined; id = memory.ready.shift()) {
@@ -227,7 +214,7 @@ function onEvent(state: State, from: NodeId, message: Event, ctx: SiteCtx): void
   else onEnded(state, from, message, ctx)
 }
 
-/** A lock did not come, or the provider did not answer. */
+/** Handles a saga step's timeout while waiting for a lock or for the provider. */
 function onPendingStepDue(state: State, pendingStep: PendingStep, ctx: SiteCtx): void {
   if (pendingStep.phase === 'pays') onSilence(state, pendingStep, ctx)
   else refuse(state, pendingStep, 'lockTimeout', ctx)
@@ -239,13 +226,13 @@ function onOwnLogged(state: State, name: string, ctx: SiteCtx): void {
   else onStepLogged(state, pendingStep, ctx)
 }
 
-/** A charge has the name of its step, money that is held that of its transaction. */
+/** Routes a provider reply by its key: a saga's charge is keyed by step name, a hold by transaction id. */
 function onTold(state: State, from: NodeId, message: Told, ctx: SiteCtx): void {
   if (message.key.includes('/')) onChargeTold(state, from, message, ctx)
   else onHoldTold(state, from, message, ctx)
 }
 
-/** Everybody whose patience is at an end acts; then the timer is set for the next. */
+/** Handles all expired deadlines, then sets the timer for the next one. */
 function onTick(state: State, ctx: SiteCtx): void {
   const { memory } = state
   const nowUs = ctx.now()

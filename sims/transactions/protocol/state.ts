@@ -1,5 +1,5 @@
-// What a site keeps. The log is the truth: what is on it and was forced survives a crash, and everything in memory is made
-// from it again. A site may be a participant, a coordinator, or both; each part has its own records and its own memory.
+// A site's state. The log is the source of truth: forced records survive a crash, and memory is rebuilt from them. A
+// site may be a participant, a coordinator or both, and each role has its own records and memory.
 
 import type { NodeId, NodeState } from '../../../src/kit/index.ts'
 import type { TransactionSettings } from '../settings.ts'
@@ -24,16 +24,19 @@ import type { LockTable } from './site/locks.ts'
 
 export type Outcome = 'commit' | 'abort'
 
-/** A row as the last committed transaction left it. Frozen. */
+/** A row's latest committed value. Frozen. */
 export interface Row {
   readonly value: number
-  /** The transaction that wrote it; empty for what was there at the start. */
+  /** The transaction that wrote the value, or empty for the initial value. */
   readonly by: string
-  /** The saga that means to change it: its semantic lock. */
+  /** The saga that holds the row's semantic lock. */
   readonly holder?: string
 }
 
-/** What a coordinator logs. `begin` only where commit is presumed (there it is called collecting, or initiation). */
+/**
+ * A coordinator's log record. 'begin' is written under presumed commit (where it is called the collecting or initiation
+ * record), three-phase commit and Paxos Commit.
+ */
 export interface CoordinatorRecord {
   readonly role: 'coordinator'
   readonly kind: 'begin' | 'commit' | 'abort' | 'end'
@@ -41,14 +44,13 @@ export interface CoordinatorRecord {
   readonly isForced: boolean
   readonly presumption: Presumption
   readonly request: string
-  /** Who voted yes, or may have. */
+  /** The sites that voted yes or may have. */
   readonly sites: readonly NodeId[]
-  /** What its client is told was read. */
+  /** The values read, to be returned to the client. */
   readonly values: readonly Seen[]
   readonly council?: AcceptorGroup
 }
 
-/** What a participant logs. */
 export interface ParticipantRecord {
   readonly role: 'participant'
   readonly kind: 'prepared' | 'commit' | 'abort'
@@ -57,20 +59,20 @@ export interface ParticipantRecord {
   readonly presumption: Presumption
   readonly coordinator: NodeId
   readonly writers: readonly NodeId[]
-  /** Rows as they will be. */
+  /** The new row values. */
   readonly effects: readonly Effect[]
-  /** Rows that must stay as they are until the end, where that is known only at the vote. */
+  /** Under optimistic concurrency control: the rows that were only read and must stay locked until the outcome. */
   readonly reads?: readonly string[]
   readonly council?: AcceptorGroup
 }
 
-/** What an acceptor of Paxos Commit logs: what it holds of a transaction from now on, in all instances. */
+/** A Paxos Commit acceptor's log record: its complete state for a transaction, across all instances. */
 export interface AcceptorRecord {
   readonly role: 'acceptor'
   readonly kind: 'promised' | 'accepted'
   readonly tx: string
   readonly isForced: boolean
-  /** It takes part in no lower one. */
+  /** The promised ballot. The acceptor rejects lower ones. */
   readonly ballot: number
   readonly council: AcceptorGroup
   readonly kept: readonly Kept[]
@@ -82,7 +84,7 @@ export interface Effect {
   readonly holder?: string
 }
 
-/** What an orchestrator logs of a saga. */
+/** An orchestrator's log record of a saga's progress. */
 export interface SagaRecord {
   readonly role: 'saga'
   readonly kind: 'begun' | 'did' | 'turned' | 'undid' | 'ended'
@@ -90,20 +92,20 @@ export interface SagaRecord {
   readonly isForced: boolean
   readonly request: string
   readonly parts: readonly Part[]
-  /** Which step was done or undone, or from which on it goes back. */
+  /** The step that was done or compensated or, for 'turned', the first step to compensate. */
   readonly step: number
   readonly outcome: Outcome
   readonly why: string
   readonly values: readonly Seen[]
 }
 
-/** What a site logs of a step: its effect and, where nobody conducts, the event that leaves with it. */
+/** A site's log record of a saga step: its writes and, under choreography, the follow-up event. */
 export interface StepRecord {
   readonly role: 'step'
   readonly kind: 'done' | 'refused' | 'undone' | 'sent'
   readonly tx: string
   readonly isForced: boolean
-  /** Of the step, or for one that was sent, of the event. */
+  /** The step's name or, for 'sent', the event's outbox key. */
   readonly name: string
   readonly effects: readonly Effect[]
   readonly emits: Event | null
@@ -118,52 +120,58 @@ export type LogRecord =
   | PaymentRecord
 
 export interface Disk {
-  /** Rows as they were before the log began. */
+  /** The initial rows, before any log record. */
   readonly rows: Readonly<Record<string, Row>>
   readonly log: readonly LogRecord[]
-  /** How often it has started: names that it gives are never given twice. */
+  /** The number of times the site has booted. Used to keep the ids that it generates unique. */
   readonly epoch: number
 }
 
-/** A transaction under way at a participant. */
+/** A participant's state of a transaction in progress. */
 export interface Task {
   readonly tx: string
   readonly coordinator: NodeId
   readonly presumption: Presumption
   readonly ops: readonly Op[]
   readonly writers: readonly NodeId[]
-  /** It votes as soon as it has done its work. */
+  /** The participant votes as soon as its work is done, without a Prepare. */
   readonly isLast: boolean
-  /** How often it has asked what became of it. */
+  /** The number of inquiries sent about the outcome. */
   asked: number
-  /** Three-phase commit: it knows that it will be a commit; it was found in the log; and how others stand, if it leads. */
+  /**
+   * For three-phase commit. `isPre`: the pre-commit has arrived. `isRecovered`: the task was restored from the log.
+   * `standings`: the peers' states, once this site runs termination.
+   */
   isPre: boolean
   readonly isRecovered: boolean
   standings: Record<NodeId, Standing> | null
-  /** Waits for locks; has done its work; has voted yes. */
+  /** Waiting for locks, work done, or voted yes. */
   phase: 'waits' | 'worked' | 'prepared'
   effects: readonly Effect[]
   values: readonly Seen[]
-  /** Which versions it saw, by row, if it took no locks before its vote. */
+  /** Under optimistic concurrency control: the version read of each row. */
   versions?: Readonly<Record<string, string>>
-  /** Under Paxos Commit; and acceptors that told it themselves that they have all votes. */
+  /**
+   * Set only under Paxos Commit. `heard` holds the acceptors that have reported accepting all votes directly to this
+   * site.
+   */
   readonly council?: AcceptorGroup
   heard?: Record<NodeId, true>
-  /** Whose probes have come by while it waits. */
+  /** The initiators whose deadlock probes were already forwarded during this wait. */
   probedBy?: readonly string[]
   readonly sinceUs: number
-  /** Since when it may no longer decide alone; -1 before. */
+  /** When the participant voted yes and became in doubt, or -1 if it has not. */
   doubtUs: number
-  /** When it loses patience; -1 for never. */
+  /** The next deadline, or -1 for none. */
   dueUs: number
 }
 
-/** A transaction under way at its coordinator. */
+/** A coordinator's state of a transaction in progress. */
 export interface Transaction {
   readonly tx: string
-  /** Empty for one that was taken over: whoever was asked for it answers. */
+  /** The client's request id. Empty after a takeover, where the original coordinator replies to the client. */
   readonly request: string
-  /** Null for one that was found in the log. */
+  /** null if the transaction was recovered from the log or taken over. */
   readonly client: NodeId | null
   readonly presumption: Presumption
   readonly parts: readonly Part[]
@@ -173,92 +181,92 @@ export interface Transaction {
   values: readonly Seen[]
   outcome: Outcome | null
   why: string
-  /** Sites that must learn the outcome, in the order in which they are told. */
+  /** The sites that must learn the outcome, in sending order. */
   tell: readonly NodeId[]
-  /** Those that are still to be told in this round. */
+  /** The sites that have not been sent the outcome yet in this round. */
   queue: NodeId[]
   acks: Record<NodeId, true>
-  /** Under Paxos Commit. */
+  /** Set only under Paxos Commit. */
   readonly council?: AcceptorGroup
   lead?: Lead
   readonly sinceUs: number
   dueUs: number
 }
 
-/** What a leader of Paxos Commit has heard from acceptors. */
+/** A Paxos Commit leader's ballot and the replies that it has from acceptors. */
 export interface Lead {
-  /** The ballot that it leads; 0 while it only listens to that of the participants. */
+  /** The leader's ballot, or 0 while it only waits for the participants' ballot. */
   ballot: number
-  /** How many it has led, and the highest that it heard of. */
+  /** The number of ballots started (`tries`), and the highest ballot heard of (`seen`). */
   tries: number
   seen: number
-  /** Of its own ballot. */
+  /** By acceptor: the phase 1b replies for the current ballot. */
   promised: Record<NodeId, readonly Kept[]>
-  /** The latest of each acceptor, in whatever ballot. */
+  /** By acceptor: the latest phase 2b message, in any ballot. */
   accepted: Record<NodeId, { readonly ballot: number; readonly kept: readonly Kept[] }>
 }
 
-/** What an acceptor of Paxos Commit holds of a transaction. */
+/** A Paxos Commit acceptor's state for one transaction. */
 export interface Acceptance {
   readonly tx: string
   readonly council: AcceptorGroup
-  /** It takes part in no lower ballot. */
+  /** The promised ballot. The acceptor rejects lower ones. */
   promised: number
-  /** By site: what it accepted in its instance. */
+  /** By site: the vote accepted in that site's instance. */
   kept: Record<NodeId, Kept>
-  /** The ballot that it has on its log in all instances; -1 while votes are missing. */
+  /** The ballot in which the votes of all instances were accepted and logged, or -1 while votes are missing. */
   whole: number
-  /** How many syncs of this life bring to the disk what it logged last. */
+  /** The sync count since boot at which the latest record is on disk. */
   after: number
-  /** How it ended, if it was this node that found out. */
+  /** The outcome, if this node determined it as the leader. */
   outcome?: Outcome
 }
 
-/** A saga under way at its orchestrator. */
+/** An orchestrator's state of a saga in progress. */
 export interface Saga {
   readonly tx: string
   readonly request: string
-  /** Null for one that was found in the log. */
+  /** null if the saga was recovered from the log. */
   readonly client: NodeId | null
   readonly parts: readonly Part[]
   direction: 'forward' | 'back'
-  /** The step, or its compensation, that is asked for now. */
+  /** The index of the step being executed or compensated. */
   step: number
   attempts: number
-  /** Of the steps done: the values they read. */
+  /** The values read by the completed steps. */
   values: readonly Seen[]
   why: string
   readonly sinceUs: number
   dueUs: number
 }
 
-/** A step, or a compensation, that waits for its rows, for a provider or for the disk. */
+/** A step or compensation that is waiting for locks, the provider or the disk. */
 export interface PendingStep {
   readonly id: string
   readonly from: NodeId
   readonly message: Step | Undo | Event
   phase: 'waits' | 'pays' | 'writes'
   payment?: Payment
-  /** Why it is refused, where that is to be told. */
+  /** The rejection reason to report, if any. */
   why?: string
   values: readonly Seen[]
   readonly sinceUs: number
   dueUs: number
 }
 
-/** An event that has left and is not acknowledged yet. */
+/** An outbox event that is not acknowledged yet. */
 export interface Outgoing {
   readonly to: NodeId
   readonly event: Event
   dueUs: number
 }
 
-/** What a coordinator has asked the Raft cluster to decide. */
+/** A coordinator's pending compare-and-set on the Raft cluster. */
 export interface Proposal {
   readonly n: number
   readonly tx: string
   readonly purpose: 'commit' | 'isAborted' | 'inquire' | 'isMine' | 'abortRequest' | 'isRequestAborted'
-  /** The cell takes the value if it holds this; null if it must be empty. */
+  /** The value that the cell must hold for the write to succeed. null means that it must be empty. */
   readonly expect: string | null
   readonly value: string
   readonly inquirer: NodeId | null
@@ -267,7 +275,7 @@ export interface Proposal {
   dueUs: number
 }
 
-/** What a coordinator remembers of a request, so that one asked twice is done once. */
+/** A coordinator's record of a request, for deduplicating retries. */
 export interface Known {
   readonly tx: string
   readonly outcome: Outcome | null
@@ -280,12 +288,14 @@ export interface Memory {
   rows: Record<string, Row>
   locks: LockTable
   tasks: Record<string, Task>
-  /** How transactions ended here. */
+  /** The outcomes of transactions that finished at this site. */
   decided: Record<string, Outcome>
-  /** Money outside, by transaction. */
+  /** Payment authorizations, by transaction. */
   holds: Record<string, Hold>
 
-  /** Steps of sagas under way, and how others ended: by the name of the saga and the number of the step. */
+  /**
+   * Saga steps in progress (`errands`) and the results of finished ones (`steps`), keyed by saga id and step number.
+   */
   errands: Record<string, PendingStep>
   steps: Record<string, 'done' | 'refused' | 'undone'>
   outbox: Record<string, Outgoing>
@@ -300,38 +310,37 @@ export interface Memory {
 
   proposals: Record<string, Proposal>
   proposed: number
-  /** The Raft server that answered last; empty before. */
+  /** The Raft server that last served a proposal, or empty if none has. */
   server: NodeId
 
-  // As a node
-  /** Who got a lock in this event and can go on. */
+  // Shared by all roles
+  /** The transactions and steps that were granted a lock in this event and may resume. */
   ready: string[]
-  /** Messages to itself, each with the number of syncs that must be finished before it is heard. */
+  /** Messages to this site itself, each with the number of syncs that must finish before it is delivered. */
   own: { readonly message: TransactionMessage; readonly after: number }[]
-  /** Writes so far, and those that a sync has been asked for. */
+  /** The number of writes so far, and how many of them a sync has been requested for (`asked`). */
   writes: number
   asked: number
-  /** Syncs finished, and those under way or waiting. */
+  /** The number of finished syncs, and of those running or queued (`pending`). */
   syncs: number
   pending: number
-  /** When the patience timer is set for; -1 if it is not. */
+  /** When the deadline timer fires, or -1 if it is not set. */
   tickUs: number
   agenda: Deadlines
-  /** Transactions that the latest event touched: observers need look at no others. */
+  /** The transactions that the latest event touched. The observer needs to check only these. */
   touched: string[]
 }
 
 export type State = NodeState<Disk, Memory>
 export type SiteCtx = Ctx<Disk>
 
-/** Not a client, none of the Raft servers, and no provider. */
+/** Whether the node is a participant or a coordinator. */
 export function isSite<N extends { readonly process: string }>(
   node: N,
 ): node is N & { readonly process: 'participant' | 'coordinator' } {
   return node.process === 'participant' || node.process === 'coordinator'
 }
 
-/** Outside the company, with books of its own. */
 export function isProvider<N extends { readonly process: string }>(
   node: N,
 ): node is N & { readonly process: 'provider' } {

@@ -1,11 +1,11 @@
-// The order went through, and the answer was lost. The client asks again.
+// Lesson: an order commits, but the reply is lost and the client retries.
 
 import { isOk, MS, promisesHold, STEADY } from '../../../src/kit/index.ts'
 import type { Scenario, Story } from '../system.ts'
 import { asked, onMessage, order, paidOnce, shop, topology, valueAt, valueIn } from './cluster.ts'
 import { cardBalance, itemsLeft } from './tradeoffs.ts'
 
-/** The answer was on its way, and c1 had to ask again. */
+/** Whether the reply was dropped after the decision, and the coordinator then received c1's retry. */
 function isAnswerLost(story: Story): boolean {
   const [decides, again] = [story.first('decides'), story.first('orderAgain')]
   const lost = story.intervention('lost')

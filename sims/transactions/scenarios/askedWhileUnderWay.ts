@@ -1,5 +1,5 @@
-// A client too impatient for its order asks again while the first is under way. A key that is put down first holds it back;
-// whoever looks first and puts the name down last does not.
+// Lesson: a client retries while its first request is still in progress. Storing the idempotency key before the work
+// stops the duplicate; checking first and storing the key last does not.
 
 import { breaks, isOk, MS, promisesHold, STEADY } from '../../../src/kit/index.ts'
 import type { Scenario } from '../system.ts'

@@ -1,4 +1,4 @@
-// Money on its way from one account to another, and somebody who adds all accounts up at that moment.
+// Lesson: an audit sums all accounts while a transfer between two of them is half done.
 
 import { crash, MS, operation, promisesHold, restart, tell } from '../../../src/kit/index.ts'
 import type { Scenario, Story } from '../system.ts'
@@ -7,7 +7,7 @@ import { inconsistentReads, latencyOf, longestLock, SAGA, TWO_PHASE } from './tr
 
 const BACK_MS = 900
 
-/** The orchestrator crashes between the two steps. */
+/** Whether the orchestrator crashes between the two steps. */
 function isHalfDone(story: Story): boolean {
   const row = story.intervention('crash')
   return (

@@ -1,4 +1,4 @@
-// What scenarios of transactions have in common: who takes part, what rows hold, and the usual interventions.
+// Shared helpers for the transaction scenarios: topologies, initial rows, interventions and story queries.
 
 import {
   type Intervention,
@@ -15,12 +15,12 @@ import {
 import { type Disk, isSite, type Row } from '../protocol/state.ts'
 import type { Beat, NoteCode, Story, StoryNote } from '../system.ts'
 
-/** In the order in which an order uses them. */
+/** The shop's databases, in the sequence that an order uses them. */
 export const SHOP = ['stock', 'card', 'courier'] as const
 
 export type Rows = Readonly<Record<string, number>>
 
-/** Coordinators, participants with their rows, and idle clients, who share the coordinators. */
+/** Coordinators, participants with their initial rows, and idle clients. */
 export function topology(
   rows: Readonly<Record<string, Rows>>,
   clients: number,
@@ -40,7 +40,7 @@ export function diskWith(values: Rows): Json {
   return disk as unknown as Json
 }
 
-/** Stock, card and courier, with an account on each for transfers. */
+/** The initial rows of the stock, card and courier databases, each with one account for transfers. */
 export function shop(items: number): Readonly<Record<string, Rows>> {
   return {
     stock: { item: items, a1: 100 },
@@ -71,7 +71,7 @@ export function order(id: string, atMs: number, client: string): Intervention {
   return tell(id, atMs, client, { name: 'order' })
 }
 
-/** The nth message of a link dies, or waits, on its way. */
+/** An intervention that drops, holds or delivers the nth in-flight message on a link. */
 export function onMessage(
   id: string,
   atMs: number,
@@ -83,7 +83,7 @@ export function onMessage(
   return { id, atUs: atMs * MS, do: { kind: 'message', act, message: { from, to, nth } } }
 }
 
-/** Nobody loses patience before the one who died is back. */
+/** Timeouts long enough to outlast a crash and restart. */
 export const PATIENT = {
   ...STEADY,
   lockTimeoutUs: 2_000 * MS,
@@ -91,26 +91,26 @@ export const PATIENT = {
   clientTimeoutUs: 1_500 * MS,
 } as const
 
-// Asking a story.
+// Story queries.
 
 export function valueAt(story: Story, id: string, key: string): number | null {
   return nodeNamed(story, id, 'participant').memory?.rows[key]?.value ?? null
 }
 
-/** What a client asks for at once, when an intervention tells it to. */
+/** The request that a client sends in the same event as the given intervention, or null. */
 export function asked(story: Story, intervention: string): StoryNote<'asks'> | null {
   const row = story.intervention(intervention)
   return row === null ? null : story.first('asks', (note) => note.row === row)
 }
 
-/** A note about this transaction. */
+/** A predicate that matches notes about transaction `tx`. */
 export function isOf(tx: string) {
   return ({ fields }: { readonly fields: { readonly tx: string } }) => fields.tx === tx
 }
 
 type ParticipantStep = 'worked' | 'votesYes' | 'commits' | 'aborts'
 
-/** The last of all sites of a transaction has come to this; null if not as many have. */
+/** The last note with this code for the transaction, or null unless there are exactly `sites` such notes. */
 export function lastOf(
   story: Story,
   code: ParticipantStep,
@@ -120,7 +120,7 @@ export function lastOf(
   return story.count(code, isOf(tx)) === sites ? story.last(code, isOf(tx)) : null
 }
 
-/** Beats that are told only in runs of which this is so. */
+/** Restricts lesson steps to runs that satisfy the predicate. */
 export function tellIf(isSo: (story: Story) => boolean, beats: readonly Beat[]): Beat[] {
   return beats.map((beat) => ({ ...beat, at: (story) => (isSo(story) ? beat.at(story) : null) }))
 }
@@ -136,19 +136,19 @@ export function firstAfter<Code extends NoteCode>(
   return story.first(code, (note) => note.row > from && isIt(note))
 }
 
-/** What a row holds just after the event. */
+/** The value of `key` at the site just after trace row `row`. */
 export function valueIn(story: Story, site: string, row: RunRow, key: string): number | null {
   return story.node(site, row, 'participant').memory?.rows[key]?.value ?? null
 }
 
-/** Nobody holds anything any more, and nobody is in doubt. */
+/** Whether every site is up and has no open task, so that nothing is locked or in doubt. */
 export function isQuiet(story: Story): boolean {
   return story.nodes
     .filter(isSite)
     .every(({ memory }) => memory !== null && Object.keys(memory.tasks).length === 0)
 }
 
-/** How long it took to be answered; null if it was not. */
+/** The operation's latency, or null if it has not completed. */
 export function tookUs(one: Operation | null): number | null {
   return one === null || one.completedUs === null ? null : one.completedUs - one.invokedUs
 }

@@ -1,5 +1,5 @@
-// The coordinator dies when all have voted yes. Everybody has promised, and nobody may let go: not by waiting, and not by
-// asking each other. One other client finds the stock locked.
+// Lesson: the coordinator crashes after all participants have voted yes. They must hold their locks, and neither
+// waiting nor asking each other resolves the transaction. A second client is blocked by the locked stock.
 
 import { by, crash, MS, operation, promisesHold, restart } from '../../../src/kit/index.ts'
 import type { Scenario, Story } from '../system.ts'
@@ -20,16 +20,16 @@ import {
 import { longestInDoubt, splitDecisions } from './tradeoffs.ts'
 
 const ORDER_MS = 50
-/** All votes are on their way by then, and none has been answered. */
+/** At this time all votes have been sent, and no decision has been made. */
 const CRASH_MS = 97
-/** One has been told by then, and the next is to be told a little later. */
+/** In the variant: at this time the commit has been sent to one participant but not yet to the next. */
 const LATER_MS = 133
 const OTHER_MS = 300
 const BACK_MS = 1_200
 
 const TX = 'c1.1'
 
-/** The coordinator is down, and all three are in doubt until it is back. */
+/** Whether the coordinator is down and all three participants are in doubt until it restarts. */
 function isBlocked(story: Story): boolean {
   const row = story.intervention('back')
   if (row === null || story.node('k1', row - 1).up) return false

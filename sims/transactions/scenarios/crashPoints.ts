@@ -1,4 +1,4 @@
-// One small scenario for each moment at which two-phase commit can be hurt, all made from one table of moments.
+// One short lesson for each crash point of two-phase commit, generated from the table of crash points.
 
 import { crash, MS, nodeNamed, promisesHold, restart } from '../../../src/kit/index.ts'
 import { CALM, CRASH_POINTS, type CrashPoint } from '../protocol/commit/crashPoints.ts'
@@ -9,7 +9,9 @@ const ORDER_MS = 100
 const AWAY_MS = 900
 const TX = 'c1.1'
 
-/** What each is about. `meanwhile` is said when somebody first asks, `back` when the dead one has read its log. */
+/**
+ * The texts of one lesson. `meanwhile` is shown while the node is down, and `back` once it has recovered from its log.
+ */
 interface Telling {
   readonly title: string
   readonly blurb: string
@@ -93,7 +95,7 @@ const TELLINGS: Readonly<Record<string, Telling>> = {
 
 const victimOf = ({ who }: CrashPoint) => (who === 'coordinator' ? 'k1' : SHOP[1])
 
-/** When a site learned how it ended, for good. */
+/** When the site last committed or aborted the transaction, or -1 if it never did. */
 function endedUs(story: Story, site: string): number {
   const isIt = (code: 'commits' | 'aborts') =>
     story.last(code, ({ node, fields }) => node === site && fields.tx === TX)?.atUs ?? -1
@@ -158,14 +160,14 @@ function scenarioAt(point: CrashPoint): Scenario {
   }
 }
 
-/** Who stands in doubt until the dead one is back. */
+/** Whether the site is expected to stay in doubt until the crashed node restarts. */
 function isExpected({ inDoubt }: CrashPoint, site: string): boolean {
   if (inDoubt === 'all') return true
   if (inDoubt === 'others') return site !== SHOP[0]
   return inDoubt === 'itself' && site === SHOP[1]
 }
 
-/** The first to ask; where nobody has to, what the others learn, or the first reminder. */
+/** The event to show while the node is down: the first inquiry or, where there is none, the first commit or resend. */
 function meanwhileOf(
   story: Story,
   { id, inDoubt }: CrashPoint,
@@ -175,7 +177,7 @@ function meanwhileOf(
   return firstAfter(story, 'crash', 'inquires')
 }
 
-/** Whether it ends as it does when the crash comes at this point, with the same ones held up. */
+/** Whether the run behaves as this crash point predicts: the same outcome, with the same sites blocked. */
 function isAtPoint(story: Story, point: CrashPoint): boolean {
   const hasEnded = story.count(point.outcome === 'commit' ? 'commits' : 'aborts', isOf(TX)) >= 2
   return (
@@ -187,7 +189,7 @@ function isAtPoint(story: Story, point: CrashPoint): boolean {
   )
 }
 
-/** The last participant to learn the outcome. */
+/** Finds the note in which the last participant learns the outcome. */
 function lastEnd(point: CrashPoint) {
   return (story: Story) =>
     isAtPoint(story, point) ? story.last(point.outcome === 'commit' ? 'commits' : 'aborts', isOf(TX)) : null

@@ -1,4 +1,4 @@
-// Two transfers, each with the account that the other needs next. Neither ever goes on by itself.
+// Lesson: two transfers deadlock, each holding the lock that the other needs next, until a lock timeout aborts one.
 
 import { isOk, MS, operation, promisesHold, STEADY, tell } from '../../../src/kit/index.ts'
 import type { Scenario, Story, StoryNote } from '../system.ts'
@@ -7,7 +7,10 @@ import { longestLockWait, succeeded } from './tradeoffs.ts'
 
 const outcomes = (story: Story) => ['c1', 'c2'].map((client) => operation(story, client, 0)?.outcome)
 
-/** Both transactions wait for a lock at the same time. */
+/**
+ * The note in which the second transaction blocks, completing the deadlock. null if the two never wait at the same
+ * time.
+ */
 function isCircle(story: Story): StoryNote<'waitsForLock'> | null {
   const last = story.last('waitsForLock')
   const ended = story.first('lockTimeout')?.row ?? Number.POSITIVE_INFINITY
@@ -20,7 +23,9 @@ function isCircle(story: Story): StoryNote<'waitsForLock'> | null {
     : null
 }
 
-/** Each finds one site a little further away: so both come second somewhere. */
+/**
+ * Delays each coordinator's link to a different site, so that the two transactions take their locks in opposite order.
+ */
 export const crosswise = [far('far-card', 'k1', 'card'), far('far-stock', 'k2', 'stock')]
 
 function far(id: string, from: string, to: string) {

@@ -1,4 +1,4 @@
-// The same two transfers as in the deadlock that a timeout ends, and probes that find it.
+// Lesson: the same two deadlocked transfers as in the lock timeout lesson, this time detected by probes.
 
 import { isOk, MS, operation, promisesHold, STEADY, tell } from '../../../src/kit/index.ts'
 import type { Scenario, Story } from '../system.ts'
@@ -8,7 +8,7 @@ import { longestLockWait, occurrences, succeeded } from './tradeoffs.ts'
 
 const LOCK_TIMEOUT_US = 200 * MS
 
-/** How long somebody waited in the circle until it gave way; null if nobody did. */
+/** The time from when the deadlock formed until its victim was aborted, or null if there was no victim. */
 function waitedUs(story: Story): number | null {
   const [waits, givesWay] = [story.last('waitsForLock'), story.first('endsCircle')]
   return waits === null || givesWay === null ? null : givesWay.atUs - waits.atUs

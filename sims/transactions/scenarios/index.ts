@@ -1,4 +1,4 @@
-// The stories about transactions, in the order in which they are best read.
+// The transaction lessons, in the recommended order.
 
 import type { Scenario } from '../system.ts'
 import { askedTwice } from './askedTwice.ts'

@@ -1,11 +1,12 @@
-// One seat, two who want it. The first cannot pay. Is the second served?
+// Lesson: two clients book the last seat. The first cannot pay, but its saga's compensation comes too late for the
+// second.
 
 import { isOk, MS, operation, promisesHold, STEADY } from '../../../src/kit/index.ts'
 import type { Scenario, Story } from '../system.ts'
 import { asked, isOf, order, tookUs, topology, valueAt, valueIn } from './cluster.ts'
 import { finalValue, latencyOf, longestLockWait, SAGA, TWO_PHASE } from './tradeoffs.ts'
 
-/** Neither gets the seat, and it is free in the end. */
+/** Whether neither client gets the seat and it ends up unsold. */
 function isTurnedAway(story: Story): boolean {
   return (
     !isOk(story, 'c1', 0) &&

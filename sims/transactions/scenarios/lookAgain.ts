@@ -1,5 +1,5 @@
-// Four who want the same two accounts at once: those who come second wait for locks, or find at the vote that they worked for
-// nothing.
+// Lesson: optimistic versus pessimistic concurrency control. Four transfers contend for the same two accounts. The
+// later ones either fail validation or, in the variant, wait for locks.
 
 import { by, duration, isOk, MS, operation, promisesHold, STEADY, tell } from '../../../src/kit/index.ts'
 import type { Scenario, Story, StoryNote } from '../system.ts'
@@ -14,7 +14,7 @@ const conflicts = (story: Story) => story.count('rowLocked') + story.count('rowC
 const firstConflict = (story: Story) =>
   story.notes.find((note) => note.code === 'rowLocked' || note.code === 'rowChanged') ?? null
 const isEarly = ({ node, atUs }: StoryNote) => node === 'stock' && atUs < SECOND_TRY_MS * MS
-/** The first to check its rows, if all four have done their work by then. */
+/** The first successful validation, if all four transactions have done their work by then. */
 function firstVote(story: Story): StoryNote | null {
   const [worked, validates] = [story.last('workedFreely', isEarly), story.first('validates')]
   if (worked === null || validates === null || validates.row < worked.row) return null
@@ -22,7 +22,7 @@ function firstVote(story: Story): StoryNote | null {
 }
 const howMany = (story: Story, outcome: string) =>
   CLIENTS.filter((client) => operation(story, client, 0)?.outcome === outcome).length
-/** As long as one is not answered, nobody can say. */
+/** The highest latency of the four first transfers. NaN if any has not completed. */
 const slowestUs = (story: Story) =>
   Math.max(...CLIENTS.map((client) => tookUs(operation(story, client, 0)) ?? Number.NaN))
 

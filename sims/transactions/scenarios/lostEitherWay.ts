@@ -1,5 +1,5 @@
-// A lost request and a lost answer: in one nobody was charged, in the other somebody was, and who asked sees the same. There is
-// no delivery exactly once. There is asking again, and a receiver that knows what it has done.
+// Lesson: a lost request and a lost reply look the same to the sender, although only one of them leaves the card
+// charged. Exactly-once delivery is impossible, so the sender retries and the receiver deduplicates.
 
 import { count, isOk, MS, promisesHold, STEADY } from '../../../src/kit/index.ts'
 import type { Scenario, Story } from '../system.ts'
@@ -7,7 +7,7 @@ import { asked, onMessage, order, tellIf } from './cluster.ts'
 import { ANSWER_MS, PROVIDER, paid, paidTopology, REQUEST_MS } from './paid.ts'
 import { charged, occurrences } from './tradeoffs.ts'
 
-/** All that the site has seen when it loses patience, in both. */
+/** The card service's notes up to its timeout, which are the same in both variants. */
 const SEEN = 'logs charging, charges c1.1/2, outcomeUnknown c1.1/2'
 
 function seenByCard(story: Story): string {

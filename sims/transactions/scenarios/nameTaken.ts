@@ -1,5 +1,5 @@
-// The answer is lost, and the name of a request is kept by a unique constraint: nothing is done twice, but the second request
-// is refused, and the client does not learn what came of the first.
+// Lesson: the reply is lost, and a unique constraint deduplicates the retry. Nothing runs twice, but the retry gets an
+// error, so the client does not learn the result of its first request.
 
 import { isOk, MS, operation, promisesHold, STEADY } from '../../../src/kit/index.ts'
 import type { Scenario, Story } from '../system.ts'

@@ -1,4 +1,5 @@
-// A saga that nobody conducts: each site tells the next. What if one dies when it has done its part and told nobody?
+// Lesson: a choreographed saga, in which each site triggers the next. A site crashes after committing its step but
+// before its event is delivered, and the outbox recovers the event.
 
 import { by, crash, isOk, MS, promisesHold, restart, STEADY } from '../../../src/kit/index.ts'
 import type { Scenario, Story } from '../system.ts'

@@ -1,4 +1,4 @@
-// The provider says that it knows of no such charge. It does not say that there will be none.
+// Lesson: a provider's "charge not found" is not final, because the charge request may still be in flight.
 
 import { breaks, isOk, MS, operation, promisesHold, STEADY } from '../../../src/kit/index.ts'
 import type { Scenario, Story } from '../system.ts'

@@ -1,4 +1,5 @@
-// Two-phase commit when nothing breaks: one order to which all say yes, and one to which one says no. And a vote that is lost.
+// Lesson: two-phase commit without failures. One order gets all yes votes, and another gets one no. In the variant, a
+// vote is lost.
 
 import { isOk, MS, operation, promisesHold, STEADY } from '../../../src/kit/index.ts'
 import type { Scenario, Story } from '../system.ts'
@@ -18,11 +19,11 @@ import {
 import { latencyOf, longestLock } from './tradeoffs.ts'
 
 const ORDER_MS = 50
-/** The vote of the stock on the first order is on its way. */
+/** At this time the stock database's vote on the first order is in flight. */
 const VOTE_MS = ORDER_MS + 45
 const SECOND_MS = 250
 const VOTE_TIMEOUT_MS = 250
-/** From the stock to k1: that the work is done, and then the vote. */
+/** The vote's index among the messages from stock to k1. It follows the Worked message. */
 const VOTE = 1
 
 const first = isOf('c1.1')

@@ -1,4 +1,5 @@
-// The same order, and the same death, as a saga: nobody waits, and for a while everybody can see half an order.
+// Lesson: the orchestrator of a saga crashes mid-order. Unlike in two-phase commit, no other order is blocked, but the
+// half-finished order is visible for a while.
 
 import { by, crash, isOk, MS, operation, promisesHold, restart } from '../../../src/kit/index.ts'
 import type { Scenario, Story } from '../system.ts'
@@ -6,7 +7,10 @@ import { asked, isQuiet, order, PATIENT, shop, tellIf, tookUs, topology, valueAt
 import { halfFinished, latencyOf, longestLock, SAGA, TWO_PHASE } from './tradeoffs.ts'
 
 const ORDER_MS = 50
-/** The card has been charged by then, and has not been heard. Under two-phase commit, all have voted. */
+/**
+ * At this time the card has been charged, but the orchestrator has not received the reply. Under two-phase commit, all
+ * participants have voted.
+ */
 const CRASH_MS = 100
 const OTHER_MS = 300
 const BACK_MS = 1_200

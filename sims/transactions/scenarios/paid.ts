@@ -1,4 +1,5 @@
-// What stories of a payment provider have in common: the shop with a provider outside, and what its books say.
+// Shared helpers for the payment lessons: the shop's topology with an external provider, and queries of the provider's
+// ledger.
 
 import type { ScenarioNode } from '../../../src/kit/index.ts'
 import { nodeNamed } from '../../../src/kit/index.ts'
@@ -8,7 +9,7 @@ import { shop, topology } from './cluster.ts'
 
 export const PROVIDER = 'psp'
 
-/** Coordinators, the shop, a provider that keeps the cards, and clients. */
+/** Coordinators, the shop's databases, a payment provider, and clients. */
 export function paidTopology(clients: number, coordinators = 1, rows = shop(5)): readonly ScenarioNode[] {
   const nodes = topology(rows, clients, coordinators)
   const isClient = ({ process }: ScenarioNode) => process === 'client'
@@ -16,12 +17,12 @@ export function paidTopology(clients: number, coordinators = 1, rows = shop(5)):
   return [...nodes.filter((node) => !isClient(node)), psp, ...nodes.filter(isClient)]
 }
 
-/** What a card has paid, as the provider knows it; null while that is down. */
+/** The net amount that the provider has charged to a card, or null while the provider is down. */
 export function paid(story: Story, card: string): number | null {
   const { memory } = nodeNamed(story, PROVIDER, 'provider')
   return memory === null ? null : takenFrom(memory, card)
 }
 
-/** In a steady network the charge is on its way to the provider now, and its answer on the way back. */
+/** On a steady network, the charge request is in flight at `REQUEST_MS` and its reply at `ANSWER_MS`. */
 export const REQUEST_MS = 99
 export const ANSWER_MS = 110

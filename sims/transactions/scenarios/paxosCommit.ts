@@ -1,4 +1,5 @@
-// The same death under Paxos Commit. The votes are stored on three coordinators, so another one finishes what the dead one led.
+// Lesson: a coordinator crash under Paxos Commit. The three coordinators act as acceptors and store the votes, so
+// another one finishes the transaction.
 
 import { by, count, crash, isOk, MS, operation, promisesHold, restart } from '../../../src/kit/index.ts'
 import type { Scenario, Story } from '../system.ts'
@@ -17,7 +18,7 @@ import {
 import { latencyOf, longestInDoubt } from './tradeoffs.ts'
 
 const ORDER_MS = 50
-/** All votes are on their way by then, and none has arrived. */
+/** At this time all votes have been sent, and none has arrived. */
 const CRASH_MS = 97
 const OTHER_MS = 300
 const BACK_MS = 1_200

@@ -1,4 +1,5 @@
-// Two-phase commit with somebody outside who takes part in no vote: the money is held before it and taken after it, or let go.
+// Lesson: two-phase commit with an external provider that cannot vote. The payment is authorized before the vote, and
+// captured or voided after the decision.
 
 import { by, MS, operation, promisesHold, STEADY } from '../../../src/kit/index.ts'
 import type { Scenario, Story } from '../system.ts'
@@ -7,7 +8,7 @@ import { paid, paidTopology } from './paid.ts'
 import { longestLock, occurrences } from './tradeoffs.ts'
 
 const SOLD_OUT = { ...shop(5), courier: { slot: 0, a3: 100 } }
-/** So that the card site votes first. */
+/** Delays messages to the courier, so that the card site votes first. */
 const LATE = { kind: 'constant', us: 40 * MS } as const
 
 const goesAsScripted = (story: Story) =>

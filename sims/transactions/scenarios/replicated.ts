@@ -1,11 +1,12 @@
-// The same death with decisions kept by a Raft cluster. Another coordinator finishes, and nobody waits for a person.
+// Lesson: a coordinator crash with decisions stored in a Raft cluster. Another coordinator finishes the transaction
+// without manual intervention.
 
 import { by, count, crash, MS, operation, promisesHold, restart } from '../../../src/kit/index.ts'
 import type { Scenario, Story } from '../system.ts'
 import { asked, isOf, isQuiet, order, PATIENT, shop, tellIf, tookUs, topology } from './cluster.ts'
 import { latencyOf, longestInDoubt } from './tradeoffs.ts'
 
-/** A leader has been elected by then, in every seed. */
+/** Late enough that a Raft leader has been elected with any seed. */
 const ORDER_MS = 1_500
 const CRASH_MS = ORDER_MS + 47
 const OTHER_MS = ORDER_MS + 250

@@ -1,4 +1,4 @@
-// One seat, two who look whether it is free, and take it later. Whoever looks must leave a mark, or it is sold twice.
+// Lesson: two sagas check that the last seat is free and take it later. Without a semantic lock, it is sold twice.
 
 import { breaks, by, isOk, MS, operation, promisesHold, STEADY } from '../../../src/kit/index.ts'
 import type { Scenario, Story } from '../system.ts'

@@ -1,4 +1,5 @@
-// Silence taken for a no: the saga turns back without a refund, for what has failed need not be paid back.
+// Lesson: a timeout is not a failure. In the variant, the shop treats it as one and aborts the saga without refunding a
+// charge that succeeded.
 
 import { breaks, isOk, MS, operation, promisesHold, STEADY } from '../../../src/kit/index.ts'
 import type { Scenario, Story } from '../system.ts'

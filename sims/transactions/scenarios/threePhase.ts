@@ -1,4 +1,5 @@
-// Three-phase commit does not block when the coordinator dies. When the network splits, both sides finish, each in its own way.
+// Lesson: three-phase commit does not block when the coordinator crashes, but in a partition one side commits and the
+// other aborts.
 
 import { between, MS, promisesHold } from '../../../src/kit/index.ts'
 import type { Scenario, Story } from '../system.ts'
@@ -6,7 +7,7 @@ import { asked, isQuiet, order, shop, tellIf, topology } from './cluster.ts'
 import { longestInDoubt, splitDecisions, TWO_PHASE } from './tradeoffs.ts'
 
 const ORDER_MS = 50
-/** All have voted, and the word that it will be a commit is less than half way. */
+/** At this time all participants have voted, and the pre-commit is less than halfway to card and courier. */
 const CUT_MS = ORDER_MS + 55
 const HEAL_MS = 1_500
 const HERE = ['k1', 'stock', 'c1']

@@ -1,4 +1,4 @@
-// Paxos Commit with more acceptors away than it can do without. It waits, although the leader has every vote, and it must.
+// Lesson: Paxos Commit without a majority of acceptors. The leader must wait, even though it has every vote.
 
 import { by, crash, isOk, MS, promisesHold, restart, STEADY } from '../../../src/kit/index.ts'
 import type { Scenario, Story } from '../system.ts'
@@ -7,7 +7,7 @@ import { itemsLeft, revenue, splitDecisions } from './tradeoffs.ts'
 
 const ORDER_MS = 50
 const BACK_MS = 1_200
-/** With sends that take time, one site has been told by then. */
+/** In the variant, where sends are spaced out: at this time only one site has been sent the outcome. */
 const DIES_MS = 133
 const TX = 'c1.1'
 

@@ -30,7 +30,9 @@ export const longestLock = longest('Longest lock held', 'locks')
 export const longestLockWait = longest('Longest lock wait', 'waits')
 export const longestInDoubt = longest('Longest time in doubt', 'doubts')
 
-/** Commit protocols also finish at one participant first, but hide that behind locks. */
+/**
+ * How long a partial result was visible. 0 for commit protocols, whose locks hide that one participant finishes first.
+ */
 export const halfFinished: Row = {
   measure: ({ truth, endUs }) =>
     duration('Partial result visible', truth.sagaNames.length === 0 ? 0 : longestHalf(truth, endUs).us),

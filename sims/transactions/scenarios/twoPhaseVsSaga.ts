@@ -15,7 +15,9 @@ const LABELS: Readonly<Record<string, string>> = {
 }
 const TRANSFER = { name: 'transfer', from: 'a1', to: 'a2', amount: 10 }
 const [FIRST, SECOND] = ['c1.1', 'c1.2']
-/** With 2PC both votes are in flight. In the saga, step 1 has committed and step 2 has not been sent. */
+/**
+ * At this time, under 2PC, both votes are in flight. In the saga, step 1 has committed and step 2 has not been sent.
+ */
 const CRASH_MS = 359
 const READS_MS = [400, 680, 960, 1_240, 2_000]
 

@@ -1,5 +1,4 @@
-// Two sagas that read the same account before either has changed it. One of the changes is lost, unless the first to read
-// leaves a mark.
+// Lesson: two sagas read the same account before either writes it. Without a semantic lock, one update is lost.
 
 import { isOk, MS, promisesHold, STEADY, tell } from '../../../src/kit/index.ts'
 import type { Scenario, Story } from '../system.ts'

@@ -1,4 +1,4 @@
-// A compensation overtakes its step. It must be remembered, although there is nothing yet to make up for.
+// Lesson: a compensation overtakes its step. It must leave a tombstone, although there is nothing to undo yet.
 
 import { MS, operation, promisesHold, STEADY } from '../../../src/kit/index.ts'
 import type { Scenario, Story } from '../system.ts'

@@ -1,5 +1,5 @@
-// The card is charged and the answer of the provider is lost. Unknown is not failed, and whoever asks again had better say
-// that it is the same charge.
+// Lesson: the card is charged, but the provider's reply is lost. The outcome is unknown rather than failed, and a retry
+// is safe only with the same idempotency key.
 
 import { breaks, isOk, MS, promisesHold, STEADY } from '../../../src/kit/index.ts'
 import type { Scenario, Story } from '../system.ts'

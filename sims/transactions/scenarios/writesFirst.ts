@@ -1,4 +1,5 @@
-// A site dies as it is about to charge. What is on its log before it asks is all that it will ever know of the charge.
+// Lesson: a site crashes just before charging a card. It logs its intent before calling the provider, because after a
+// crash the log is its only record of the charge.
 
 import { breaks, crash, MS, operation, promisesHold, restart, STEADY } from '../../../src/kit/index.ts'
 import type { Scenario, Story } from '../system.ts'
@@ -7,7 +8,7 @@ import { paid, paidTopology } from './paid.ts'
 import { charged, revenue } from './tradeoffs.ts'
 
 const DISK_MS = 30
-/** The card site has begun to write, and its disk is not done. */
+/** At this time the card site has appended its intent record, and the disk sync has not finished. */
 const CRASH_MS = 230
 
 const goesAsScripted = (story: Story) =>

@@ -1,5 +1,5 @@
-// One order on so many sites, in a world where every message takes the same time: for counting, and for crashing at each of
-// its moments.
+// Benchmark setup: one order across a given number of sites, with constant message latency. Used to count costs and to
+// crash nodes at each step.
 
 import {
   createWorld,
@@ -22,14 +22,14 @@ export const ASKED_US = 100_000
 
 export interface Bench {
   readonly sites: number
-  /** One, k1, if left out; c1 asks the first. */
+  /** Defaults to 1. c1 sends its request to the first coordinator. */
   readonly coordinators?: number
   readonly seed?: string
   readonly settings: Settings
   readonly broken?: readonly string[]
-  /** The last site has nothing left, and votes no. */
+  /** The last site is out of stock and votes no. */
   readonly isRefused?: boolean
-  /** What c1 asks for. */
+  /** The name of c1's request. Defaults to 'order'. */
   readonly wish?: string
   readonly interventions?: readonly Intervention[]
 }

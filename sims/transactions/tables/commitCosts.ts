@@ -1,7 +1,7 @@
-// What a commit costs in messages, forced writes and delays, counted on runs, beside what the literature counts. Mohan,
-// Lindsay and Obermarck, and after them Lampson and Lomet, count a coordinator apart from n updaters, acknowledgements
-// included. Gray and Lamport begin with the message of the updater that finished last, which is its vote, and leave the
-// acknowledgements out. Paxos Commit is counted so as well, in paxosCosts.ts.
+// Measures the cost of a commit in messages, forced writes and delays, and compares it with the literature. Mohan,
+// Lindsay and Obermarck, and later Lampson and Lomet, assume a coordinator separate from the n updaters and include
+// acks. Gray and Lamport start counting at the vote of the updater that finished last and exclude acks. The Paxos
+// Commit rows follow Gray and Lamport.
 
 import type { Table, TableRow } from '../../../src/kit/index.ts'
 import { exact, measure } from './costs.ts'
@@ -21,7 +21,10 @@ export const commitCosts: Table = {
   },
 }
 
-/** By presumption and outcome: messages, forced writes of the coordinator, and of all n participants; the last one says no. */
+/**
+ * Published costs by presumption and outcome: messages, the coordinator's forced writes, and those of all n
+ * participants. In the abort cases, the last participant votes no.
+ */
 const PUBLISHED: readonly (readonly [
   presumption: string,
   isCommit: boolean,
@@ -48,7 +51,7 @@ function presumptionRows(n: number): TableRow[] {
   })
 }
 
-/** All have only read: one round, and nothing on any log. */
+/** A read-only transaction takes one round and logs nothing. */
 function readerRows(n: number): TableRow[] {
   const { messages, records } = measure({ sites: n, settings: {}, wish: 'audit' })
   return [

@@ -1,4 +1,4 @@
-// Counts what one transaction costs, on a run: messages, records on logs, and what of it comes one after the other.
+// Measures the cost of one transaction in a run: messages, log records, and sequential delays.
 
 import type { Settings, TableRow } from '../../../src/kit/index.ts'
 import type { Disk, LogRecord } from '../protocol/state.ts'
@@ -9,13 +9,19 @@ const END_US = 2_000_000
 export interface Costs {
   readonly messages: number
   readonly acks: number
-  /** Forced records of the coordinator, and of all participants. */
+  /** The number of forced records at the coordinator, and at all participants. */
   readonly coordinator: number
   readonly participants: number
   readonly records: number
-  /** Forced records without which no outcome is known: promises, and the decision or what acceptors keep. */
+  /**
+   * The forced records needed to determine the outcome: prepare records, plus the commit decision or the acceptors'
+   * records.
+   */
   readonly stable: number
-  /** Of messages and of forced writes, one after the other, from the first message counted to the last outcome. */
+  /**
+   * Sequential message delays and forced-write delays (`writeDelays`), from the first counted message to the last
+   * outcome.
+   */
   readonly delays: number
   readonly writeDelays: number
 }
@@ -25,7 +31,7 @@ export function exact(label: string, measured: number, published: number): Table
 }
 
 const COUNTED = ['Prepare', 'Vote', 'Propose', 'Accepted', 'Commit', 'Abort', 'Ack']
-/** The last of them ends it. */
+/** The message types whose last arrival ends the measured interval. */
 const OUTCOMES = ['Commit', 'Accepted']
 
 export function measure(bench: Bench): Costs {

@@ -1,5 +1,5 @@
-// How often two-phase commit is blocked by a coordinator that dies at a random moment, and how many steps a saga has to undo:
-// measured on many runs, beside what arithmetic says. Each may be off by three standard errors.
+// Measures how often a coordinator crash at a random time blocks two-phase commit, and how many steps a saga
+// compensates. Results over many runs are compared with the analytical values, within three standard errors.
 
 import { createStreams, exp, ln, type Table, type TableRow } from '../../../src/kit/index.ts'
 import type { Truth } from '../observer/truth.ts'
@@ -7,11 +7,14 @@ import { ASKED_US, benchWorld, LATENCY_US, SYNC_US } from './bench.ts'
 
 const SITES = 4
 const END_US = 1_500_000
-/** The promise is made when four messages have gone to and fro, and two forced writes are done. */
+/** The time at which the participants prepare: after the client's disk sync and four message delays. */
 const PROMISED_US = ASKED_US + SYNC_US + 4 * LATENCY_US
-/** Until the decision has left: a forced promise, a vote on its way, and a forced decision. */
+/**
+ * The window in which a crash blocks, until the decision is sent: a forced prepare record, a vote in flight, and a
+ * forced decision.
+ */
 const WINDOW_US = SYNC_US + LATENCY_US + SYNC_US
-/** Nobody who is not blocked is in doubt for so long. */
+/** A participant that is in doubt for longer than this counts as blocked. */
 const LONG_US = 300_000
 const AWAY_US = 600_000
 
@@ -29,14 +32,14 @@ export const odds: Table = {
   },
 }
 
-// Blocked.
+// Blocking in two-phase commit.
 
 function blockedRow(perSecond: number, runs: number): TableRow {
   const draw = createStreams(`blocked ${perSecond}`).open('crash')
   let blocked = 0
   for (let run = 0; run < runs; run++) {
     const afterUs = Math.floor((-ln(1 - draw()) / perSecond) * 1_000_000)
-    // Much later there is nothing left to block.
+    // Skip the simulation for crashes long after the transaction has finished.
     if (afterUs < 10 * WINDOW_US && isBlocked(PROMISED_US + afterUs)) blocked++
   }
   const published = 1 - exp((-perSecond * WINDOW_US) / 1_000_000)
@@ -49,7 +52,7 @@ function blockedRow(perSecond: number, runs: number): TableRow {
   }
 }
 
-/** The coordinator dies then: is anybody in doubt until it is back? */
+/** Whether a coordinator crash at `atUs` leaves a participant in doubt until the restart. */
 function isBlocked(atUs: number): boolean {
   const { world } = benchWorld({
     sites: SITES,
@@ -64,7 +67,7 @@ function isBlocked(atUs: number): boolean {
   return past.some(({ kind, fromUs, untilUs }) => kind === 'doubts' && untilUs - fromUs > LONG_US)
 }
 
-// Undone.
+// Compensations in a saga.
 
 function undoneRow(share: number, runs: number): TableRow {
   let undone = 0
@@ -86,7 +89,10 @@ function stepsUndone(stepFails: number, seed: string): number {
   return Object.values(sagas).reduce((sum, saga) => sum + Object.keys(saga.undone).length, 0)
 }
 
-/** If step j is the first to fail, the j-1 before it are undone. */
+/**
+ * The mean and variance of the number of compensated steps. If step j is the first to fail, the j-1 before it are
+ * compensated.
+ */
 function expected(p: number): { readonly mean: number; readonly variance: number } {
   let [mean, square, reached] = [0, 0, 1]
   for (let before = 0; before < SITES; before++) {

@@ -1,18 +1,24 @@
-// What Paxos Commit costs, beside Gray and Lamport 2006, section 6: N participants, 2F+1 acceptors of which F+1 are sent to,
-// acknowledgements left out, the leader on the node of an acceptor, and nothing counted that a node says to itself.
+// Measures the cost of Paxos Commit against Gray and Lamport 2006, section 6. There are N participants and 2F+1
+// acceptors, of which F+1 receive votes. The leader is on an acceptor's node. Acks and a node's messages to itself are
+// not counted.
 //
-// Apart: the participant that finished its work last says its vote unasked, and the leader, an acceptor, hears with it that
-// the others can be asked. So N-1 are asked to prepare; N votes go to F+1 acceptors each; F acceptors tell the leader; and N are
-// told: N-1 + N(F+1) + F + N = NF+F+3N-1, in five delays. (The paper has the same for a leader that is asked to begin, as that
-// request is a vote to it.) Faster: F+1 acceptors tell N participants, and nobody tells the leader, which hears it with the
-// acknowledgements: N-1 + 2N(F+1) = 2NF+3N-1, in four.
-// Beside, with the first F+1 acceptors on participants' nodes, each of them has one message less to send and to get:
-// N-1 + (N-1)(F+1) + F + N-1 = N(F+3)-3, in four delays, and N-1 + 2(N-1)(F+1) = (N-1)(2F+3), in three.
-// With F=0 the leader is the only acceptor. Nobody need tell it what was accepted, which saves the delay of that message, and
-// with it all that faster Paxos Commit can save: it is two-phase commit.
+// Separate acceptors ("apart"): the participant that finishes last votes unprompted, which tells the leader, as an
+// acceptor, to prepare the others. That makes N-1 prepare messages, N votes to F+1 acceptors each, F reports to the
+// leader and N outcomes: N-1 + N(F+1) + F + N = NF+F+3N-1 messages in five delays. (The paper gets the same count with
+// a request to the leader to begin, which doubles as a vote.) In faster Paxos Commit, F+1 acceptors notify the N
+// participants directly, and the leader learns the outcome from the acks: N-1 + 2N(F+1) = 2NF+3N-1 messages in four
+// delays.
 //
-// On disk: N promises and F+1 records of votes, and no decision, for it can be found out. That the leader puts the name of the
-// request down before the work, so that it is done once, is no part of the commit and is not counted.
+// Co-located acceptors ("beside"): the first F+1 acceptors are on participants' nodes, so each sends and receives one
+// message fewer: N-1 + (N-1)(F+1) + F + N-1 = N(F+3)-3 messages in four delays, or for the faster variant N-1 +
+// 2(N-1)(F+1) = (N-1)(2F+3) in three.
+//
+// With F=0 the leader is the only acceptor and needs no phase 2b message. That removes the one delay that the faster
+// variant could save, and the protocol reduces to two-phase commit.
+//
+// Stable writes: N prepare records and F+1 vote records. The decision is not forced, because it can be recovered. The
+// leader's begin record, which serves only to deduplicate requests, is not part of the commit protocol and is not
+// counted.
 
 import type { TableRow } from '../../../src/kit/index.ts'
 import { exact, measure } from './costs.ts'

@@ -1,4 +1,4 @@
-// Why a transaction is about to abort, or recently did: work lost in a crash, a lost message, or a lock.
+// Explains why a transaction is about to abort or recently did: work lost in a crash, a lost message, or a lock.
 
 import type { Span } from '../observer/truth.ts'
 import { isSagaIn } from '../protocol/state.ts'
@@ -39,7 +39,7 @@ function explainAbandoned(site: Site, sites: readonly Site[], view: PictureView)
   return `${nodeName(site, task.coordinator)} is no longer running ${task.tx}, but ${nodeName(site, id)} has not heard that, so it waits for prepare until its timeout`
 }
 
-/** The coordinator's recent requests that ended for this reason, the newest first. */
+/** The coordinator's recent requests that aborted for one of these reasons, newest first. */
 function listAborted({ requests, state }: Site, ...whys: string[]) {
   return requests.flatMap((request) => state.requests[request] ?? []).filter(({ why }) => whys.includes(why))
 }

@@ -1,4 +1,4 @@
-// The card of each kind of server, from its own state.
+// Draws the card of each kind of server from its own state.
 
 import {
   counterPart,
@@ -48,7 +48,7 @@ function coordinatorCard(site: Site): DrawnNode {
   return { ...card('coordinator'), parts: coordinatorParts(site), detail: describeCoordinator(site) }
 }
 
-/** A Raft server that stores the coordinators' decisions. */
+/** The card of a Raft server that stores the coordinators' decisions. */
 function raftCard(node: RaftNode): DrawnNode {
   const { disk, memory } = node
   const proposed = disk.log
@@ -76,7 +76,7 @@ function isProposal({ op, expect }: RaftEntry): boolean {
   return op === 'cas' && expect == null
 }
 
-/** The first proposal in the log wins. It is searched for only until it has been applied. */
+/** The first proposal in the log wins. The log is searched only until the proposal has been applied. */
 function drawDecision({ disk, memory }: RaftNode, key: string): RowPicture {
   const applied = memory?.machine.values[key]
   const value = applied ?? disk.log.find((entry) => isProposal(entry) && entry.key === key)!.value

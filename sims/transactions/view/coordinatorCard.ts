@@ -42,7 +42,10 @@ function findOpen(site: Site): Transaction | undefined {
   return site.state.deals[findSubject(site) ?? '']
 }
 
-/** One that it has taken over or that a participant waits for, else the oldest open one, else the latest. */
+/**
+ * Picks the transaction to show: one that the coordinator has taken over or that a participant waits for, else the
+ * oldest open one, else the latest.
+ */
 function findSubject(site: Site): string | undefined {
   const { state, node, awaited, settings } = site
   const open = Object.values(state.deals)
@@ -62,7 +65,7 @@ function isForgotten({ state }: Site, tx: string): boolean {
   return !(tx in state.deals) && !(requestOf(tx) in state.requests)
 }
 
-/** A successful audit leaves nothing to show, so it is skipped. */
+/** The latest finished transaction. Successful audits are skipped, since they leave nothing to show. */
 function findLatest({ state, recent, requests }: Site): string | undefined {
   const known = requests
     .map((request) => state.requests[request])
@@ -73,7 +76,10 @@ function findLatest({ state, recent, requests }: Site): string | undefined {
   )
 }
 
-/** An acceptor keeps the first votes in memory only, under the name of a request that it never received. */
+/**
+ * The latest transaction known to this acceptor. Its first votes are only in memory, under the id of a request that the
+ * node never received.
+ */
 function findAccepted({ state, requests }: Site): string | undefined {
   const request = requests.find((each) => each in state.acceptances || each in state.requests)
   return request === undefined ? undefined : (state.requests[request]?.tx ?? request)
@@ -111,7 +117,7 @@ function drawDecision(site: Site, tx: string): PartValue {
   }
 }
 
-/** What it has asked the Raft cluster to store, or to read. */
+/** The coordinator's pending writes and reads on the Raft cluster. */
 function listProposals({ state }: Site): PartValue[] {
   return Object.values(state.proposals).map(({ tx, expect, value }) => ({
     text: `${tx}: ${expect !== null ? 'read' : value === 'abort' ? 'abort' : 'commit'}`,
@@ -140,7 +146,7 @@ function listVotes(site: Site, tx: string): RowPicture[] {
   if (acceptance !== undefined && open?.phase !== 'tells') return listAcceptedVotes(site, acceptance)
   if (open !== undefined) {
     const rows = membersOf(open).map((id) => drawVote(site, open, id))
-    // If not all fit, those that it waits for matter most.
+    // If not all rows fit, show the pending ones first.
     return rows.length <= MAX_VOTE_LINES
       ? rows
       : rows.sort((a, b) => Number(b.state === 'pending') - Number(a.state === 'pending'))
@@ -149,7 +155,7 @@ function listVotes(site: Site, tx: string): RowPicture[] {
   return record?.kind === 'commit' ? record.sites.map((key) => ({ key, text: 'yes' })) : []
 }
 
-/** A transaction that was recovered or taken over has no parts. */
+/** The transaction's sites. A transaction that was recovered or taken over has no `parts`. */
 function membersOf({ parts, council, tell }: Transaction): readonly NodeId[] {
   return parts.length > 0 ? parts.map(({ site }) => site) : (council?.members ?? tell)
 }

@@ -1,4 +1,4 @@
-// Lasting damage and its cause. No node knows about it, so these reasons come from the observer.
+// Explains lasting damage and its cause. No node knows about it, so these reasons come from the observer.
 
 import { listNodes, type NodeId } from '../../../src/kit/index.ts'
 import { isHalfDone } from '../observer/sagas.ts'
@@ -49,7 +49,10 @@ export function explainDamage(view: PictureView, sites: readonly Site[]): Map<No
   return reasons
 }
 
-/** Why this participant aborted what others committed, while the abort is among its recent records. */
+/**
+ * Explains why this participant aborted a transaction that others committed, while the abort is among its recent
+ * records.
+ */
 function explainSplit(site: Site, split: Fate | undefined): string | undefined {
   const abort = site.recent.find(({ record }) => record.tx === split?.tx && record.kind === 'abort')?.record
   if (abort?.role !== 'participant') return undefined
@@ -76,7 +79,10 @@ function explainWipe(site: Site, total: string | undefined): string {
     : `${total}: ${self}’s wiped balances had no other copy, and count from $0 again`
 }
 
-/** A service that has lost the record of a step cannot tell it from a step that never arrived. */
+/**
+ * Explains a compensation that undid nothing. A service that has lost a step's record cannot tell it from a step that
+ * never arrived.
+ */
 function explainErasedStep(site: Site, { truth, nowUs }: PictureView): string | undefined {
   const own = truth.ledger.changes.slice(-RECENT_CHANGES).filter((change) => change.site === site.node.id)
   for (const { atUs, record } of [...own].reverse()) {
@@ -114,7 +120,7 @@ function explainRerun(site: Site, truth: Truth, nowUs: number): string | undefin
   return `${self} lost ${tx} with its disk, and reran it when ${tx.split('.')[0]} retried at ${formatTime(atUs)}. ${ending}`
 }
 
-/** Each service's latest compensation, which newer steps soon push off its card. */
+/** Describes each service's latest compensation, which newer steps soon push off its card. */
 export function explainCompensations(
   { truth, nowUs }: PictureView,
   sites: readonly Site[],
@@ -135,7 +141,7 @@ export function explainCompensations(
   return reasons
 }
 
-/** Empty if no orchestrator has a recent record of why the saga failed. */
+/** A suffix that says why the saga failed. Empty if no orchestrator has a recent record of the reason. */
 function describeFailure(sites: readonly Site[], { tx, parts }: SagaFate): string {
   const turned = sites
     .flatMap(({ recent }) => recent)
@@ -172,7 +178,7 @@ function describeTotal(
   orphans: readonly string[],
 ): string | undefined {
   const rows = participants.flatMap(({ state }) => Object.entries(state.rows))
-  // As on the cards, accounts that no client uses are left out.
+  // As on the cards, accounts that no client uses are omitted.
   const { workloadKeys } = participants[0]!.settings
   const isInUse = (key: string) =>
     Number(key.slice(1)) <= workloadKeys || rows.some(([each, { by }]) => each === key && by !== '')

@@ -1,11 +1,11 @@
-// What a crash, a pause or a cut does to new transactions, and what it leaves alone.
+// Explains how a crash, pause or partition affects new transactions, and what it does not affect.
 
 import { canTalk, haltOf, isCut, type NodeId } from '../../../src/kit/index.ts'
 import { isSagaIn } from '../protocol/state.ts'
 import type { PictureView } from '../system.ts'
 import { nodeName, type Site } from './siteState.ts'
 
-/** Only for a single, separate coordinator. With several, another one may take over. */
+/** Applies only with a single, separate coordinator. With several, another one may take over. */
 export function explainFaults(view: PictureView, sites: readonly Site[]): Map<NodeId, string> {
   const participants = sites.filter(({ node }) => node.process === 'participant')
   const [coordinator, ...others] = sites.filter((site) => !participants.includes(site))
@@ -83,12 +83,14 @@ function explainParticipant(
   )
 }
 
-/** Messages from `other` arrive at `id`, and none get back. */
+/** Whether messages from `other` reach `id`, but not the other way round. */
 export function isOnlyReceiving(view: PictureView, id: NodeId, other: NodeId): boolean {
   return isCut(view, id, other) && !isCut(view, other, id) && haltOf(view, other) === null
 }
 
-/** Said once, at the first of two participants that both reach the coordinator but not each other. */
+/**
+ * Explains a partition between two participants that both reach the coordinator. Shown only on the first of the two.
+ */
 function explainPeerCut(
   view: PictureView,
   site: Site,

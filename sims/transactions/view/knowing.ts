@@ -1,4 +1,4 @@
-// "See as one node": a server's own card, from its state and the messages that it has received.
+// The "See as one node" view: a server's own card, from its state and the messages that it has received.
 
 import { CLIENT, type Knowing, type KnownNode, type OwnPast } from '../../../src/kit/index.ts'
 import type { TransactionMessage } from '../protocol/messages.ts'
@@ -30,7 +30,7 @@ function self(past: OwnPast<TransactionsSystem>): KnownNode {
   })
 }
 
-/** The row in the latest record that names one. */
+/** The key of the row written by the latest log record that has writes. */
 function lastKey({ self: node }: OwnPast<TransactionsSystem>): string | undefined {
   if (node.process !== 'participant') return undefined
   const record = node.disk.log.findLast((each) => 'effects' in each && each.effects.length > 0)

@@ -1,4 +1,5 @@
-// A transaction's operations are sent once, so a participant that was down when they arrived never replies.
+// Explains lost work requests. A transaction's operations are sent only once, so a participant that was down when they
+// arrived never replies.
 
 import type { NodeId } from '../../../src/kit/index.ts'
 import { listSilent } from '../observer/setbacks.ts'

@@ -1,5 +1,5 @@
-// What transactions cost: rows blocked in doubt and waited for, how many were committed and aborted, how long clients waited, and
-// how many forced writes each took.
+// Transaction metrics: commits and aborts, time spent in doubt and waiting for locks, client latency, and forced writes
+// per transaction.
 
 import { answersTo, count, duration, harm, type Metric, rowTime, within } from '../../../src/kit/index.ts'
 import { auditRequests } from '../observer/effects.ts'
@@ -24,7 +24,7 @@ export function metrics(view: PictureView): readonly Metric[] {
   const { lost } = auditRequests(view)
   return [
     { ...count('committed', committed, committed + aborted), insteadOf: 'writes answered' },
-    // While a saga is under way nobody promises a total.
+    // Sagas do not guarantee a correct total while one is in progress.
     {
       ...count('wrong audit totals', truth.wrong.length, audits.length),
       isBroken: !isSaga && truth.wrong.length > 0,
@@ -51,7 +51,7 @@ function longest(title: string, { us, isOpen }: { readonly us: number; readonly 
   return isOpen ? { ...duration(title, us), isSoFar: true } : duration(title, us)
 }
 
-/** What customers were charged against what is booked, and what nobody knows yet. */
+/** Payment metrics: amounts charged versus recorded, double charges, and charges with an unknown outcome. */
 function chargeMetrics({ truth, nowUs, nodes }: PictureView): readonly Metric[] {
   const { doubleCharges } = truth
   const cards = cardsOf(truth, nodes)

@@ -1,4 +1,4 @@
-// An orchestrator's card: the steps of one saga, how far it has come, and which steps it has compensated.
+// An orchestrator's card: the steps of one saga, its progress, and which steps were compensated.
 
 import { type NodePart, type RowPicture, tablePart } from '../../../src/kit/index.ts'
 import type { Part } from '../protocol/messages.ts'
@@ -36,7 +36,7 @@ export function orchestratorParts(site: Site): NodePart[] {
   ]
 }
 
-/** The oldest open saga. One that compensates comes first, and an audit last. */
+/** The open saga to show: the oldest one that is compensating, else the oldest that writes, else an audit. */
 function findOpen({ state }: Site): Saga | undefined {
   const open = Object.values(state.sagas)
   return (
@@ -71,7 +71,10 @@ function findFinished(site: Site): Progress | undefined {
   }
 }
 
-/** The search ends at the saga's first record, so it costs no more as the log grows. */
+/**
+ * The saga's latest record of this kind. The search stops at its 'begun' record, so the cost does not grow with the
+ * log.
+ */
 function findRecord({ node }: Site, tx: string, kind: SagaRecord['kind']): SagaRecord | undefined {
   const isIts = (record: LogRecord): record is SagaRecord =>
     record.role === 'saga' && record.tx === tx && (record.kind === kind || record.kind === 'begun')

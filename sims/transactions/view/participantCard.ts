@@ -46,7 +46,7 @@ export function participantCard(site: Site): DrawnNode {
   }
 }
 
-/** A co-located coordinator's decision takes the place of the timer. */
+/** The transaction table and the timer. With a co-located coordinator, the decision replaces the timer. */
 function commitParts(site: Site, tasks: readonly Task[]): NodePart[] {
   const lines = 3 - rowLines(site)
   const rows = [...tasks.map((task) => drawTask(site, task)), ...listOutcomes(site, lines, tasks.length)]
@@ -98,7 +98,7 @@ function listRolledBack(site: Site, pinned: readonly string[], logged: readonly 
     .map((key) => ({ key, text: 'aborted', state: 'stale', hue: hueOfFinished(key, site.requests) }))
 }
 
-/** After a yes vote, a timeout only makes it ask again, except in three-phase commit. */
+/** The task's timer. After a yes vote, a timeout only triggers another inquiry, except in three-phase commit. */
 function timeoutPart(site: Site, task: Task | undefined): NodePart {
   const { protocol, inquireUs, lockTimeoutUs, idleUs } = site.settings
   if (task === undefined) return deadlinePart(site, 'timeout', -1, 0)

@@ -1,4 +1,4 @@
-// A moment of a run as pictures: the servers' cards, the clients' requests, and the logs of all sites.
+// Builds the picture of one moment of a run: the servers' cards, the clients' requests, and the logs of all sites.
 
 import {
   type CellPicture,
@@ -28,12 +28,12 @@ import { transactionsOf } from './transactionsPicture.ts'
 
 type Node<P = string> = PictureView['nodes'][number] & { readonly process: P }
 
-/** Columns that a table shows; earlier records are counted. */
+/** Earlier records are hidden and shown only as a count. */
 const MAX_COLUMNS = 40
 export const MAX_RECENT_REQUESTS = 12
 /** How many of the latest transactions are searched for a split decision. */
 const RECENT_VERDICTS = 40
-/** A split decision among these stays on the cards however old it is. */
+/** A split decision among this many latest transactions stays on the cards, however old it is. */
 const LATEST_VERDICTS = 3
 
 export function picture(view: PictureView) {

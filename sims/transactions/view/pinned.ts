@@ -13,7 +13,7 @@ const STUCK_US = 1_000_000
 /** How long an abort is explained. Long enough to span a restart and the timeout that follows it. */
 export const ABORT_SHOWN_US = 5_000_000
 
-/** The most important first. */
+/** The ids of the transactions to pin, the most important first. */
 export function listPinned({ truth, nowUs }: PictureView): string[] {
   const fates = truth.names.slice(-MAX_SEARCHED).map((tx) => truth.fates[tx]!)
   const sagas = truth.sagaNames.slice(-MAX_SEARCHED).map((tx) => truth.sagas[tx]!)

@@ -28,7 +28,7 @@ const STANDINGS: Readonly<Record<Standing, Pick<RowPicture, 'text' | 'state'>>> 
   cancelled: { text: 'cancelled', state: 'stale' },
 }
 
-/** Its ledger is on disk, so a crash changes nothing here but the unsynced entries. */
+/** The provider's ledger is on disk, so a crash removes only the unsynced entries from this card. */
 export function providerCard({ disk: { log }, memory, syncedLengths }: Node): DrawnNode {
   const rows: RowPicture[] = []
   for (
@@ -62,7 +62,7 @@ export function providerCard({ disk: { log }, memory, syncedLengths }: Node): Dr
   }
 }
 
-/** "c1 paid 40, held of c2: 40"; the standings of all its cards. */
+/** The totals of all cards, such as "c1 paid 40, reserved on c2: 40". */
 function takenText(memory: ProviderMemory): string {
   const cards = Object.keys(memory.cards)
   const texts = cards.flatMap((card) => [
@@ -100,7 +100,7 @@ function cellOf({ key, standing }: ProviderRecord, isOnDisk: boolean): CellPictu
   }
 }
 
-/** What it would say, if anybody asked. */
+/** The provider's row in the ledger picture. */
 export function providerBook({ id, memory }: Node): LedgerPicture['rows'][number] {
   return { node: id, cells: [memory === null ? 'down' : takenText(memory), 'nobody'], isHalf: false }
 }

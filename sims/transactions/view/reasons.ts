@@ -1,4 +1,4 @@
-// The rule that applies to a node while it waits for longer than a healthy run would make it.
+// Explains why a node has been waiting for longer than it would in a healthy run.
 
 import { canTalk, haltOf } from '../../../src/kit/index.ts'
 import { openSpans } from '../observer/truth.ts'
@@ -26,7 +26,7 @@ export function explainWait(site: Site, view: PictureView): string | undefined {
   ].find(Boolean)
 }
 
-/** `sinceUs` is on the site's own clock. */
+/** Whether a reply awaited since `sinceUs`, on the site's own clock, is overdue. */
 export function isLate({ node, settings }: Site, sinceUs: number): boolean {
   return node.clock.monotonicUs - sinceUs > LATE_AFTER_DELAYS * (settings.latencyMaxUs + settings.diskSyncUs)
 }
@@ -124,7 +124,7 @@ function explainSaga(site: Site, saga: Saga): string | undefined {
     : undefined
 }
 
-/** Why a client has no answer although its transaction may be over. */
+/** Explains why a client has no reply, although its transaction may have finished. */
 export function explainClientWait(
   { id, memory, timers }: PictureView['nodes'][number] & { readonly process: 'client' },
   sites: readonly Site[],

@@ -1,6 +1,7 @@
-// The roles that parties of a transaction play, and what moves them from one to another, as data: the coordinator and the
-// participants of two-phase commit, the leaders and acceptors of Paxos Commit, a saga at its orchestrator, and a step at its site. Drawn beside the run; the sweeps hold
-// every change of role to it. One event may take a party through several roles at once: such a move is not drawn.
+// State charts for the parties of a transaction: the two-phase commit coordinator and participants, the Paxos Commit
+// leaders and acceptors, a saga at its orchestrator, and a step at its site. They are drawn beside the run, and the
+// sweeps check every state change against them. A transition that passes through several states in one event is not
+// drawn.
 
 import { undoName } from '../protocol/site/step.ts'
 import type { Memory } from '../protocol/state.ts'
@@ -13,16 +14,19 @@ export interface Move {
   readonly from: string
   readonly to: string
   readonly event: string
-  /** null: it happens and is not drawn, because it is several in one, or comes from everywhere. */
+  /** null for a transition that is not drawn, because it combines several or can start from any state. */
   readonly label: string | null
 }
 
 export interface RoleChart {
   readonly title: string
-  /** In the order in which they are drawn; the first is that of a party that has not heard of it, or need not. */
+  /**
+   * State titles by id, in drawing order. The first is the idle state, in which the node has no record of the
+   * transaction.
+   */
   readonly roles: Readonly<Record<string, string>>
   readonly moves: readonly Move[]
-  /** Of a transaction, or of a step by its name, at a node that is up. */
+  /** The state of a transaction, or of a step given by its name, at a node that is up. */
   readonly roleIn: (memory: Memory, name: string) => string
 }
 
@@ -36,7 +40,7 @@ function moves(roles: readonly string[], lines: readonly Line[]): readonly Move[
 
 const DOWN = { down: 'Down' } as const
 
-// Two-phase commit, and what three-phase commit adds to it.
+// Two-phase commit, with the extra states of three-phase commit.
 
 const COORDINATOR = {
   none: 'Idle',
@@ -67,7 +71,7 @@ function participantRole({ tasks, decided }: Memory, tx: string): string {
   return tasks[tx]?.phase ?? decided[tx] ?? 'none'
 }
 
-// Paxos Commit: one leads to begin with, and others may.
+// Paxos Commit.
 
 const LEADER = {
   none: 'Idle',
@@ -85,7 +89,7 @@ const ACCEPTOR = {
   promised: 'Promised',
 }
 
-/** Accepted in the ballot that it last promised itself to, or not yet. */
+/** The state is 'accepted' only if the acceptor has accepted in the ballot that it last promised. */
 function acceptorRole({ acceptances }: Memory, tx: string): string {
   const acceptance = acceptances[tx]
   if (acceptance === undefined) return 'none'
@@ -120,7 +124,7 @@ function stepRole({ errands, steps }: Memory, name: string): string {
   return errands[name]?.phase ?? steps[name] ?? 'none'
 }
 
-/** Drawn only while somebody is there, or where the protocol knows them. */
+/** States that are drawn only while a node is in them or when the run's configuration uses them. */
 export const RARE: readonly string[] = [
   'down',
   'asks',
@@ -141,7 +145,7 @@ export const CHARTS: Readonly<Record<ChartName, RoleChart>> = {
     moves: moves(Object.keys(COORDINATOR), [
       ['none', 'works', 'ORDER', 'sends out the work'],
       ['works', 'votes', 'WORKED', 'all work is done'],
-      // All of it is at its own site.
+      // These occur when all the work is on the coordinator's own site.
       ['none', 'votes', 'WORKED_AT_ONCE'],
       ['none', 'tells', 'NO_AT_ONCE'],
       ['votes', 'decides', 'VOTED', 'all voted yes, or one no'],
@@ -288,7 +292,7 @@ export function roleOf(chart: ChartName, { memory }: Pick<SiteView, 'memory'>, n
   return memory === null ? 'down' : CHARTS[chart].roleIn(memory, name)
 }
 
-/** Those that have parties under a protocol. Where nobody conducts, a saga has no place of its own. */
+/** The charts shown for each protocol. A choreographed saga has no orchestrator, and so no saga chart. */
 export const CHARTS_OF: Readonly<Record<TransactionSettings['protocol'], readonly ChartName[]>> = {
   twoPhase: ['coordinator', 'participant'],
   threePhase: ['coordinator', 'participant'],

@@ -1,4 +1,5 @@
-// The role charts with the live states lit, for one transaction: the one that the latest event concerned, or else the newest.
+// Draws the state charts with the current states highlighted, for the transaction that the latest event touched or else
+// the newest one.
 
 import type { ChartPicture } from '../../../src/kit/index.ts'
 import { stepName } from '../protocol/site/step.ts'
@@ -6,12 +7,12 @@ import { isProvider, isSite, type Memory } from '../protocol/state.ts'
 import type { PictureView, SiteView } from '../system.ts'
 import { CHARTS, CHARTS_OF, type ChartName, RARE, roleOf } from './roleChart.ts'
 
-/** What a third phase is about. */
+/** States that exist only in three-phase commit. */
 const WITH_THIRD = ['precommits', 'warned']
-/** And what a provider of payments. */
+/** States that exist only with a payment provider. */
 const WITH_PROVIDER = ['pays', 'unknown']
 
-/** Who plays a part of a transaction, and under which name. */
+/** A node that takes part in a transaction, with the transaction id or step name under which it does. */
 interface Party {
   readonly node: SiteView
   readonly name: string
@@ -71,7 +72,7 @@ function stepsOf({ nodes, truth }: PictureView, tx: string): readonly Party[] {
   )
 }
 
-/** Did the latest event move somebody so? */
+/** Returns a predicate for whether the latest event caused a given transition. */
 function moveMade({ before }: PictureView, chart: ChartName, parties: readonly Party[]) {
   const made =
     before === null || !isSite(before)

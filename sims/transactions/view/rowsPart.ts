@@ -1,4 +1,4 @@
-// A participant's rows: their committed values, and what an open transaction would make of them.
+// Draws a participant's rows: their committed values, and the pending values of open transactions.
 
 import { type NodePart, type RowPicture, tablePart } from '../../../src/kit/index.ts'
 import { isAccount } from '../protocol/requests.ts'
@@ -37,9 +37,9 @@ function listKeys({ state, recent, isBanking, settings }: Site): string[] {
       : !isBanking
   const inUse = Object.keys(state.rows).filter(isInUse)
   const written = recent.flatMap(({ record }) => committedEffects(record).map(({ key }) => key))
-  // Accounts keep their places, because a reader compares them over time.
+  // Accounts keep a fixed order, because users compare them over time.
   const ordered = isBanking ? inUse : [...written.filter((key) => inUse.includes(key)), ...inUse]
-  // An order locks the customer's card and the shop's. The customer's says more.
+  // An order locks both the customer's card and the shop's row. The customer's is more informative, so it comes first.
   const locked = Object.keys(state.locks).sort((a, b) => Number(a === 'shop') - Number(b === 'shop'))
   const isCrowded = ordered.length > 2 || !isBanking || locked.some((key) => !inUse.includes(key))
   return [...new Set(isCrowded ? [...locked, ...ordered] : ordered)]
@@ -66,7 +66,10 @@ function drawRow({ state, recent }: Site, key: string): RowPicture {
   }
 }
 
-/** "−$10": how the record at this age changed its first row. Empty if that is too far back to tell. */
+/**
+ * The change to the first row written by `recent[age]`, such as "−$10". Empty if the previous value is older than the
+ * recent records.
+ */
 export function changeText({ node, recent }: Site, age: number): string {
   const [effect] = committedEffects(recent[age]!.record)
   if (effect === undefined) return ''

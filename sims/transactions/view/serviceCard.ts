@@ -143,7 +143,7 @@ export function describeService(site: Site): string | null {
   return outgoing.dueUs < 0 ? 'commits the change with its event' : `resends until ${to} acks`
 }
 
-/** Only while the compensation is the latest record. */
+/** Describes a compensation, but only while it is the latest step record. */
 export function describeCompensation(site: Site): string | null {
   const undone = listRecords(site, 1).find(({ record }) => record.kind === 'undone')
   if (undone === undefined) return null

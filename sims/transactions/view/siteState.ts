@@ -1,4 +1,5 @@
-// What the cards of participants and coordinators are drawn from: a site's memory, or its disk while it is down.
+// The input of participant and coordinator cards: a site's memory, or the state recovered from its disk while it is
+// down.
 
 import { type Hue, type NodeId, type NodePart, timerPart } from '../../../src/kit/index.ts'
 import type { Setback } from '../observer/setbacks.ts'
@@ -15,11 +16,13 @@ export interface Context {
   readonly settings: TransactionSettings
   readonly broken: PictureView['broken']
   readonly participants: number
-  /** Orders never touch the accounts, and transfers touch nothing else. */
+  /**
+   * Whether to show accounts rather than shop rows. Orders never touch the accounts, and transfers touch nothing else.
+   */
   readonly isBanking: boolean
   /** The latest requests of all clients, the newest first. */
   readonly requests: readonly string[]
-  /** Each participant's last record, if it is a yes vote or an abort. Its coordinator's card shows that transaction. */
+  /** Each participant's last record, if it is a yes vote or an abort. The coordinator's card shows that transaction. */
   readonly awaited: readonly ParticipantRecord[]
   /** Transactions that keep a line on the cards, the most important first. */
   readonly pinned?: readonly string[]
@@ -36,16 +39,19 @@ export interface RecentRecord {
 export interface Site extends Context {
   readonly node: SiteNode
   readonly isUp: boolean
-  /** Its memory, or what its log says if it has crashed. */
+  /** The site's memory or, if it has crashed, the state recovered from its log. */
   readonly state: Memory
-  /** The end of its log, the newest first. */
+  /** The latest records of the site's log, newest first. */
   readonly recent: readonly RecentRecord[]
 }
 
 /** Bounds the cost of a card, however long the log is. */
 const RECENT_RECORDS = 60
 
-/** By the last record, which never changes and is shared only by logs that are equal up to it. */
+/**
+ * Caches recovered state by the log's last record, which is immutable and shared only by logs that are identical up to
+ * it.
+ */
 const replays = new WeakMap<LogRecord, Memory>()
 
 export function readSite(node: SiteNode, context: Context): Site {
@@ -64,7 +70,7 @@ function replay(disk: Disk): Memory {
   return replays.get(last)!
 }
 
-/** The rows that a record changes for good. */
+/** The row changes that a record commits. */
 export function committedEffects(record: LogRecord): readonly Effect[] {
   const isCommit = record.role === 'participant' && record.kind === 'commit'
   return isCommit || record.role === 'step' ? record.effects : []
@@ -75,7 +81,7 @@ export function hueAt({ state, requests }: Site, tx: string): Hue {
   return tx in state.deals || tx in state.sagas ? hueOfName(tx) : hueOfFinished(tx, requests)
 }
 
-/** A lesson that relabels its nodes puts the labels into their plans. */
+/** A node's display name. A lesson that relabels its nodes puts the labels into their plans. */
 export function nodeName({ node }: Site, id: NodeId): string {
   return (node.plan.labels as Readonly<Record<NodeId, string>> | undefined)?.[id] ?? id
 }
@@ -86,7 +92,10 @@ export function nodeNames(site: Site, ids: readonly NodeId[]): string {
   return names.length <= 2 ? names.join(', ') : `${names.length} participants`
 }
 
-/** `dueUs` is on the node's own clock. Its one real timer gives the offset to simulated time. */
+/**
+ * Draws a countdown to `dueUs`, which is on the node's own clock. The site's single timer gives the offset to simulated
+ * time.
+ */
 export function deadlinePart(
   site: Site,
   title: string,

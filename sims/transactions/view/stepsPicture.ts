@@ -1,5 +1,4 @@
-// The sagas of the moment, as rows of steps with their compensations: from what stands on the logs, and from what is asked for
-// now.
+// Draws the current sagas as rows of steps with their compensations, from the logs and the requests in progress.
 
 import type { StepPicture, StepsPicture } from '../../../src/kit/index.ts'
 import type { SagaFate } from '../observer/truth.ts'
@@ -10,7 +9,7 @@ import type { PictureView } from '../system.ts'
 import { hueOfName } from './hue.ts'
 import { opText } from './names.ts'
 
-/** Sagas that are shown: those under way before those that are over. */
+/** Sagas in progress take priority over finished ones. */
 const MAX = 3
 
 export function stepsOf(view: PictureView): readonly StepsPicture[] {
@@ -21,7 +20,7 @@ export function stepsOf(view: PictureView): readonly StepsPicture[] {
   return [...over.slice(-MAX), ...open].slice(-MAX).map((saga) => pictureOf(saga, view))
 }
 
-/** Reads change nothing that could be undone. */
+/** Whether the saga writes anything. Read-only sagas have nothing to compensate and are not shown. */
 function isTold({ parts }: SagaFate): boolean {
   return parts.some(({ ops }) => ops.some(({ kind }) => kind === 'add'))
 }
@@ -47,7 +46,7 @@ function saysOf({ ended, isGoingBack }: SagaFate): string {
   return isGoingBack ? 'compensating' : 'running'
 }
 
-/** The step that somebody asks for or carries out now; -1 for none. */
+/** The index of the step or compensation in progress, or -1 if there is none. */
 function currentStep({ tx, parts }: SagaFate, { nodes }: PictureView): number {
   for (const { memory } of nodes.filter(isSite)) {
     if (memory === null) continue

@@ -1,4 +1,4 @@
-// Why a 3PC participant committed or aborted a transaction without its coordinator.
+// Explains why a 3PC participant committed or aborted a transaction without its coordinator.
 
 import type { Takeover } from '../observer/ledger.ts'
 import type { Outcome } from '../protocol/state.ts'
@@ -21,7 +21,10 @@ export function explainTakeover(site: Site, { truth, nowUs }: PictureView): stri
   )
 }
 
-/** Undefined if the outcome does not follow from what it knew, as when the coordinator answered after all. */
+/**
+ * Returns undefined if the outcome does not follow from what the participant knew, as when the coordinator replied
+ * after all.
+ */
 function describeGrounds(
   site: Site,
   { coordinator, preCommitAt, standings }: Takeover,

@@ -1,5 +1,5 @@
-// How transactions stand, for the lanes and the books: what is held for whom and since when, which records came to which
-// log, who waits for whom, and what each site says now.
+// Transaction data for the timeline lanes and the ledger: lock spans, log records, the wait-for graph, and each site's
+// current rows.
 
 import type { HoldPicture, LedgerPicture, TransactionsPicture, WaitPicture } from '../../../src/kit/index.ts'
 import { isEnding } from '../observer/sagas.ts'
@@ -59,7 +59,7 @@ function waitsOf(sites: readonly Node[]): readonly WaitPicture[] {
   })
 }
 
-/** By any number of waits. */
+/** Whether the wait-for graph has a path from `start` to `goal`. */
 function reaches(
   waits: readonly { readonly from: string; readonly to: string }[],
   start: string,
@@ -73,7 +73,7 @@ function reaches(
   return false
 }
 
-/** Of the company, and below it of the provider that charges its customers. */
+/** The ledger: the company's sites first, then the payment provider. */
 function ledgerOf(
   sites: readonly Node[],
   providers: readonly Node<'provider'>[],
@@ -94,7 +94,7 @@ function ledgerOf(
   }
 }
 
-/** What has been committed at some sites only. Where another has aborted, it will stay so. */
+/** The transactions committed at only some sites. If another site has aborted, the inconsistency is permanent. */
 function halvesOf({ fates }: Truth): LedgerPicture['halves'] {
   return Object.values(fates)
     .filter(isEnding)
@@ -114,7 +114,7 @@ function rowsText(rows: Memory['rows']): string {
     .join(' ')
 }
 
-/** Of all accounts that transfers go between. While some are locked, what is missing is on its way. */
+/** The sum of all accounts. While any lock is held, a difference is attributed to a transfer in progress. */
 function totalOf(keepers: readonly Node[], truth: Truth): LedgerPicture['total'] {
   const names = Object.keys(truth.initial).filter(isAccount)
   if (names.length === 0 || keepers.some(({ memory }) => memory === null)) return null

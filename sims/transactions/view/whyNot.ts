@@ -1,5 +1,4 @@
-// What did not happen, and why: why a client has no answer, and why a participant may not let go. The facts are read off the
-// state of the moment.
+// Explains from the current state why a client has no reply, and why a participant cannot release its locks.
 
 import {
   type Fact,
@@ -23,12 +22,12 @@ import { sagaAnswer } from './whyNotSaga.ts'
 
 type Answer = WhyNotQuestion['answer']
 
-/** What matters most first: promises that cannot be let go of, then clients that wait. */
+/** The questions in order of importance: participants in doubt, then waiting clients. */
 export function whyNot(view: PictureView): readonly WhyNotQuestion[] {
   return [...doubts(view), ...answers(view)]
 }
 
-// Why may it not let go?
+// Participants in doubt.
 
 function doubts(view: PictureView): readonly WhyNotQuestion[] {
   return nodesRunning(view.nodes, 'participant').flatMap(({ id, memory }) =>
@@ -76,7 +75,7 @@ function coordinatorFact(coordinator: NodeId, tx: string, transaction: Transacti
   return { holds: false, text: `${coordinator} has not decided yet` }
 }
 
-// Why has a client no answer?
+// Clients waiting for a reply.
 
 function answers(view: PictureView): readonly WhyNotQuestion[] {
   return noAnswerQuestions(view.history, (operation) => noAnswer(view, operation))
@@ -126,7 +125,7 @@ function transactionAnswer(view: PictureView, coordinator: NodeId, transaction: 
   return { say: blocked?.text ?? `${silent[0]} ${what} yet`, facts, rule: null }
 }
 
-/** All that it has heard say yes, so it is not a vote that is missing. */
+/** Whether the leader is past waiting for votes, so that the delay lies with the acceptors. */
 function isVoted({ phase, votes }: Transaction, { members }: AcceptorGroup): boolean {
   return phase !== 'votes' || members.every((site) => votes[site] !== undefined)
 }

@@ -1,4 +1,5 @@
-// Why a transaction under Paxos Commit is not over: which acceptors are missing, and who may find out what was chosen.
+// Explains why a Paxos Commit transaction has not finished: which acceptors are unreachable, and which node can
+// determine the outcome.
 
 import {
   counted,
@@ -20,7 +21,7 @@ type Answer = WhyNotQuestion['answer']
 
 const RULE = 'Gray and Lamport 2006'
 
-/** Of a participant that has voted yes. */
+/** Explains why a participant that voted yes is still in doubt. */
 export function doubtUnderPaxos(view: PictureView, id: NodeId, { tx }: Task, council: AcceptorGroup): Answer {
   const away = awayFrom(view, id, council)
   const again = timerIn(view, id, 'tick')
@@ -42,7 +43,7 @@ function doubtText(council: AcceptorGroup, away: readonly NodeId[]): string {
   return `it does not have the outcome from its leader ${acceptors[0]} yet`
 }
 
-/** Of a client whose transaction is open at its leader. */
+/** Explains why a client's transaction is still open at its leader. */
 export function openAtLeader(
   view: PictureView,
   leader: NodeId,

@@ -1,4 +1,4 @@
-// Why a client has no answer while its order is a saga: which step, or which compensation, stands in the way.
+// Explains why a client's saga has not replied yet: which step or compensation it is waiting for.
 
 import {
   type Fact,
@@ -17,7 +17,7 @@ import type { PictureView } from '../system.ts'
 
 type Answer = WhyNotQuestion['answer']
 
-/** Null where no saga of this request is under way. */
+/** Returns null if no saga for this request is in progress. */
 export function sagaAnswer(view: PictureView, coordinator: NodeId, request: string): Answer | null {
   const saga = Object.values(memoryOf(view, coordinator)?.sagas ?? {}).find(
     ({ tx }) => requestOf(tx) === request,
@@ -67,7 +67,7 @@ function atSite(view: PictureView, site: NodeId, pendingStep: string, what: stri
   return { say: text, facts: [{ holds: halt === null && wait === undefined, text }] }
 }
 
-/** It is for the provider to say how it stands. */
+/** Explains a step that is waiting for the payment provider. */
 function atProvider(
   view: PictureView,
   site: NodeId,
@@ -85,7 +85,7 @@ function atProvider(
   return { say, facts: [{ holds: !isOut && !isUnknown, text: say }] }
 }
 
-/** Nobody has taken up what a site has told. */
+/** Explains an outbox event that the next site has not acknowledged. */
 function untaken(view: PictureView, id: NodeId, { to }: Outgoing): Answer {
   const halt = haltOf(view, to)
   const text =

@@ -1,4 +1,5 @@
-// English for what participants, coordinators and clients note. Each decision says why, and so does each refusal.
+// Sentence templates for the notes of participants, coordinators and clients. Each decision and rejection states its
+// reason.
 
 import type { Words } from '../../../src/kit/index.ts'
 import { type CodeOf, defineWords } from '../../../src/kit/index.ts'
@@ -201,7 +202,7 @@ export const notes = {
   'refundsUnknown(name)':
     '{node} must undo {name} and does not know whether it was charged, so it asks for a refund in any case',
 
-  // Money held for a transaction
+  // Payment authorizations
   'holds(key, amount, card, attempt)':
     'Before it votes on {key}, {node} asks the payment provider to reserve {amount} on {card} (attempt {attempt})',
   'holdUnknown(key, card, attempt)':
@@ -338,7 +339,7 @@ const timers: Words['timers'] = {
 
 const own = defineWords({ notes, reasons, rules })
 
-/** Includes the words of the Raft servers that store replicated decisions. */
+/** Includes the templates of the Raft servers that store replicated decisions. */
 export const words: Words = {
   notes: { ...raftWords.notes, ...own.notes },
   fields: { ...raftWords.fields, ...own.fields },

@@ -26,7 +26,7 @@ export function findCycleOf(
   )
 }
 
-/** A short cycle of the most severe class present. */
+/** Returns a short cycle of the most severe class present, or null if there is no forbidden cycle. */
 export function findCycle(
   size: number,
   edges: readonly Dependency[],
@@ -69,7 +69,10 @@ export function explainCycle(found: Cycle, history: History): Violation {
   return { anomaly: classify(cycle), operations }
 }
 
-/** Every version order has one of these cycles. The history only proves the mildest, so that one is shown. */
+/**
+ * Explains a set of cycles of which every version order has at least one. The history proves only the mildest anomaly,
+ * so that one is reported.
+ */
 export function explainAlternatives(cycles: readonly Cycle[], history: History): Violation {
   const rank = ({ anomaly }: Violation): number => ANOMALY_NAMES.indexOf(anomaly.name)
   const alternatives = cycles.map((cycle) => explainCycle(cycle, history))
@@ -81,7 +84,10 @@ export function explainAlternatives(cycles: readonly Cycle[], history: History):
   return { anomaly, operations: [...operations, ...supporting], isFromSearch: true }
 }
 
-/** The graph omits transitive real-time edges, so a cycle may pass through many unrelated transactions. */
+/**
+ * Replaces runs of edges by a direct real-time edge. The graph omits transitive real-time edges, so a cycle may pass
+ * through many unrelated transactions.
+ */
 function shortenByRealTime(cycle: Cycle, history: History): Cycle {
   const starts = cycle.map(({ from }) => history[from]!.calledAt)
   const first = starts.indexOf(starts.reduce((a, b) => Math.min(a, b)))

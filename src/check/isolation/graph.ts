@@ -1,4 +1,5 @@
-// The dependency graph of committed transactions: the edges that reads prove, and the writes whose order is still open.
+// The dependency graph of committed transactions: the edges implied by reads, and the writes whose order is still
+// undetermined.
 
 import type { Edge } from '../cycle.ts'
 import { copyOf } from '../history.ts'

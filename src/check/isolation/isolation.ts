@@ -20,12 +20,12 @@ import {
 } from './readAnomalies.ts'
 import { VersionOrderSearch } from './versionOrder.ts'
 
-/** null if the level holds. */
+/** A violation, a reason why the check is undecided, or null if the level holds. */
 type Finding = Violation | Ambiguity | null
 
 /** How far snapshots may lag real time in successive search attempts, in transactions. */
 const SLACKS = [0, 4, 16, 64]
-/** Slack adds about that many edges per transaction, so memory limits it on large histories. */
+/** A slack of n adds about n edges per transaction, so this memory limit restricts the slack on large histories. */
 const MAX_SLACK_EDGES = 2_000_000
 
 export function isolation(level: IsolationLevel): Checker {

@@ -48,7 +48,7 @@ export function anomalyNamed(name: AnomalyName, commonName: string = COMMON_NAME
   return { name, commonName }
 }
 
-/** "G-single, read skew" */
+/** Formats an anomaly, for example "G-single, read skew". */
 export function describeAnomaly({ name, commonName }: Anomaly): string {
   return name.replace('-', ' ') === commonName ? commonName : `${name}, ${commonName}`
 }

@@ -19,9 +19,9 @@ export interface Write {
 export interface Read {
   readonly reader: number
   readonly value: Value
-  /** Every element of a list, or the one value of a register. Initial contents are excluded. */
+  /** The writes that produced the value: one per list element, or one for a register. Initial contents are excluded. */
   readonly writes: readonly Write[]
-  /** The latest of them by another transaction; null for the initial value. */
+  /** The latest of those writes made by another transaction, or null for the initial value. */
   readonly version: Write | null
 }
 
@@ -30,9 +30,9 @@ export interface KeyHistory {
   readonly initial: Value
   /** null if the key is never written. */
   writeKind: 'write' | 'append' | null
-  /** By the text of the value. */
+  /** Keyed by the serialized value. */
   readonly writes: Map<string, Write>
-  /** By successful transactions. Excludes register reads of the reader's own write. */
+  /** Reads by successful transactions. Excludes register reads of the reader's own write. */
   readonly reads: Read[]
 }
 

@@ -1,4 +1,4 @@
-// Anomalies that show in the reads of a single key, without a dependency graph.
+// Anomalies that can be detected from the reads of a single key, without a dependency graph.
 
 import type { History } from '../history.ts'
 import { textOf } from '../values.ts'

@@ -1,5 +1,5 @@
-// What a transaction of a history did, step by step. Elle writes it as `[[:append :x 1] [:r :y nil]]`; an operation by itself
-// is a transaction of one step.
+// The steps of a transaction, which Elle writes as `[[:append :x 1] [:r :y nil]]`. A plain operation counts as a
+// transaction with one step.
 
 import type { HistoryOperation } from '../history.ts'
 import { isList, textOf, type Value } from '../values.ts'
@@ -30,7 +30,7 @@ export function stepsOf(operation: HistoryOperation): readonly Step[] {
   })
 }
 
-/** What keeps the operation from being judged as a transaction, as a sentence; null if nothing does. */
+/** Returns an error message if the operation cannot be checked as a transaction, and null otherwise. */
 export function problemWithSteps({ f, input, output, outcome }: HistoryOperation): string | null {
   if (f !== 'txn') return NAMES.has(f) ? null : `${KNOWN}, not ${f}`
   if (outcome === 'ok' && listOf(output).length !== listOf(input).length)

@@ -8,7 +8,7 @@ import type { Budget } from '../setting.ts'
 const MOVES_PER_STEP = 64
 
 export class TopologicalOrder<E extends Edge> {
-  /** By node. */
+  /** The position of each node in the order. */
   readonly positions: Int32Array
   private readonly nodes: Int32Array
   private readonly incoming: E[][]

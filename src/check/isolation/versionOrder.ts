@@ -16,7 +16,7 @@ import {
 } from './graph.ts'
 import { TopologicalOrder } from './topologicalOrder.ts'
 
-/** A list of cycles means that every order has at least one of them. */
+/** The result of the search. A list of cycles means that every version order contains at least one of them. */
 export type SearchResult = 'found' | 'out-of-steps' | readonly Cycle[]
 
 interface Ordering {
@@ -31,10 +31,10 @@ interface Ordering {
 interface Choice {
   readonly sequence: number
   readonly ordering: Ordering
-  /** What rules out the opposite order; null for a free decision. */
+  /** The conflict that rules out the opposite order, or null for a free decision. */
   readonly forcedBy: Conflict | null
   readonly edges: SearchEdge[]
-  /** Forced choices that are valid only while this decision stands. */
+  /** Forced choices that must be retracted together with this decision. */
   readonly dependents: Set<Choice>
 }
 
@@ -42,7 +42,7 @@ interface Conflict {
   readonly cycle: Cycle
   /** The conflicts that forced edges of the cycle. */
   readonly causes: readonly Conflict[]
-  /** The free decisions that it depends on. */
+  /** The free decisions on which this conflict depends. */
   readonly decisions: Set<Choice>
 }
 

@@ -1,14 +1,14 @@
-// What a key holds: a value, by its text, or a list. A list knows the lists that come of appending to it, so appending
-// costs nothing however long it is, and equal lists of one family are one object.
+// The state of one key (a cell): a serialized value or a list. Lists are interned in a trie, so appending takes
+// constant time and equal lists with the same root are the same object.
 
 import { isList, textOf, type Value } from '../values.ts'
 
 export type Cell = string | List
 
-/** Of a longer list only the end is shown. */
+/** Maximum number of items shown. For a longer list, only the last ones are shown. */
 const MAX_SHOWN = 12
 
-/** Numbers as they are, everything else by its text. */
+/** A list item: a number, or the serialized form of any other value. */
 export type Item = string | number
 
 export class List {
@@ -17,7 +17,7 @@ export class List {
   readonly length: number
   private readonly longer = new Map<Item, List>()
 
-  /** Without arguments the empty list, which begins a family. */
+  /** Without arguments, creates the empty list at the root of a new trie. */
   constructor(before: List | null = null, item: Item = '') {
     this.before = before
     this.item = item
@@ -33,7 +33,7 @@ export class List {
     return list
   }
 
-  /** All of the list, or how long it is and how it ends. */
+  /** Formats the list. A long list shows its last items and the number omitted. */
   show(): string {
     const items: string[] = []
     let list: List = this
@@ -47,7 +47,7 @@ export function itemOf(value: Value): Item {
   return typeof value === 'number' ? value : textOf(value)
 }
 
-/** The cell for a value; lists are of the family of `empty`. */
+/** Converts a value to a cell. Lists are interned in the trie rooted at `empty`. */
 export function cellOf(value: Value, empty: List): Cell {
   return isList(value) ? value.reduce<List>((list, item) => list.with(item), empty) : textOf(value)
 }
@@ -56,7 +56,7 @@ export function cellText(cell: Cell): string {
   return typeof cell === 'string' ? cell : cell.show()
 }
 
-/** A value as it is shown. */
+/** Formats a value for display. */
 export function shownValue(value: Value): string {
   return cellText(cellOf(value, new List()))
 }

@@ -1,18 +1,18 @@
-// Which of many open operations could help a few closed ones: looked up by what they leave in their key, so that trying a
-// few operations of a long history takes no longer than of a short one.
+// Finds the open operations (those with unknown outcomes) that could explain a few completed ones. They are indexed by
+// the value that they write, so the cost of a lookup does not depend on the length of the history.
 
 import type { HistoryOperation } from '../history.ts'
 import { isList } from '../values.ts'
 import { type Cell, type Item, itemOf } from './cell.ts'
 import type { CellStep } from './cellOperations.ts'
 
-/** The open operations of one key. */
+/** The open operations of one key, indexed by the value that they write or the item that they append. */
 interface Shelf {
   readonly givers: Map<Cell, HistoryOperation[]>
   readonly appenders: Map<Item, HistoryOperation[]>
 }
 
-/** What was found so far, and the items whose appenders are among it. */
+/** The operations found so far, and the list items already looked up. */
 interface Found {
   readonly operations: Set<HistoryOperation>
   readonly items: Set<Item>
@@ -40,7 +40,10 @@ export function helpersAmong(
   }
 }
 
-/** False if it cannot be told by looking things up: where lists are also written, or a cas was told what was not there. */
+/**
+ * Adds the open operations that could explain `operation`. Returns false if the index cannot determine them: when a
+ * list is also overwritten, or for a cas that returned false.
+ */
 function help(
   operation: HistoryOperation,
   { givers, appenders }: Shelf,

@@ -1,4 +1,4 @@
-// A model of keys that each hold a value or a list: made of the operations it allows.
+// Builds a model from a set of allowed operations on keys that each hold a value or a list.
 
 import type { HistoryOperation } from '../history.ts'
 import type { Value } from '../values.ts'
@@ -25,7 +25,7 @@ export function cellModel(name: string, operations: readonly CellOperationName[]
   }
 }
 
-/** Where there is nothing but lists, a read that found nothing found an empty one. */
+/** Creates the state machine. With `hasOnlyLists`, a read that returned null counts as a read of the empty list. */
 function start(hasOnlyLists: boolean): Machine<Cell> {
   const empty = new List()
   const steps = new Map<HistoryOperation, CellStep>()
@@ -57,7 +57,7 @@ function start(hasOnlyLists: boolean): Machine<Cell> {
   }
 }
 
-/** Nothing but appends and reads. */
+/** True if there is at least one append, and all other operations are appends or reads. */
 function isGrowing(operations: readonly HistoryOperation[]): boolean {
   return (
     operations.some(({ f }) => f === 'append') && operations.every(({ f }) => f === 'append' || f === 'read')

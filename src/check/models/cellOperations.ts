@@ -1,4 +1,4 @@
-// The operations on what a key holds. A model is a choice of them.
+// The operations on a single key. Each model allows a subset of them.
 
 import type { HistoryOperation } from '../history.ts'
 import { isList, textOf, type Value } from '../values.ts'
@@ -6,22 +6,22 @@ import { type Said, said } from '../words.ts'
 import { type Cell, cellOf, type Item, itemOf, List, shownValue } from './cell.ts'
 import type { Step } from './model.ts'
 
-/** Made ready, with what is known of it whatever the key holds. */
+/** A compiled operation, with the facts about it that do not depend on the current state. */
 export interface CellStep extends Step<Cell> {
-  /** The only cell it can come on; null if there are others. */
+  /** The only state in which the operation is legal, or null if there are several. */
   readonly needs: Cell | null
-  /** What the key holds after it; null if that depends, or if it changes nothing. */
+  /** The state after the operation, or null if it depends on the previous state or is unchanged. */
   readonly gives: Cell | null
-  /** What it appends, if it does. */
+  /** The appended item, or null if the operation is not an append. */
   readonly item: Item | null
 }
 
 export interface CellOperation {
-  /** What is wrong with its values; null if nothing is. */
+  /** Returns an error message if the operation's input or output is malformed, and null otherwise. */
   problem(operation: HistoryOperation): string | null
-  /** `empty` begins the family of lists. */
+  /** Compiles the operation. `empty` is the root of the trie in which lists are interned. */
   stepOf(operation: HistoryOperation, empty: List): CellStep
-  /** Why it cannot come when the key holds this. */
+  /** Explains why the operation is illegal when the key's value is `held`. */
   refusal(operation: HistoryOperation, held: string): Said
 }
 
@@ -47,7 +47,7 @@ function overwriting(gives: Cell): CellStep {
   return { isPure: false, isBlind: true, needs: null, gives, item: null, apply: () => gives }
 }
 
-/** With no answer it takes place if it can. */
+/** A cas without a result is treated as successful, so it is legal only if the expected value matches. */
 const cas: CellOperation = {
   problem({ input, output }) {
     if (!isPair(input)) return `a cas needs [expected, new], not ${shownValue(input)}`
@@ -69,7 +69,7 @@ const cas: CellOperation = {
   },
 }
 
-/** What is not a list counts as an empty one. The answer is the list after it, or nothing. */
+/** Appending to a non-list treats it as an empty list. The output is the resulting list, or null. */
 const append: CellOperation = {
   problem: ({ output }) =>
     output === null || isList(output)
@@ -86,7 +86,7 @@ const append: CellOperation = {
   refusal: ({ output }, held) => said('appendsOther', shownValue(output), held),
 }
 
-/** A mutex holds whether it is held: it comes on one cell and leaves the other. */
+/** A mutex operation: legal only in state `needs`, which it changes to `gives`. */
 function turning(needs: Cell, gives: Cell): CellOperation {
   return {
     problem: () => null,
@@ -105,7 +105,7 @@ const release = turning(HELD, FREE)
 const CELL_OPERATIONS = { read, write, cas, append, delete: remove, acquire, release }
 export type CellOperationName = keyof typeof CELL_OPERATIONS
 
-/** By its name, which must be one of them. */
+/** Looks up an operation. `name` must be a valid CellOperationName. */
 export function cellOperation(name: string): CellOperation {
   return CELL_OPERATIONS[name as CellOperationName]
 }

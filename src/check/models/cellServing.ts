@@ -1,5 +1,6 @@
-// Which open operations could matter. One whose value nobody needs can as well be left out: whatever came between it and
-// the next write saw nothing of it. Where lists grow and are also written, every operation is felt in those after it.
+// Drops the open operations (those with unknown outcomes) that cannot affect the verdict. If no operation needs an open
+// write's value, nothing observed that write and it can be omitted. If lists are both appended to and overwritten, all
+// open updates are retained.
 
 import { type HistoryOperation, isOpen } from '../history.ts'
 import { textOf } from '../values.ts'
@@ -29,7 +30,10 @@ function chosen(
   return hasOnlyLists ? thoseSeen(changing, closed) : changing
 }
 
-/** A kept cas makes what it expects needed in turn. */
+/**
+ * The open operations that write a value which some operation needs. The expected value of a retained cas is needed in
+ * turn.
+ */
 function thoseNeeded(
   open: readonly HistoryOperation[],
   closed: readonly HistoryOperation[],
@@ -51,7 +55,7 @@ function thoseNeeded(
   return [...kept]
 }
 
-/** What was appended and is in no list that anybody was told came after all of them, if it came at all. */
+/** The open appends whose item is in the longest list returned. Any other append happened after all reads, or never. */
 function thoseSeen(
   open: readonly HistoryOperation[],
   closed: readonly HistoryOperation[],

@@ -1,5 +1,5 @@
-// Contradictions that show without trying any order: a cell was found when something else had certainly come after whoever
-// can have left it; or it was taken away more often than anybody had left it there.
+// Finds violations without searching. Either an operation saw a value that had certainly been overwritten after every
+// write of it, or a value was replaced more often than it was written.
 
 import { endOf, type HistoryOperation, isOpen } from '../history.ts'
 import { type Cell, type Item, List } from './cell.ts'
@@ -7,10 +7,10 @@ import type { CellStep } from './cellOperations.ts'
 
 type StepOf = (operation: HistoryOperation) => CellStep
 
-/** What can be told of a cell by looking at one operation: of a list only how it ends. */
+/** The part of a cell that a single operation determines: the value, or only the last item of a list. */
 type Sign = string
 
-/** Operations with an answer that cannot all be true; null if there are none to be seen at once. */
+/** Returns completed operations that contradict each other, or null if these quick checks find none. */
 export function seenAtOnce(
   operations: readonly HistoryOperation[],
   initial: Cell,
@@ -32,7 +32,10 @@ export function seenAtOnce(
   return foundTooLate(operations, initial, givers, stepOf)
 }
 
-/** `given`: how often the cell was there before anybody left it. */
+/**
+ * Returns the operations that replaced a value more often than it had been written, or null. `given` is 1 for the
+ * initial value and 0 otherwise.
+ */
 function takenTooOften(
   takers: readonly HistoryOperation[],
   givers: readonly HistoryOperation[],
@@ -48,7 +51,7 @@ function takenTooOften(
   return null
 }
 
-/** What an operation that is over found or left. */
+/** The value that a completed operation read or wrote. */
 interface Sight {
   readonly sign: Sign
   readonly operation: HistoryOperation
@@ -78,7 +81,10 @@ function foundTooLate(
   return null
 }
 
-/** The latest to be called, and the latest of those that saw something else. */
+/**
+ * Adds an operation and keeps at most two observations: the latest invoked, and the latest invoked with a different
+ * value.
+ */
 function withSight(latest: readonly Sight[], operation: HistoryOperation, stepOf: StepOf): readonly Sight[] {
   const step = stepOf(operation)
   const sign = signLeft(step) ?? (step.needs === null ? null : signOf(step.needs))
@@ -97,7 +103,7 @@ function signOf(cell: Cell): Sign {
   return cell instanceof List ? signOfList(cell.item) : cell
 }
 
-/** No value has such a text. */
+/** The prefix ensures that this cannot collide with a serialized value. */
 function signOfList(item: Item): Sign {
   return `…${item}`
 }

@@ -1,5 +1,6 @@
-// What can be seen in advance of keys that hold a value or a list. What somebody still has to find there must not be left
-// if nobody will write it again in time. What nobody will look for may be written as soon as anything else is.
+// Search pruning for keys that hold a value or a list. A value that an unplaced operation must still observe cannot be
+// overwritten unless another operation can write it again in time. A write that no operation observes can be placed
+// just before any other write.
 
 import { endOf, type HistoryOperation, isOpen } from '../history.ts'
 import { type Cell, type Item, List } from './cell.ts'
@@ -12,16 +13,21 @@ export class CellWatch implements Watch<Cell> {
   private readonly steps: readonly CellStep[]
   private readonly isInTime: boolean
   private readonly isPlaced: Uint8Array
-  /** Closed operations that must find this cell; of each the first to end comes first. */
+  /** Completed operations by the cell that they must observe, in completion order. */
   private readonly needers = new Queues<Cell>()
-  /** Operations that leave this cell, or a list that ends with this item; the first called comes first. */
+  /**
+   * Operations by the cell that they write (`givers`) or the item that they append (`appenders`), in invocation order.
+   */
   private readonly givers = new Queues<Cell>()
   private readonly appenders = new Queues<Item>()
-  /** How many open operations that need a cell are left, and how many that come on several cells and feel on which. */
+  /**
+   * Counts of unplaced operations. `openNeeders` counts the open ones that require a given cell. `vagueLeft` counts
+   * those that depend on the state without requiring one particular cell.
+   */
   private readonly openNeeders = new Map<Cell, number>()
   private vagueLeft = 0
 
-  /** `isInTime`: what has not been called when another ends cannot come before that. */
+  /** `isInTime` is true if the order must respect real time. */
   constructor(operations: readonly HistoryOperation[], steps: readonly CellStep[], isInTime: boolean) {
     this.operations = operations
     this.steps = steps
@@ -68,7 +74,10 @@ export class CellWatch implements Watch<Cell> {
     return this.needers.first(gives, this.isPlaced, -1) < 0
   }
 
-  /** Somebody other than the exception has to find the cell, and nobody else will write it in time. */
+  /**
+   * True if an operation other than `exception` must still observe the cell, and no other operation can write it in
+   * time.
+   */
   private isMissed(cell: Cell, exception: number): boolean {
     const needer = this.needers.first(cell, this.isPlaced, exception)
     if (needer < 0) return false

@@ -1,11 +1,11 @@
-// Histories that leave the changes of a key no choice of order: a register of which every value is written once, and a
-// list to which every item is appended once.
+// Derives the order of a key's updates when only one is possible: for a register whose values are each written once, or
+// a list whose items are each appended once.
 
 import { endOf, type HistoryOperation, isOpen } from '../history.ts'
 import { isList, textOf, type Value } from '../values.ts'
 import { longestTold } from './listWatch.ts'
 
-/** The only order that the changes can have had, if they had any; null if there may be more than one. */
+/** The only order of updates that can be legal, or null if there may be more than one. */
 export function forcedOrder(
   operations: readonly HistoryOperation[],
   initial: Value,
@@ -18,17 +18,18 @@ export function forcedOrder(
   return null
 }
 
-/** From when to when a value was certainly what the register held, if `from` comes first; else some time between. */
+/**
+ * The zone of a written value. If `from < to`, the register held the value for that whole interval. Otherwise it held
+ * the value at some point between them.
+ */
 interface Zone {
   readonly write: HistoryOperation | null
-  /** The first end and the last call among its write and its reads. */
+  /** The earliest completion (`from`) and the latest invocation (`to`) among the write and its reads. */
   from: number
   to: number
 }
 
-/**
- * Gibbons and Korach: values that are written once come in the order of the times in which they were certainly current.
- */
+/** Orders writes by their zones (Gibbons and Korach). Returns null if a value is written more than once. */
 function orderOfWrites(
   operations: readonly HistoryOperation[],
   initial: Value,
@@ -49,13 +50,16 @@ function orderOfWrites(
   return inOrder([...zones.values()])
 }
 
-/** By the first bound of each: what has a choice can begin there, or right behind the zone that this would part. */
+/**
+ * Sorts writes by the lower bound of their zones. A write that has a choice can take effect at that bound, or just
+ * after the zone that it would otherwise split.
+ */
 function inOrder(zones: readonly Zone[]): readonly HistoryOperation[] {
   const begins = ({ from, to }: Zone) => Math.min(from, to)
   return [...zones].sort((a, b) => begins(a) - begins(b)).flatMap(({ write }) => write ?? [])
 }
 
-/** As in the longest list that was seen; what is in none came after. */
+/** Orders appends as in the longest list returned, followed by the acknowledged appends that are not in it. */
 function orderOfAppends(
   operations: readonly HistoryOperation[],
   initial: Value,

@@ -1,11 +1,11 @@
-// Contradictions between what was told of a list that only grows: two lists of which none is the beginning of the other, a
-// shorter one after a longer one, and one without what had been appended before.
+// Finds violations in an append-only list without searching: two reads of which neither is a prefix of the other, a
+// shorter list read after a longer one, or a read that misses an earlier append.
 
 import { endOf, type HistoryOperation, isOpen } from '../history.ts'
 import { type Item, itemOf, List } from './cell.ts'
 import type { CellStep } from './cellOperations.ts'
 
-/** Two operations or a few that cannot all be true; null if there are none to be seen at once. */
+/** Returns a few operations that contradict each other, or null if these quick checks find none. */
 export function seenInLists(
   operations: readonly HistoryOperation[],
   stepOf: (operation: HistoryOperation) => CellStep,
@@ -34,7 +34,10 @@ export function seenInLists(
   return pair === null ? null : [...new Set([longest, ...pair])]
 }
 
-/** Somebody was told a list that is shorter than it certainly was before. */
+/**
+ * Finds a read that returned a shorter list than an earlier completed operation implies. Returns both operations, or
+ * null.
+ */
 function shrunk(
   closed: readonly HistoryOperation[],
   lengthSeen: (operation: HistoryOperation) => number,

@@ -1,5 +1,5 @@
-// What can be seen in advance of lists that only grow: the longest list that anybody was told says what every shorter one
-// was, and no read of a list can come when it has grown on.
+// Search pruning for append-only lists. The longest list returned determines every earlier state, and a read cannot be
+// placed once the list has grown past its result.
 
 import { type HistoryOperation, isOpen } from '../history.ts'
 import { isList, type Value } from '../values.ts'
@@ -10,9 +10,9 @@ import type { Watch } from './model.ts'
 export class ListWatch implements Watch<Cell> {
   private readonly steps: readonly CellStep[]
   private readonly isOpen: readonly boolean[]
-  /** The longest list that anybody was told, and what it was when it was shorter. */
+  /** Every prefix of the longest list returned, indexed by length. */
   private readonly stages: readonly List[]
-  /** How many reads of a list so long are not placed yet. */
+  /** Number of unplaced reads, indexed by the length of the list that they returned. */
   private readonly reads: Int32Array
 
   constructor(operations: readonly HistoryOperation[], steps: readonly CellStep[], empty: List) {

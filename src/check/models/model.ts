@@ -1,4 +1,4 @@
-// What a model is: the sequential thing that a history pretends to be. A checker knows nothing else of it.
+// The interface of a model: the sequential specification against which a history is checked.
 
 import type { HistoryOperation } from '../history.ts'
 import type { Value } from '../values.ts'
@@ -6,75 +6,84 @@ import type { Said } from '../words.ts'
 
 export interface Model {
   readonly name: string
-  /** The names of its operations. */
+  /** Names of the supported operations. */
   readonly operations: readonly string[]
-  /** What a key holds before anything happened to it, unless told otherwise. */
+  /** The default initial value of a key. */
   readonly initial: Value
-  /** What is wrong with the values of an operation; null if nothing is. Only for operations the model has. */
+  /**
+   * Returns an error message if the operation's input or output is malformed, and null otherwise. The model must
+   * support the operation.
+   */
   problem(operation: HistoryOperation): string | null
-  /** What it belongs to: parts are judged one by one, since no operation of one is felt in another. */
+  /** The part (usually the key) to which the operation belongs. Parts are independent and can be checked separately. */
   partOf(operation: HistoryOperation): string
   start(): Machine
   /**
-   * The only order that the changes of one part can have had, if real time allows any; null if there may be several.
-   * What changes nothing is not in it. Open operations are given only if they serve a closed one.
+   * The only order of one part's updates that can be linearizable, or null if there may be several. Read-only
+   * operations are not included. Callers pass open operations only if they can affect a completed one.
    */
   forced(operations: readonly HistoryOperation[], initial: Value): readonly HistoryOperation[] | null
 }
 
-/** A model at work. Its states are never changed, and equal ones are the same to a `Map`. */
+/** The state machine of a model. States are immutable, and equal states must be equal as `Map` keys. */
 export interface Machine<S = unknown> {
-  /** The state of a part that holds this. */
+  /** The state of a part that holds `value`. */
   holding(value: Value): S
-  /** The same operation gives the same step. */
+  /** Compiles an operation. The same operation always yields the same step. */
   stepOf(operation: HistoryOperation): Step<S>
-  /** The operations of one part without those open ones that could not make any difference to a closed one. */
+  /** Filters one part's operations, dropping the open ones that cannot affect any completed operation. */
   serving(operations: readonly HistoryOperation[]): readonly HistoryOperation[]
   /**
-   * Some operations of one part that cannot go together in real time, if that shows without a search. `state`: what there
-   * was at first.
+   * Returns operations of one part that violate linearizability, if that can be seen without a search, and null
+   * otherwise. `state` is the initial state.
    */
   seenAtOnce(operations: readonly HistoryOperation[], state: S): readonly HistoryOperation[] | null
   /**
-   * Made once for many open operations: which of them could make a difference to a few closed ones. It may name more. null
-   * if that takes as long as looking at all of them.
+   * Indexes the open operations and returns a lookup function. Given a few completed operations, the function returns a
+   * superset of the open ones that could affect them, or null if that would take a full scan.
    */
   helpers(
     open: readonly HistoryOperation[],
   ): (closed: readonly HistoryOperation[]) => readonly HistoryOperation[] | null
   /**
-   * For the operations of one part; null if the model sees nothing in advance. `isInTime`: what has not been called when
-   * another ends cannot come before that.
+   * Creates a pruner for one part's operations, or returns null if the model has none. `isInTime` is true if the order
+   * must respect real time.
    */
   watch(operations: readonly HistoryOperation[], isInTime: boolean): Watch<S> | null
-  /** Why the operation cannot come in this state. */
+  /** Explains why the operation is illegal in this state. */
   refusal(operation: HistoryOperation, state: S): Said
   show(state: S): string
 }
 
-/** One operation made ready to be tried many times. */
+/** An operation compiled for repeated application during the search. */
 export interface Step<S = unknown> {
-  /** Never changes the state, whatever the state is. */
+  /** True if the step never changes the state. */
   readonly isPure: boolean
-  /** Comes in any state, and nothing of that state is felt after it. */
+  /** True for a blind write: it is legal in any state, and its result does not depend on the previous state. */
   readonly isBlind: boolean
-  /** The state after it; undefined if it cannot come here with the answer it had. */
+  /** Returns the next state, or undefined if the operation's recorded result is impossible in `state`. */
   apply(state: S): S | undefined
 }
 
-/** Keeps account of what is still to be placed in an order. Operations go by their place in the list it was made for. */
+/**
+ * Tracks the unplaced operations so that the search can prune dead ends. Operations are identified by their index in
+ * the list passed to `Machine.watch`.
+ */
 export interface Watch<S = unknown> {
   placed(index: number): void
   takenBack(index: number): void
-  /** With nothing placed yet and this state: something could never be placed. */
+  /** True if, starting from this initial state, some operation can never be placed. */
   isHopeless(state: S): boolean
-  /** After this change of state something closed could never be placed, or the operation is open and serves nobody. */
+  /**
+   * True if this transition makes some completed operation impossible to place, or if the operation is open and nothing
+   * needs it.
+   */
   isVain(index: number, before: S, after: S): boolean
-  /** The operation is blind, and nobody who is not placed could feel that it came. */
+  /** True if the operation is a blind write that no unplaced operation could observe. */
   isDead(index: number): boolean
 }
 
-/** What is wrong with an operation, as a sentence; null if the model can judge it. */
+/** Returns an error message if the model cannot check the operation, and null otherwise. */
 export function problemWith(model: Model, operation: HistoryOperation): string | null {
   const { f } = operation
   if (model.operations.includes(f)) return model.problem(operation)

@@ -1,21 +1,21 @@
-// The models, by the names that people and scripts use. Every key of a history is one of these, apart from the others.
+// The built-in models, by their user-facing names. Each key of a history is an independent instance of the model.
 
 import { cellModel } from './cellModel.ts'
 import type { Model } from './model.ts'
 
-/** Holds one value. */
+/** A read/write register. */
 const register = cellModel('register', ['read', 'write'], null)
 
-/** A register that can also be changed on condition of what it holds. */
+/** A register with compare-and-set. */
 const cas = cellModel('cas', ['read', 'write', 'cas'], null)
 
-/** Everything a key of a store may be asked. */
+/** A key of a key-value store. */
 const kv = cellModel('kv', ['read', 'write', 'delete', 'cas', 'append'], null)
 
-/** A list that only grows. */
+/** An append-only list. */
 const append = cellModel('append', ['read', 'append'], [])
 
-/** Held by one at a time, whoever lets go of it. */
+/** A lock with at most one holder. Any process may release it. */
 const mutex = cellModel('mutex', ['acquire', 'release'], 'free')
 
 export const MODELS = { register, cas, kv, append, mutex } as const satisfies Readonly<Record<string, Model>>

@@ -1,8 +1,8 @@
-// Operations waiting under names, each queue in an order of its own; knows the first of a queue that is not placed yet.
+// Named queues of operation indexes, with a fast lookup of the first operation in a queue that is not yet placed.
 
 interface Queue {
   readonly members: number[]
-  /** All members before this one are placed. */
+  /** All members before this position are placed. */
   from: number
 }
 
@@ -11,7 +11,7 @@ export class Queues<Name> {
   private readonly queueOf: (Queue | undefined)[] = []
   private readonly indexInQueue: number[] = []
 
-  /** Those of one queue are added in its order. */
+  /** Appends an operation to the named queue. Callers must add operations in queue order. */
   add(name: Name, index: number): void {
     const queue = this.byName.get(name) ?? { members: [], from: 0 }
     this.byName.set(name, queue)
@@ -23,7 +23,7 @@ export class Queues<Name> {
     return [...this.byName.keys()]
   }
 
-  /** The first that is not placed, and not the exception; negative if there is none. */
+  /** The first unplaced operation in the queue other than `exception`, or -1 if there is none. */
   first(name: Name, isPlaced: Uint8Array, exception: number): number {
     const queue = this.byName.get(name)
     if (queue === undefined) return -1
@@ -36,7 +36,7 @@ export class Queues<Name> {
     return -1
   }
 
-  /** It is not placed any more. */
+  /** Call this when an operation is removed from the order again. */
   returned(index: number): void {
     const queue = this.queueOf[index]
     if (queue !== undefined) queue.from = Math.min(queue.from, this.indexInQueue[index]!)

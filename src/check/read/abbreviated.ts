@@ -12,7 +12,10 @@ export interface Expanded {
   readonly realTimeGap: string | null
 }
 
-/** A history that omits something on only some lines is damaged rather than abbreviated. Throws `BadHistory`. */
+/**
+ * Fills in missing invocations and processes. Throws `BadHistory` if only some lines have a process, because such a
+ * history is damaged rather than abbreviated.
+ */
 export function expand(ops: readonly ParsedOp[]): Expanded {
   const anonymous = ops.find(({ process }) => process === NO_PROCESS)
   const hasProcesses = anonymous === undefined

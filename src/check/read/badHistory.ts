@@ -1,7 +1,7 @@
-// A history that cannot be read: what is wrong, and on which line.
+// The error for a history that cannot be parsed, with the line number.
 
 export class BadHistory extends Error {
-  /** `line` is from 1; null for what is wrong with all of it. */
+  /** `line` is 1-based, or null if the problem concerns the whole history. */
   constructor(line: number | null, problem: string) {
     super(line === null ? problem : `line ${line}: ${problem}`)
   }
@@ -9,7 +9,7 @@ export class BadHistory extends Error {
 
 const MAX_SHOWN = 40
 
-/** A piece of the input, short enough to be part of a sentence. */
+/** Truncates a piece of the input for use in an error message. */
 export function shown(text: string): string {
   return text.length > MAX_SHOWN ? `${text.slice(0, MAX_SHOWN - 1)}…` : text
 }

@@ -1,10 +1,11 @@
-// Whose value a value is: histories of several keys carry the key in a field of its own, or in front of every value.
+// Extracts the key of each operation. A multi-key history has either a separate key field or `[key value]` pairs as
+// values.
 
 import { isList, textOf, type Value } from '../values.ts'
 import { BadHistory, shown } from './badHistory.ts'
 import { nameOf, type ParsedOp } from './parseOps.ts'
 
-/** Of a history without keys everything is about this one. */
+/** The key used for all operations of a history that has no keys. */
 const ONLY_KEY = ''
 
 export interface Keyed {
@@ -20,8 +21,8 @@ export function keyedValue({ f, key, value, line }: ParsedOp, isKeyed: boolean):
 }
 
 /**
- * Whether values are `[key value]`, as for independent keys of Jepsen: all that was begun carries such a pair, also reads,
- * which ask for a key, and a cas, which has a pair for its value. Throws `BadHistory` where it can be either.
+ * Guesses whether values are `[key value]` pairs, as with Jepsen's independent keys. Every invocation must then carry a
+ * pair, including reads, and the value of a cas must itself be a pair. Throws `BadHistory` if the history is ambiguous.
  */
 export function looksKeyed(ops: readonly ParsedOp[]): boolean {
   const begun = ops.filter(({ type, key, f }) => type === 'invoke' && key === null && f !== 'txn')

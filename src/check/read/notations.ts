@@ -1,4 +1,4 @@
-// The notations that histories are written in: EDN, which is Clojure's, and JSON, also as Python and JavaScript print it.
+// The supported history notations: Clojure's EDN, and JSON, including the variants that Python and JavaScript print.
 
 import type { Value } from '../values.ts'
 import type { Notation } from './reader.ts'
@@ -9,7 +9,7 @@ const WORDS: ReadonlyMap<string, Value> = new Map<string, Value>([
   ['false', false],
 ])
 
-/** Keywords, symbols and characters become texts, and of a tagged value the tag is dropped. */
+/** Keywords, symbols and characters are parsed as strings. The tag of a tagged value is dropped. */
 export const EDN: Notation = {
   name: 'EDN',
   quotes: '"',
@@ -22,7 +22,7 @@ export const EDN: Notation = {
   },
 }
 
-/** Values may stand on many lines, one a line, or one behind the other. */
+/** Values may span several lines, appear one per line, or be concatenated. */
 export const JSON_TEXT: Notation = {
   name: 'JSON',
   quotes: '"\'',
@@ -41,7 +41,7 @@ const JSON_WORDS: ReadonlyMap<string, Value> = new Map<string, Value>([
   ['False', false],
 ])
 
-/** By how the text begins. */
+/** Detects the notation from the start of the text. */
 export function notationOf(text: string): Notation {
   return /^\s*(?:\[\s*)?\{\s*["']/.test(text) ? JSON_TEXT : EDN
 }

@@ -1,15 +1,18 @@
-// The order of a history is that of its lines, unless these say something else of themselves: logs of several clients are
-// put one behind the other, and tables are sorted by their columns.
+// Sorts the lines of a history. File order is used unless indexes or timestamps contradict it, as happens when the logs
+// of several clients are concatenated or a table is sorted by another column.
 
 import { BadHistory } from './badHistory.ts'
 import { NO_PROCESS, type ParsedOp } from './parseOps.ts'
 
-/** Throws `BadHistory` where time goes back and not every line has one. */
+/** Sorts by index, then by time. Throws `BadHistory` if timestamps are out of order and some line has none. */
 export function inOrder(ops: readonly ParsedOp[]): readonly ParsedOp[] {
   return inOrderOfTime(inOrderOfIndex(ops))
 }
 
-/** Logs of several clients have each its own numbers: then these say nothing of the whole. */
+/**
+ * Sorts by index only if all lines have distinct indexes. Duplicates mean per-client numbering, which gives no global
+ * order.
+ */
 function inOrderOfIndex(ops: readonly ParsedOp[]): readonly ParsedOp[] {
   const isInOrder = ops.every(
     ({ index }, i) => i === 0 || index === null || index >= (ops[i - 1]!.index ?? index),
@@ -43,7 +46,7 @@ function firstBack(ops: readonly ParsedOp[]): ParsedOp | null {
   return null
 }
 
-/** Those of one time together. */
+/** Groups consecutive lines with equal timestamps. */
 function atOnce(sorted: readonly ParsedOp[]): ParsedOp[][] {
   const groups: ParsedOp[][] = []
   for (const op of sorted) {
@@ -55,8 +58,8 @@ function atOnce(sorted: readonly ParsedOp[]): ParsedOp[][] {
 }
 
 /**
- * Nobody knows which of several clients was first: none of them had ended before another began, as far as each of them did
- * one thing after the other.
+ * Orders lines with equal timestamps. Their true order is unknown, so invocations go before completions wherever each
+ * process's own order allows it. This treats the operations as concurrent.
  */
 function callsFirst(group: readonly ParsedOp[]): readonly ParsedOp[] {
   if (group.length < 2) return group

@@ -1,20 +1,20 @@
-// Both ends of every operation, found by who did it: a process does one thing at a time.
+// Pairs each invocation with its completion by process, since a process runs one operation at a time.
 
 import { BadHistory } from './badHistory.ts'
 import type { ParsedOp } from './parseOps.ts'
 
 export interface Pair {
   readonly begin: ParsedOp
-  /** Where the call stands among all calls and ends. */
+  /** Position of the invocation among all invocations and completions. */
   readonly calledAt: number
-  /** null while it goes on. */
+  /** Null while the operation is pending. */
   readonly end: ParsedOp | null
   readonly endedAt: number | null
 }
 
 /**
- * Who does not know how something ended may go on with something else, and may learn it later if it does not. Throws
- * `BadHistory`.
+ * Pairs invocations with completions. After an `info` completion, a process may either invoke another operation or
+ * report the final outcome. Throws `BadHistory`.
  */
 export function paired(ops: Iterable<ParsedOp>): readonly Pair[] {
   const pairs: Pair[] = []

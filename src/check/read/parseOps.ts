@@ -1,4 +1,4 @@
-// One line of a history as Jepsen writes it: an operation begins or ends. What the nemesis did is left out.
+// Parses the lines of a Jepsen history, each an invocation or a completion. Nemesis lines are skipped.
 
 import { isList, textOf, type Value } from '../values.ts'
 import { BadHistory, shown } from './badHistory.ts'
@@ -11,18 +11,18 @@ export interface ParsedOp {
   readonly line: number
   readonly type: ParsedOpType
   readonly process: string
-  /** `txn` for a transaction, whose operations are its value. */
+  /** The function name. For a transaction it is `txn`, and `value` holds the steps. */
   readonly f: string
   readonly value: Value
-  /** Where the key stands apart from the value; else null. */
+  /** The key, if the line gives it separately from the value. Otherwise null. */
   readonly key: string | null
-  /** What was told, where the value says only what was asked; null if nothing more was written down. */
+  /** The result, for operations whose `value` holds only the request. Null if none was recorded. */
   readonly answer: Value
   /** null if the history has no times. */
   readonly time: Nanoseconds | null
-  /** Which line of the history it says it was. */
+  /** The line's `:index` field, or null if it has none. */
   readonly index: number | null
-  /** What its key held before anybody asked for anything, if it says so. */
+  /** The initial value of the operation's key, if the line declares it. */
   readonly initial?: Value
 }
 
@@ -30,12 +30,15 @@ export interface ParsedOp {
 export const NO_PROCESS = '\0'
 
 const TYPES: readonly string[] = ['invoke', 'ok', 'fail', 'info']
-/** What workloads call the same thing. */
+/** Aliases that some workloads use for function names. */
 const NAMES: Readonly<Record<string, string>> = { r: 'read', w: 'write' }
 
 type Fields = Readonly<Record<string, Value>>
 
-/** Those that are to be judged: an operation may say that it is not (`judged: false`). Throws `BadHistory`. */
+/**
+ * Yields the client operations, skipping those marked `judged: false`. Calls `onLeftOut` for each skipped invocation.
+ * Throws `BadHistory`.
+ */
 export function* parseOps(forms: Iterable<Form>, onLeftOut: () => void): Generator<ParsedOp> {
   for (const { line, value } of forms) {
     const fields = fieldsOf(value)
@@ -51,7 +54,7 @@ export function* parseOps(forms: Iterable<Form>, onLeftOut: () => void): Generat
   }
 }
 
-/** Jepsen calls what makes the faults so; everybody else is a client. */
+/** The nemesis is Jepsen's fault injector. Every other process is a client. */
 function isNemesis(process: Value | undefined): boolean {
   return typeof process === 'string' && /^:?nemesis\b/i.test(process)
 }
@@ -77,7 +80,7 @@ function typeOf({ type = null }: Fields, line: number): ParsedOpType {
   throw new BadHistory(line, `type is ${shown(textOf(type))}: it must be one of ${TYPES.join(', ')}`)
 }
 
-/** Whoever writes nothing but transactions need not say so. */
+/** Parses the function and the value. `f` may be omitted if the value is a transaction. */
 function askedOf({ f = null, value = null }: Fields, line: number): Pick<ParsedOp, 'f' | 'value'> {
   if (f === null && isTransaction(value)) return { f: 'txn', value }
   if (typeof f !== 'string') throw new BadHistory(line, `f is ${shown(textOf(f))}: it must be a name`)
@@ -86,7 +89,7 @@ function askedOf({ f = null, value = null }: Fields, line: number): Pick<ParsedO
 }
 
 /**
- * A transaction of one operation is that operation. If there are larger ones, all are left as they are. Throws
+ * Converts single-step transactions to plain operations. If any transaction has more steps, none is converted. Throws
  * `BadHistory`.
  */
 export function unwrapped(ops: readonly ParsedOp[]): readonly ParsedOp[] {
@@ -117,7 +120,7 @@ function unwrap(op: ParsedOp): ParsedOp {
   return { ...op, f: NAMES[name] ?? name, key: nameOf(key), value }
 }
 
-/** `[[:append :x 1] [:r :y nil]]` */
+/** True for a list of steps, such as `[[:append :x 1] [:r :y nil]]`. */
 function isTransaction(value: Value): boolean {
   return isList(value) && value.every((each) => isList(each) && typeof each[0] === 'string')
 }
@@ -128,17 +131,20 @@ function timeOf({ time = null }: Fields, line: number): ParsedOp['time'] {
   throw new BadHistory(line, `time is ${shown(textOf(time))}: it must be nanoseconds, or a date and a time`)
 }
 
-/** The names of the field, however they are spelled: ":Write" is "write". */
+/** Normalizes the spelling of a name, so that ":Write" becomes "write". */
 function plain(name: string): string {
   return name.trim().replace(/^:/, '').toLowerCase()
 }
 
-/** Names may be texts, numbers and keywords: 7 and "7" are one. */
+/** Converts a string, number or keyword to a name. 7 and "7" give the same name. */
 export function nameOf(value: Value): string {
   return typeof value === 'string' ? value : textOf(value)
 }
 
-/** With small names: some languages write fields with capitals. */
+/**
+ * The fields of a map, or null for any other value. Names are lowercased if necessary, because some languages
+ * capitalize them.
+ */
 function fieldsOf(value: Value): Fields | null {
   if (typeof value !== 'object' || value === null || isList(value)) return null
   const fields = value as Fields

@@ -1,4 +1,4 @@
-// A history from a file: beginnings and ends are joined into operations, each on its key.
+// Reads a history from text, joining invocations and completions into operations with keys.
 
 import type { History, HistoryOperation } from '../history.ts'
 import type { Value } from '../values.ts'
@@ -17,30 +17,32 @@ export interface ReadHistory extends Omit<Expanded, 'ops'> {
   readonly history: History
   /** Whether the file has transactions, even if each has only one step. */
   readonly hasTransactions: boolean
-  /** For each operation, by its id, the line on which it begins. */
+  /** The line number of each operation's invocation, indexed by operation id. */
   readonly lines: readonly number[]
   /** Whether operations name their keys. */
   readonly isKeyed: boolean
-  /** What keys held at first, as far as the history says so. */
+  /** The initial values that the history declares. */
   readonly initialByKey: ReadonlyMap<string, Value>
-  /** The lines were not in the order in which things happened. */
+  /** True if the lines had to be reordered by index or time. */
   readonly wasSorted: boolean
-  /** How many operations say of themselves that they are not to be judged. */
+  /** Number of operations skipped because they are marked `judged: false`. */
   readonly leftOut: number
 }
 
-/** Of a million operations, which take about 2 GB of memory. */
+/** Two lines each for a million operations, which take about 2 GB of memory. */
 const MAX_LINES = 2_000_000
 const TOO_LONG = 'a history of more than 1,000,000 operations; split it by key'
 const PROGRESS_INTERVAL = 50_000
 
-/** `isKeyed`: whether values are `[key value]`; null to find out. Throws `BadHistory`. */
+/**
+ * Parses a history. `isKeyed` says whether values are `[key value]` pairs; pass null to detect it. Throws `BadHistory`.
+ */
 export function readHistory(
   given: string,
   isKeyed: boolean | null,
   onOps: (read: number) => void = () => {},
 ): ReadHistory {
-  // Some programs end their lines as old Macs did; then a remark would never end, and all would stand on line 1.
+  // Convert CR-only line endings. Otherwise a comment would never end, and everything would be reported on line 1.
   const text = given.includes('\n') ? given : given.replaceAll('\r', '\n')
   if (hasTooMany(text)) throw new BadHistory(null, TOO_LONG)
   let leftOut = 0
@@ -71,7 +73,7 @@ export function readHistory(
   }
 }
 
-/** Found out before any of it is read, which would take a minute. */
+/** A quick size check before parsing, which would take a minute on an oversized history. */
 function hasTooMany(text: string): boolean {
   let count = 0
   for (let at = text.indexOf('invoke'); at >= 0 && count <= MAX_LINES / 2; count++)
@@ -103,7 +105,10 @@ function operationOf({ begin, calledAt, end, endedAt }: Pair, arePairs: boolean)
   }
 }
 
-/** What failed did nothing; but a cas that says it found another value has read. */
+/**
+ * The outcome and output of an operation. A failed operation had no effect, except that a cas reporting a mismatch
+ * counts as a successful read.
+ */
 function toldBy(end: ParsedOp | null, arePairs: boolean): Pick<HistoryOperation, 'outcome' | 'output'> {
   if (end === null || end.type === 'info') return { outcome: 'unknown', output: null }
   const { type, f, answer } = end

@@ -1,38 +1,38 @@
-// Reads the values of a text one after the other, in the notations that histories are written in. What stands in a list
-// at the top comes one by one, so that each operation of a history knows its own line.
+// Parser for EDN and JSON histories. The items of a top-level list are yielded one at a time, so that each operation
+// has its own line number.
 
 import { textOf, type Value } from '../values.ts'
 import { BadHistory, shown } from './badHistory.ts'
 
-/** A value, and the line on which it begins, from 1. */
+/** A parsed value and the 1-based line on which it starts. */
 export interface Form {
   readonly line: number
   readonly value: Value
 }
 
-/** What one notation has and another has not. Both patterns are sticky. */
+/** The lexical rules of one notation. Both regular expressions must be sticky. */
 export interface Notation {
-  /** What stands between values and means nothing. */
+  /** Matches whitespace, separators and comments between values. */
   readonly blanks: RegExp
-  /** A bracket, a quote or a word. */
+  /** Matches a bracket, a quote or a word. */
   readonly token: RegExp
   readonly name: string
   readonly quotes: string
-  /** Whether a text may go on on the next line. */
+  /** Whether a string may span lines. */
   readonly hasLongTexts: boolean
-  /** What a word says that is not a number; undefined if it says nothing. */
+  /** Parses a non-numeric word. Returns undefined if the word is invalid. */
   readonly word: (word: string) => Value | undefined
 }
 
 const CLOSING: Readonly<Record<string, string>> = { '(': ')', '[': ']', '{': '}', '#{': '}' }
 const ESCAPES: Readonly<Record<string, string>> = { n: '\n', t: '\t', r: '\r', b: '\b', f: '\f' }
-/** Deeper than any history, and no danger to the stack. */
+/** Nesting limit: deeper than any real history, but safe for the call stack. */
 const DEEPEST = 200
-/** Longer than any value that people compare. */
+/** Limit on the length of a string or token, well above any realistic value. */
 const LONGEST_TEXT = 1_000_000
 const TOO_LONG = 'a string of more than 1,000,000 characters'
 
-/** There is nothing here: a form that was discarded. */
+/** Marks a form that was discarded with `#_`. */
 const NOTHING = Symbol('nothing')
 
 /** Throws `BadHistory`. */
@@ -52,7 +52,9 @@ export function* readForms(text: string, notation: Notation): Generator<Form> {
   if (list !== null) throw new BadHistory(list.line, `${list.opening} is never closed`)
 }
 
-/** The only value of a text; undefined if it is not one. `allowsRest` ignores whatever follows the value. */
+/**
+ * Parses a text that holds exactly one value, or returns undefined. With `allowsRest`, text after the value is ignored.
+ */
 export function readValue(text: string, notation: Notation, allowsRest = false): Value | undefined {
   const reader = new Reader(text, notation)
   try {
@@ -69,7 +71,7 @@ class Reader {
   private readonly notation: Notation
   private at = 0
   private depth = 0
-  /** The line that was counted to, and where it ends. */
+  /** The last line number computed, and the offset at which that line ends. */
   private counted = 1
   private lineEnd: number
 
@@ -84,7 +86,7 @@ class Reader {
     return this.counted
   }
 
-  /** Whether anything follows. */
+  /** Skips to the next token. Returns false at the end of the text. */
   skipBlanks(): boolean {
     const { blanks } = this.notation
     blanks.lastIndex = this.at
@@ -103,7 +105,7 @@ class Reader {
     return found
   }
 
-  /** The value that begins with the token. */
+  /** Parses the value that starts with `token`. */
   form(token: string): Value | typeof NOTHING {
     if (this.notation.quotes.includes(token)) return this.quoted(token)
     switch (token) {
@@ -122,12 +124,12 @@ class Reader {
       case '}':
         throw this.bad(`${token} has no matching opening bracket`)
     }
-    // A tag says how to build what follows; records of Jepsen are tagged maps.
+    // Ignore the tag and parse the value after it. Jepsen writes its records as tagged maps.
     if (token.startsWith('#')) return this.required(token)
     return this.scalar(token)
   }
 
-  /** The form that has to follow. */
+  /** Parses the form that must follow the token `before`. */
   private required(before: string): Value {
     this.enter()
     while (this.skipBlanks()) {
@@ -187,7 +189,7 @@ class Reader {
     return value
   }
 
-  /** Whole numbers that a `number` would round are kept as they are. */
+  /** Parses a number. Integers outside the safe range become bigints. */
   private number(token: string): Value {
     const digits = token.replace(/[NM]$/, '')
     const value = Number(digits)
@@ -205,7 +207,7 @@ function endOfLine(text: string, from: number): number {
   return end < 0 ? Number.POSITIVE_INFINITY : end
 }
 
-/** An odd number of backslashes stands before it. */
+/** True if the character at `at` is preceded by an odd number of backslashes. */
 function isEscaped(text: string, begin: number, at: number): boolean {
   let first = at
   while (first > begin && text[first - 1] === '\\') first--
@@ -217,7 +219,7 @@ function unescaped(_: string, code: string): string {
   return ESCAPES[code] ?? code
 }
 
-/** Equal sets give equal lists. */
+/** Converts a set to a sorted list, so that equal sets give equal lists. */
 function inAnyOrder(items: readonly Value[]): Value {
   const texts = new Map(items.map((item) => [textOf(item), item]))
   return [...texts].sort(([a], [b]) => a.length - b.length || (a < b ? -1 : 1)).map(([, item]) => item)

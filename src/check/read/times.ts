@@ -1,14 +1,15 @@
-// When something happened, in nanoseconds: counted from the start, as Jepsen does, or a time of day as other logs have it.
+// Parses timestamps into nanoseconds: either relative to the start of the test, as in Jepsen, or wall-clock times, as
+// in other logs.
 
 import type { Value } from '../values.ts'
 
 const STAMP =
   /^(\d{4})-(\d\d)-(\d\d)[T ](\d\d):(\d\d)(?::(\d\d)(?:[.,](\d{1,9})\d*)?)?\s*(?:Z|([+-])(\d\d):?(\d\d))?$/i
 
-/** A `bigint` where there are too many for a number. */
+/** A `bigint` if the value is too large for a number. */
 export type Nanoseconds = number | bigint
 
-/** null for what is no time. */
+/** Parses a number or an ISO 8601 timestamp. Returns null for anything else. */
 export function nanosecondsOf(value: Value): Nanoseconds | null {
   if (typeof value === 'number' || typeof value === 'bigint') return value
   if (typeof value !== 'string') return null
@@ -24,8 +25,8 @@ export function nanosecondsOf(value: Value): Nanoseconds | null {
 }
 
 /**
- * Microseconds as the history counts them. Times of day are counted from its earliest on, which is as much as a number can
- * tell apart.
+ * Returns a function that converts the history's timestamps to microseconds. Wall-clock times are made relative to the
+ * earliest one, so that they fit in a number without losing precision.
  */
 export function microsecondsIn(
   times: Iterable<Nanoseconds | null>,
@@ -48,7 +49,7 @@ function whole(time: Nanoseconds): bigint {
   return typeof time === 'bigint' ? time : BigInt(Math.trunc(time))
 }
 
-/** The year begins in March, so that the leap day is its last. */
+/** Days since 1970-01-01. The calculation starts the year in March, so that the leap day comes last. */
 function daysSince1970(year: number, month: number, day: number): number {
   const years = month > 2 ? year : year - 1
   const leapDays = Math.floor(years / 4) - Math.floor(years / 100) + Math.floor(years / 400)

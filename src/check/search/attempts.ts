@@ -1,26 +1,30 @@
-// Tries to order the same operations again and again, each time with only some of them closed and all others open.
+// Repeatedly searches for a legal order of the same operations, each time treating a subset as completed and the rest
+// as open.
 
 import { type HistoryOperation, opened } from '../history.ts'
 import type { Budget } from '../setting.ts'
 import type { Rules } from './rules.ts'
 import { Trial } from './trial.ts'
 
-/** What one attempt may take, in steps and as a part of the budget, and all attempts together. */
+/**
+ * One attempt is limited both in steps and as a fraction of the budget. All attempts together are limited to a multiple
+ * of the budget.
+ */
 const ONE_ATTEMPT = 100_000
 const ONE_OF_BUDGET = 1 / 20
 const ALL_ATTEMPTS = 2
 
-/** What it takes to make an attempt ready, for each operation, in steps that take as long. */
+/** Setup cost of an attempt, in budget steps per operation. */
 const STEPS_TO_BEGIN = 15
 
 export class Attempts {
-  /** Some attempt was not brought to its end. */
+  /** True if any attempt ran out of budget. */
   hasGivenUp = false
   private readonly operations: readonly HistoryOperation[]
   private readonly rules: Rules
   private readonly budget: Budget
   private readonly whenOpen: ReadonlyMap<HistoryOperation, HistoryOperation>
-  /** Made when it is first of use. */
+  /** Built on first use. */
   private helpersOf: ReturnType<Rules['machine']['helpers']> | null = null
 
   constructor(operations: readonly HistoryOperation[], rules: Rules, budget: Budget) {
@@ -30,7 +34,7 @@ export class Attempts {
     this.whenOpen = new Map(operations.map((operation) => [operation, opened(operation)]))
   }
 
-  /** A legal order, which is empty where the budget did not allow to find one; null if there is none. */
+  /** Returns a legal order, null if there is none, or an empty list if the budget ran out. */
   orderOf(closed: readonly HistoryOperation[]): readonly HistoryOperation[] | null {
     const { total, used } = this.budget
     if (used > total * ALL_ATTEMPTS) return this.giveUp()
@@ -46,7 +50,10 @@ export class Attempts {
     return this.orderOf(closed) === null
   }
 
-  /** Without those open ones that could not help any closed one, if that is quickly found out. */
+  /**
+   * The operations for one attempt: `closed` plus all others as open. Irrelevant open operations are dropped if that is
+   * cheap to determine.
+   */
   private with(closed: readonly HistoryOperation[]): readonly HistoryOperation[] {
     const kept = new Set(closed)
     const isFew = closed.length * FEW < this.operations.length
@@ -66,5 +73,5 @@ export class Attempts {
   }
 }
 
-/** So many times as many operations make it worth while to look up the helpers. */
+/** The helper index is used only if the history is more than this many times larger than the chosen subset. */
 const FEW = 4

@@ -1,9 +1,8 @@
-// The operations that could come next: in two rings, one of those that never change a state and one of the others. What
-// is taken out leaves its neighbours written down, so that it comes back to the same place when everything since has been
-// taken back (Knuth's dancing links).
+// The operations that can be placed next, in two circular linked lists (rings): read-only operations and updates. A
+// removed element keeps its own links, so removals can be undone in reverse order (Knuth's dancing links).
 
 export class Available {
-  /** The end of each ring. */
+  /** The sentinel index of each ring. */
   readonly pure: number
   readonly changing: number
   private readonly isPure: readonly boolean[]
@@ -25,7 +24,10 @@ export class Available {
     return this.isIn[index] === 1
   }
 
-  /** What comes after it in its ring, or came when it was taken. After the end of a ring comes its first. */
+  /**
+   * The next element in the ring, or for a removed element its successor at the time of removal. The sentinel is
+   * followed by the first element.
+   */
   after(index: number): number {
     return this.next[index]!
   }
@@ -34,7 +36,7 @@ export class Available {
     return this.previous[index]!
   }
 
-  /** To the end of its ring. */
+  /** Appends the operation to its ring. */
   add(index: number): void {
     const end = this.isPure[index] ? this.pure : this.changing
     this.previous[index] = this.previous[end]!
@@ -48,7 +50,7 @@ export class Available {
     this.isIn[index] = 0
   }
 
-  /** Where it was when it was taken. */
+  /** Reinserts a removed operation at its previous position. */
   putBack(index: number): void {
     this.next[this.previous[index]!] = index
     this.previous[this.next[index]!] = index

@@ -1,10 +1,12 @@
-// The set of configurations that a search has been in: which operations are placed, and the states they led to. What is
-// kept of each is compared in full, so that two are never taken for one.
+// The set of configurations that a search has visited. A configuration is the set of placed operations plus the
+// resulting states. Entries are compared in full, so hash collisions are harmless.
 
 const FIRST_SLOTS = 1 << 10
 const FIRST_WORDS = 1 << 13
 
-/** Set bits, with the range of words that says everything: those before it are full, those after it empty. */
+/**
+ * A bit set that tracks its significant range: words before `low` are all ones, and words after `high` are all zeros.
+ */
 export class Bits {
   readonly words: Int32Array
   low = 0
@@ -29,7 +31,7 @@ export class Bits {
   }
 }
 
-/** What a hash of a set is made of: one number for each of its members, by exclusive or. */
+/** Hashes one integer. The hash of a set is the XOR of the hashes of its members. */
 export function mix(value: number): number {
   let hash = Math.imul(value + 0x9e3779b9, 0x85ebca6b)
   hash = Math.imul(hash ^ (hash >>> 15), 0xc2b2ae35)
@@ -42,7 +44,7 @@ export class Configurations {
   private used = 0
   private count = 0
 
-  /** True if it was not there. The arrays are copied. `hash` is the same for equal configurations. */
+  /** Adds a copy of the configuration and returns true if it is new. Equal configurations must have equal `hash`. */
   add(hash: number, sets: readonly Bits[], states: Int32Array): boolean {
     const begin = this.used
     this.write(hash, sets, states)
@@ -57,7 +59,7 @@ export class Configurations {
     return true
   }
 
-  /** A record: its hash, its length, for each set the range and the words in it, and the states. */
+  /** Appends a record to the pool: the hash, the record length, the range and words of each set, and the states. */
   private write(hash: number, sets: readonly Bits[], states: Int32Array): void {
     const most = sets.reduce((sum, { words }) => sum + words.length + 2, 2 + states.length)
     while (this.used + most > this.pool.length) this.pool = enlarged(this.pool)
@@ -74,7 +76,7 @@ export class Configurations {
     this.used = at
   }
 
-  /** Where the record stands, or would stand. */
+  /** The hash table slot of the record at pool offset `begin`, or the empty slot where it belongs. */
   private slotOf(begin: number): number {
     const { slots, pool } = this
     const mask = slots.length - 1

@@ -1,18 +1,18 @@
-// Where the order of the changes is known, nothing needs to be searched: the changes are put in that order, every read
-// where it fits first, and one look at the calls and ends tells whether real time agrees.
+// Checks linearizability without a search when the order of updates is known. Each read is placed at the earliest
+// position that fits, and one pass over invocations and completions verifies real-time order.
 
 import { endOf, type HistoryOperation, isOpen, precedes } from '../history.ts'
 import type { Rules } from './rules.ts'
 
 export interface Placement {
-  /** Up to where real time or an answer does not agree with the order of the changes, if that happens. */
+  /** The order. If `isWhole` is false, it stops where real time or a result contradicts the order of updates. */
   readonly order: readonly HistoryOperation[]
   readonly isWhole: boolean
 }
 
 /**
- * All operations of one part, of which there are some, with the changes in this order. What is open and not among the
- * changes is left out.
+ * Places the operations of one part around the given order of updates. `operations` must not be empty. Open operations
+ * that are not in `changes` are omitted.
  */
 export function placedAround(
   changes: readonly HistoryOperation[],
@@ -42,7 +42,7 @@ export function placedAround(
   return { order, isWhole }
 }
 
-/** The state before all changes, and after each of them; null if one of them cannot come where it stands. */
+/** The initial state followed by the state after each update, or null if an update is illegal at its position. */
 function statesAfter(
   changes: readonly HistoryOperation[],
   part: string,
@@ -57,7 +57,10 @@ function statesAfter(
   return states
 }
 
-/** Behind which of the changes the operation fits, not before `floor`. */
+/**
+ * The smallest number of updates, at least `floor`, after which the read-only operation is legal. Null if there is
+ * none.
+ */
 function firstSlot(
   operation: HistoryOperation,
   floor: number,
@@ -74,7 +77,7 @@ function firstSlot(
   return null
 }
 
-/** Calls and ends as they came. */
+/** All invocations and completions, in real-time order. */
 function endsInOrder(operations: readonly HistoryOperation[]) {
   const calls = operations.map((operation) => ({ operation, at: operation.calledAt, isCall: true }))
   const ends = operations

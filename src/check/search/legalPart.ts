@@ -1,9 +1,10 @@
-// How far an order goes that was made for something else: with some operations taken for open, or up to a contradiction.
+// Finds the legal prefix of an order that was built with some operations treated as open, or that ends in a
+// contradiction.
 
 import { endOf, grouped, type HistoryOperation, isOpen, precedes } from '../history.ts'
 import type { Rules } from './rules.ts'
 
-/** The beginning of the order that is legal for what the operations really are, and leaves out nothing that comes before. */
+/** The longest prefix of `order` that is legal for the operations' actual results and skips no required predecessor. */
 export function legalPart(
   order: readonly HistoryOperation[],
   operations: readonly HistoryOperation[],

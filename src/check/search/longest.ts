@@ -1,4 +1,5 @@
-// The longest legal order of operations that have no whole one, and what cannot be placed behind it.
+// For operations without a complete legal order, finds the longest partial order and the operations that cannot follow
+// it.
 
 import { endOf, type HistoryOperation, isOpen } from '../history.ts'
 import type { Longest } from '../verdict.ts'
@@ -7,7 +8,7 @@ import { legalPart } from './legalPart.ts'
 import { Replay } from './replay.ts'
 import type { Rules } from './rules.ts'
 
-/** What an order led to. */
+/** Describes a partial order: the state after each operation, and why each candidate cannot be placed next. */
 export function longestOf(
   order: readonly HistoryOperation[],
   operations: readonly HistoryOperation[],
@@ -25,7 +26,7 @@ export function longestOf(
   }
 }
 
-/** Those with an answer that the order leaves out, the first to end before the others. */
+/** The completed operations that are not in `order`, sorted by completion. */
 export function missingFrom(
   order: readonly HistoryOperation[],
   operations: readonly HistoryOperation[],
@@ -37,8 +38,9 @@ export function missingFrom(
 }
 
 /**
- * An order of as many as possible of those that ended first: the next to end has no place in any order of them. Of those
- * that end with or after the last of `broken` there is none, and mostly the others have one.
+ * Binary-searches for the longest prefix of the operations, in completion order, that has a legal order, and returns
+ * that order. A prefix that includes all of `broken` has none. The next shorter prefix usually has one, so it is tried
+ * first.
  */
 export function orderOfEarly(
   operations: readonly HistoryOperation[],

@@ -1,31 +1,31 @@
-// Who must come before whom, as lists of successors. Only the edges that others do not already imply are kept: with
-// c operations under way at a time, each has at most about c.
+// Precedence constraints between operations, as successor lists. Transitive edges are omitted, so with c concurrent
+// operations each has at most about c successors.
 
 import { endOf, grouped, type HistoryOperation, isBefore, isOpen, precedes } from '../history.ts'
 
 export interface Precedence {
-  /** Only operations of the same session come one before the other. */
+  /** Precedence applies only between operations of the same session. */
   readonly sessionOf: (operation: HistoryOperation) => string
   readonly isBefore: (a: HistoryOperation, b: HistoryOperation) => boolean
   readonly edges: (operations: readonly HistoryOperation[]) => Edges
 }
 
-/** In numbers: what an operation is called is its place in the list. */
+/** The precedence graph. Operations are identified by their index in the list. */
 export interface Edges {
-  /** For each operation those that must wait for it. */
+  /** The direct successors of each operation. */
   readonly after: readonly (readonly number[])[]
-  /** For how many it must wait itself. */
+  /** The number of direct predecessors of each operation. */
   readonly waits: Int32Array
 }
 
-/** What had ended before another was called comes first. */
+/** An operation precedes every operation that is invoked after it completes. */
 export const realTime: Precedence = {
   sessionOf: () => '',
   isBefore: precedes,
   edges: (operations) => intervalEdges(operations, [operations.map((_, index) => index)]),
 }
 
-/** What a process did earlier comes first; between processes there is no order. */
+/** Each process's operations are ordered. Operations of different processes are not. */
 export const programOrder: Precedence = {
   sessionOf: ({ process }) => process,
   isBefore,
@@ -38,7 +38,7 @@ function sessionsOf(operations: readonly HistoryOperation[]): number[][] {
   return sessions.map((session) => session.map((operation) => numbers.get(operation)!))
 }
 
-/** Within each group: to each operation from those before it that no other before it follows. */
+/** Within each group, links every operation from its direct real-time predecessors (the transitive reduction). */
 function intervalEdges(
   operations: readonly HistoryOperation[],
   groups: readonly (readonly number[])[],

@@ -1,4 +1,4 @@
-// An order of operations played through: the state after each, and why another cannot come behind them.
+// Replays an order of operations to get the state after each one, and to explain why another operation cannot follow.
 
 import type { HistoryOperation } from '../history.ts'
 import type { Placed } from '../verdict.ts'
@@ -10,7 +10,7 @@ export class Replay {
   private readonly rules: Rules
   private readonly states = new Map<string, unknown>()
 
-  /** The order must be a legal one. */
+  /** `order` must be legal. */
   constructor(order: readonly HistoryOperation[], rules: Rules) {
     this.rules = rules
     this.placed = order.map((operation) => {
@@ -20,7 +20,7 @@ export class Replay {
     })
   }
 
-  /** Why the operation cannot come next. */
+  /** Explains why the operation cannot be placed next. */
   refusal(operation: HistoryOperation): Said {
     const state = this.stateFor(operation)
     const isRefused = this.rules.machine.stepOf(operation).apply(state) === undefined

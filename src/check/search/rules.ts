@@ -1,4 +1,4 @@
-// What makes an order a legal one; and what is known of each operation under these rules, worked out once.
+// The definition of a legal order (a model plus a precedence relation), with cached facts about each operation.
 
 import type { HistoryOperation } from '../history.ts'
 import type { Machine, Model } from '../models/model.ts'
@@ -8,11 +8,14 @@ import { type Precedence, realTime } from './precedence.ts'
 
 export class Rules {
   readonly model: Model
-  /** What a part holds at first. */
+  /** The initial value of a part. */
   readonly initialOf: (part: string) => Value
   readonly precedence: Precedence
   readonly machine: Machine
-  /** Where operations stand in the order in which they took effect, by id, for those that somebody knows it of. */
+  /**
+   * By operation id, the position in the order in which operations are known to have taken effect. May be partial or
+   * empty.
+   */
   readonly known: ReadonlyMap<number, number>
   private readonly kinds = new Map<HistoryOperation, number>()
   private readonly kindsByText = new Map<string, number>()
@@ -33,7 +36,7 @@ export class Rules {
     return this.machine.holding(this.initialOf(part))
   }
 
-  /** Of one part: see `Machine`. */
+  /** Runs `Machine.seenAtOnce` on the operations of one part, starting from its initial state. */
   seenAtOnce(operations: readonly HistoryOperation[]): readonly HistoryOperation[] | null {
     return this.machine.seenAtOnce(operations, this.stateAtFirst(this.model.partOf(operations[0]!)))
   }
@@ -42,7 +45,10 @@ export class Rules {
     return this.precedence === realTime
   }
 
-  /** The same number for operations that do the same and were told the same. */
+  /**
+   * An equivalence class id, shared by updates with the same function, key, input and output. Each read-only operation
+   * has its own negative id.
+   */
   kindOf(operation: HistoryOperation): number {
     const known = this.kinds.get(operation)
     if (known !== undefined) return known

@@ -1,11 +1,14 @@
-// Looks for a legal order: one operation after the other, each told what it was told, and nobody before those whom it
-// must follow. Wing and Gong's search with Lowe's memory of where it has been. What is open may be placed or left out.
-// A search can be stopped after any number of steps and taken up again.
+// Searches for a legal order: a sequence in which every operation returns its recorded result and follows its
+// predecessors. This is Wing and Gong's search with Lowe's memoization. Open operations (those with unknown outcomes)
+// may be placed or omitted. The search can be paused after any number of steps and resumed.
 //
-// What keeps it short: an operation that never changes anything is placed as soon as it can be, and for good, for from
-// any legal order it could be moved to here. Of several that do the same only the one that holds up most is tried. What is
-// open is placed only for somebody to see it. Of all that could come next, that which lets the operation come that ends
-// first is tried first. And the model may see in advance what could never be placed any more.
+// Optimizations:
+// - A read-only operation is placed as soon as it is legal, without a choice point, since any legal order could be
+// rearranged that way.
+// - Among equivalent operations, only the one that blocks the most successors is tried.
+// - An open operation is placed only if another operation can observe it.
+// - Candidates that enable the earliest-completing operation are tried first.
+// - The model's pruner may detect dead ends early.
 
 import type { Step, Watch } from '../models/model.ts'
 import { Available } from './available.ts'
@@ -14,30 +17,33 @@ import type { Edges } from './precedence.ts'
 import type { Twins } from './twins.ts'
 
 export interface Problem {
-  /** First those that must be placed, then those that may be. */
+  /** The first `mustPlace` steps are required, and the rest are optional. */
   readonly steps: readonly Step[]
   readonly mustPlace: number
-  /** Which of the parts each operation belongs to, and what the parts are at first. */
+  /** The part index of each operation, and the initial state of each part. */
   readonly partOf: Int32Array
   readonly initial: readonly unknown[]
   readonly edges: Edges
   readonly twins: Twins
-  /** Where each operation ends; infinite if it is open. */
+  /** The completion position of each operation, or Infinity if it is open. */
   readonly ends: Float64Array
-  /** For each part; null to try also what cannot lead to a whole order. And where an operation stands in its part. */
+  /**
+   * The pruner for each part, or null to explore dead ends too. `placeInPart` is each operation's index within its
+   * part.
+   */
   readonly watches: readonly (Watch | null)[]
   readonly placeInPart: Int32Array
 }
 
 export type Found = 'order' | 'none' | 'more'
 
-/** One placed operation, and what it takes to go back to before it. */
+/** A placed operation, with the state needed to backtrack over it. */
 interface Frame {
   readonly index: number
   readonly stateBefore: number
-  /** Placed because nothing could be lost by it: there is no other choice to go back to. */
+  /** True if the placement was not a choice, so backtracking continues past it. */
   readonly isForced: boolean
-  /** What was aimed at when it was chosen, what was dead, and whether aiming was over. */
+  /** The search's `goal`, `dead` and `isAiming` at the time of the placement. */
   readonly goal: number
   readonly dead: number
   readonly isAiming: boolean
@@ -47,11 +53,11 @@ export class Search {
   /** Operations tried so far. */
   steps = 0
   private readonly problem: Problem
-  /** The longest order among those that led nowhere. */
+  /** The longest partial order that reached a dead end. */
   private longest: readonly number[] = []
   private longestPlaced = -1
 
-  // Where it stands.
+  // The current configuration.
   private readonly frames: Frame[] = []
   private placed = 0
   private readonly states: Int32Array
@@ -62,17 +68,23 @@ export class Search {
   private readonly values: unknown[] = []
   private readonly numbers = new Map<unknown, number>()
 
-  // What could come next.
+  // Candidates for the next position.
   private readonly available: Available
-  /** Of each kind, how many of those that must be placed are available. */
+  /** The number of available required operations in each equivalence class. */
   private readonly availableOf = new Map<number, number>()
   private readonly waits: Int32Array
-  /** The next to be tried, or the ring whose end is reached. */
+  /** The next candidate to try, or a ring's sentinel once that ring is exhausted. */
   private cursor: number
-  /** Of what must be placed and could come next, the one that ends first. Aiming at it, only what lets it come is tried. */
+  /**
+   * The available required operation that completes first. While `isAiming`, only it and the candidates that enable it
+   * are tried.
+   */
   private goal = -1
   private isAiming = false
-  /** Could come next, and nobody would feel it if another blind one came right behind it. */
+  /**
+   * An available blind write that no operation could observe, or -1. It is placed before any other blind write to its
+   * part.
+   */
   private dead = -1
   private isOver: boolean
 
@@ -94,7 +106,10 @@ export class Search {
     this.isOver = problem.watches.some((watch, part) => watch?.isHopeless(initial[part]))
   }
 
-  /** Goes on for so many steps at most. `order`: there is one. `none`: there is none, whatever the budget. */
+  /**
+   * Continues for at most `budget` steps. Returns 'order' if a legal order was found, 'none' if none exists, or 'more'
+   * if the budget ran out.
+   */
   run(budget: number): Found {
     const until = this.steps + budget
     while (this.placed < this.problem.mustPlace) {
@@ -105,7 +120,7 @@ export class Search {
     return 'order'
   }
 
-  /** The order found, or the longest that was found and led nowhere: by the number of those that must be placed. */
+  /** The complete order if one was found, and otherwise the partial order with the most required operations. */
   best(): readonly number[] {
     return this.placed > this.longestPlaced ? this.frames.map(({ index }) => index) : this.longest
   }
@@ -119,7 +134,10 @@ export class Search {
     else this.retreat()
   }
 
-  /** Everything that changes nothing is placed. Has it been here before? */
+  /**
+   * Starts a choice point once all legal read-only operations are placed. Backtracks if this configuration was already
+   * visited.
+   */
   private choose(): void {
     this.steps++
     if (!this.seen.add(this.hash, [this.must, this.may], this.states)) return this.retreat()
@@ -169,14 +187,20 @@ export class Search {
     this.cursor = available.after(isPure ? available.before(index) : available.pure)
   }
 
-  /** A twin could come next that holds up more. Of those that need not come, any that must will do. */
+  /**
+   * True if an available equivalent operation should be tried instead: one that blocks more successors or, for an
+   * optional operation, any required one.
+   */
   private hasBetter(index: number): boolean {
     const { mustPlace, twins } = this.problem
     if (index >= mustPlace && (this.availableOf.get(twins.kinds[index]!) ?? 0) > 0) return true
     return twins.sooner[index]!.some((twin) => this.available.has(twin))
   }
 
-  /** It would hide an open operation that nobody has seen, or could as well hide the dead one first. */
+  /**
+   * True for a blind write that would overwrite an unobserved open operation, or that should wait until `dead` is
+   * placed.
+   */
   private isHiding(index: number): boolean {
     const { steps, mustPlace, partOf } = this.problem
     if (!steps[index]!.isBlind) return false
@@ -193,7 +217,7 @@ export class Search {
     return !watch?.isVain(placeInPart[index]!, this.values[before], this.values[after])
   }
 
-  /** Somebody who could come right behind it would feel that it came. */
+  /** True if some available operation that depends on the state would be legal directly after this one. */
   private isSeen(index: number, after: number): boolean {
     const { partOf, steps } = this.problem
     const { available } = this
@@ -217,7 +241,7 @@ export class Search {
     return this.states[this.problem.partOf[index]!]!
   }
 
-  /** Number of the state after it; negative if it cannot come here. */
+  /** The id of the state after the operation, or -1 if the operation is illegal in state `before`. */
   private stateAfter(index: number, before: number): number {
     this.steps++
     const state = this.problem.steps[index]!.apply(this.values[before])
@@ -285,7 +309,7 @@ export class Search {
     this.states[part] = state
   }
 
-  /** Back to the latest choice, and on to the one after it. */
+  /** Backtracks to the latest choice point and moves on to its next candidate. */
   private retreat(): void {
     if (this.placed > this.longestPlaced) {
       this.longestPlaced = this.placed

@@ -1,13 +1,16 @@
-// The smallest set of things that still breaks. `isBroken` must be monotone: what breaks goes on breaking when more is
-// added. It may say false where it could not find out; then the set found still breaks, but may not be the smallest.
+// Finds the smallest subset for which `isBroken` holds. `isBroken` must be monotone: a superset of a failing set also
+// fails. It may return false when undecided, in which case the result still fails but may not be the smallest.
 
 export interface Smallest<T> {
   readonly chosen: readonly T[]
-  /** No smaller set breaks, as far as `isBroken` told. */
+  /** True if no smaller set fails, according to `isBroken`. */
   readonly isProven: boolean
 }
 
-/** Looks no further once `mayGoOn` says so; what it has by then breaks. `all` must break. */
+/**
+ * Finds the smallest failing subset of `all`, which must itself fail. Returns the best set so far once `mayGoOn`
+ * returns false.
+ */
 export function smallest<T>(
   all: readonly T[],
   isBroken: (chosen: readonly T[]) => boolean,
@@ -16,7 +19,7 @@ export function smallest<T>(
   return smallerThan(irreducible(all, isBroken), all, isBroken, mayGoOn)
 }
 
-/** Junker's QuickXplain: a set of which nothing can be left out, the earlier in the list the rather in it. */
+/** Junker's QuickXplain: returns a failing subset from which no element can be removed, preferring earlier elements. */
 export function irreducible<T>(all: readonly T[], isBroken: (chosen: readonly T[]) => boolean): readonly T[] {
   const reduce = (kept: readonly T[], rest: readonly T[], hasGrown: boolean): readonly T[] => {
     if (hasGrown && isBroken(kept)) return []
@@ -31,9 +34,9 @@ export function irreducible<T>(all: readonly T[], isBroken: (chosen: readonly T[
 }
 
 /**
- * By implicit hitting sets. When a set does not break, everything that could still be added to it without breaking is
- * added; of what is left over, every set that breaks has at least one. So the smallest set that has one of each such
- * leftover is either broken, and then the smallest of all, or gives another leftover.
+ * Looks for a failing set smaller than `chosen`, using implicit hitting sets. Each set that passes is grown to a
+ * maximal passing set, and every failing set must intersect its complement. The smallest set that intersects all such
+ * complements either fails, and is then the minimum, or yields another complement.
  */
 export function smallerThan<T>(
   chosen: readonly T[],
@@ -71,7 +74,7 @@ function leftoverOf<T>(
   return leave(all.filter((each) => !base.includes(each)))
 }
 
-/** At most `most` members, at least one of each set; null if there is none so small. */
+/** The smallest set of at most `most` members that intersects every one of `sets`, or null if there is none. */
 function smallestHitting<T>(
   sets: readonly (readonly T[])[],
   most: number,

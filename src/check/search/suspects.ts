@@ -1,11 +1,11 @@
-// Where to look first for a few operations that do not go together: around the one that an order could not place.
+// Heuristic search for a small violating set near the operation that could not be placed.
 
 import { endOf, type HistoryOperation } from '../history.ts'
 import { isList, textOf, type Value } from '../values.ts'
 
 /**
- * A set that breaks, small if there is a small one here: it is looked for among those that have to do with a value of the
- * stuck operation, and among those that came just before it, twice as many each time. null if so many do not break.
+ * Looks for a small violating set among the operations that share a value with `stuck` or came just before it, doubling
+ * the number of each up to `most`. Returns null if none of these sets is a violation.
  */
 export function suspectsAround(
   stuck: HistoryOperation,
@@ -25,7 +25,10 @@ export function suspectsAround(
   return null
 }
 
-/** Lists are long, and each is like the next: they tell nothing. */
+/**
+ * The non-list values that the operation read or wrote. Lists are long and similar to each other, so they do not help
+ * to find related operations.
+ */
 function valuesOf({ f, input, output }: HistoryOperation): readonly string[] {
   const values: readonly Value[] = f === 'cas' && isList(input) ? input : f === 'read' ? [output] : [input]
   return values.filter((value) => !isList(value)).map(textOf)

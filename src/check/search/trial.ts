@@ -1,4 +1,5 @@
-// One attempt to put operations in a legal order: by the order that is known or forced if there is one, else by search.
+// One attempt to find a legal order. It uses the known or forced order of updates if there is one, and searches
+// otherwise.
 
 import { endOf, grouped, type HistoryOperation, isOpen } from '../history.ts'
 import { placedAround } from './knownOrder.ts'
@@ -24,7 +25,7 @@ export class Trial {
     this.hasGuessed = !rules.isInTime
   }
 
-  /** Goes on for so many steps at most. */
+  /** Continues for at most `budget` search steps. */
   run(budget: number): Found {
     if (!this.hasGuessed) this.guess()
     if (this.found === 'more' && this.seenAtOnce() !== null) this.found = 'none'
@@ -34,7 +35,7 @@ export class Trial {
     return this.found
   }
 
-  /** A few operations that do not go together, if that shows without a search. */
+  /** A few conflicting operations that can be found without a search, or null. The result is cached. */
   seenAtOnce(): readonly HistoryOperation[] | null {
     const { operations, rules } = this
     if (this.seen === undefined)
@@ -42,12 +43,15 @@ export class Trial {
     return this.seen
   }
 
-  /** The order found, or the longest that was found and led nowhere. What is open is in it only if it is needed. */
+  /**
+   * The complete order if one was found, and otherwise the longest partial order. Open operations are included only if
+   * needed.
+   */
   best(): readonly HistoryOperation[] {
     return this.order
   }
 
-  /** Looks for the longest legal order of what has none. True if every order was tried. */
+  /** Searches for the longest partial order when no complete one exists. Returns true if the search was exhaustive. */
   lengthen(budget: number): boolean {
     return this.goOn(searchFor(this.operations, this.rules, false), budget) === 'none'
   }
@@ -82,14 +86,16 @@ export class Trial {
   }
 }
 
-/** Without what could only come when everything closed is over. */
+/**
+ * Under real-time order, drops the operations invoked after the last completion, since they cannot affect any result.
+ */
 function inTime(operations: readonly HistoryOperation[], { isInTime }: Rules): readonly HistoryOperation[] {
   if (!isInTime) return operations
   const lastEnd = operations.reduce((last, { endedAt }) => Math.max(last, endedAt ?? last), -1)
   return operations.filter(({ calledAt }) => calledAt < lastEnd)
 }
 
-/** Those that must be placed first, then the open ones; each in the order of their calls. */
+/** Sorts completed operations before open ones, each in invocation order. */
 function inSearchOrder(operations: readonly HistoryOperation[]): HistoryOperation[] {
   return [...operations].sort((a, b) => Number(isOpen(a)) - Number(isOpen(b)) || a.calledAt - b.calledAt)
 }
@@ -98,7 +104,9 @@ function closedOf(operations: readonly HistoryOperation[]): number {
   return operations.reduce((sum, operation) => sum + Number(!isOpen(operation)), 0)
 }
 
-/** One that sees in advance what cannot be placed any more finds out sooner whether there is an order, but tries fewer. */
+/**
+ * Creates a search. With `seesAhead`, it prunes dead ends: it decides faster, but may miss the longest partial order.
+ */
 function searchFor(operations: readonly HistoryOperation[], rules: Rules, seesAhead: boolean): Search {
   const { model, machine, precedence } = rules
   const parts = [...new Set(operations.map(model.partOf))]

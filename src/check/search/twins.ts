@@ -1,19 +1,20 @@
-// Operations that do the same and were told the same. If two of them could come next, and one holds up at least as many as
-// the other, only that one need be tried: in any legal order the two could change places.
+// Symmetry reduction. Twins are operations with the same input and result. If two twins can be placed next and one
+// blocks at least as many successors as the other, only that one needs to be tried, because the two can be swapped in
+// any legal order.
 
 import { endOf, type HistoryOperation, isOpen } from '../history.ts'
 
 export interface Twins {
-  /** Twins have the same number. */
+  /** The equivalence class of each operation. Twins have the same value. */
   readonly kinds: Int32Array
   /**
-   * For a closed operation its twins that end sooner and overlap it, if what ends sooner holds up more. For an open one
-   * the open twin called before it.
+   * The twins to prefer over each operation. For a completed operation, these are the overlapping twins that complete
+   * earlier (under real-time order only). For an open operation, it is the previously invoked open twin.
    */
   readonly sooner: readonly (readonly number[])[]
 }
 
-/** The operations must be in the order of their calls, the open ones after the closed ones. */
+/** `operations` must list completed operations before open ones, each in invocation order. */
 export function twinsAmong(
   operations: readonly HistoryOperation[],
   kinds: Int32Array,

@@ -1,28 +1,31 @@
-// Is a history of transactions serializable, and if not, what is it called? The phenomena of Adya 1999, in the order in
-// which isolation levels rule them out; of several the first is named, for whoever has it cannot have less.
+// Checks whether a transaction history is serializable and names the anomaly if not. The phenomena of Adya 1999 are
+// tested in the order in which isolation levels forbid them, and the first (most severe) one found is reported.
 
 import { pathBetween, shortestCycle, tangled } from '../cycle.ts'
 import { type Dependency, dependencies } from './dependencies.ts'
 import { lastWrite, type Read, type TransactionHistory } from './history.ts'
 
 /**
- * G0: writes of transactions interleave. G1a: it read what was taken back. G1b: it read what was never meant to be seen.
- * G1c: each knew of the other. G-single, read skew: it saw a part of another transaction and not the rest. G2, write skew:
- * each decided on what the other was about to change.
+ * G0: the writes of transactions interleave.
+ * G1a: a read of an aborted write.
+ * G1b: a read of an intermediate write.
+ * G1c: circular information flow.
+ * G-single (read skew): a transaction saw only part of another.
+ * G2 (write skew): each transaction read data that another then overwrote.
  */
 export type AnomalyName = 'G0' | 'G1a' | 'G1b' | 'G1c' | 'G-single' | 'G2'
 
 export interface Anomaly {
   readonly name: AnomalyName
-  /** The circle that shows it, each depending on the one before; empty for G1a and G1b. */
+  /** The dependency cycle that proves the anomaly. Empty for G1a and G1b. */
   readonly cycle: readonly Dependency[]
-  /** The read that shows it, for G1a and G1b. */
+  /** The offending read for G1a and G1b, and null otherwise. */
   readonly read: { readonly reader: number; readonly read: Read } | null
 }
 
 /**
- * What keeps a history from being conflict serializable, with the order of versions as it was; null if nothing does. Linear
- * where the history is serializable.
+ * Returns the anomaly that prevents conflict serializability under the recorded version order, or null if there is
+ * none. Takes linear time on a serializable history.
  */
 export function anomalyIn(history: TransactionHistory): Anomaly | null {
   const edges = dependencies(history)
@@ -45,7 +48,9 @@ function circle(name: AnomalyName, cycle: readonly Dependency[] | null): Anomaly
   return cycle === null ? null : { name, cycle, read: null }
 }
 
-/** Nobody is blamed for having read what it wrote itself. */
+/**
+ * Finds a read by a committed transaction for which `isBad` holds. Reads of the transaction's own writes are ignored.
+ */
 function badRead(
   name: AnomalyName,
   { transactions }: TransactionHistory,
@@ -58,7 +63,7 @@ function badRead(
   return null
 }
 
-/** A circle with exactly one anti-dependency, the shortest there is: all else on it was written or read. */
+/** The shortest cycle with exactly one anti-dependency (`rw`) edge, or null if there is none. */
 function withOneMissed(size: number, edges: readonly Dependency[]): readonly Dependency[] | null {
   const tangle = tangled(size, edges)
   const out: Dependency[][] = Array.from({ length: size }, () => [])

@@ -1,5 +1,4 @@
-// Who directly depends on whom among committed transactions: the edges of the direct serialization graph. Adya 1999,
-// section 4.4.
+// The edges of the direct serialization graph of committed transactions (Adya 1999, section 4.4).
 
 import type { Edge } from '../cycle.ts'
 import type { TransactionHistory } from './history.ts'

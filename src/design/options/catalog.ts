@@ -38,7 +38,7 @@ export function optionsOfKind(kind: Kind): readonly OptionSpec[] {
   return COMPONENT_OPTIONS.filter(({ kinds }) => kinds.includes(kind))
 }
 
-/** The options of a kind, without those of the replication modes that are not chosen. */
+/** The options that apply to a component, excluding those of other replication modes. */
 export function componentOptions({
   kind,
   options,
@@ -50,7 +50,10 @@ export function connectionOptions(caller: Kind): readonly OptionSpec[] {
   return isQueueKind(caller) ? CONSUMER_OPTIONS : CALL_OPTIONS
 }
 
-/** The mode that an option such as `2 replicas` or `W=2` implies where none is named. */
+/**
+ * The replication mode implied by an option such as `2 replicas` or `W=2`, for use when no mode is named. Null if there
+ * is none.
+ */
 export function impliedMode(options: Options): ReplicationMode | null {
   const specs = DATABASE_OPTIONS.filter(({ key, modes }) => modes !== undefined && key in options)
   const modes: readonly ReplicationMode[] = [...PRIMARY_MODES, 'quorum']

@@ -8,7 +8,7 @@ import type { NumberType, OptionSpec } from './spec.ts'
 export interface Match {
   readonly spec: OptionSpec
   readonly value: OptionValue
-  /** The value is not the one in the text, or the text named only the feature. */
+  /** Set if the value is an estimate or a default, not a value stated in the text. */
   readonly isAssumed?: true
 }
 
@@ -17,7 +17,7 @@ interface Form {
   readonly words: readonly string[]
   readonly exact: string
   readonly loose: string
-  /** Null if the quantity has the wrong unit. */
+  /** Builds the match for the given quantity. Returns null if the quantity has the wrong unit. */
   readonly read: (quantity: Quantity | undefined) => Match | null
 }
 
@@ -39,7 +39,10 @@ function defineForm(spelling: string, read: Form['read']): Form {
   return { spelling, words, exact: words.join(' '), loose: looseKey(words), read }
 }
 
-/** A number without a unit is a count, a share, or, after a keyword, a rate per second. */
+/**
+ * Returns the quantity's value for this option, or null if the unit does not fit. A unitless number is accepted as a
+ * count, or, next to a keyword, as a share or a rate per second.
+ */
 function valueFor({ type }: OptionSpec, spelling: string, { type: unit, value }: Quantity): number | null {
   if (unit !== 'number') return unit === type ? value : null
   if (type === 'count') return value
@@ -74,7 +77,10 @@ function formsOf(spec: OptionSpec): readonly Form[] {
   return forms
 }
 
-/** The exact wording wins over one with reordered or left-out words: "breaker at 1" is not "breaker of 1". */
+/**
+ * Matches the tokens as one phrase. Exact wording takes priority over a match that ignores word order and filler words,
+ * so that "breaker at 1" and "breaker of 1" stay distinct.
+ */
 function matchPhrase(tokens: readonly Token[], forms: readonly Form[]): Match | null {
   const quantities = tokens.filter((token) => typeof token !== 'string')
   if (quantities.length > 1) return null
@@ -94,7 +100,10 @@ function matchPhrase(tokens: readonly Token[], forms: readonly Form[]): Match | 
   return null
 }
 
-/** The fewest phrases that cover the tokens: "primary + 2 replicas", "N=3 R=2 W=2", "3 retries with backoff". */
+/**
+ * Splits the tokens into the fewest matching phrases, or returns null. Examples: "primary + 2 replicas", "N=3 R=2 W=2",
+ * "3 retries with backoff".
+ */
 function matchSequence(tokens: readonly Token[], forms: readonly Form[]): Match[] | null {
   const best: (Match[] | null)[] = [[]]
   for (let end = 1; end <= tokens.length; end++) {
@@ -110,12 +119,15 @@ function matchSequence(tokens: readonly Token[], forms: readonly Form[]): Match[
   return best[tokens.length]?.length ? best[tokens.length]! : null
 }
 
-/** Beside other words, a bare time or number more likely belongs to them: "retry 100ms" is no service time. */
+/**
+ * True if the phrase is a single quantity other than a rate. Such a quantity probably belongs to the neighboring words:
+ * the time in "retry 100ms" is not a service time.
+ */
 function isLoneQuantity([first, ...rest]: readonly Token[]): boolean {
   return rest.length === 0 && typeof first !== 'string' && first!.type !== 'rate'
 }
 
-/** Null if the text is no option of these, nor several in a row. */
+/** Parses the text as one option or a sequence of options from `specs`. Returns null if it does not match. */
 export function matchOptions(text: string, specs: readonly OptionSpec[]): Match[] | null {
   const tokens = tokenize(text)
   if (tokens.length === 0 || tokens.length > MAX_TOKENS) return null
@@ -157,7 +169,7 @@ export function suggestOption(text: string, specs: readonly OptionSpec[]): strin
   return key !== undefined && isClose(typed, key) ? candidates.find((one) => one.key === key)!.text : null
 }
 
-/** They share most of their letters. */
+/** True if the two strings share at least 75% of their characters, in any order. */
 function isClose(a: string, b: string): boolean {
   const left = [...b]
   const shared = [...a].filter(
@@ -166,14 +178,14 @@ function isClose(a: string, b: string): boolean {
   return shared >= 0.75 * Math.max(a.length, b.length)
 }
 
-/** The value alone: "500ms", "Round robin", "unlimited". */
+/** Formats a value without its option name: "500ms", "Round robin", "unlimited". */
 export function formatValue(spec: Pick<OptionSpec, 'type' | 'choices' | 'zero'>, value: OptionValue): string {
   if (typeof value !== 'number')
     return spec.choices.find((choice) => choice.value === value)?.title ?? String(value)
   return value === 0 && spec.zero ? spec.zero[0] : formatQuantity(spec.type as NumberType, value)
 }
 
-/** The standard spelling, which `matchOptions` reads as the same value. */
+/** Formats an option in its standard spelling, which `matchOptions` parses back to the same value. */
 export function formatOption(spec: OptionSpec, value: OptionValue): string {
   const choice = spec.choices.find((each) => each.value === value)
   if (choice !== undefined) return choice.spellings[0]!

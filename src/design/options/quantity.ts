@@ -5,7 +5,7 @@ import { S } from '../../kit/util/time.ts'
 import type { NumberType } from './spec.ts'
 
 export interface Quantity {
-  /** A plain number can be a count or a share. A size in bytes fits no option. */
+  /** A plain 'number' can be a count or a share. No option accepts 'bytes'. */
   readonly type: 'number' | 'time' | 'rate' | 'share' | 'bytes'
   readonly value: number
 }
@@ -78,7 +78,7 @@ function stem(word: string): string {
 
 export function tokenize(text: string): Token[] {
   const spaced = text
-    // A minus sign must not be skipped as a hyphen is.
+    // Spell out a minus sign, which would otherwise be skipped like a hyphen.
     .replace(/(^|[\s=:])-(?=\d)/g, '$1minus ')
     .replace(/(\p{Ll}{2})(\p{Lu}\p{Ll}|TTL)/gu, '$1 $2')
     .replace(/\b([nrwx]|rf)(?=\d)/gi, '$1 ')
@@ -111,19 +111,22 @@ export function tokenize(text: string): Token[] {
   return tokens
 }
 
-/** "500 rps", without a word that says what it is a rate of. */
+/** True if the text is only a rate with no keyword, such as "500 rps". */
 export function isBareRate(text: string): boolean {
   const [first, ...rest] = tokenize(text)
   return rest.length === 0 && typeof first === 'object' && first.type === 'rate'
 }
 
-/** "two replicas". Not part of `tokenize`, because "two choices" has no number. */
+/**
+ * Converts number words to quantities, as in "two replicas". This is separate from `tokenize` because the "two" in "two
+ * choices" must stay a word.
+ */
 export function withSpelledNumbers(tokens: readonly Token[]): Token[] {
   const isNumber = (token: Token): token is string => typeof token === 'string' && SPELLED_NUMBER.test(token)
   return tokens.map((token) => (isNumber(token) ? { type: 'number', value: parseSmallNumber(token) } : token))
 }
 
-/** Text that `tokenize` reads as exactly this value. */
+/** Formats a quantity so that `tokenize` parses it back to exactly this value. */
 export function formatQuantity(type: NumberType, value: number): string {
   if (type === 'count') return String(value)
   if (type === 'share') return `${decimal(exact(value * 100))}%`

@@ -109,7 +109,7 @@ export const SERVER_OPTIONS = forKinds(SERVING, [
     'Requests that one server processes at once',
     {
       ...FROM_ONE,
-      // Somebody else scales it.
+      // A third-party service is scaled by its provider, so assume ample workers.
       bare: ['external|third party|3rd party', 1_000],
       kinds: WORKING,
       basicFor: ['service'],

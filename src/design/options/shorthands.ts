@@ -1,4 +1,4 @@
-// Phrases in brackets that are no option of their own: they set the server count, or several options, or nothing.
+// Bracket phrases that do not map to a single option: they set the server count, set several options, or are ignored.
 
 import type { Kind } from '../kinds.ts'
 import { DATABASE_OPTIONS } from './data.ts'
@@ -61,11 +61,14 @@ export const SHORTHANDS: readonly OptionSpec[] = [
 interface Unmodeled {
   readonly pattern: RegExp
   readonly kinds: readonly Kind[]
-  /** Why it is ignored; null if it only names what the component does anyway. */
+  /** Why the phrase is ignored; null if it only describes the component's default behavior. */
   readonly reason: string | null
 }
 
-/** Real properties that the model has no use for. They are accepted and reported, so that the rest of the text runs. */
+/**
+ * Real-world properties that the simulator does not model. They are accepted with a warning, so that the rest of the
+ * design still runs.
+ */
 export const UNMODELED: readonly Unmodeled[] = [
   { pattern: /^zipf(?:ian)?$/i, kinds: ['users'], reason: null },
   {

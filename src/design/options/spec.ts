@@ -21,23 +21,23 @@ export interface OptionSpec {
   readonly help: string
   readonly type: OptionType
   readonly kinds: readonly Kind[]
-  /** For numbers and regions. */
+  /** Accepted spellings. Used only by number and region options. */
   readonly spellings: readonly string[]
-  /** For choices, and for switches: on, then off. */
+  /** The values of a choice option. A switch has two: on, then off. */
   readonly choices: readonly Choice[]
   readonly min: number
   readonly max: number
-  /** The kinds for which it is one of the few options that a panel shows first. */
+  /** The component kinds whose panel lists this option among the basic options, which are shown first. */
   readonly basicFor?: readonly Kind[]
-  /** The replication modes that have it. */
+  /** The replication modes that support this option. */
   readonly modes?: readonly ReplicationMode[]
-  /** What 0 means, where it turns the feature off: its title, and its spellings. */
+  /** The title and spellings of the value 0, for options where 0 turns the feature off. */
   readonly zero?: readonly [title: 'none' | 'unlimited', spellings: string]
   /** Spellings without a number, and the value that they assume. */
   readonly bare?: readonly [spellings: string, value: number]
   /** Spellings of the complement or of a shifted count, such as "90% reads" for 10% writes. */
   readonly derived?: readonly [spellings: string, convert: (value: number) => number, reported?: 'assumed']
-  /** A slice divides it, so `max` applies after slicing. */
+  /** The value is divided by the design's slice factor, so `max` applies after slicing. */
   readonly isSliced?: true
 }
 
@@ -74,7 +74,7 @@ export function choiceOption(
   return { key, title, help: '', type: 'choice', spellings: [], choices: all, ...BOUNDS, ...extras }
 }
 
-/** `off` defaults to "no" before the standard spelling. */
+/** Declares an on/off option. The `off` spelling defaults to "no" followed by the standard `on` spelling. */
 export function switchOption(
   key: string,
   title: string,
@@ -93,7 +93,7 @@ export function forKinds(kinds: readonly Kind[], options: readonly Declared[]): 
   return options.map((option) => ({ kinds, ...option }))
 }
 
-/** What is wrong with a value for this option; null if it is valid. */
+/** Validates a value for an option. Returns the kind of error, or null if the value is valid. */
 export function checkValue(spec: OptionSpec, value: OptionValue): 'type' | 'range' | null {
   if (spec.type === 'region') return typeof value === 'string' ? null : 'type'
   if (spec.choices.length > 0) return spec.choices.some((choice) => choice.value === value) ? null : 'type'

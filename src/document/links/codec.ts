@@ -1,7 +1,7 @@
-// Bytes to link characters and back, with the platform's own compression where it has one. Every
-// decoder answers null on bad input.
+// Encodes bytes for links and decodes them, using the platform's compression if available. Every decoder returns null
+// on bad input.
 
-/** A link may unfold to this much and no more. */
+/** Maximum decompressed size of a link. */
 const MAX_BYTES = 2_000_000
 
 export function textToBytes(text: string): Uint8Array {
@@ -32,14 +32,14 @@ export function fromBase64Url(text: string): Uint8Array | null {
   }
 }
 
-/** Deflated. */
+/** Compresses with raw deflate. */
 export async function pack(bytes: Uint8Array): Promise<Uint8Array> {
   const stream = ifKnown(() => new CompressionStream('deflate-raw'))
   if (stream === null) return (await import('./deflate.ts')).deflate(bytes)
   return (await through(stream, bytes, Infinity))!
 }
 
-/** Inflated; null if the bytes are not deflated ones, or unfold to too many. */
+/** Decompresses raw deflate. Returns null if the data is invalid or expands beyond MAX_BYTES. */
 export async function unpack(bytes: Uint8Array): Promise<Uint8Array | null> {
   const stream = ifKnown(() => new DecompressionStream('deflate-raw'))
   const other = stream === null ? await import('./deflate.ts') : null
@@ -50,7 +50,7 @@ export async function unpack(bytes: Uint8Array): Promise<Uint8Array | null> {
   }
 }
 
-/** Some browsers know the class, but not the format. */
+/** Returns null if the stream cannot be created. Some browsers have the class but do not support 'deflate-raw'. */
 function ifKnown(make: () => GenericTransformStream): GenericTransformStream | null {
   try {
     return make()
@@ -59,7 +59,7 @@ function ifKnown(make: () => GenericTransformStream): GenericTransformStream | n
   }
 }
 
-/** Null if more comes out than there may be. */
+/** Pipes the bytes through the stream. Returns null if the output exceeds `mostBytes`. */
 async function through(
   stream: GenericTransformStream,
   bytes: Uint8Array,
@@ -67,7 +67,7 @@ async function through(
 ): Promise<Uint8Array | null> {
   const writer = (stream.writable as WritableStream<Uint8Array>).getWriter()
   const feeding = Promise.all([writer.write(bytes), writer.close()])
-  // A failure shows on the reading side too; without this the same one would be reported as unhandled.
+  // The reader gets the same error. Ignore it here to avoid an unhandled rejection.
   feeding.catch(() => undefined)
   return collected((stream.readable as ReadableStream<Uint8Array>).getReader(), mostBytes)
 }

@@ -1,5 +1,5 @@
-// The runs that travel with the one a link opens: what it came from, by name, and what it is compared with. Each is
-// written as its difference from the run on show, so a branch of a stock run costs a few characters.
+// Packs the other branches of a session, and the run being compared, into a link. Each branch is stored as a diff
+// against the displayed run, so a branch of an unmodified scenario takes only a few characters.
 
 import type { Intervention } from '../../engine/intervention.ts'
 import type { Json } from '../../engine/json.ts'
@@ -10,34 +10,34 @@ import { type RunDocument, readDocument } from '../document.ts'
 import { LONGEST_US } from '../schema.ts'
 import { packInterventions, unpackInterventions } from './pack.ts'
 
-/** Of a branch; most are named after what was done first on it. */
+/** Maximum length of a branch name. Most branches are named after their first intervention. */
 const LONGEST_NAME = 200
-/** A session keeps no more branches than this, and a link brings no more. */
+/** Maximum number of branches in a session or a link. */
 export const MAX_BRANCHES = 50
 
 export interface Relative {
   readonly name: string
-  /** Its parent's place in the list; null for the main line. */
+  /** Index of the parent branch, or null for the main branch. */
   readonly parent: number | null
-  /** The moment at which it was made. */
+  /** The simulated time at which the branch was created. */
   readonly madeUs: number
   readonly document: RunDocument
 }
 
-/** What a run is compared with: another one by its place in the list, or itself with something else at the start. */
+/** The run to compare with: either the index of a branch, or the same run with different initial settings and rules. */
 export type Beside =
   | number
   | { readonly name: string; readonly settings: Settings; readonly broken: readonly string[] | null }
 
 export interface Family {
-  /** Parents stand before their children, the main line first. */
+  /** The main branch comes first, and parents come before their children. */
   readonly branches: readonly Relative[]
-  /** The place of the one on show. */
+  /** Index of the displayed branch. */
   readonly shown: number
   readonly beside: Beside | null
 }
 
-/** Fields by number, because names would be the longest part of a link. */
+/** Packs the branches as positional arrays, because field names would be the largest part of a link. */
 export function packFamily({ branches, shown, beside }: Family, own: RunDocument): Json {
   const list = branches.map(({ name, parent, madeUs, document }) => [
     name.slice(0, LONGEST_NAME),
@@ -49,7 +49,7 @@ export function packFamily({ branches, shown, beside }: Family, own: RunDocument
   return [list, shown, typeof beside === 'number' ? beside : [beside.name, beside.settings, beside.broken]]
 }
 
-/** The family that was packed beside `own`; null if any of it cannot be used. */
+/** Unpacks the branches stored relative to the run `own`. Returns null if any part is invalid. */
 export function unpackFamily(packed: unknown, own: RunDocument, sims: readonly Sim[]): Family | null {
   if (!Array.isArray(packed) || !Array.isArray(packed[0]) || packed[0].length > MAX_BRANCHES) return null
   const branches = packed[0].map((entry, place) => unpackRelative(entry, place, own, sims))
@@ -80,7 +80,7 @@ function isWhole(value: unknown, most: number): value is number {
   return typeof value === 'number' && Number.isInteger(value) && value >= 0 && value <= most
 }
 
-/** What is compared with a place of its own settings is judged like any start. */
+/** Unpacks a comparison that has its own settings and rules, and validates them as for any document. */
 function unpackBeside(value: unknown, own: RunDocument, sims: readonly Sim[]): Beside | null {
   if (!Array.isArray(value)) return null
   const [name, settings, broken] = value as unknown[]
@@ -94,7 +94,10 @@ function unpackBeside(value: unknown, own: RunDocument, sims: readonly Sim[]): B
   }
 }
 
-/** How many of the interventions both begin with, the others in full, and what else is not the same. */
+/**
+ * Encodes `document` as a diff against `own`: the number of leading interventions that they share (-1 for all), the
+ * remaining interventions, and any other fields that differ.
+ */
 function packDifference(document: RunDocument, own: RunDocument): Json[] {
   const shared = document.added.findIndex((one, i) => !isSameJson(one, own.added[i]))
   const count = shared < 0 ? document.added.length : shared

@@ -1,9 +1,9 @@
-// What a file says, however it was saved. Windows writes a mark at the beginning, or two bytes for every letter, or the
-// letters of its own table.
+// Decodes a text file of unknown encoding. Files from Windows may have a byte order mark, or use UTF-16 or
+// Windows-1252.
 
 export interface FileText {
   readonly text: string
-  /** Nothing in the file says which letters it has: these were taken. null if there is no doubt. */
+  /** The encoding that was assumed if the file is neither UTF-8 nor UTF-16. Otherwise null. */
   readonly guessed: string | null
 }
 
@@ -19,7 +19,7 @@ export function fileText(bytes: Uint8Array): FileText {
   }
 }
 
-/** Two bytes for every letter: by their mark, or because every other byte of the first letters is zero. */
+/** Detects UTF-16 from the byte order mark, or from alternating zero bytes at the start. Returns null otherwise. */
 function wideEncoding([first, second, third, fourth]: Uint8Array): string | null {
   if (first === 0xff && second === 0xfe) return 'utf-16le'
   if (first === 0xfe && second === 0xff) return 'utf-16be'

@@ -1,6 +1,6 @@
-// Links that restore a run: `#/raft/two-leaders?seed=7&dice=2&t=3400ms`. What a person changed by a setting or a rule is
-// readable; interventions by hand and other branches travel in `x`, packed and compressed. Works in browsers and in
-// Node; never throws. Links of every earlier version are read: tests/lab/testdata holds some.
+// Reads and writes links that restore a run, such as `#/raft/two-leaders?seed=7&dice=2&t=3400ms`. Changed settings and
+// rules are human-readable. User interventions and other branches are packed and compressed in `x`. Works in browsers
+// and in Node, and never throws. Links from every earlier version remain readable, and the test data has samples.
 
 import { type DiceVersion, LATEST_DICE } from '../../engine/dice.ts'
 import type { Sim } from '../../kit/system/sim.ts'
@@ -30,28 +30,32 @@ import { ownPartOf, payloadOf, readPayload, writePayload } from './payload.ts'
 import { readSavedRun } from './savedRun.ts'
 
 /**
- * What may stand in a link. Version 1 had no `see`, no `w`, and in `x` no branches; until version 3 there were only the
- * first dice, and `dice` was not named. `line` came with version 4; stories, handouts, long lines and cuts by their sides in
- * `x` with version 5; `grammar` with version 6. A link with nothing but a scenario and its start does without `v`.
+ * The query parameters of a link. By link version:
+ * 2 added `see`, `w`, and branches in `x`.
+ * 3 added `dice`; earlier links use random stream version 1.
+ * 4 added `line`.
+ * 5 added stories, handouts, long lines and the two-sided form of cuts, all in `x`.
+ * 6 added `grammar`.
+ * `v` is omitted if a link uses none of `see`, `w`, branches or the features of version 4 and later.
  */
 const KEYS = ['line', 'grammar', 'seed', 'dice', 'set', 'off', 'on', 't', 'e', 'see', 'f', 'w', 'x', 'v']
 const VERSION = 6
 
-/** What was read, with the runs that came with it; without them it stands alone. */
+/** The result of reading a link. `family` holds the other branches, if the link has any. */
 export interface LinkReading extends Reading {
   readonly family?: Family
-  /** It is opened to practise this task. */
+  /** The practice task for which the run is opened, if any. */
   readonly task?: string
 }
 
-/** What a link carries beside the run. */
+/** Optional data that a link carries in addition to the run. */
 export interface Company {
   readonly family?: Family | null
-  /** What the page shows, as `see.ts` reads it. */
+  /** UI state, such as "tab:feed", written as `see` parameters. */
   readonly see?: readonly string[]
 }
 
-/** The fragment of a link, `#` included. */
+/** Returns the URL fragment for a run, including the `#`. */
 export async function writeLink(
   document: RunDocument,
   sims: readonly Sim[],
@@ -84,7 +88,7 @@ export async function writeLink(
   return `#/${scenario.id}?${text}`
 }
 
-/** The earliest that knows all of it. */
+/** The lowest link version that can represent the run and its branches. */
 function earliestVersion(document: RunDocument, family: Family | null): number {
   const runs = [document, ...(family?.branches.map((branch) => branch.document) ?? [])]
   if (runs.some(({ grammar }) => grammar !== undefined)) return 6
@@ -92,7 +96,7 @@ function earliestVersion(document: RunDocument, family: Family | null): number {
   return document.line === undefined ? 3 : 4
 }
 
-/** Reads a link, a scenario id, or the text of a saved run. Whatever it is given, the answer can be run. */
+/** Reads a link, a scenario id or the text of a saved run. The result is runnable for any input. */
 export async function readRun(text: string, sims: readonly Sim[]): Promise<LinkReading> {
   const written = asWritten(text)
   if (written.startsWith('{')) return readSavedRun(written, sims)
@@ -101,15 +105,18 @@ export async function readRun(text: string, sims: readonly Sim[]): Promise<LinkR
   return readFragment(written.slice(hash + 1), isName, sims)
 }
 
-/** The text of a saved run. */
+/** Serializes a run for saving to a file. */
 export function writeFile(document: RunDocument): string {
   return `${JSON.stringify(document, null, 2)}\n`
 }
 
-/** What a scenario could be called, typing errors and all; anything else is text of another kind. */
+/** Matches text that could be a scenario id, even a mistyped one. */
 const ADDRESS = /^[\w/.:~-]+$/
 
-/** A bare name uses the latest dice and grammar. A link that names neither is older than both. */
+/**
+ * Parses a link fragment. A bare scenario name uses the latest random stream version and grammar. A link that specifies
+ * neither predates both, so it uses version 1.
+ */
 async function readFragment(fragment: string, isName: boolean, sims: readonly Sim[]): Promise<LinkReading> {
   const [path = '', ...rest] = fragment.split('?')
   const id = unescaped(path).replace(/^\/+|\/+$/g, '')
@@ -153,7 +160,7 @@ async function readFragment(fragment: string, isName: boolean, sims: readonly Si
   }
 }
 
-/** A newer version may say more than is understood here; nothing that is there is passed over in silence. */
+/** Error messages for a newer link version and for unknown parameters, so that nothing is silently ignored. */
 function strangeParts(query: URLSearchParams): string[] {
   const version = query.get('v')
   const isNewer = version !== null && !(/^\d{1,6}$/.test(version) && Number(version) <= VERSION)
@@ -162,7 +169,7 @@ function strangeParts(query: URLSearchParams): string[] {
   return [...newer, ...strange.map((key) => `unknown part of the link: ${quoted(key)}; it was left out`)]
 }
 
-/** Branches are spelled by what they share with the run: if any of that could not be read, they are left out. */
+/** Branches are stored as diffs against the run, so they are dropped if the run itself had any problem. */
 function readFamily(
   packed: unknown,
   document: RunDocument,
@@ -239,7 +246,7 @@ function readFingerprint(text: string | null, problems: string[]): string | null
   return null
 }
 
-/** Whole milliseconds where possible: "3400ms", "12.345ms". */
+/** Formats a time in milliseconds without trailing zeros: "3400ms", "12.345ms". */
 function writeTime(us: number): string {
   return `${Math.floor(us / 1000)}${
     us % 1000 === 0
@@ -250,12 +257,12 @@ function writeTime(us: number): string {
   }ms`
 }
 
-/** Percent-encoding that leaves readable what a fragment may hold. */
+/** Percent-encodes a value, but leaves ":", "," and "/" readable, since a fragment allows them. */
 function escaped(text: string): string {
-  // A lone surrogate cannot be encoded; it is replaced, as in every other text on the web.
+  // A lone surrogate cannot be encoded, so replace it with U+FFFD, as browsers do.
   const wellFormed = text.replace(/[\uD800-\uDFFF]/gu, '\uFFFD')
   const encoded = encodeURIComponent(wellFormed)
-  // Whoever pastes a link may take a bracket at its end for one of their own.
+  // Encode parentheses, because a trailing one can be mistaken for punctuation when the link is pasted into text.
   return encoded.replace(/%3A/g, ':').replace(/%2C/g, ',').replace(/%2F/g, '/').replace(/[()]/g, bracket)
 }
 

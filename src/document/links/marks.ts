@@ -1,16 +1,16 @@
-// Marks along a run: how its fingerprint begins after 8, 12, 16, 24, 32 … events. Runs that part have the same marks
-// until they do, so a link written by another version can say from where on it differs.
+// Marks are short prefixes of a run's fingerprint, taken after 8, 12, 16, 24, 32 … events. Two runs have the same marks
+// until they diverge, so the marks locate the divergence when a link was written by another version.
 
 import { grouped } from '../../kit/util/result.ts'
 
-/** Base64 digits of one mark: of 260,000 different runs, one is taken for the same. */
+/** Base64 digits per mark. The chance that two different runs share a mark is about 1 in 260,000. */
 const LENGTH = 3
 const DIGITS = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_'
 
-/** No run that can be opened has more. */
+/** Enough marks for the longest run that can be opened. */
 export const MAX_MARKS = 48
 
-/** After how many events the nth mark is taken, from n = 0. */
+/** The event count at which the nth mark is taken, counting from n = 0. */
 export function markedAt(n: number): number {
   return (n % 2 === 0 ? 8 : 12) * 2 ** Math.floor(n / 2)
 }
@@ -21,16 +21,15 @@ export function markOf(fingerprint: string): string {
   return [bits >>> 12, bits >>> 6, bits].map((six) => DIGITS.charAt(six & 63)).join('')
 }
 
-/** Marks as a link carries them; null if the text is none. */
+/** Splits a link's `w` parameter into marks. Returns null if it is malformed. */
 export function readMarks(text: string): readonly string[] | null {
   const isWhole = text.length % LENGTH === 0 && text.length <= LENGTH * MAX_MARKS
   return isWhole && /^[\w-]*$/.test(text) ? (text.match(/.{3}/g) ?? []) : null
 }
 
 /**
- * From where on a run is another than the one that was written down, in words: `given` are the marks written down,
- * `own` those of the run; by event `by` they are known to differ. Null while nothing but the marks is known and they
- * are the same.
+ * Describes where a run diverges from the recorded one. `given` holds the recorded marks and `own` those of this run.
+ * `by` is an event by which the runs are known to differ, or null. Returns null if the marks match and `by` is null.
  */
 export function partingWords(
   given: readonly string[],

@@ -1,11 +1,14 @@
-// A short spelling of interventions for links: times as differences, fields in a fixed order without their names,
-// links grouped by sender. Unpacking promises nothing: what comes out is judged by the schema like anything else.
+// A compact encoding of interventions for links: delta-encoded times, positional fields, and network links grouped by
+// sender. Unpacking does not validate; the schema checks the result like any other input.
 
 import type { CommandKind, Intervention, Link } from '../../engine/intervention.ts'
 import type { Json } from '../../engine/json.ts'
 import { between, oneWay } from '../../kit/chaos/partitions.ts'
 
-/** Fields of each command in the order in which they are packed. Append only: old links count on it. */
+/**
+ * The fields of each command, in packing order. Append only, because existing links depend on the order of both kinds
+ * and fields.
+ */
 const FIELDS: Readonly<Record<CommandKind, readonly string[]>> & Readonly<Record<string, readonly string[]>> =
   {
     crash: ['node', 'loseDisk'],
@@ -34,12 +37,15 @@ const FIELDS: Readonly<Record<CommandKind, readonly string[]>> & Readonly<Record
   }
 const KINDS = Object.keys(FIELDS)
 
-/** Ids that the lab gives out, in order; they need not be spelled. */
+/** The id of the nth user intervention. Consecutive ids need not be stored in a link. */
 export function handId(number: number): string {
   return `h${number}`
 }
 
-/** [id, time since the one before, after, kind, fields …]; an id of 0 is the next number. */
+/**
+ * Packs each intervention as [id, time since the previous one, after, kind, ...fields]. An id of 0 means the next
+ * consecutive id.
+ */
 export function packInterventions(list: readonly Intervention[]): Json[] {
   let atUs = 0
   let number = 0
@@ -56,7 +62,7 @@ export function packInterventions(list: readonly Intervention[]): Json[] {
   })
 }
 
-/** Something like a list of interventions, not yet judged. */
+/** Reverses `packInterventions`. The result is not validated. */
 export function unpackInterventions(packed: readonly unknown[]): unknown[] {
   let atUs = 0
   let number = 0
@@ -97,7 +103,7 @@ function unpackField(field: string, value: unknown): unknown {
   return value
 }
 
-/** "n1>n2,n3 n2>n1": runs of links from the same node. */
+/** Packs network links in the two-sided form if possible, and otherwise grouped by sender: "n1>n2,n3 n2>n1". */
 function packLinks(links: readonly (readonly [string, string])[]): string {
   const sides = packSides(links)
   if (sides !== null) return sides
@@ -110,11 +116,17 @@ function packLinks(links: readonly (readonly [string, string])[]): string {
   return runs.map(({ from, to }) => `${from}>${to.join(',')}`).join(' ')
 }
 
-/** Fewer links are short enough as runs. Of more, a short address could make millions. */
+/**
+ * Link counts for which the two-sided form is used. Fewer links are short enough without it. The maximum stops a short
+ * URL from expanding to millions of links.
+ */
 const MIN_BY_SIDES = 16
 const MAX_BY_SIDES = 500
 
-/** "n1,n2|n3,n4": every link between two sides. "n1<n2,n3": every link to the first. Null where they are neither. */
+/**
+ * The two-sided form. "n1,n2|n3,n4" is every link between the two sides, and "n1<n2,n3" is every link to the first
+ * side. Returns null if neither applies.
+ */
 function packSides(links: readonly Link[]): string | null {
   if (links.length < MIN_BY_SIDES || links.length > MAX_BY_SIDES) return null
   const ends = (some: readonly Link[], end: 0 | 1) => [...new Set(some.map((link) => link[end]))].join(',')
@@ -123,7 +135,7 @@ function packSides(links: readonly Link[]): string | null {
   return spellings.find((text) => String(unpackLinks(text)) === String(links)) ?? null
 }
 
-/** Whether any of them is spelled by its sides, which links know from version 5 on. */
+/** True if any intervention is packed in the two-sided form, which requires link version 5. */
 export function isPackedBySides(list: readonly Intervention[]): boolean {
   return list.some(
     ({ do: command }) =>

@@ -1,7 +1,7 @@
-// Links and saved runs as they were written, out of what mail programs, chats and address fields make of them. What nobody
-// has touched stays as it is: only signs are taken away that no link is written with.
+// Repairs links that mail clients, chat programs or address bars have mangled. Only characters that never occur in a
+// generated link are removed, so an intact link is unchanged.
 
-/** The text of a saved run, a link, or the name of a scenario. */
+/** Cleans up pasted text, which may be a saved run, a link or a scenario name. */
 export function asWritten(text: string): string {
   const trimmed = text.replace(/^\uFEFF/, '').trim()
   if (trimmed.startsWith('{') || !/[#?]|%23/.test(trimmed)) return trimmed
@@ -9,14 +9,14 @@ export function asWritten(text: string): string {
   return withoutTraces(decoded(alone(line.replaceAll('&gt;', '>').replaceAll('&lt;', '<'))))
 }
 
-/** Mail that is "quoted-printable" breaks lines behind a "=", and writes every other "=" as "=3D". */
+/** Undoes quoted-printable encoding, which breaks lines after a "=" and writes a literal "=" as "=3D". */
 function fromMail(text: string): string {
   const values = text.match(/[?&][\w;]+=(?:3D)?/g) ?? []
   const isEncoded = values.length > 1 && values.every((each) => each.endsWith('=3D'))
   return isEncoded ? text.replace(/=(3D|\r?\n)?/g, (_, code) => (code === '3D' ? '=' : '')) : text
 }
 
-/** A link that was broken goes on in lines of one word each, which may be marked as a quotation. */
+/** Rejoins a link that was wrapped. Continuation lines contain no spaces, and may start with a quote marker. */
 function onOneLine(text: string): string {
   const lines = text.split('\n').map((line) => line.replace(/^[>|\s]+/, '').trimEnd())
   const first = lines.findIndex((line) => /#|%23/.test(line))
@@ -27,12 +27,12 @@ function onOneLine(text: string): string {
     .reduce((link, line) => (isWhole(link) ? link : link + line), begin)
 }
 
-/** The version is written last. */
+/** A link is complete if it ends with `v`, which is always written last. */
 function isWhole(link: string): boolean {
   return /[?&]v=\d+\W*$/.test(link)
 }
 
-/** Without the signs that a sentence, a letter or a page sets around an address. */
+/** Strips the quotes, brackets and punctuation that follow a link in prose or markup. */
 function alone(line: string): string {
   const at = line.indexOf('#') + 1
   const link = cutAtDelimiter(line.slice(at))
@@ -58,7 +58,7 @@ function cutAtDelimiter(fragment: string): string {
 
 const OPENING: Readonly<Record<string, string>> = { ')': '(', ']': '[', '}': '{' }
 
-/** A link that was typed by hand can end in a bracket of its own: "line=users -> db(raft)". */
+/** Restores closing brackets that belong to the link, as in the hand-typed "line=users -> db(raft)". */
 function withClosingBrackets(link: string, rest: string): string {
   const closing = rest.charAt(0)
   const opening = OPENING[closing]
@@ -66,7 +66,7 @@ function withClosingBrackets(link: string, rest: string): string {
   return isOpen ? withClosingBrackets(link + closing, rest.slice(1)) : link
 }
 
-/** Some programs encode the "#", or all that follows it, and some do so twice. */
+/** Undoes extra percent-encoding. Some programs encode the "#" or everything after it, sometimes twice. */
 function decoded(link: string): string {
   const isEncoded = !link.includes('#') || /#%(?:25)*2F/i.test(link)
   if (!isEncoded || !link.includes('%')) return link
@@ -77,9 +77,9 @@ function decoded(link: string): string {
   }
 }
 
-/** Parts in which no text of a person stands. */
+/** Matches the parameters that never contain user text. */
 const PACKED = /([?&](?:dice|t|e|f|w|x|v)=)([^&]*)/g
-/** What an address field leaves of a break and a quotation mark. */
+/** Matches the whitespace and quote markers that remain when a wrapped link is pasted into an address bar. */
 const TRACES = /%3E|%7C|%20|[>|\s]/gi
 
 function withoutTraces(link: string): string {

@@ -1,5 +1,5 @@
-// The packed part of a link: interventions by hand, edits of the planned ones, the branches beside the run, a story
-// of one's own and a long line, as JSON, deflated, in the characters of a link. What comes out is not judged here.
+// The `x` parameter of a link: user interventions, edits to planned ones, other branches, a custom story and a long
+// topology line, as deflated JSON in base64url. The decoded content is not validated here.
 
 import type { Json } from '../../engine/json.ts'
 import { quoted } from '../../kit/util/result.ts'
@@ -18,10 +18,12 @@ interface Payload {
 
 const NO_PAYLOAD: Payload = { planned: {}, added: [], disabled: [], family: null, own: {} }
 
-/** A longer line is packed: nobody reads it in an address, where its signs take three characters each. */
+/**
+ * Longer lines go into the compressed payload. They are unreadable in a URL, where each symbol takes three characters.
+ */
 const LONGEST_READABLE_LINE = 200
 
-/** What is packed since version 5 of links; null where there is nothing of the kind. */
+/** The payload fields added in link version 5, or null if the document needs none of them. */
 export function ownPartOf({ line = '', story, handout }: RunDocument): Payload['own'] | null {
   const own = {
     ...(line.length > LONGEST_READABLE_LINE && { line }),
@@ -31,7 +33,7 @@ export function ownPartOf({ line = '', story, handout }: RunDocument): Payload['
   return Object.keys(own).length === 0 ? null : own
 }
 
-/** What has to be packed; null for a run that can be told without it. */
+/** The parts to pack, or null if the run needs no payload. */
 export function payloadOf(document: RunDocument, family: Family | null): readonly Json[] | null {
   const { added, planned, disabled } = document
   const parts: Json[] = [packInterventions(added), planned, disabled]
@@ -42,12 +44,15 @@ export function payloadOf(document: RunDocument, family: Family | null): readonl
   return last < 0 ? null : parts.slice(0, last + 1)
 }
 
-/** "z" and deflated bytes; in links of browsers that had no compression it was "j" and plain ones. */
+/**
+ * Encodes the payload as "z" plus deflated bytes. Older links from browsers without compression use "j" plus plain
+ * bytes.
+ */
 export async function writePayload(payload: readonly Json[]): Promise<string> {
   return `z${toBase64Url(await pack(textToBytes(JSON.stringify(payload))))}`
 }
 
-/** Says what it could not read. */
+/** Decodes the payload. On failure, adds a message to `problems` and returns an empty payload. */
 export async function readPayload(text: string | null, problems: string[]): Promise<Payload> {
   if (text === null) return NO_PAYLOAD
   const value = await decoded(text)
@@ -56,7 +61,7 @@ export async function readPayload(text: string | null, problems: string[]): Prom
   return NO_PAYLOAD
 }
 
-/** Older links have fewer of them. */
+/** Fills in defaults for the trailing parts, which older links omit. */
 function readParts([added, planned = {}, disabled = [], family = null, own]: [
   unknown[],
   ...unknown[],

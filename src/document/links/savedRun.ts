@@ -1,11 +1,11 @@
-// The text of a saved run, read. Files that look like one and are something else are told apart, because people have those
-// too: histories, lists of events, settings of other programs.
+// Parses a saved run. Similar files that users may open by mistake (histories, event lists, other JSON) get a specific
+// error message.
 
 import type { Sim } from '../../kit/system/sim.ts'
 import { quoted } from '../../kit/util/result.ts'
 import { type Reading, readDocument, unread } from '../document.ts'
 
-/** Whatever it is given, the answer can be run. */
+/** Returns a runnable document for any input. */
 export function readSavedRun(text: string, sims: readonly Sim[]): Reading {
   const value = parsed(text)
   if (value === undefined) return unread(sims, problemWith(text))
@@ -23,7 +23,7 @@ function problemWith(text: string): string {
     : `the saved run is not complete JSON: it ends in ${quoted(text.slice(-40))}`
 }
 
-/** Only texts that begin with a brace come here, so it is an object if it is anything. */
+/** Callers pass only text that starts with a brace, so valid JSON is always an object. */
 function parsed(text: string): object | undefined {
   try {
     return JSON.parse(text)

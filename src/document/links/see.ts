@@ -1,9 +1,9 @@
-// What a link says of the page beside the run: `see=tab:feed&see=select:node:n3`. The page alone knows what these
-// mean; here is only how a link holds them, apart from the rest so that the page need not load how runs are read.
+// Extracts the UI state from a link: `see=tab:feed&see=select:node:n3`. Only the page interprets these values. This is
+// a separate module so that the page need not load the run parser.
 
 import { asWritten } from './pasted.ts'
 
-/** "tab:feed", "select:node:n3", as they stand in a link, an address, or the part of one after its `#`; a saved run has none. */
+/** The `see` values of a URL or fragment, such as "tab:feed" and "select:node:n3". A saved run has none. */
 export function seenIn(text: string): readonly string[] {
   const written = asWritten(text)
   if (written.startsWith('{')) return []

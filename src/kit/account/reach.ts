@@ -1,4 +1,4 @@
-// Which nodes can work together under the faults in force.
+// Determines which nodes can reach each other under the active faults, and describes the ones that cannot.
 
 import type { WorldView } from '../../engine/observer.ts'
 import type { NodeId } from '../../engine/process.ts'
@@ -7,7 +7,7 @@ import { type Condition, stuck } from './words.ts'
 
 type View = Pick<WorldView, 'faults'>
 
-/** "down", "paused", or null for a node that runs. */
+/** Returns "down" or "paused", or null if the node is running. */
 export function haltedAs({ faults }: View, id: NodeId): 'down' | 'paused' | null {
   for (const { command } of faults)
     if ((command.kind === 'crash' || command.kind === 'pause') && command.node === id)
@@ -15,7 +15,7 @@ export function haltedAs({ faults }: View, id: NodeId): 'down' | 'paused' | null
   return null
 }
 
-/** Both nodes run, and messages get through in both directions. */
+/** True if both nodes are running and messages get through in both directions. */
 export function canTalk(view: View, a: NodeId, b: NodeId): boolean {
   return haltedAs(view, a) === null && haltedAs(view, b) === null && (a === b || !isBlocked(view, a, b))
 }
@@ -29,12 +29,12 @@ function isBlocked({ faults }: View, a: NodeId, b: NodeId): boolean {
   })
 }
 
-/** Why others cannot talk to this node: "down", "paused" or "unreachable". */
+/** The reason why a node cannot be reached: "down", "paused" or "unreachable". */
 export function absence(view: View, id: NodeId): string {
   return haltedAs(view, id) ?? 'unreachable'
 }
 
-/** "k1, which is down", in both tenses. */
+/** Describes unavailable nodes in both tenses, such as "k1, which [is|was] down". */
 export function describeAbsent(view: View, ids: readonly NodeId[], name = listNodes(ids)): string {
   const states = [...new Set(ids.map((id) => absence(view, id)))]
   return `${name}, which ${ids.length === 1 ? '[is|was]' : '[are|were]'} ${states.join(' or ')}`
@@ -45,7 +45,7 @@ export function waitFor(ids: readonly NodeId[]): string {
   return `${listNodes(ids)} [${ids.length === 1 ? 'waits' : 'wait'}|waited] for`
 }
 
-/** The running clients that cannot talk to any of these servers, as one condition. */
+/** A condition naming the running clients that cannot reach any of these servers. Empty if there are none. */
 export function strandedClients(
   view: View & Pick<WorldView, 'nodes'>,
   servers: readonly NodeId[],

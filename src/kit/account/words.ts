@@ -1,5 +1,5 @@
-// What a system contributes to "What happened". It only describes events and states; the lab finds out which action
-// caused them. Every field is optional. Sentences are short and have no full stop.
+// The text that a system contributes to "What happened". The system only describes events and states; the lab
+// determines which action caused them. Every field is optional. Sentences are short and have no final period.
 
 import type { Operation, WorldView } from '../../engine/observer.ts'
 import type { NodeId, Order } from '../../engine/process.ts'
@@ -8,7 +8,7 @@ import type { AnySystem, NoteCode, SystemTypes } from '../../engine/systemTypes.
 export type AccountView<S extends SystemTypes = AnySystem> = WorldView<S> & { readonly truth: S['truth'] }
 
 export interface AccountWords<S extends SystemTypes = AnySystem> {
-  /** The notes that are news, in the past tense. `view` is the state after the event. */
+  /** Describes the notes that are worth reporting, in the past tense. `view` is the state after the event. */
   readonly events?: {
     readonly [Code in NoteCode<S>]?: (
       fields: S['notes'][Code]['fields'],
@@ -16,43 +16,56 @@ export interface AccountWords<S extends SystemTypes = AnySystem> {
       view: AccountView<S>,
     ) => AccountEvent | null
   }
-  /** What blocks the system now, or why it can go on. Called four times per simulated second. */
+  /**
+   * Describes what currently blocks the system, or why it can still make progress. Called four times per simulated
+   * second.
+   */
   conditions?(view: AccountView<S>): readonly Condition[]
-  /** "the leader", for "You crashed the leader, n1". */
+  /** The node's role, such as "the leader" in "You crashed the leader, n1". */
   role?(node: NodeId, view: AccountView<S>): string | null
-  /** What an order did, without a subject: "added n5". Null for the default wording. */
+  /** Describes an order without a subject, such as "added n5". Return null for the default wording. */
   order?(order: Order, node: NodeId): string | null
-  /** Names of orders to clients that do not start an operation of the history. */
+  /** Names of the client orders that do not start an operation in the history. */
   readonly commands?: readonly string[]
-  /** It matters which client sends a request, so a user's own names it: "You ran COMMIT as c1". */
+  /**
+   * Set if it matters which client sends a request. The user's requests then name the client: "You ran COMMIT as c1".
+   */
   readonly namesClient?: true
-  /** Where a client adds operations of its own around an order, or may skip it: is this the order's operation? */
+  /**
+   * True if the operation was started by this order. Needed if a client may skip an order or add operations of its own
+   * around it.
+   */
   isOperationOf?(order: Order, operation: Operation): boolean
-  /** What holds up a user's request, if that is news: "T2 waited for T1’s row lock on a". */
+  /** Describes what delays a user's request, if it is worth reporting: "T2 waited for T1’s row lock on a". */
   obstacle?(operation: Operation, view: AccountView<S>): string | null
-  /** How a user's request succeeded: "Committed without n1". Null for the default wording. */
+  /** Describes how a user's request succeeded, such as "Committed without n1". Return null for the default wording. */
   reply?(operation: Operation, view: AccountView<S>): string | null
   /**
-   * The request that a harm in this event is about. For a system whose requests start at the same times whatever befalls its servers:
-   * an action then caused the harm if that request is unharmed without it, however common such harms are.
+   * Finds the request affected by a harm in this row. Use it if the system's requests start at the same times
+   * regardless of server faults. An action is then blamed for the harm if that request is unharmed in the run without
+   * the action, however common such harms are.
    */
   findHarmed?(row: number, view: AccountView<S>): Operation | undefined
   /** Wording for the harms of the outcome, by field or by the id of a detail. */
   readonly harms?: Readonly<Record<string, (count: number) => string>>
-  /** Timers that stand for a user's arrival: "Why?" stops there. Default: `workload`. */
+  /** Timers that represent a user arriving, at which "Why?" stops tracing causes. Default: `workload`. */
   readonly arrivalTimers?: readonly string[]
-  /** Where timers serve many requests, the note field and message field by which "Why?" follows one of them. */
+  /**
+   * The note field and the message field that identify a request, so that "Why?" can follow one request through timers
+   * that serve many.
+   */
   readonly requestFields?: { readonly note: string; readonly message: string }
 }
 
 export interface AccountEvent {
   /**
-   * Events of one topic count as the same thing: they share a line, and an action did not cause one if the run without
-   * that action has one too. Leave out what chance decides, such as who wins an election. Default: the note's code.
+   * Events with the same topic are equivalent. They share one line, and an action is not blamed for such an event if
+   * the run without the action has one too. Omit random details, such as which node wins an election. Default: the
+   * note's code.
    */
   readonly topic?: string
   readonly text: string
-  /** Put before the text. The subjects of one topic are joined: "n1 and n2 rejoined". */
+  /** Placed before the text. Subjects with the same topic are joined: "n1 and n2 rejoined". */
   readonly subject?: string
   /** A second line for further events of this topic: "3 more elections followed". */
   readonly repeats?: (count: number) => string
@@ -61,14 +74,22 @@ export interface AccountEvent {
 }
 
 export interface Condition {
-  /** As for events. */
+  /** Same meaning as `AccountEvent.topic`. */
   readonly topic: string
-  /** `stuck`: what the system waits for. `safe`: why it can go on. `event`: another state that is news. */
+  /**
+   * `stuck`: what the system is waiting for. `safe`: why it can still make progress. `event`: any other state worth
+   * reporting.
+   */
   readonly tone: 'stuck' | 'safe' | 'event'
-  /** In the past tense, or in both tenses so that it is in the present while it lasts: "n1 [waits|waited]". */
+  /**
+   * Written in the past tense, or in both tenses ("n1 [waits|waited]") to use the present while the condition lasts.
+   */
   readonly text: string
   readonly subject?: string
-  /** Where requests wait because of it. "Why?" leads from events on this node to the cause of the condition. */
+  /**
+   * The node at which requests wait because of this condition. "Why?" links events on that node to the condition's
+   * cause.
+   */
   readonly node?: NodeId
 }
 

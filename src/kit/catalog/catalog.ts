@@ -1,7 +1,7 @@
 // What a system contributes to the gallery, the courses and the glossary. The page loads it without the system's code.
 
 export interface Catalog {
-  /** Its section of the lesson catalog. Default: the system's title and its first six stories. */
+  /** The system's section of the lesson catalog. Default: the system's title and its first six stories. */
   readonly topic?: LessonTopic
   readonly courses?: readonly Course[]
   /** Parts appended to other systems' courses, by course id. */
@@ -13,7 +13,7 @@ export interface Catalog {
 
 export interface LessonTopic {
   readonly title: string
-  /** The system's name in the sandbox, if the topic's title is not that. */
+  /** The system's name in the sandbox. Defaults to `title`. */
   readonly sandbox?: string
   /** The scenario that the Sandbox menu opens. Default: `<system>/sandbox`. */
   readonly sandboxId?: string
@@ -22,7 +22,7 @@ export interface LessonTopic {
   readonly order: number
   /** Four to six scenario ids, the introduction first. The system's other stories go under "More". */
   readonly core: readonly string[]
-  /** It is shown on the home page. */
+  /** Set to show the topic on the home page. */
   readonly isFeatured?: true
 }
 

@@ -1,3 +1,4 @@
-// What a system's catalog imports. It is separate from the kit's index, so that the page loads no simulation code for it.
+// The exports for system catalogs. They are separate from the kit's index, so that loading a catalog loads no
+// simulation code.
 
 export * from './catalog.ts'

@@ -4,15 +4,18 @@ export interface ChallengeBrief {
   /** The id of its scenario: "load/url-shortener". */
   readonly id: string
   readonly title: string
-  /** What to build, in two or three sentences. */
+  /** The task description, in two or three sentences. */
   readonly task: string
   /** In the order of the scorecard. The budget is the last one. */
   readonly requirements: readonly { readonly id: string; readonly title: string; readonly text: string }[]
   /** The fixed traffic, one line per group of users: "users: 200 req/s, 10% writes, 500 keys". */
   readonly workload: readonly string[]
-  /** Where the real system is larger: "1:100 slice: simulating 200 of 20,000 req/s. …" */
+  /**
+   * A note if only a slice of the real system is simulated: "1:100 slice: simulating 200 of 20,000 req/s. …". Otherwise
+   * null.
+   */
   readonly slice: string | null
-  /** What else is fixed: "Service server: 4 workers, 20ms (200 req/s)". */
+  /** Other fixed parameters, such as "Service server: 4 workers, 20ms (200 req/s)". */
   readonly givens: readonly string[]
   readonly budget: { readonly limit: number; readonly unitCosts: readonly UnitCost[] }
   /** To be revealed one at a time. */
@@ -26,18 +29,18 @@ export interface ChallengeBrief {
   readonly mistakes: readonly Mistake[]
 }
 
-/** In cost units, not in any vendor's prices. */
+/** The cost of one unit, in abstract cost units rather than any vendor's prices. */
 export interface UnitCost {
-  /** "Service server" */
+  /** For example "Service server". */
   readonly title: string
   readonly cost: number
 }
 
 export interface DrillBrief {
   readonly id: string
-  /** "Primary crash" */
+  /** For example "Primary crash". */
   readonly title: string
-  /** What happens, in one sentence. */
+  /** A one-sentence description of the drill. */
   readonly text: string
 }
 
@@ -45,7 +48,7 @@ export interface DrillBrief {
 export interface ModelAnswer {
   readonly title: string
   readonly line: string
-  /** Why it works, and what it gives up. */
+  /** Explains why the design works and what its trade-offs are. */
   readonly why: string
 }
 

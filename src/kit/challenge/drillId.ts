@@ -1,4 +1,5 @@
-// The faults of a drill are stored like a user's own. Their ids tell them apart, in links and run files too.
+// Ids for the faults of a drill. These faults are stored like the user's own, so only the id distinguishes them,
+// including in links and run files.
 
 export const createDrillId = (index: number): string => `drill${index + 1}`
 

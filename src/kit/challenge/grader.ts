@@ -1,4 +1,5 @@
-// What a system provides so that designs can be graded. The lab creates the runs; the system injects faults and measures.
+// The interface that a system implements to have designs graded. The lab creates the runs, and the system injects
+// faults and takes measurements.
 
 import type { Intervention } from '../../engine/intervention.ts'
 import type { World } from '../../engine/world.ts'
@@ -18,7 +19,7 @@ export interface Submission {
   readonly overrides: readonly string[]
   readonly cost: Cost
   readonly trials: readonly Trial[]
-  /** `results` are those of `trials`, in order. */
+  /** Scores the requirements. `results` has one entry per trial, in the order of `trials`. */
   score(results: readonly TrialResult[]): readonly Scored[]
 }
 
@@ -41,7 +42,7 @@ export interface TrialResult {
 export interface Measurement {
   /** Null if there was nothing to measure, which fails the requirement. */
   readonly value: number | null
-  /** The moment to watch, and what to say about it. */
+  /** The time at which to watch the run, and an explanation of what happens there. */
   readonly atUs: number
   readonly explanation: string | null
   readonly component: string | null

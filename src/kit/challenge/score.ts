@@ -1,24 +1,24 @@
-// How a design did on a challenge. Plain data.
+// The score of a design on a challenge, as plain data.
 
 export interface RequirementScore {
   readonly id: string
-  /** "Primary crash" */
+  /** For example "Primary crash". */
   readonly title: string
   readonly text: string
-  /** `skipped`: nothing was measured, because the design does not do the job at all. */
+  /** `skipped` means that nothing was measured, because the design does not do the basic job. */
   readonly status: 'passed' | 'failed' | 'skipped'
-  /** What the figures are of: the first limit that was missed, or else the requirement's first. */
+  /** The metric that the figures refer to: the first limit that was missed, or else the requirement's first limit. */
   readonly metric: string | null
   /** The worst value of all runs. Null for a requirement without a figure, or if nothing was measured. */
   readonly measured: Figure | null
-  /** Its text includes the direction: "at most 200 ms". */
+  /** The limit. Its text includes the direction: "at most 200 ms". */
   readonly required: Figure | null
   /** The drill and seed of the worst run. */
   readonly drill: { readonly id: string; readonly title: string; readonly text: string } | null
   readonly seed: string | null
-  /** Which part of the worst run was measured, in its own times, and what counts. */
+  /** Describes which time range of the worst run was measured, and what was counted. */
   readonly method: string | null
-  /** Names the bottleneck or the loss. A requirement that is met has one only if its drill did not apply. */
+  /** Names the bottleneck or the data loss. A passed requirement has an explanation only if its drill did not apply. */
   readonly explanation: string | null
   /** The component to blame, if there is one. */
   readonly component: string | null
@@ -26,14 +26,14 @@ export interface RequirementScore {
 
 export interface Figure {
   readonly value: number
-  /** With its unit: "212 ms", "0.4%", "1 lost write". */
+  /** The value with its unit: "212 ms", "0.4%", "1 lost write". */
   readonly text: string
 }
 
-/** What is known before any run: the cost, and the design as it will be graded. */
+/** The cost of a design and the form in which it will be graded. Both are known without running it. */
 export interface PricedDesign extends Cost {
   readonly line: string
-  /** What the challenge replaces, one sentence each. */
+  /** One sentence for each part of the design that the challenge overrides. */
   readonly overrides: readonly string[]
 }
 

@@ -1,7 +1,7 @@
-// Random faults as ordinary interventions: a pure function of a seed. Each run draws which classes of fault it has
-// and how dense they are, so that some runs are all partitions and some all crashes. Every fault has its heal, and
-// at the end everything is healed: what must hold then is progress. Disks are never lost: that is a legal way to
-// break a protocol that trusts them.
+// Generates random faults as ordinary interventions, as a pure function of a seed. Each run draws its fault classes and
+// their density, so some runs have only partitions and others only crashes. All faults are healed by the end, after
+// which the system must make progress. Disks are never lost, because that would legitimately break any protocol that
+// relies on them.
 
 import type { Distribution } from '../../engine/distribution.ts'
 import { type Command, type Intervention, type Link, PERSISTENT } from '../../engine/intervention.ts'
@@ -15,32 +15,32 @@ export interface ChaosOptions {
   readonly seed: string
   readonly servers: readonly NodeId[]
   readonly everyone: readonly NodeId[]
-  /** Who is in which region, where there are any. */
+  /** The region of each node, if the cluster has regions. */
   readonly located?: readonly { readonly id: NodeId; readonly region?: string }[]
-  /** Faults begin after this, so that there is something to break. */
+  /** Faults start after this time, so that the system can get going first. */
   readonly fromUs: number
-  /** Everything is healed here. */
+  /** All faults are healed at this time. */
   readonly untilUs: number
-  /** The timer that can be lined up, if there is one. */
+  /** Name of a timer that may be aligned across servers, or null. */
   readonly timer: string | null
-  /** Orders that stir a server up at the worst moment: an early timeout. */
+  /** Disruptive orders to send to random servers, such as an early timeout. */
   readonly chaosOrders: readonly Order[]
-  /** What operators do besides: other settings, other orders. None when left out. */
+  /** Operator commands, such as setting changes or orders, to issue at random times. Defaults to none. */
   readonly chaosCommands?: readonly Command[]
-  /** In the place of faults that come by chance. */
+  /** A scripted fault plan that replaces the random faults. */
   readonly plan?: FaultPlan | null
-  /** Beside faults that come by chance. */
+  /** Scripted operator steps that run in addition to the random faults. */
   readonly operations?: FaultPlan['steps'] | null
-  /** What the run begins with, for the plan. */
+  /** The run's initial settings, which are passed to the plan. */
   readonly settings?: Settings
 }
 
-/** Commands that happen together. */
+/** A fault class, which draws a set of commands to apply at the same time. */
 type Class = (dice: Dice, options: ChaosOptions) => readonly Command[]
 
 const CLASSES: Readonly<Record<string, Class>> = {
   crash: (dice, { servers }) => [{ kind: 'crash', node: dice.pick(servers) }],
-  /** Power fails in a whole rack, or everywhere. */
+  /** A power failure that crashes a subset of the servers, or all of them. */
   blackout: (dice, { servers }) => {
     const dark = dice.unit() < 0.5 ? servers : someOf(dice, servers)
     return dark.map((node) => ({ kind: 'crash', node }))
@@ -95,7 +95,7 @@ const SHAPES = [
   (_: Dice, { servers }: ChaosOptions) => majoritiesRing(servers),
 ]
 
-/** The interventions of one run of chaos, in order of time. */
+/** Generates the interventions of one chaos run, in time order. */
 export function chaos(options: ChaosOptions): readonly Intervention[] {
   const planned = stepsOf(options.plan?.steps, 'planned', options)
   const list = [
@@ -113,7 +113,7 @@ function drawFaults(options: ChaosOptions): Intervention[] {
   const dice = diceFrom(options.seed, 'chaos')
   const used = drawClasses(dice)
   const meanPauseUs = dice.pick([20_000, 100_000, 500_000])
-  // Some runs have short faults only: a restart within an election finds other bugs than a long absence.
+  // Some runs have only short faults, because a restart during an election finds different bugs than a long outage.
   const longestUs = dice.pick([40_000, 300_000, 2_000_000])
   const list: Intervention[] = []
   let atUs = options.fromUs
@@ -134,7 +134,7 @@ function healOf(id: string, atUs: number): Intervention {
   return { id: `${id}-heal`, atUs, do: { kind: 'heal', fault: id } }
 }
 
-/** For a third of the runs, where there are plans to draw from; null for the others. */
+/** Picks a fault plan for one third of the seeds. Returns null for the rest, or if there are no plans. */
 export function drawPlan(seed: string, plans: readonly FaultPlan[]): FaultPlan | null {
   const dice = diceFrom(seed, 'fault plan')
   return plans.length > 0 && dice.unit() < 1 / 3 ? dice.pick(plans) : null
@@ -152,7 +152,7 @@ function stepsOf(draw: ChaosOptions['operations'], name: string, options: ChaosO
   })
 }
 
-/** Up to six, from dice of their own: where there are none to draw from, every fault is as it would be without. */
+/** Draws up to six operator commands. They use their own random stream, so they do not change the other faults. */
 function drawCommands({ seed, fromUs, untilUs, chaosCommands = [] }: ChaosOptions): readonly Intervention[] {
   if (chaosCommands.length === 0) return []
   const dice = diceFrom(seed, 'upheavals')
@@ -163,7 +163,7 @@ function drawCommands({ seed, fromUs, untilUs, chaosCommands = [] }: ChaosOption
   }))
 }
 
-/** Up to three times a region is cut off or lost. From dice of their own, as above. */
+/** Draws up to three partitions or outages of a whole region, from a separate random stream. */
 function drawRegionFaults({ seed, fromUs, untilUs, located = [] }: ChaosOptions): readonly Intervention[] {
   const regions = [...new Set(located.flatMap(({ region }) => region ?? []))]
   if (regions.length < 2) return []
@@ -182,18 +182,20 @@ function drawRegionFaults({ seed, fromUs, untilUs, located = [] }: ChaosOptions)
   })
 }
 
-/** A few classes a run, so that they meet themselves and each other often; some runs have many. */
+/**
+ * Draws the fault classes of a run. Most runs get only a few, so that the same faults overlap often, and some get many.
+ */
 function drawClasses(dice: Dice): readonly string[] {
   const left = Object.keys(CLASSES)
   const drawn = Array.from(
     { length: dice.pick([1, 2, 3, 3, 6]) },
     () => left.splice(dice.integer(0, left.length - 1), 1)[0]!,
   )
-  // Alone, most faults disturb too little: something must go down or out of reach.
+  // Always include crashes or partitions, because most other faults are too mild on their own.
   return [...drawn, dice.pick(['crash', 'partition'])]
 }
 
-/** Settings drawn for one run of chaos from the values a sim offers. */
+/** Draws the settings of one chaos run from the values that a system offers. */
 export function drawSettings(
   seed: string,
   offered: Readonly<Record<string, readonly SettingValue[]>>,
@@ -208,7 +210,7 @@ function aLink(dice: Dice, nodes: readonly NodeId[]): Link {
   return [from, dice.pick(nodes.filter((id) => id !== from))]
 }
 
-/** A proper, non-empty part of the nodes. */
+/** A random non-empty subset of at most half of the nodes. */
 function someOf(dice: Dice, nodes: readonly NodeId[]): readonly NodeId[] {
   const count = dice.integer(1, Math.floor(nodes.length / 2))
   const first = dice.integer(0, nodes.length - 1)

@@ -1,5 +1,5 @@
-// Faults that do harm only in the right order and at the right distance in time, which dice alone would hardly ever give
-// them. A system that knows such plans offers them, and some random runs consist of one, from beginning to end.
+// Scripted sequences of faults that do harm only in a specific order and timing, which random faults would almost never
+// produce. A system may offer such plans, and some chaos runs use one instead of random faults.
 
 import type { Command } from '../../engine/intervention.ts'
 import type { NodeId } from '../../engine/process.ts'
@@ -7,7 +7,7 @@ import type { AnySystem, SettingsOf, SomeSettings, SystemTypes } from '../../eng
 import type { ScenarioNode } from '../story/scenario.ts'
 import type { Dice } from './random.ts'
 
-/** What a plan is made for: who is there, with which settings, and the time it may take. */
+/** The nodes, settings and time window for which a plan is generated. */
 export interface Target<S extends SystemTypes = AnySystem> {
   readonly servers: readonly NodeId[]
   readonly clients: readonly NodeId[]
@@ -19,15 +19,18 @@ export interface Target<S extends SystemTypes = AnySystem> {
 export interface Step {
   readonly atUs: number
   readonly do: Command
-  /** For faults: how long it lasts. Left out, until everything is healed. */
+  /** The duration of a fault. If omitted, the fault lasts until the final heal. */
   readonly forUs?: number
 }
 
 export interface FaultPlan<S extends SystemTypes = AnySystem> {
-  /** Settings under which the plan can do harm: a run of it has one of these, over what it drew singly. */
+  /**
+   * Combinations of settings under which the plan can do harm. A run of the plan uses one of them, overriding the
+   * individually drawn settings.
+   */
   readonly settings: readonly SomeSettings<S>[]
-  /** Can it do harm to such a cluster? If not, another is drawn for its run. */
+  /** True if the plan can do harm to this cluster. Otherwise another cluster is drawn for the run. */
   readonly suits?: (topology: readonly ScenarioNode[]) => boolean
-  /** In any order; none where there are too few nodes for the plan. */
+  /** Returns the steps in any order, or none if there are too few nodes for the plan. */
   readonly steps: (dice: Dice, target: Target<S>) => readonly Step[]
 }

@@ -1,6 +1,5 @@
-// The named shapes of a cut, as people say them, made into explicit links. A shape is only a way to write a list
-// of links: what is stored, shared and healed is the list, under the shape's name. Names are part of fingerprints:
-// `cutTitle` words them for display.
+// Expands named partition shapes into explicit lists of links. Only the list and the name are stored, shared and
+// healed. The names are part of fingerprints, so they must not change; `cutTitle` provides the display text.
 
 import type { Link } from '../../engine/intervention.ts'
 import type { NodeId } from '../../engine/process.ts'
@@ -20,7 +19,7 @@ export interface Shape {
   readonly links: readonly Link[]
 }
 
-/** Every link from one of the first to one of the second. */
+/** All links from a node in `from` to a node in `to`. */
 export function oneWay(from: readonly NodeId[], to: readonly NodeId[]): Link[] {
   return from.flatMap((a) => to.filter((b) => b !== a).map((b): Link => [a, b]))
 }
@@ -30,42 +29,45 @@ export function between(a: readonly NodeId[], b: readonly NodeId[]): Link[] {
   return [...oneWay(a, b), ...oneWay(b, a)]
 }
 
-/** Cut off from the servers and from the clients. */
+/** Cuts a node off from all servers and clients. */
 export function isolate(node: NodeId, everyone: readonly NodeId[]): Shape {
   return { name: `${node} cut off`, links: between([node], without(everyone, [node])) }
 }
 
-/** Cut off from the other servers; clients still reach it. */
+/** Cuts a node off from the other servers. Clients can still reach it. */
 export function alone(node: NodeId, servers: readonly NodeId[]): Shape {
   return { name: `${node} alone with the clients`, links: between([node], without(servers, [node])) }
 }
 
-/** These on one side, the other servers on the other. */
+/** Partitions `side` from the other servers. */
 export function split(side: readonly NodeId[], servers: readonly NodeId[]): Shape {
   return { name: `${side.join(', ')} cut off`, links: between(side, without(servers, side)) }
 }
 
-/** It hears nobody, but everybody hears it. */
+/** A one-way partition: the node can send to the other servers but receives nothing from them. */
 export function deaf(node: NodeId, servers: readonly NodeId[]): Shape {
   return { name: `${node} hears nobody`, links: oneWay(without(servers, [node]), [node]) }
 }
 
-/** Everybody is heard by it, but nobody hears it. */
+/** A one-way partition: the node receives from the other servers but cannot send to them. */
 export function mute(node: NodeId, servers: readonly NodeId[]): Shape {
   return { name: `nobody hears ${node}`, links: oneWay([node], without(servers, [node])) }
 }
 
-/** Two halves that meet only in one node, which sees both. */
+/** Splits the servers into two halves that can both still reach the node `over`. */
 export function bridge(over: NodeId, servers: readonly NodeId[]): Shape {
   const others = without(servers, [over])
   const middle = Math.floor(others.length / 2)
   return { name: `${over} is the only bridge`, links: between(others.slice(0, middle), others.slice(middle)) }
 }
 
-/** Every node sees a majority, no two the same one: each reaches only its neighbours on a ring. */
+/**
+ * Arranges the servers in a ring in which each reaches only its neighbors, so that every node sees a different
+ * majority.
+ */
 export function majoritiesRing(servers: readonly NodeId[]): Shape {
   const n = servers.length
-  const reach = Math.ceil(Math.floor(n / 2) / 2) // on each side: 1 + 2·reach is the smallest such majority
+  const reach = Math.ceil(Math.floor(n / 2) / 2) // `reach` is the number of neighbors on each side, so 1 + 2·reach is the smallest such majority.
   const links: Link[] = []
   servers.forEach((a, i) => {
     servers.forEach((b, j) => {
@@ -77,8 +79,8 @@ export function majoritiesRing(servers: readonly NodeId[]): Shape {
 }
 
 /**
- * The named shape over the servers. `pivot` is the node it is about: the one cut off, the bridge, the leader.
- * Without one, the first server is taken.
+ * Builds the named partition of the servers. `pivot` is the node that the shape centers on (the isolated node, the
+ * bridge or the leader), and defaults to the first server.
  */
 export function shape(name: ShapeName, servers: readonly NodeId[], pivot: NodeId | null): Shape {
   const node = pivot ?? servers[0]
@@ -111,7 +113,7 @@ function without(all: readonly NodeId[], some: readonly NodeId[]): NodeId[] {
   return all.filter((node) => !some.includes(node))
 }
 
-/** A region, with its clients, against everybody else. By its name it is found again when the cluster changes. */
+/** Cuts off a region, including its clients. The name is used to identify the region again when the cluster changes. */
 export function cutRegion(
   region: string,
   nodes: readonly { readonly id: NodeId; readonly region?: string | null }[],

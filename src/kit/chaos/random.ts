@@ -1,4 +1,4 @@
-// Numbers for what is drawn before a run begins: its faults, its settings, who takes part.
+// Seeded random numbers for choices made before a run starts: its faults, settings and topology.
 
 import { createStreams } from '../../engine/random.ts'
 
@@ -14,7 +14,7 @@ export function diceFrom(seed: string, stream: string): Dice {
   return { unit: draw, integer, pick: (from) => from[integer(0, from.length - 1)]! }
 }
 
-/** One of these, from dice of its own; undefined where there are none. */
+/** Picks one item using the named random stream. Returns undefined if the list is empty. */
 export function drawOne<T>(seed: string, stream: string, offered: readonly T[]): T | undefined {
   return offered[Math.floor(createStreams(seed).draw(stream) * offered.length)]
 }

@@ -38,10 +38,10 @@ export function chaosScenario(sim: Sim, topology: Scenario['topology'], settings
   }
 }
 
-/** Sessions compare scenarios by identity. */
+/** Cache of parsed chaos scenarios, needed because sessions compare scenarios by identity. */
 const found = new WeakMap<Sim, Map<string, Scenario | null>>()
 
-/** `id` is in lower case. Returns null unless it names one of this system's chaos scenarios. */
+/** Returns the system's chaos scenario with this id, or null. `id` must be in lower case. */
 export function findChaosScenario(sim: Sim, id: string): Scenario | null {
   const known = found.get(sim) ?? new Map<string, Scenario | null>()
   if (!known.has(id)) found.set(sim, known.set(id, parseId(sim, id)))

@@ -1,4 +1,5 @@
-// What a person can tell a client to do. Systems with reads and writes share those two, so that the same keys do the same.
+// The actions that the user can trigger on a client. Systems share the read and write actions, so that the keyboard
+// shortcuts are the same everywhere.
 
 import type { Operation } from '../../engine/observer.ts'
 import type { Order } from '../../engine/process.ts'
@@ -7,7 +8,7 @@ import type { ActionSpec } from '../system/sim.ts'
 
 type ClientAction<S extends SystemTypes = AnySystem> = Omit<ActionSpec<S>, 'appliesTo'>
 
-/** For every client that is up. */
+/** Makes the actions apply to every client that is up. */
 export function forClients<S extends SystemTypes = AnySystem>(
   actions: readonly NoInfer<ClientAction<S>>[],
 ): readonly ActionSpec<S>[] {
@@ -28,7 +29,7 @@ export const READ: ClientAction = {
   order: (_, history) => nextRead(history),
 }
 
-/** Counting the writes so far gives every write a value of its own. */
+/** A unique value for the next write, based on the number of writes so far. */
 export function nextValue(history: readonly Operation[]): number {
   return history.filter(({ f }) => f !== 'read').length + 1
 }
@@ -37,7 +38,7 @@ export function nextWrite(history: readonly Operation[]): Order {
   return { name: 'write', key: 'x', value: nextValue(history) }
 }
 
-/** Of what was written last. */
+/** An order to read the most recently written key. */
 export function nextRead(history: readonly Operation[]): Order {
   return { name: 'read', key: history.findLast(({ f }) => f !== 'read')?.key ?? 'x' }
 }

@@ -1,72 +1,72 @@
-// How a client gets an answer from servers that may be down, slow or not in charge. It does one operation at a time: asks a server,
-// follows redirects, and when no answer comes asks the next server with the same serial number, so that a command takes effect
-// once however often it is sent. After enough retries it gives up. What is asked for, and what an answer means, is for each
-// system to say.
+// Client logic for servers that may be down, slow or not the leader. The client runs one operation at a time. It
+// follows redirects, and on a timeout it retries at the next server with the same sequence number, so that servers can
+// deduplicate the command. It gives up after `clientRetries` retries. Each system defines its own requests and handles
+// the replies.
 
 import type { Json, Scalar } from '../../engine/json.ts'
 import type { Ctx, Message, NodeId, Outcome, Request } from '../../engine/process.ts'
 import { RetryLoop } from './retryLoop.ts'
 import { drawOperation, ownValue, think } from './workload.ts'
 
-/** A client keeps nothing: one that restarts is a new client with a new name. */
+/** A client has no durable state. After a restart it is a new client with a new `clientId`. */
 export type ClientDisk = Record<string, never>
 
-/** What a client was told to do. */
+/** An operation for the client to perform. */
 interface AnyTask {
   readonly op: string
   readonly key: string
   readonly value: Json
 }
 
-/** What a client remembers, besides what its system adds. */
+/** The client state common to all systems. Each system may extend it. */
 export interface Requesting<Task> {
-  /** Names its session: its id, and when it started if it started again. */
+  /** The session id: the node id, plus the boot time after a restart. */
   readonly clientId: string
-  /** Unique serial number of its latest operation. */
+  /** Sequence number of the latest operation. */
   sequenceNum: number
-  /** The operation under way, and its id in the history; -1 for none. */
+  /** The operation in progress (null if none) and its id in the history (-1 if none). */
   task: Task | null
   operation: number
-  /** The latest operation that ended: its id in the history, -1 for none, and its serial number. */
+  /** The history id (-1 if none) and the sequence number of the last finished operation. */
   finished: number
   finishedNum: number
   queue: Task[]
-  /** Whom it asks, or asked last. */
+  /** The server to which the current or last request was sent. */
   server: NodeId
-  /** Times it asked for this operation, not counting redirects followed at once. */
+  /** Attempts for the current operation, not counting redirects that were followed immediately. */
   attempts: number
-  /** Redirects followed at once since it last waited. Systems have two names for it. */
+  /** Redirects followed during the current attempt. A system uses one of these two field names. */
   redirects?: number
   followed?: number
   isBackingOff: boolean
-  /** Counts the values it makes by itself. */
+  /** Counter used to generate unique values for workload writes. */
   made: number
 }
 
-/** What differs between systems. */
+/** The system-specific parts of a `Requester`. */
 export interface RequesterSpec<Task, Memory, M extends Message> {
-  /** Name of the process that it asks. */
+  /** Name of the server process. */
   readonly servers: string
-  /** The field that counts redirects, and the note of one that is followed. */
+  /** The memory field that counts redirects, and the note code recorded when one is followed. */
   readonly redirects: readonly [field: 'redirects' | 'followed', note: string]
-  /** A value as notes have it. */
+  /** Converts a value to a note parameter. */
   readonly shown: (value: Json) => Scalar
   readonly taskFor: (op: 'read' | 'write', key: string, value: Json) => Task
-  /** What a history records of it. May also choose whom to ask first. */
+  /** Returns the request to record in the history. May also choose the first server to contact. */
   readonly begin: (memory: Memory, task: Task, ctx: Ctx<ClientDisk, M>) => Request
   readonly message: (memory: Memory, task: Task, ctx: Ctx<ClientDisk, M>) => M
-  /** Nobody answered in time. It has to end the operation. */
+  /** Called when the retries are exhausted. It must end the operation. */
   readonly giveUp: (memory: Memory, task: Task, ctx: Ctx<ClientDisk, M>) => void
 }
 
-/** Pause before it asks again after a refusal without a hint, times the number of attempts. */
+/** Backoff per attempt made, applied after a rejection that has no usable redirect. */
 const BACKOFF_US = 25_000
 
 export function freshRequesting(server: NodeId, ctx: Pick<Ctx, 'id' | 'now'>): Requesting<never> {
   const nowUs = ctx.now()
   return {
     clientId: nowUs === 0 ? ctx.id : `${ctx.id}@${nowUs}`,
-    // A later life goes on above all numbers of the ones before, so that no late answer is taken for its own.
+    // Start above all sequence numbers used before a restart, so that a late reply cannot match a new request.
     sequenceNum: nowUs,
     task: null,
     operation: -1,
@@ -106,7 +106,7 @@ export class Requester<Task extends AnyTask, Memory extends Requesting<Task>, M 
     })
   }
 
-  /** One at a time: the next begins when this one has ended. */
+  /** Starts the task, or queues it if an operation is already in progress. */
   accept(memory: Memory, task: Task, ctx: Ctx<ClientDisk, M>): void {
     this.loop.accept(memory, task, ctx)
   }
@@ -115,14 +115,17 @@ export class Requester<Task extends AnyTask, Memory extends Requesting<Task>, M 
     this.loop.complete(memory, outcome, result, ctx)
   }
 
-  /** Not in time any more, if it answers another operation than the one under way. */
+  /** True if a reply belongs to the operation in progress. Otherwise records that the reply was ignored. */
   isAwaited(memory: Memory, from: NodeId, sequenceNum: number, ctx: Ctx<ClientDisk, M>): boolean {
     const isAwaited = memory.task !== null && sequenceNum === memory.sequenceNum
     if (!isAwaited) ctx.note('replyIgnored', from, sequenceNum)
     return isAwaited
   }
 
-  /** Follows a hint at once, but not in circles; without one it waits and asks the next. Does it wait? */
+  /**
+   * Follows a redirect immediately. With no hint, or after as many redirects as there are servers, backs off before
+   * trying the next server. Returns true if it backs off.
+   */
   onRedirect(
     memory: Memory,
     from: NodeId,
@@ -148,12 +151,18 @@ export class Requester<Task extends AnyTask, Memory extends Requesting<Task>, M 
     return false
   }
 
-  /** The timer `retry`: no answer, or the pause is over. The next server, with the same serial number. */
+  /**
+   * Handles the `retry` timer, after a timeout or a backoff. Retries at the next server with the same sequence number,
+   * or gives up.
+   */
   onRetry(memory: Memory, ctx: Ctx<ClientDisk, M>): void {
     this.loop.onTimeout(memory, ctx)
   }
 
-  /** The timer `workload`: operations it sends by itself. Every write of every client writes another value. */
+  /**
+   * Handles the `workload` timer by starting a random read or write. Every write uses a value that is unique across
+   * clients.
+   */
   onWorkload(memory: Memory, ctx: Ctx<ClientDisk, M>): void {
     const { key, isRead } = drawOperation(ctx)
     if (memory.task !== null) ctx.note('stillBusy')
@@ -162,7 +171,7 @@ export class Requester<Task extends AnyTask, Memory extends Requesting<Task>, M 
     think(ctx)
   }
 
-  /** One more attempt at the operation under way. */
+  /** Makes another attempt at the operation in progress. */
   ask(memory: Memory, ctx: Ctx<ClientDisk, M>): void {
     this.loop.attempt(memory, ctx)
   }

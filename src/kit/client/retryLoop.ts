@@ -7,7 +7,7 @@ import type { Ctx, Outcome } from '../../engine/process.ts'
 export interface RetryingMemory<Task> {
   /** The operation in progress, or null. */
   task: Task | null
-  /** Its id in the history. */
+  /** The history id of the operation in progress. */
   operation: number
   attempts: number
   queue: Task[]

@@ -31,12 +31,12 @@ interface ClientSpec<Task, Disk, Memory, M, C, State = NodeState<Disk, Memory>> 
   parseOrder(order: Order, ctx: C): Task | null
   /** The next automatic operation. Also called while the client is busy, so that later draws do not shift. */
   drawTask(state: State, ctx: C): Task
-  /** Returns what the history records. */
+  /** Returns the request to record in the history. */
   begin(state: State, task: Task, ctx: C): Request
   /** Sends one attempt. */
   send(state: State, task: Task, ctx: C): void
   beforeRetry(state: State, task: Task, ctx: C): void
-  /** Default: the outcome is unknown. */
+  /** Returns the outcome to record when the retries are exhausted. Default: 'unknown'. */
   giveUp?(state: State, task: Task, ctx: C): Outcome
   /** Returns a completion if the message ends the operation in progress. */
   // biome-ignore lint/suspicious/noConfusingVoidType: allows `return ctx.note(…)`, as in other handlers

@@ -1,11 +1,11 @@
-// What clients do by themselves: when they ask, for which key, and which value they write. Said once, because a system
-// that paced its clients in another way could not be compared with the rest.
+// The automatic client workload: think times, key choice and written values. All systems share it, so that their
+// results are comparable.
 
 import type { AnyProcess, Ctx, Order } from '../../engine/process.ts'
 
 type Draws = Pick<Ctx, 'settings' | 'setTimer' | 'randomInteger' | 'random'>
 
-/** Arms the timer `workload`: between half the mean pause and one and a half of it. Nothing, if the mean is 0. */
+/** Sets the `workload` timer to a think time between 0.5 and 1.5 times the mean. Does nothing if the mean is 0. */
 export function think(ctx: Draws): void {
   const { workloadEveryUs: mean } = ctx.settings as { workloadEveryUs: number }
   if (mean === 0) return
@@ -26,7 +26,7 @@ export function withWorkloadOrder(client: AnyProcess): AnyProcess {
   }
 }
 
-/** The key of the next operation, all alike, and whether it reads. Two draws, whatever they come to. */
+/** Draws a uniformly random key and whether the operation is a read. Always consumes two draws. */
 export function drawOperation(ctx: Draws): { readonly key: string; readonly isRead: boolean } {
   const { workloadKeys, workloadReads } = ctx.settings as { workloadKeys: number; workloadReads: number }
   const key = keyName(ctx.randomInteger('workload key', 0, workloadKeys - 1))
@@ -38,7 +38,7 @@ function keyName(index: number): string {
   return ['x', 'y', 'z'][index] ?? `k${index}`
 }
 
-/** The value that a client writes as its `n`th, from 1: no other write of any client has it. */
+/** The value of this client's `n`th write, counting from 1. It is unique across all writes of all clients. */
 export function ownValue(n: number, ctx: Pick<Ctx, 'id' | 'group'>): number {
   const clients = ctx.group('client')
   return (n - 1) * clients.length + clients.indexOf(ctx.id) + 1

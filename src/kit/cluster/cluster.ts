@@ -1,8 +1,8 @@
-// A cluster of one's own as plain data: what the board draws, and what its line of text says.
+// A custom cluster as plain data. The board draws it, and it converts to and from a line of text.
 
 import type { Distance } from '../topology/topology.ts'
 
-/** Whole numbers from 0 to 100, across and down the board. */
+/** A position on the board, as integers from 0 to 100, measured from the top left. */
 export interface BoardPlace {
   readonly x: number
   readonly y: number
@@ -13,9 +13,9 @@ export interface ClusterNode {
   /** Name of one of the kit's kinds. */
   readonly kind: string
   readonly region: string | null
-  /** Null where nobody has placed it: the layout decides. */
+  /** The position on the board, or null to use the automatic layout. */
   readonly place: BoardPlace | null
-  /** As they are written; the system says what they mean. */
+  /** Option strings as written. The system interprets them. */
   readonly options: readonly string[]
 }
 
@@ -23,34 +23,36 @@ export interface Cluster {
   readonly nodes: readonly ClusterNode[]
   readonly regions: readonly string[]
   readonly distances: readonly Distance[]
-  /** Phrases that change a setting, as they are written: "W=2". */
+  /** Phrases that change a setting, as written, such as "W=2". */
   readonly settings?: readonly string[]
 }
 
 /** One kind of node that a system is built from. */
 export interface NodeKind {
-  /** As it is written after a colon: `witness:server`. */
+  /** The kind's name in cluster text, where it follows a colon: `witness:server`. */
   readonly name: string
-  /** "Server" */
+  /** Display name, such as "Server". */
   readonly title: string
-  /** New ones are called by it and a number, and such names need no kind: "n". */
+  /** Prefix for generated node names, such as "n". A name with this prefix implies the kind. */
   readonly prefix: string
   readonly isClient: boolean
   readonly least: number
   readonly most: number
-  /** Examples of what may stand in its brackets: "weight 2". */
+  /** Examples of the options allowed in parentheses, such as "weight 2". */
   readonly options: readonly string[]
 }
 
-/** What the clusters of a system are made of. Plain data, so that the page can have it. */
+/** Describes the clusters that can be built for a system. It is plain data, so that it can be sent to the page. */
 export interface ClusterKit {
-  /** The first is what a node is when nothing else is said. */
+  /** The kinds of node. The first is the default. */
   readonly kinds: readonly NodeKind[]
-  /** Usual shapes, the smallest first: "Five servers", "Three shards with two replicas each". */
+  /** Common clusters, smallest first: "Five servers", "Three shards with two replicas each". */
   readonly presets: readonly { readonly title: string; readonly line: string }[]
-  /** Further words for kinds, in the singular: "database" for a participant. */
+  /** Alternative names for kinds, in the singular, such as "database" for a participant. */
   readonly aliases?: Readonly<Record<string, string>>
-  /** The first node of the first kind starts as the primary, so a node that is named so goes first. */
+  /**
+   * Set if the first node of the first kind starts as the primary. A node named as the primary is then sorted first.
+   */
   readonly hasPrimary?: true
   /** Settings that a line can name. `pattern` is a regular expression in which "#" is a number from 1 to `max`. */
   readonly phrases?: readonly {
@@ -59,6 +61,6 @@ export interface ClusterKit {
     readonly value?: string | boolean
     readonly max?: number
   }[]
-  /** The setting for the copies of a key, and one of its phrases. "5 nodes, 3 replicas" sets it. */
+  /** The replication factor setting and one of its phrases. Text such as "5 nodes, 3 replicas" sets it. */
   readonly copies?: { readonly key: string; readonly phrase: string }
 }

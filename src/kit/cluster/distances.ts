@@ -1,4 +1,4 @@
-// From the distances that a line names to what each node knows of them, for clusters and for systems of boxes alike.
+// Validates the distances between regions and assigns them to nodes, for both clusters and designs.
 
 import type { Located } from '../../engine/distance.ts'
 import { type Distance, NAMES, type Refusal, refusal, type Span } from '../topology/topology.ts'
@@ -21,14 +21,14 @@ export function distancesProblem(line: string, distances: readonly Distance[]): 
   return null
 }
 
-/** Where the line last has this name. */
+/** The span of the last occurrence of `name` in the line, or of the whole line if there is none. */
 function spanOfName(line: string, name: string): Span {
   const words = [...line.matchAll(NAMES)]
   const from = words.filter(([word]) => word === name).at(-1)?.index
   return from === undefined ? { from: 0, to: line.length } : { from, to: from + name.length }
 }
 
-/** A node of this region, with its distances to those of the others that are known. */
+/** The location of a node in `region`, with the known distances to the `others` regions. */
 export function locatedIn(
   region: string | null,
   others: readonly string[],

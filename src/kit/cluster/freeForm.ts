@@ -1,5 +1,5 @@
-// Makes a cluster that can run from free-form text: it numbers the nodes, fills in distances, and adds the client and
-// the nodes that the system cannot do without.
+// Builds a runnable cluster from free-form text: numbers the nodes, fills in distances, and adds a client and any
+// required nodes.
 
 import { type Notice, note, ParseError } from '../topology/grammar.ts'
 import { defaultDistanceUs, pairsOf } from '../topology/regionText.ts'
@@ -12,12 +12,12 @@ import { extractSettings } from './vocabulary.ts'
 
 export interface ClusterReading {
   readonly cluster: Cluster
-  /** Where the text names each node. */
+  /** The position of each node in the text. */
   readonly spans: ReadonlyMap<string, Span>
   readonly notices: readonly Notice[]
 }
 
-/** Across a continent. */
+/** Default one-way latency between regions, roughly that across a continent. */
 export const REGION_DISTANCE_US = 30_000
 
 export function parseFreeForm(text: string, kit: ClusterKit): ClusterReading {
@@ -55,7 +55,10 @@ export function parseFreeForm(text: string, kit: ClusterKit): ClusterReading {
   return { cluster: { nodes, regions, distances, ...(all.length > 0 && { settings: all }) }, spans, notices }
 }
 
-/** Beside "5 nodes" or "3 shards", "2 replicas" counts the copies of each key. */
+/**
+ * Extracts the replication factor. Next to "5 nodes" or "3 shards", "2 replicas" means copies of each key rather than
+ * additional nodes.
+ */
 function takeCopies(
   groups: readonly Group[],
   written: number,
@@ -115,14 +118,14 @@ function spreadRegions(
   const names = Array.from({ length: spread.count }, (_, i) =>
     spread.count <= 3 ? stock.regions[i]! : `${spread.isZones ? 'zone' : 'region'}-${i + 1}`,
   )
-  // "5 nodes in 3 regions (3 + 1 + 1)"
+  // Assign one count to each region, as in "5 nodes in 3 regions (3 + 1 + 1)".
   const counts = groups.filter(({ role, name }) => role === 'any' && name === null)
   if (counts.length >= names.length && names.length > 1)
     for (const [i, group] of counts.slice(-names.length).entries()) group.regions = [names[i]!]
   return { regions: names, distances: stock.distances }
 }
 
-/** In "5 nodes: 3 in us, 2 in eu" the first number is the total. */
+/** Drops a group that only states the total, such as "5 nodes" in "5 nodes: 3 in us, 2 in eu". */
 function withoutTotal(groups: readonly Group[], regionCount: number): Group[] {
   const total = groups.find(
     ({ role, name, regions, isEach }) => role === 'any' && name === null && regions.length === 0 && !isEach,
@@ -183,13 +186,16 @@ function complete(
       options: [],
     }
   })
-  // The first replica starts as the primary.
+  // Put the primary first, because the first replica starts as the primary.
   return [...primaries, ...groups.filter((group) => !primaries.includes(group)), ...added]
 }
 
 type Placed = Group & { readonly region: string | null }
 
-/** One entry per node. Nodes without a region are spread if no node of their kind has one, and else join the first. */
+/**
+ * Returns one entry per node. Nodes without a region are spread over all regions if no node of their kind has one, and
+ * otherwise go to the first region.
+ */
 function assignRegions(
   groups: readonly Group[],
   regions: readonly string[],

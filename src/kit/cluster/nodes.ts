@@ -1,4 +1,4 @@
-// From a line to the nodes of a run, or to a sentence that says what the cluster lacks.
+// Converts cluster text to the nodes of a run, or to an error message if the cluster cannot run.
 
 import type { ScenarioNode } from '../story/scenario.ts'
 import type { Grammar } from '../topology/grammar.ts'
@@ -9,20 +9,26 @@ import { distanceBetween, locatedIn } from './distances.ts'
 import { readWithSpans } from './text.ts'
 import { extractSettings, meaningOf } from './vocabulary.ts'
 
-/** A sentence, and the node that it is about; none if it is about the whole. */
+/** An error message and the node that it concerns. `node` is omitted if it concerns the whole cluster. */
 export interface Objection {
   readonly error: string
   readonly node?: ClusterNode
 }
 
-/** How a system makes its nodes. It gets them in the order of its kinds, and within a kind as they are written. */
+/**
+ * A system's rules for building its nodes. Callbacks receive the nodes ordered by kind, and within a kind in the order
+ * written.
+ */
 export interface Builder {
   readonly kit: ClusterKit
-  /** Kinds, or names of nodes, that come before all others, in this order. */
+  /** Kinds or node names to sort before all others, in this order. */
   readonly first?: readonly string[]
-  /** What it asks of a cluster besides what its kit says. */
+  /** Additional validation beyond the kit's limits. Returns null if the cluster is valid. */
   readonly objection?: (nodes: readonly ClusterNode[]) => Objection | null
-  /** A node runs the process that its kind names. Left out: on an empty disk. */
+  /**
+   * Returns a node's initial disk and options. If omitted, nodes start with an empty disk. A node's process is always
+   * named by its kind.
+   */
   readonly equip?: (
     node: ClusterNode,
     nodes: readonly ClusterNode[],
@@ -64,7 +70,9 @@ export function ofKind(nodes: readonly ClusterNode[], kind: string): readonly Cl
   return nodes.filter((node) => node.kind === kind)
 }
 
-/** What follows the word in a node's options: "2" of "weight 2", "" of "spare"; null without that option. */
+/**
+ * The argument of a node's option: "2" for "weight 2", or "" for "spare". Null if the node does not have the option.
+ */
 export function optionOf({ options }: Pick<ClusterNode, 'options'>, word: string): string | null {
   return options.find((option) => firstWord(option) === word)?.slice(word.length + 1) ?? null
 }
@@ -92,7 +100,10 @@ function kindProblem(nodes: readonly ClusterNode[], { kinds }: ClusterKit): Obje
   return null
 }
 
-/** An option begins as one of the examples does, and has as many words. */
+/**
+ * Returns an error message for an unknown or repeated option. An option must match an example in its first word and
+ * word count.
+ */
 function optionProblem({ id, options }: ClusterNode, examples: readonly string[]): string | null {
   const formOf = (option: string) => option.replace(/ \S+/g, ' _')
   const unknown = options.find((option) => !examples.map(formOf).includes(formOf(option)))
@@ -106,7 +117,7 @@ function regionProblem({ nodes, distances }: Cluster): Objection | null {
   const inUse = [...new Set(nodes.flatMap(({ region }) => region ?? []))]
   for (const node of nodes) {
     const { id, region } = node
-    // Beside a single region it is as near as those inside.
+    // A node needs no region if there is only one, since it is then treated as being inside it.
     if (region === null && inUse.length > 1)
       return { error: `${id} is in no region: put it into ${inUse.join(' or ')}`, node }
     if (region === null) continue

@@ -1,5 +1,5 @@
-// What a system needs so that people can build clusters of it: its kit, a reader of lines, and the scenarios
-// `<sim>/own` and `<sim>/sandbox`.
+// Support for custom clusters of a system: its kit, a parser for cluster text, and the scenarios `<sim>/own` and
+// `<sim>/sandbox`.
 
 import type { Settings } from '../../engine/process.ts'
 import type { Row, Scenario, Story } from '../story/scenario.ts'
@@ -9,13 +9,16 @@ import type { NodeKind } from './cluster.ts'
 import { type Builder, nodesOfLine } from './nodes.ts'
 
 export interface OwnCluster extends Builder {
-  /** "Build a Raft cluster and break it" */
+  /** Title of the custom scenario, such as "Build a Raft cluster and break it". */
   readonly title: string
-  /** Clients that work by themselves, and timeouts that are long enough for three continents. */
+  /** Settings that enable the client workload and make timeouts long enough for three continents. */
   readonly settings: Settings
-  /** How the sandbox starts. Default: the first preset, with the same settings. */
+  /** The sandbox's initial cluster and settings. Default: the first preset, with the same settings. */
   readonly sandbox?: SandboxStart
-  /** `<sim>/sandbox-2`, if the sandbox should start differently. Links to the released one must keep their runs. */
+  /**
+   * Adds `<sim>/sandbox-2` with a different start. The released sandbox cannot change, because links to it must keep
+   * their runs.
+   */
   readonly revisedSandbox?: SandboxStart
 }
 
@@ -24,7 +27,7 @@ interface SandboxStart {
   readonly settings?: Settings
 }
 
-/** At least one, and no client, unless something else is said. */
+/** Defines a kind of node. By default it is not a client, and at least one is required. */
 export function nodeKind(
   name: string,
   title: string,
@@ -59,7 +62,10 @@ export function withOwn(
 
 const OPENS_US = 2_000_000
 
-/** A large cluster across continents takes longer until it has done its first write. */
+/**
+ * Opens the scenario at OPENS_US or at the first successful write, whichever is later. That write takes longer in a
+ * large cluster across continents.
+ */
 function opensAt(story: Story): Row {
   const written = story.history.find(({ f, outcome }) => f !== 'read' && outcome === 'ok')
   return story.at(Math.max(OPENS_US, written?.completedUs ?? 0))

@@ -1,4 +1,4 @@
-// The usual places for a cluster, so that nobody has to look distances up.
+// Preset sets of regions with typical latencies between them.
 
 import type { Distance } from '../topology/topology.ts'
 import type { Cluster } from './cluster.ts'
@@ -8,7 +8,7 @@ export interface RegionSet extends Pick<Cluster, 'regions' | 'distances'> {
   readonly title: string
 }
 
-/** Distances one way, in ms: from the first to the second, from that to the third, and back to the first. */
+/** Three regions with one-way latencies in ms: first to second, second to third, and third to first. */
 function triangle(regions: readonly string[], ms: readonly number[]): Pick<Cluster, 'regions' | 'distances'> {
   const distances = regions.map(
     (region, i): Distance => ({ between: [region, regions[(i + 1) % 3]!], us: ms[i]! * 1000 }),

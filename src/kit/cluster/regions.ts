@@ -4,11 +4,11 @@ import type { Cluster } from './cluster.ts'
 import { optionOf } from './nodes.ts'
 import type { RegionSet } from './regionSets.ts'
 
-/** Each kind of node evenly over the regions, in the order in which the nodes stand. Places on the board are given up. */
+/** Spreads each kind of node evenly over the regions, in node order. Board positions are cleared. */
 export function spreadOver({ nodes }: Cluster, { regions, distances }: RegionSet): Cluster {
   const spread = nodes.map((node) => {
     const alike = nodes.filter(({ kind }) => kind === node.kind)
-    // The replicas of a shard stand side by side, and are to fail apart.
+    // The replicas of a shard are adjacent in the list, so assign them round robin to put them in different regions.
     if (optionOf(node, 'shard') !== null)
       return { ...node, region: regions[alike.indexOf(node) % regions.length] ?? null, place: null }
     const share = alike.indexOf(node) * Math.min(regions.length, alike.length)

@@ -10,16 +10,16 @@ import { type Meaning, meaningOf } from './vocabulary.ts'
 export interface Group extends Span {
   kind: string
   role: Meaning['role']
-  /** For one named node; null for nodes that get the next free numbers. */
+  /** The name of a single named node, or null for nodes that are numbered automatically. */
   readonly name: string | null
-  /** "master": its name if the other nodes have names of their own. */
+  /** The role word, such as "master". It becomes the node's name if other nodes of its kind are named explicitly. */
   word?: string
   count: number
-  /** Several: the nodes are spread over them. */
+  /** If there are several regions, the nodes are spread over them. */
   regions: readonly string[]
-  /** The count is per region, or per shard. */
+  /** True if `count` is per region or per shard. */
   isEach: boolean
-  /** It follows a "+", so it is no part of an earlier total. */
+  /** True if the group follows a "+", so it is not part of an earlier total. */
   readonly isAdded: boolean
   readonly options: string[]
 }
@@ -28,9 +28,9 @@ export interface Scanned {
   readonly groups: Group[]
   readonly regions: string[]
   readonly distances: Distance[]
-  /** "across 3 zones" */
+  /** Set by a phrase such as "across 3 zones". */
   spread: { readonly count: number; readonly isZones: boolean } | null
-  /** "50ms apart" */
+  /** Set by a phrase such as "50ms apart". */
   latency: (Span & { readonly us: number }) | null
 }
 
@@ -48,10 +48,10 @@ class Scanner {
   private readonly kit: ClusterKit
   private at = 0
   private from = 0
-  /** The region whose brackets or colon are open. */
+  /** The region being listed, after its opening bracket or colon. */
   private region: string | null = null
   private lastRegion: string | null = null
-  /** A distance that waits for its second region. */
+  /** A parsed distance whose second region has not been read yet. */
   private distanceUs: number | null = null
   private separator = ','
   private depth = 0
@@ -167,7 +167,10 @@ class Scanner {
     return name
   }
 
-  /** "in eu" places the groups before it, back to one that has a region or is a total of its own. */
+  /**
+   * Handles "in eu". Assigns the region to the preceding groups, stopping at one that already has a region or that
+   * states a total.
+   */
   private place(first: string): true {
     const regions = [this.addRegion(first)]
     const more = () =>
@@ -228,7 +231,7 @@ class Scanner {
     return true
   }
 
-  /** The longest run of words that names a kind: "read models", "read replicas", "raft servers". */
+  /** Consumes the longest phrase that names a kind: "read models", "read replicas", "raft servers". */
   private takeMeaning(): Meaning | null {
     for (const pattern of [
       String.raw`(\p{L}+[ -]\p{L}+)${END}`,
@@ -243,7 +246,7 @@ class Scanner {
     return null
   }
 
-  /** "5 nodes", "5-node", "2", "3 us-east" */
+  /** Scans a group that starts with a count: "5 nodes", "5-node", "2", "3 us-east". */
   private scanCounted(): boolean {
     const match = this.take(
       String.raw`([x×*] ?)?${COUNT}(?![\d.,]\d|[/%])(?: ?[x×*](?= |\p{L}{3})(?! ?\d)|-(?=\p{L}))? *`,
@@ -278,10 +281,10 @@ class Scanner {
     )
   }
 
-  /** "n1", "primary", "replica x2", "nodes: 5", "alice:client" */
+  /** Scans a group that starts with a name: "n1", "primary", "replica x2", "nodes: 5", "alice:client". */
   private scanNamed(): boolean {
     const start = this.at
-    // In "a, b, c" the last one is no client.
+    // In "a, b, c", the "c" is a node name and not the client prefix.
     const isLetter = this.peek(`\\p{L}${END}`) !== null && this.result.groups.at(-1)?.name?.length === 1
     const role = isLetter ? null : this.takeMeaning()
     const [name] =
@@ -317,7 +320,10 @@ class Scanner {
     return this.scanOptions(group)
   }
 
-  /** Brackets after several nodes can also hold a breakdown, which is scanned like the rest. */
+  /**
+   * Scans options in parentheses. After a group of several nodes, the parentheses may instead hold a breakdown, which
+   * is left to the main loop.
+   */
   private scanOptions(group: Group): true {
     const [all, inner] = this.peek(String.raw` *\(([^()]*)\)`) ?? []
     if (all === undefined) return true

@@ -1,7 +1,7 @@
-// A cluster as text, and back. Grammar 2 adds free-form text (freeForm.ts) to the strict notation below.
-// A cluster that cannot run yet is read too: nodes.ts says what it lacks.
+// Parses and serializes cluster text. Grammar 2 adds free-form text to the strict notation shown below. A cluster that
+// cannot run yet still parses; `nodesOfLine` reports what it lacks.
 //
-//   eu[n*3 + c1] -40ms- us[witness:server(at 80 35)]
+// eu[n*3 + c1] -40ms- us[witness:server(at 80 35)]
 
 import { INSIDE_US } from '../../engine/distance.ts'
 import type { ScenarioNode } from '../story/scenario.ts'
@@ -31,7 +31,10 @@ export function readCluster(line: string, kit: ClusterKit, grammar: Grammar = 1)
   return read.ok ? { ok: true, value: read.value.cluster } : read
 }
 
-/** Text in the strict notation means exactly the nodes that it lists. Anything else is completed to a cluster that runs. */
+/**
+ * Parses a cluster, with the position of each node in the text. Strict notation yields exactly the nodes listed, while
+ * free-form text is completed to a runnable cluster.
+ */
 export function readWithSpans(
   line: string,
   kit: ClusterKit,
@@ -48,13 +51,16 @@ export function readWithSpans(
       ? strict
       : { ok: true, value: { ...strict.value, cluster: { ...strict.value.cluster, settings: phrases } } }
   const free = readFreely()
-  // An error that both notations agree on is more precise in the strict one.
+  // If both parsers fail, prefer the strict parser's error unless it is a generic syntax error.
   return free.ok || strict.ok || /is not expected|is missing before|cannot be a/.test(strict.error)
     ? free
     : strict
 }
 
-/** Valid in the strict notation, but meant otherwise: a range, a primary without its manager, or a role in brackets. */
+/**
+ * True if text that parses as strict notation was probably meant as free form, such as a range, a primary without its
+ * manager, or a role in parentheses.
+ */
 function isLoose({ nodes }: Cluster, phrases: readonly string[], kit: ClusterKit): boolean {
   const isPrimary = ({ id }: ClusterNode) => kit.hasPrimary && meaningOf(id, kit)?.role === 'primary'
   const isLacking = kit.kinds.some(({ name, least }) => least > 0 && !nodes.some(({ kind }) => kind === name))
@@ -107,7 +113,7 @@ function readStrict(line: string, kit: ClusterKit, grammar: Grammar): TextReadin
   )
 }
 
-/** `n*3` takes the first three of n1, n2 … that are free. */
+/** Generates the ids of a counted group. `n*3` takes the first three unused ids among n1, n2 … */
 function numbered({ name, count }: Box, taken: Set<string>): readonly string[] {
   const ids: string[] = []
   for (let n = 1; ids.length < count; n++) if (!taken.has(name + n)) ids.push(name + n)
@@ -143,7 +149,7 @@ function readNode(
   return { ok: true, value: { id, kind, region, place, options } }
 }
 
-/** c2 and client2 are clients. */
+/** Infers a node's kind from its name. For example, c2 and client2 are clients. */
 function kindOfName(id: string, kit: ClusterKit, grammar: Grammar): string {
   const { kinds } = kit
   if (grammar === 2) return meaningOf(id, kit)?.kind ?? kinds[0]!.name
@@ -151,7 +157,7 @@ function kindOfName(id: string, kit: ClusterKit, grammar: Grammar): string {
   return (kinds.find(({ name, prefix }) => stem === prefix || stem === name) ?? kinds[0]!).name
 }
 
-/** Region after region, then the distances that are left, then the nodes that are in no region. */
+/** Serializes a cluster: the regions, then the remaining distances, the nodes without a region, and the settings. */
 export function writeCluster({ nodes, regions, distances, settings = [] }: Cluster, kit: ClusterKit): string {
   const inside = (region: string | null) =>
     nodes
@@ -185,7 +191,10 @@ function writeNode({ id, kind, place, options }: ClusterNode, kit: ClusterKit): 
   return all.length === 0 ? head : `${head}(${all.join(', ')})`
 }
 
-/** The nodes of a story as a cluster to build on, without what their disks hold. Those of no kind of the kit are left out. */
+/**
+ * Converts a scenario's nodes to an editable cluster. Disk contents are dropped, as are nodes whose kind is not in the
+ * kit.
+ */
 export function clusterOfNodes(topology: readonly ScenarioNode[], kit: ClusterKit): Cluster {
   const nodes = topology
     .map(

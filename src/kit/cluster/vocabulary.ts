@@ -1,4 +1,4 @@
-// The words by which people name the nodes and the settings of a cluster in grammar 2.
+// The vocabulary for node kinds, roles and settings in cluster text (grammar 2).
 
 import type { Settings } from '../../engine/process.ts'
 import { ParseError } from '../topology/grammar.ts'
@@ -6,7 +6,7 @@ import type { ClusterKit } from './cluster.ts'
 
 export interface Meaning {
   readonly kind: string
-  /** `any`: "nodes" says nothing about a role, so it can be a total that other words break down. */
+  /** `any` is for generic words such as "nodes", whose count may be a total that other groups break down. */
   readonly role: 'any' | 'primary' | 'replica' | 'shard' | 'spare' | 'other'
 }
 
@@ -18,14 +18,14 @@ const ROLES: readonly (readonly [RegExp, Meaning['role']])[] = [
   [/^spare$/, 'spare'],
 ]
 
-/** "n3", "Clients", "slave-2", "read models". Null for a name that implies nothing. */
+/** The kind and role implied by a name such as "n3", "Clients", "slave-2" or "read models". Null if it implies none. */
 export function meaningOf(name: string, { kinds, aliases = {}, hasPrimary }: ClusterKit): Meaning | null {
   const word = name
     .toLowerCase()
     .replace(/[-_ ]?\d+$/, '')
     .replaceAll('-', ' ')
   const forms = [word, ...(word.length > 3 ? [word.replace(/ies$/, 'y').replace(/s$/, '')] : [])]
-  // "pg-primary", "web-client"
+  // Also try the last word of names such as "pg-primary" and "web-client".
   if (/-(?:primary|master|client)$/i.test(name)) forms.push(word.split(' ').at(-1)!)
   const role = ROLES.find(([pattern]) => forms.some((form) => pattern.test(form)))?.[1]
   const alias = Object.keys(aliases).find((each) => forms.includes(each))
@@ -35,7 +35,7 @@ export function meaningOf(name: string, { kinds, aliases = {}, hasPrimary }: Clu
     ),
   )
   if (alias !== undefined) return { kind: aliases[alias]!, role: 'other' }
-  // "master" is the id of the failover manager, but people mean the primary.
+  // "master" is the id of the failover manager, but users who write it mean the primary.
   if (kind !== undefined && kind !== kinds[0] && !(hasPrimary && role === 'primary'))
     return { kind: kind.name, role: 'other' }
   return role === undefined && kind === undefined ? null : { kind: kinds[0]!.name, role: role ?? 'other' }
@@ -46,7 +46,7 @@ function patternOf(pattern: string): RegExp {
 }
 
 export interface Extracted {
-  /** With spaces in the place of the phrases. */
+  /** The text with the phrases replaced by spaces. */
   readonly rest: string
   readonly phrases: readonly string[]
   readonly settings: Settings

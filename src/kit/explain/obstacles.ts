@@ -1,12 +1,12 @@
-// What stands between a node and what it waits for, as far as a person brought it about: halted nodes and cut links.
-// Every sim's answers to "why not?" begin here.
+// Helpers that find injected faults blocking a node: crashed or paused nodes and cut links. Each system's "Why not?"
+// explanations build on them.
 
 import type { ActiveFault } from '../../engine/intervention.ts'
 import type { Message, NodeId } from '../../engine/process.ts'
 import type { PictureView } from '../system/sim.ts'
 import { milliseconds } from '../system/words.ts'
 
-/** "has crashed", "is paused"; null if it goes on. */
+/** Describes why a node is not running, such as "has crashed" or "is paused"; null if it is running. */
 export function haltOf(view: PictureView, id: NodeId): string | null {
   const node = view.nodes.find((each) => each.id === id)
   if (node === undefined || (node.up && !node.paused)) return null
@@ -15,7 +15,7 @@ export function haltOf(view: PictureView, id: NodeId): string | null {
   return isCrashed ? 'has crashed' : 'has not started yet'
 }
 
-/** What may stand between nodes. */
+/** The part of a view that is needed to check connectivity. */
 interface Network {
   readonly faults: readonly Pick<ActiveFault, 'command'>[]
 }
@@ -26,7 +26,7 @@ export function isCut(view: Network, from: NodeId, to: NodeId): boolean {
   )
 }
 
-/** Cut in either direction: whoever asks hears nothing. */
+/** True if the link is cut in either direction, so that a request and its reply cannot both get through. */
 export function isApart(view: Network, a: NodeId, b: NodeId): boolean {
   return isCut(view, a, b) || isCut(view, b, a)
 }
@@ -40,13 +40,13 @@ export function isOnTheWay(
   return view.inFlight.some((flight) => flight.from === from && flight.to === to && isMeant(flight.message))
 }
 
-/** "in 80 ms"; null when no such timer runs. */
+/** Formats the time until a node's timer fires, such as "in 80 ms"; null if the timer is not running. */
 export function timerIn(view: PictureView, id: NodeId, name: string): string | null {
   const timer = view.nodes.find((node) => node.id === id)?.timers[name]
   return timer === undefined ? null : `in ${milliseconds(Math.max(0, timer.dueUs - view.nowUs))} ms`
 }
 
-/** "n1, n2 and n3" */
+/** Joins items as an English list: "n1, n2 and n3". */
 export function listed(ids: readonly string[]): string {
   return ids.length < 2 ? ids.join('') : `${ids.slice(0, -1).join(', ')} and ${ids.at(-1)}`
 }

@@ -1,31 +1,34 @@
-// Questions about what did not happen. A sim answers them from its own rules and the state of one moment: in a
-// sentence, with the facts that decide it. Nothing here was written for a particular run.
+// "Why not?" questions about events that did not happen. A system answers each from its own rules and the current
+// state, with one sentence and the supporting facts. Answers are computed, not scripted for a particular run.
 
 import type { Operation } from '../../engine/observer.ts'
 import type { NodeId } from '../../engine/process.ts'
 
-/** Something that is so. `holds`: it speaks for what is asked about; otherwise it stands in the way. */
+/**
+ * A true statement about the current state. `holds` is true if it favors the event in question, and false if it blocks
+ * the event.
+ */
 export interface Fact {
   readonly text: string
   readonly holds: boolean
 }
 
 export interface WhyNotQuestion {
-  /** The same as long as the same thing is asked. */
+  /** Stable across frames for the same question. */
   readonly id: string
-  /** "Why is entry 4 not committed?" */
+  /** The question text: "Why is entry 4 not committed?" */
   readonly ask: string
   readonly about: { readonly node?: NodeId; readonly operation?: number; readonly index?: number }
   readonly answer: {
     /** One sentence of at most 25 words, without a full stop. */
     readonly say: string
     readonly facts: readonly Fact[]
-    /** "§5.4.2" */
+    /** The rule or paper section that applies, such as "§5.4.2"; null if there is none. */
     readonly rule: string | null
   }
 }
 
-/** One for each operation that nobody has answered yet, in the order in which they were asked. */
+/** Returns one question for each pending operation, in invocation order. */
 export function noAnswerQuestions(
   history: readonly Operation[],
   answer: (operation: Operation) => WhyNotQuestion['answer'],

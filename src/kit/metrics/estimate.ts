@@ -1,16 +1,16 @@
-// From users a day to requests a second, storage and bandwidth: the arithmetic that stands at the beginning of a design.
+// Back-of-the-envelope capacity estimation: from daily users to requests per second, storage and bandwidth.
 
 export interface Estimate {
   readonly usersADay: number
-  /** Of each user, a day. */
+  /** Requests per user per day. */
   readonly requests: number
-  /** Of a request or its answer, on average. */
+  /** Average size of a request or its reply, in bytes. */
   readonly bytes: number
   /** Share of requests that write something. */
   readonly writes: number
-  /** How much busier the busiest hour is than an average one. */
+  /** Ratio of peak-hour traffic to average traffic. */
   readonly peak: number
-  /** What is written is kept for so many years. */
+  /** Retention period of written data, in years. */
   readonly years: number
 }
 
@@ -42,7 +42,7 @@ export function estimated({ usersADay, requests, bytes, writes, peak, years }: E
 
 const STEPS = ['', 'K', 'M', 'G', 'T', 'P', 'E'] as const
 
-/** "1.7 T", for whatever unit follows. */
+/** Formats a value with an SI prefix, such as "1.7 T". The caller appends the unit. */
 export function rounded(value: number): string {
   let [amount, step] = [value, 0]
   while (amount >= 999.5 && step < STEPS.length - 1) {

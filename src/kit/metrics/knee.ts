@@ -19,11 +19,14 @@ export interface ComponentLoad {
   readonly refused: number
   /** The resource that is closest to running out. */
   readonly resource: Resource
-  /** Of that resource, from 0 to 1; null where it is not measured. */
+  /** Utilization of `resource`, from 0 to 1; null if it is not measured. */
   readonly utilization: number | null
-  /** Present if its servers use that resource unevenly. */
+  /** Present if the component's servers use `resource` unevenly. */
   readonly imbalance?: Imbalance
-  /** An autoscaled component is measured at its maximum size, which its autoscaler may never ask for. */
+  /**
+   * Present for an autoscaled component. It is measured at its maximum size, which the autoscaler may never reach in
+   * practice.
+   */
   readonly autoscaling?: { readonly servers: number; readonly isAboveTarget: boolean }
 }
 
@@ -45,20 +48,20 @@ export interface Imbalance {
 export interface LoadPoint {
   /** The configured rate. Arrivals are random, so `offered` differs a little. */
   readonly targetPerS: number
-  /** Requests per second: sent, and answered in time. */
+  /** Requests per second sent (`offered`) and answered in time (`inTime`, the goodput). */
   readonly offered: number
   readonly inTime: number
-  /** Share of the finished requests that failed. Requests in flight count neither way. */
+  /** Share of the finished requests that failed. Requests in flight are not counted. */
   readonly errorRate: number
-  /** Of finished requests, failures included; null if none finished. */
+  /** p99 latency of finished requests, including failures; null if none finished. */
   readonly p99Us: number | null
-  /** The queue that falls behind most, and the share of its arrivals that piles up; null if all keep up. */
+  /** The queue that falls behind most, with the share of its arrivals that accumulate; null if all queues keep up. */
   readonly backlog: { readonly box: string; readonly growthPerS: number; readonly share: number } | null
-  /** The bottleneck comes first. */
+  /** The load on each component, the bottleneck first. */
   readonly boxes: readonly ComponentLoad[]
 }
 
-/** What a system provides for the capacity search. */
+/** The hooks that a system provides for the capacity search. */
 export interface UnderLoad {
   /** Configured requests per second; 0 if there is no fixed rate. */
   readonly loadOf: (nodes: readonly ScenarioNode[]) => number
@@ -80,7 +83,7 @@ export interface Knee {
   readonly most: LoadPoint | null
   /** The next higher load; null if the highest one was sustained. */
   readonly over: LoadPoint | null
-  /** What runs out at `over`; null if no load failed, or if requests fail in an idle system. */
+  /** The component that saturates at `over`; null if no load failed, or if requests fail even in an idle system. */
   readonly bottleneck: ComponentLoad | null
   /** The load at which the tightest resource would be fully used, extrapolated from `most`. */
   readonly saturationPerS: number | null
@@ -95,7 +98,7 @@ const LOAD_FACTORS = [0.25, 0.5, 0.75, 1, 1.25, 1.5, 2, 3, 4, 6, 8, 12]
 const RESOLUTION = 1.04
 const IDLE_UTILIZATION = 0.05
 
-/** Loads around the configured one. The range grows with what autoscaling can add. */
+/** Returns the loads to test around the configured rate. The range is extended by the autoscaling factor `scaleOut`. */
 export function loadsAround(perS: number, scaleOut: number): readonly number[] {
   const factors = [...LOAD_FACTORS]
   while (factors.at(-1)! < LOAD_FACTORS.at(-1)! * scaleOut) factors.push(2 * factors.at(-1)!)
@@ -103,7 +106,10 @@ export function loadsAround(perS: number, scaleOut: number): readonly number[] {
   return [...new Set(factors.map((factor) => clamp(perS * factor)))]
 }
 
-/** Climbs through `loads`, goes below them if none is sustained, then bisects. Null when the search is over. */
+/**
+ * Returns the next load to test, or null when the search is done. The search steps up through `loads`, goes below them
+ * if none is sustained, and then bisects.
+ */
 export function nextLoad(loads: readonly number[], measured: readonly LoadPoint[]): number | null {
   const { points, most, over, bottleneck } = kneeOf(measured)
   const higher = loads.find((load) => load > (points.at(-1)?.targetPerS ?? 0))
@@ -133,7 +139,7 @@ export function isSustained({ errorRate, backlog }: LoadPoint): boolean {
   return errorRate <= MAX_ERROR_RATE && backlog === null
 }
 
-/** Still higher loads would show nothing new. */
+/** True if the load is so far over capacity that testing higher loads would add nothing. */
 function isFarOver({ errorRate, backlog }: LoadPoint): boolean {
   return errorRate > 0.5 || (backlog?.share ?? 0) > 0.25
 }

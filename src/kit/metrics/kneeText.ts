@@ -28,12 +28,15 @@ export function formatPoint({
   ]
 }
 
-/** The verdict first, then what qualifies it. */
+/** Describes the result: the capacity verdict first, then caveats about imbalance and autoscaling. */
 export function describeKnee(knee: Knee): readonly string[] {
   return [...describeLimit(knee), ...describeImbalance(knee), ...describeAutoscaling(knee)]
 }
 
-/** Capacity is limited by timeouts and errors, so a design can be within it and still miss its latency goal. */
+/**
+ * Describes the highest tested load that meets the p99 target. Capacity is defined by timeouts and errors, so a design
+ * can be within capacity and still miss this target.
+ */
 export function describeLatencyGoal({ points, most }: Knee, goalUs: number): string {
   const rates = points
     .filter(({ offered, p99Us }) => offered <= (most?.offered ?? 0) && p99Us !== null && p99Us <= goalUs)

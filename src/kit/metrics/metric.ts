@@ -1,22 +1,22 @@
-// Consequences as numbers: what they are, how they read, and how two of them differ. One vocabulary for all systems.
+// Metrics shared by all systems: their type, constructors, formatting and differences.
 
 import { milliseconds } from '../system/words.ts'
 
 export interface Metric {
-  /** "stale reads" */
+  /** Display name, such as "stale reads". */
   readonly title: string
   /** Microseconds, rows times microseconds, a count, or a share between 0 and 1; null while there is nothing to measure. */
   readonly amount: number | null
   readonly unit: 'us' | 'rowUs' | 'count' | 'share'
-  /** The whole that a count is part of: 3 of 5. */
+  /** The total that a count is part of: the 5 in "3 of 5". */
   readonly of?: number
-  /** It still grows: whoever is measured still waits. */
+  /** The amount is still growing, because the measured request is still pending. */
   readonly isSoFar?: true
-  /** Why there is no amount, if not because it is too early: "failed". */
+  /** Text shown when `amount` is null, such as "failed". Default: "none yet". */
   readonly none?: string
-  /** It tells of something that should not be. */
+  /** True if the metric indicates a problem, such as lost writes. */
   readonly isBroken: boolean
-  /** Title of a general metric in whose place it stands; its own when left out. */
+  /** Title of the general metric that this one replaces. Default: its own title. */
   readonly insteadOf?: string
 }
 
@@ -24,7 +24,7 @@ export function duration(title: string, amount: number | null): Metric {
   return { title, amount, unit: 'us', isBroken: false }
 }
 
-/** Time that rows were kept from others, added up over the rows. */
+/** A metric for the time that rows were locked, summed over all rows. */
 export function rowTime(title: string, amount: number): Metric {
   return { title, amount, unit: 'rowUs', isBroken: false }
 }
@@ -37,20 +37,20 @@ export function share(title: string, amount: number | null): Metric {
   return { title, amount, unit: 'share', isBroken: false }
 }
 
-/** A count of what should not happen at all. */
+/** A count that should be zero. Any other amount is flagged as a problem. */
 export function harm(title: string, amount: number, of?: number): Metric {
   return { ...count(title, amount, of), isBroken: amount > 0 }
 }
 
 export const P99_TITLE = /p99/
 
-/** The value at or below which a share of the values lie (nearest rank); null of none. */
+/** Returns the nearest-rank percentile, with `at` from 0 to 1; null if there are no values. */
 export function percentile(values: readonly number[], at: number): number | null {
   const sorted = new Float64Array(values).sort()
   return sorted[Math.max(0, Math.ceil(sorted.length * at) - 1)] ?? null
 }
 
-/** "1,412 ms", "3 of 5", "97.4 %", "none yet" */
+/** Formats a metric's amount: "1,412 ms", "3 of 5", "97.4 %", "none yet". */
 export function metricText({ amount, unit, of, isSoFar, none = 'none yet' }: Metric): string {
   if (amount === null) return none
   const text = amountText(amount, unit)
@@ -58,7 +58,7 @@ export function metricText({ amount, unit, of, isSoFar, none = 'none yet' }: Met
   return isSoFar === true ? `${text} so far` : text
 }
 
-/** "+170 ms", "−1"; empty where there is nothing to tell apart. */
+/** Formats `here` minus `there`: "+170 ms", "−1". Returns an empty string if they are equal or either is missing. */
 export function metricDifference(here: Metric, there: Metric | undefined): string {
   if (there === undefined || here.amount === null || there.amount === null) return ''
   const difference = here.amount - there.amount
@@ -73,7 +73,7 @@ function amountText(amount: number, unit: Metric['unit']): string {
   return rounded(amount, 2)
 }
 
-/** At most so many decimals, with a thousands comma. */
+/** Formats a number with thousands separators and at most `decimals` decimal places. */
 function rounded(value: number, decimals: number): string {
   const [whole = '0', rest] = String(Number(value.toFixed(decimals))).split('.')
   return whole.replace(/\B(?=(\d{3})+$)/g, ',') + (rest === undefined ? '' : `.${rest}`)

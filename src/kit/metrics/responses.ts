@@ -1,15 +1,15 @@
-// How clients were answered, as numbers that no failure can make look better: who still waits has waited so far, and who was
-// never answered is slower than all who were.
+// Response time metrics that failures cannot improve: a pending request counts with its wait so far, and a failed
+// request ranks as slower than every answered one.
 
 import type { Operation } from '../../engine/observer.ts'
 import { errorFraction, groupByStatus, type IsAnswer } from '../outcome/requests.ts'
 import { count, duration, type Metric, share } from './metric.ts'
 
-/** What became of some operations; times in µs, shortest first. */
+/** The durations of a set of operations, grouped by outcome. Each list is in µs, in ascending order. */
 export interface Answers {
   readonly tookUs: readonly number[]
   readonly waitingUs: readonly number[]
-  /** How long clients waited for nothing. */
+  /** Durations of the operations that failed. */
   readonly failedUs: readonly number[]
 }
 
@@ -28,12 +28,12 @@ export function answered(title: string, { tookUs, waitingUs, failedUs }: Answers
   return count(title, tookUs.length, tookUs.length + waitingUs.length + failedUs.length)
 }
 
-/** Of those that are over. */
+/** The share of finished operations that failed. */
 export function errorRate({ tookUs, failedUs }: Answers): Metric {
   return share('error rate', errorFraction(tookUs.length, failedUs.length))
 }
 
-/** The longest that anybody waited, or has waited so far, answered or not. */
+/** The longest duration of any operation, whether answered, failed or still pending. */
 export function slowest(title: string, { tookUs, waitingUs, failedUs }: Answers): Metric {
   const overUs = Math.max(tookUs.at(-1) ?? -1, failedUs.at(-1) ?? -1)
   const openUs = waitingUs.at(-1) ?? -1
@@ -46,7 +46,10 @@ export function longestWait({ waitingUs }: Answers): Metric {
   return us === undefined ? { ...duration('waiting now', null), none: 'nobody' } : soFar('waiting now', us)
 }
 
-/** The time within which a share of them was answered (nearest rank). Who has only just asked says nothing about it yet. */
+/**
+ * The latency within which the share `at` of operations was answered (nearest rank). A pending operation counts only if
+ * it has already waited longer than the candidate latency.
+ */
 export function within(title: string, at: number, { tookUs, waitingUs, failedUs }: Answers): Metric {
   const over = tookUs.length + failedUs.length
   if (over + waitingUs.length === 0) return duration(title, null)

@@ -1,23 +1,26 @@
-// Tables of figures measured on runs, beside what the literature says they should be. A system's tables stand in
-// `sims/<name>/tables`; the command line prints them, and the gate holds a short form of each.
+// Tables that compare figures measured in simulation with published values. The command line prints them, and the test
+// suite checks a short version of each.
 
 export interface TableRow {
   readonly label: string
   readonly measured: number
   readonly published: number
-  /** How far the two may be apart. */
+  /** The maximum allowed difference between `measured` and `published`. */
   readonly allowed: number
   /** "ms", "%", "req/s"; empty for plain numbers. */
   readonly unit: string
 }
 
 export interface Table {
-  /** What it is called on the command line. */
+  /** The table's name on the command line. */
   readonly id: string
   readonly title: string
-  /** Where the published numbers stand. */
+  /** The source of the published values. */
   readonly source: string
-  /** `full` is what is printed; `short` is small enough for the gate and may allow more. Measured one by one. */
+  /**
+   * Measures the rows one at a time. `full` is the printed version. `short` is fast enough for the test suite and may
+   * use wider tolerances.
+   */
   readonly rows: (effort: 'short' | 'full') => Iterable<TableRow>
 }
 

@@ -1,17 +1,16 @@
-// Charts over simulated time. What they show was measured at fixed moments of the run, so that it never depends on having
-// been played.
+// Charts over simulated time. Their data is sampled at fixed times of the run, so it does not depend on playback.
 
 import type { AnySystem, SystemTypes } from '../../engine/systemTypes.ts'
 import type { PictureView } from '../system/sim.ts'
 
-/** Running totals and levels of a system, taken every so often from the start on. */
+/** A system's running totals and levels, sampled every `everyUs` from the start of the run. */
 export interface Samples {
   readonly everyUs: number
-  /** The first one is of time 0. */
+  /** One row per sample. The first is taken at time 0. */
   readonly rows: readonly (readonly number[])[]
 }
 
-/** Where the running totals of a group of users are in a sample, as indices. A crash of its node resets them. */
+/** The indices of a user group's running totals within a sample. A crash of the group's node resets the totals. */
 export interface RequestGauges {
   readonly node: string
   readonly sent: number
@@ -21,47 +20,49 @@ export interface RequestGauges {
 
 export interface TimeLine {
   readonly id: string
-  /** "p99" */
+  /** Short label, such as "p99". */
   readonly title: string
-  /** The same for who does not know the word, where there is room: "p99: 1 in 100 waits longer". */
+  /** A longer, explanatory label, shown if there is room: "p99: 1 in 100 waits longer". */
   readonly says?: string
-  /** One for each point of the axis; null where there is nothing to be told. */
+  /** One value per point of the time axis; null where there is no data. */
   readonly values: readonly (number | null)[]
-  /** `strong` is what the chart is about; `again` is a second try; `down` is drawn from the base line downwards. */
+  /** `strong` is the chart's main line. `again` shows retries. `down` is drawn downwards from the baseline. */
   readonly style: 'strong' | 'plain' | 'again' | 'down'
 }
 
 export interface TimeChart {
   readonly id: string
-  /** "in time" */
   readonly title: string
   readonly unit: 'perS' | 'us' | 'count' | 'share'
   readonly lines: readonly TimeLine[]
-  /** A line to stay under, or to reach: "99 of 100 within 300 ms". */
+  /** A target line to stay under or to reach, with its label: "p99 target: 300 ms". */
   readonly goal: { readonly value: number; readonly says: string } | null
 }
 
 export interface TimeCharts {
-  /** Time between two points; the first is one such step after the start. */
+  /** Time between two points. The first point is at `everyUs`, not at 0. */
   readonly everyUs: number
   readonly charts: readonly TimeChart[]
 }
 
-/** "lag", with a line for each of those that have one. */
+/** A chart of a level, such as replication lag, with one line for each id that `at` returns. */
 export interface Levels<S extends SystemTypes = AnySystem> extends Pick<TimeChart, 'id' | 'title' | 'unit'> {
   readonly at: (view: PictureView<S>) => readonly { readonly id: string; readonly value: number }[]
 }
 
-/** When all faults are healed, service must be back within so long; otherwise this guarantee is broken. */
+/**
+ * A recovery deadline: service must resume within `withinUs` after all faults are healed, or the guarantee `invariant`
+ * is violated.
+ */
 export interface Comeback {
   readonly invariant: string
   readonly withinUs: number
 }
 
-/** More points than this no screen can show. */
+/** A screen cannot usefully show more points than this. */
 const MAX_POINTS = 400
 
-/** Every so many samples make a point. */
+/** Returns the number of samples per chart point, so that a chart has at most `MAX_POINTS` points. */
 export function samplesPerPoint({ rows }: Samples): number {
   return Math.max(1, Math.ceil((rows.length - 1) / MAX_POINTS))
 }

@@ -1,5 +1,5 @@
-// What a system contributes to the outcome of a run. Request counts and latencies come from the history; only the
-// system knows whether an answer was wrong.
+// A system's contribution to the outcome of a run. Request counts and latencies come from the history, but only the
+// system knows whether a reply was wrong.
 
 import type { WorldView } from '../../engine/observer.ts'
 import type { AnySystem, SystemTypes } from '../../engine/systemTypes.ts'
@@ -15,17 +15,20 @@ export interface EventRef {
 export interface Incidents {
   count: number
   first: EventRef | null
-  /** A sentence on what allowed the first one: "Async replication does not protect against this." */
+  /** A sentence that explains what allowed the first incident: "Async replication does not protect against this." */
   explanation: string | null
-  /** When they happened, as far as that is known: all of them, or only the latest. "What happened" dates its lines by it. */
+  /**
+   * The events at which the incidents occurred: either all of them or only the latest. The "What happened" panel takes
+   * its timestamps from these.
+   */
   events?: readonly EventRef[]
 }
 
-/** Leave out what the system does not measure: it is reported as null. */
+/** System-specific results. Omit a field that the system does not measure, and it is reported as null. */
 export interface Findings {
-  /** For a system whose history is only a sample of its requests. */
+  /** Overrides the traffic computed from the history, for a system whose history is only a sample of its requests. */
   readonly traffic?: Traffic
-  /** How long a request may take before it counts as late, if not the `clientTimeoutUs` setting. */
+  /** The latency above which a request counts as late. Default: the `clientTimeoutUs` setting. */
   readonly timeoutUs?: number
   /** A sentence on why the system is refusing requests right now. */
   readonly outageExplanation?: string
@@ -40,10 +43,10 @@ export interface Findings {
 export interface Detail {
   /** Its key in `outcome.details`. A duration is in milliseconds and its id ends in `Ms`. */
   readonly id: string
-  /** "keys moved" */
+  /** Display name, such as "keys moved". */
   readonly title: string
   readonly value: number | null
-  /** More of it is neither better nor worse. */
+  /** Set if a higher value is neither better nor worse. */
   readonly isNeutral?: true
   /** Set if the figure can harm clients. It is reported once its count is above zero. */
   readonly harm?: Incidents & { readonly text: string }
@@ -86,7 +89,7 @@ export function harmfulDetail(id: string, title: string, incidents: Incidents, t
   return { id, title, value: incidents.count, harm: { ...incidents, text } }
 }
 
-/** Did the current event acknowledge a write of this client? It must run one operation at a time. */
+/** True if the current event acknowledged a write of this client. The client must run one operation at a time. */
 export function isWriteAcknowledged(
   { history, row }: Pick<WorldView, 'history' | 'row'>,
   client: string,

@@ -33,7 +33,10 @@ export function measureOutcome(
   return { outcome: combine(traffic, findings, stalls), details: (findings.details ?? []).map(withoutEvents) }
 }
 
-/** Every frame carries the details, and there can be an event for each job of a backlog. */
+/**
+ * Strips the event list from a detail. Every frame carries the details, and the list can have one event per job of a
+ * backlog.
+ */
 function withoutEvents(detail: Detail): Detail {
   if (detail.harm === undefined) return detail
   const { events: _, ...harm } = detail.harm

@@ -1,5 +1,5 @@
-// What clients experienced in a run, whether or not the configuration promised better. This is the public shape:
-// `run --json` prints it and `netsplit.outcome()` returns it. docs/outcomes.md defines each field.
+// What clients experienced in a run, whether or not a guarantee covers it. This type is public: `run --json` prints it
+// and `netsplit.outcome()` returns it. docs/outcomes.md defines each field.
 
 export interface RunOutcome {
   /** `succeeded + failed + pending`. A retry is not a new request. */
@@ -10,12 +10,12 @@ export interface RunOutcome {
   readonly pending: number
   /** Failed requests that got a correct "no", such as insufficient funds. They are not errors. */
   readonly declined: number
-  /** The fraction answered, of the requests that have finished or are overdue; null until one has finished. */
+  /** Answered requests as a fraction of those that have finished or are overdue; null until a request has finished. */
   readonly availability: number | null
-  /** A fraction of the finished requests. */
+  /** Errors as a fraction of the finished requests; null until a request has finished. */
   readonly errorRate: number | null
   readonly longestOutageMs: number | null
-  /** Of successful requests only, so read them together with `errorRate`. */
+  /** Latency percentiles cover successful requests only, so read them together with `errorRate`. */
   readonly p50Ms: number | null
   readonly p99Ms: number | null
   /** Each of these is null if the system does not measure it. */
@@ -33,11 +33,11 @@ export interface Harm {
   /** "lostWrites", "errors", or an id in `details`. */
   readonly kind: string
   readonly count: number
-  /** "1 acknowledged write lost" */
+  /** Summary with the count: "1 acknowledged write lost". */
   readonly text: string
-  /** "Async replication does not protect against this." */
+  /** What allowed the harm, if known: "Async replication does not protect against this." */
   readonly explanation: string | null
-  /** Its first event, counted from 1 like the event of a violation. */
+  /** The number of the harm's first event. It is 1-based, like the event number of a violation. */
   readonly event: number
   readonly atMs: number
 }

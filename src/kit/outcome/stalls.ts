@@ -9,7 +9,7 @@ export interface Span {
   readonly untilUs: number
 }
 
-/** A time in which a request waited, within its timeout, and no client got an answer. */
+/** An interval during which a request was pending, still within its timeout, and no client received a reply. */
 export interface Silence extends Span {
   /** The start of the oldest waiting request. */
   readonly request: EventRef
@@ -17,7 +17,10 @@ export interface Silence extends Span {
 
 /** Shorter silences are too frequent to record, and too short to matter. */
 export const MIN_SILENCE_US = 100_000
-/** A stall is this much longer than any silence before the first fault, so a system that is always slow has none. */
+/**
+ * A silence is a stall only if it exceeds every silence before the first fault by this margin. A system that is always
+ * slow therefore has no stalls.
+ */
 export const STALL_MARGIN_US = 1_000_000
 /** Recovery takes time, so a silence that starts this soon after a fault ends is still attributed to it. */
 const RECOVERY_US = 1_000_000
@@ -43,7 +46,7 @@ export function longestUs(spans: readonly Span[]): number {
   return spans.reduce((maxUs, { fromUs, untilUs }) => Math.max(maxUs, untilUs - fromUs), 0)
 }
 
-/** When any fault is active. The interventions are in time order. */
+/** Returns the intervals during which any fault is active. `interventions` must be in time order. */
 function faultSpans(interventions: readonly Intervention[]): readonly Span[] {
   let active: readonly ActiveFault[] = []
   return interventions.flatMap((intervention, i) => {

@@ -1,16 +1,18 @@
-// The outcome of a run in words. The page and the command line share these, so they cannot disagree.
+// Formats the outcome of a run as text. The page and the command line share these functions, so that they always agree.
 
 import { count, duration, harm, type Metric, metricText, share } from '../metrics/metric.ts'
 import { counted, grouped, milliseconds } from '../system/words.ts'
 import type { MeasuredOutcome } from './measure.ts'
 import type { Harm, RunOutcome } from './outcome.ts'
 
-/** "1 acknowledged write lost. Async replication does not protect against this." */
+/**
+ * Formats a harm with its explanation: "1 acknowledged write lost. Async replication does not protect against this."
+ */
 export function describeHarm({ text, explanation }: Harm): string {
   return explanation === null ? `${text}.` : `${text}. ${explanation}`
 }
 
-/** "40 requests: 36 succeeded, 3 failed, 1 pending" */
+/** Formats the request counts: "40 requests: 36 succeeded, 3 failed, 1 pending". */
 export function describeRequests({ requests, succeeded, failed, declined, pending }: RunOutcome): string {
   if (requests === 0) return 'No client requests'
   if (succeeded === requests) return `${counted(requests, 'request')} succeeded`
@@ -19,7 +21,10 @@ export function describeRequests({ requests, succeeded, failed, declined, pendin
   return `${counted(requests, 'request')}: ${parts.join(', ')}`
 }
 
-/** Latency always comes with the error rate: failed requests are not in the percentiles. */
+/**
+ * Formats the error rate, latency and longest outage. Latency is always shown with the error rate, because the
+ * percentiles exclude failed requests.
+ */
 export function describeService({ errorRate, p50Ms, p99Ms, longestOutageMs }: RunOutcome): string {
   const time = (label: string, ms: number | null) =>
     ms === null ? [] : [`${label} ${milliseconds(ms * 1000)} ms`]
@@ -72,7 +77,7 @@ const HARM_TITLES: Readonly<Record<string, string>> = {
   slow: 'delayed requests',
 }
 
-/** A kind of harm without its count, for tallies over many runs. */
+/** Returns the title of a kind of harm without a count, for tallies over many runs. */
 export function harmTitle({ details }: MeasuredOutcome, kind: string): string {
   return HARM_TITLES[kind] ?? details.find(({ id }) => id === kind)!.title
 }

@@ -58,8 +58,8 @@ export function completionOf({ completedRow, completedUs }: Operation): EventRef
 }
 
 /**
- * An outage lies between two consecutive answers. It runs from the start of the first failed or late request to the end
- * of the last, so time before and after them, in which nobody tried, does not count.
+ * Returns the longest outage. An outage lies between two consecutive successful replies, and runs from the start of the
+ * first failed or late request to the end of the last. Idle time before and after those requests does not count.
  */
 function longestOutageUs(waits: Span[], answersUs: readonly number[]): number {
   waits.sort((a, b) => a.fromUs - b.fromUs)
@@ -75,7 +75,7 @@ function longestOutageUs(waits: Span[], answersUs: readonly number[]): number {
   return longestUs
 }
 
-/** The silence that ends at each of the given times, which are in ascending order. */
+/** Returns the silences that end at the given times, which must be in ascending order. */
 function findSilences(
   history: readonly Operation[],
   timesUs: readonly number[],

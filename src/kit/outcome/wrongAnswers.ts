@@ -1,5 +1,5 @@
-// The list of wrong answers that a key-value store's observer keeps: stale reads, and acknowledgements of writes that
-// were then lost. The client lane marks them and the outcome counts them.
+// The list of wrong replies that a key-value store's observer maintains: stale reads, and acknowledged writes that were
+// later lost. The client lane marks them and the outcome counts them.
 
 import type { Operation, WorldView } from '../../engine/observer.ts'
 import type { WrongAnswer } from '../pictures/picture.ts'
@@ -7,7 +7,7 @@ import { type EventRef, type Findings, incidentsAt, type OutcomeView } from './f
 
 export interface WrongOperation extends WrongAnswer {
   readonly operation: number
-  /** The event that made it wrong, and what allowed it. */
+  /** The event that showed the reply to be wrong, and an explanation of what allowed it. */
   readonly incident: EventRef & { readonly explanation: string | null }
 }
 
@@ -28,12 +28,12 @@ export function markWrong(
   wrong.push(Object.freeze({ incident: { row, atUs: nowUs, explanation }, ...answer }))
 }
 
-/** A write that looked lost has survived, for example in a message that was still in flight. */
+/** Unmarks writes that seemed lost but survived, for example in a message that was still in flight. */
 export function markRecovered(answers: WrongAnswers, isRecovered: (operation: number) => boolean): void {
   answers.wrong = answers.wrong.filter(({ word, operation }) => word !== 'lost' || !isRecovered(operation))
 }
 
-/** The answers that were found wrong within the last `withinUs`, the oldest first, each with its request. */
+/** Returns the replies found to be wrong within the last `withinUs`, oldest first, each with its request. */
 export function recentWrongAnswers(
   { truth: { wrong }, history, nowUs }: Pick<OutcomeView<WrongAnswers>, 'truth' | 'history' | 'nowUs'>,
   withinUs: number,
@@ -42,7 +42,10 @@ export function recentWrongAnswers(
   return wrong.slice(first).map((each) => ({ request: history[each.operation]!, ...each }))
 }
 
-/** Names the read by its time, because its client's card may already show a later, correct one. */
+/**
+ * Describes a stale read. The text includes the read's time, because the client's card may already show a later,
+ * correct read.
+ */
 export function describeStaleRead({ client, completedUs }: Operation, missed: string): string {
   return `${client}’s read at ${(Math.floor((completedUs ?? 0) / 100_000) / 10).toFixed(1)} s missed ${missed}`
 }

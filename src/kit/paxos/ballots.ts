@@ -1,6 +1,6 @@
 // The rules that single-decree Paxos and Paxos Commit share. Lamport 2001, "Paxos Made Simple", §2.2.
 
-/** Any two groups of this size have an acceptor in common. */
+/** The size of a majority quorum. Any two such quorums share an acceptor. */
 export function majoritySize(acceptorCount: number): number {
   return Math.floor(acceptorCount / 2) + 1
 }

@@ -1,25 +1,26 @@
-// Who agrees on a key: nodes that show the same of it stand together, and of those that differ it is told whether one only
-// lacks what the other has, or whether they have come apart.
+// Compares the copies of a key across nodes. Nodes with equal copies are grouped, and groups that differ are classified
+// as lagging or conflicting.
 
 import type { Hue, KeyPicture, KeyShownPicture } from './picture.ts'
 import { hueOf } from './picture.ts'
 
-/** What one node shows of a key. */
+/** One node's copy of a key. */
 export interface Copy {
   readonly node: string
-  /** The same for the same content. */
+  /** Identifies the content: equal copies have the same name. */
   readonly name: string
   readonly text: string
-  /** Neighbouring tones have different hues. */
+  /** A number that selects the hue. Consecutive numbers get different hues, and a number below 1 gets none. */
   readonly tone: number
 }
 
-/** Hues of the cycle. */
+/** The number of hues in the cycle. */
 const HUES = 4
 
 /**
- * `lacks`: is there something in the second of these that the first has not? `elsewhere`: hues that mean something else in
- * the same picture, not used while there are others.
+ * Groups the copies of a key by content. `lacks(one, other)` returns true if `other` contains something that `one` does
+ * not. `elsewhere` lists hues that have another meaning in the same picture; they are used only if no other hue is
+ * free.
  */
 export function agreementOn(
   key: string,
@@ -48,7 +49,7 @@ export function agreementOn(
   return { key, isApart: shows.filter((each) => !each.isBehind).length > 1, shows }
 }
 
-/** By its tone; who would look like another of these takes the next hue that is free. */
+/** Assigns each copy the hue of its tone, or the next free hue if that one is taken. */
 function distinctHues(firsts: readonly Copy[], elsewhere: readonly Hue[]): readonly Hue[] {
   const taken = new Set(elsewhere)
   return firsts.map(({ tone }) => {
@@ -60,12 +61,12 @@ function distinctHues(firsts: readonly Copy[], elsewhere: readonly Hue[]): reado
   })
 }
 
-/** Do all nodes show the same? */
+/** True if all nodes have the same copy of the key. */
 export function isAgreed({ shows }: KeyPicture): boolean {
   return shows.length < 2
 }
 
-/** Keys that nodes have come apart on first, then those on which some are behind, then the others. */
+/** Sorts keys: conflicting keys first, then keys with lagging copies, then keys that all nodes agree on. */
 export function byDisagreement(keys: readonly KeyPicture[]): readonly KeyPicture[] {
   const apart = keys.filter(({ isApart }) => isApart)
   const behind = keys.filter((key) => !key.isApart && !isAgreed(key))
@@ -74,7 +75,7 @@ export function byDisagreement(keys: readonly KeyPicture[]): readonly KeyPicture
 
 const MAX_VALUE_LENGTH = 7
 
-/** A node's `value`: "x=7", or just the value where the key does not fit too. */
+/** Builds the `value` of a node picture: "x=7", or only the value if the key does not fit as well. */
 export function nodeValue(held: { readonly key: string; readonly text: string } | undefined): {
   value?: string
 } {
@@ -83,7 +84,7 @@ export function nodeValue(held: { readonly key: string; readonly text: string } 
   return { value: fitting ?? `${held.text.slice(0, MAX_VALUE_LENGTH - 1)}…` }
 }
 
-/** "x: 7 at n1, 5 at n2 and n3" */
+/** Describes a key's copies: "x differs: 7 at n1; 5 at n2 and n3, behind". */
 export function agreementText({ key, isApart, shows }: KeyPicture): string {
   const [only] = shows
   if (only !== undefined && shows.length === 1) return `${key}: ${only.text} at ${listed(only.nodes)}`

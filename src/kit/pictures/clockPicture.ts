@@ -1,9 +1,12 @@
 // Logical clocks as labels on the lanes of the sequence diagram.
 
 export interface ClockLabel {
-  /** "x=3 L3 [2,1]" */
+  /** The label, such as "x=3 L3 [2,1]". */
   readonly text: string
-  /** The node's own event, as opposed to the receipt of another's. It is drawn first where there is little room. */
+  /**
+   * True for a local event, false for the receipt of another node's event. Local labels take priority when space is
+   * tight.
+   */
   readonly isLocal: boolean
 }
 

@@ -6,7 +6,7 @@ export interface SessionPicture {
   readonly node: string
   /** The hue of its open transaction. */
   readonly hue: Hue
-  /** "T101, read committed", "idle" */
+  /** Status text, such as "T101, read committed" or "idle". */
   readonly status: string
 }
 
@@ -18,7 +18,7 @@ export interface StatementPicture {
   /** Empty if there is nothing to report. */
   readonly reply: string
   readonly state: 'running' | 'blocked' | 'done' | 'failed' | 'anomaly'
-  /** Why it has an unusual result, in full sentences. */
+  /** Explains an unusual result, in full sentences. */
   readonly reason?: string
 }
 
@@ -36,7 +36,7 @@ export interface VersionedRowPicture {
   readonly key: string
   /** Oldest first. */
   readonly versions: readonly VersionPicture[]
-  /** Versions that are left out. */
+  /** The number of versions not shown. */
   readonly hidden: number
   readonly lockedBy: number | null
 }
@@ -44,13 +44,13 @@ export interface VersionedRowPicture {
 export interface WalPicture {
   /** The rows in the data file: "a=1, b=2". */
   readonly checkpoint: string
-  /** Earlier records that are left out. */
+  /** The number of earlier records not shown. */
   readonly hidden: number
   readonly records: readonly {
     readonly xid: number
     readonly text: string
     readonly isOnDisk: boolean
-    /** Its transaction ended without a commit record. */
+    /** True if the record's transaction ended without a commit record. */
     readonly isDiscarded: boolean
   }[]
 }
@@ -61,7 +61,7 @@ export interface DatabasePicture {
   readonly level: string
   readonly columns: readonly [key: string, value: string]
   readonly sessions: readonly SessionPicture[]
-  /** The latest ones, in the order in which they were sent. */
+  /** The most recent statements, in the order in which they were sent. */
   readonly statements: readonly StatementPicture[]
   /** Null while the server is down. */
   readonly rows: readonly VersionedRowPicture[] | null

@@ -1,4 +1,4 @@
-// How nodes look where all systems draw them alike. A client waits for an answer, or else shows the last one that it got.
+// Node pictures shared by all systems. A client shows its pending request, or else its last reply.
 
 import type { NodeOf, NodeView, Operation } from '../../engine/observer.ts'
 import type { ProcessName, SystemTypes } from '../../engine/systemTypes.ts'
@@ -7,7 +7,7 @@ import type { PictureView, Sim } from '../system/sim.ts'
 import { milliseconds } from '../system/words.ts'
 import type { DrawnNode } from './picture.ts'
 
-/** A node of which there is nothing to say yet. */
+/** Default fields for a node with no state to show. */
 export const PLAIN = {
   hue: null,
   caption: '',
@@ -15,10 +15,13 @@ export const PLAIN = {
   isBroken: false,
 } as const
 
-/** A client that is down. One that is up has another caption. */
+/** The picture of a crashed client. Callers override the caption for a running client. */
 export const CLIENT: DrawnNode = { ...PLAIN, glyph: 'client', letter: 'c', caption: 'client, crashed' }
 
-/** "x=7, waiting 12 ms, 2 more": what it asks for, in which operation, and how many are queued behind it. */
+/**
+ * Builds the caption of a waiting client, such as "x=7, waiting 12 ms, 2 more": the request, its wait so far, and the
+ * number of requests queued behind it.
+ */
 export function waiting(
   what: string,
   operation: number,
@@ -29,7 +32,10 @@ export function waiting(
   return `${what}, waiting ${sinceUs < 1e6 ? `${milliseconds(sinceUs)} ms` : `${(Math.floor(sinceUs / 1e5) / 10).toFixed(1)} s`}${queued > 0 ? `, ${queued} more` : ''}`
 }
 
-/** "read x: 7, stale": the operation that ended last, if there is one, with its answer and what is wrong with that. */
+/**
+ * Builds the caption of an idle client, such as "read x: 7, stale": its last finished operation, the reply, and what is
+ * wrong with the reply, if anything.
+ */
 export function told(
   finished: number | undefined,
   { history, truth }: PictureView,
@@ -46,7 +52,7 @@ export function told(
     : { caption: `${caption}, ${wrong.word}`, isBroken: true }
 }
 
-/** How a read or a write of a key is shown. */
+/** Returns the label and reply text of a key-value read or write. */
 export function describeOperation({
   f,
   key,
@@ -59,7 +65,7 @@ export function describeOperation({
   return { label, answer: f === 'write' ? 'OK' : String(result) }
 }
 
-/** A first picture for a system built on `retryingClient`, which then only has to draw its servers. */
+/** Builds a basic picture for a system that uses `retryingClient`. The system only supplies `draw` for its servers. */
 export function drawServers<S extends SystemTypes>(
   view: PictureView<S>,
   draw: (

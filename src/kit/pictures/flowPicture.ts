@@ -1,4 +1,5 @@
-// A system of boxes under load, as a figure can draw it: what stands where follows from who asks whom, and is worked out there.
+// The picture of a system of components under load. It has no positions: the figure computes the layout from the call
+// graph.
 
 import type { PartValue } from './nodeParts.ts'
 
@@ -7,7 +8,7 @@ export type BoxShape = 'users' | 'balancer' | 'service' | 'cache' | 'store' | 'q
 export interface FlowPicture {
   readonly boxes: readonly BoxPicture[]
   readonly wires: readonly WirePicture[]
-  /** How long a message is on its way between two boxes, as a rule. */
+  /** Mean one-way network latency between two components. */
   readonly hopUs: number
   /** Users' requests are failing, and none has succeeded for a second or more. */
   readonly isOutage?: true
@@ -23,7 +24,10 @@ export interface DatabasePicture {
   /** The label on the links between replicas: "async", "Raft". */
   readonly mode: string
   readonly shards: readonly (readonly ReplicaPicture[])[]
-  /** "14 writes not replicated", "14 acknowledged writes lost", "no primary"; null while all is well. */
+  /**
+   * A warning such as "14 writes not replicated", "14 acknowledged writes lost" or "no primary"; null if the database
+   * is healthy.
+   */
   readonly warning: string | null
   /** The warning is only about the usual lag of working replication. */
   readonly isRoutine?: true
@@ -31,66 +35,69 @@ export interface DatabasePicture {
 
 export interface ReplicaPicture {
   readonly node: string
-  /** "primary", "replica", "leader", "follower", "candidate", "failover manager" */
+  /** Role label: "primary", "replica", "leader", "follower", "candidate" or "failover manager". */
   readonly role: string
   readonly kind: 'leader' | 'follower' | 'manager'
-  /** "70 ms behind"; null if it is up to date, or if that does not apply. */
+  /** Replication lag, such as "70 ms behind"; null if the replica is up to date or lag does not apply. */
   readonly lag: string | null
-  /** The failover manager has dropped it from the configuration. */
+  /** The failover manager has removed this replica from the configuration. */
   readonly isStale?: true
-  /** Replaces the mode on its link from the leader, while that mode does not apply to it. */
+  /** Replaces the mode label on the link from the leader while this replica is not replicating normally. */
   readonly link?: 'stopped' | 'catch-up'
 }
 
-/** One node. Those with the same `box` are drawn as a group. */
+/** One node. Nodes with the same `box` belong to one component and are drawn as a group. */
 export interface BoxPicture {
   readonly node: string
   readonly box: string
   readonly shape: BoxShape
-  /** `off`: an autoscaler does not need it now, or it is still starting. */
+  /** `off` means that the autoscaler does not currently need this server, or that it is still starting. */
   readonly status: 'up' | 'crashed' | 'paused' | 'off'
-  /** Workers that are busy, of how many; null where nothing is worked on. */
+  /** Busy and total workers; null if the node has no workers. */
   readonly workers: { readonly busy: number; readonly of: number } | null
-  /** The row of those who wait: how many, for how many there is room (null: no bound), and which try the next ones are. */
+  /**
+   * The node's queue: its length, its capacity (null if unbounded), and the attempt numbers of the requests at its
+   * head.
+   */
   readonly waiting: {
     readonly count: number
     readonly of: number | null
     readonly tries: readonly number[]
   } | null
-  /** What a limiter has left, and what it holds when it is full. */
+  /** A rate limiter's token bucket: current level, capacity and label. */
   readonly bucket: { readonly level: number; readonly of: number; readonly says: string } | null
-  /** Short lines under its name, what matters most first: "64% busy", "151 awaiting db". */
+  /** Short status lines under the name, most important first: "64% busy", "151 awaiting db". */
   readonly says: readonly string[]
-  /** How busy it is, from 0 to 1; null where that means nothing. */
+  /** Utilization from 0 to 1; null if it does not apply. */
   readonly load: number | null
   /** Its workers are saturated, and a queue has built up. */
   readonly isOverloaded?: true
-  /** Of users, over the last second: "25% failing". */
+  /** For users, the failure rate over the last second: "25% failing". */
   readonly failing?: string
   /** A cache's hottest entries, stale ones first. If the first is stale, `newer` says why: "db has v4". */
   readonly cached?: { readonly entries: readonly PartValue[]; readonly newer: string | null }
   /** Its component elects a leader, and this server does not hold the lease. */
   readonly isStandby?: true
-  /** Nodes that it starts and stops. */
+  /** For an autoscaler, the nodes that it starts and stops. */
   readonly scales?: readonly string[]
 }
 
-/** From one node to another that it asks. */
+/** A connection from a calling node to its callee. */
 export interface WirePicture {
   readonly from: string
   readonly to: string
-  /** Requests a second over the last second, and those of them that were tried before. */
+  /** Requests per second over the last second: all of them (`perS`), and retries only (`againPerS`). */
   readonly perS: number
   readonly againPerS: number
-  /** Answers a second that were errors, or did not come in time. */
+  /** Requests per second that failed or timed out. */
   readonly failedPerS: number
   readonly breaker: { readonly state: 'open' | 'half'; readonly says: string } | null
-  /** Why nobody is asked here just now: "ejected, back in 9 s". */
+  /** Why no requests are currently sent over this connection: "ejected, back in 9 s". Null if it is in use. */
   readonly out: string | null
-  /** It can be done without. */
+  /** True if the caller can succeed even when this call fails. */
   readonly isOptional: boolean
-  /** It is used only while a cache is down. */
+  /** The connection is used only while a cache is down. */
   readonly isFallback?: true
-  /** The servers of the callee each hold their own keys. */
+  /** The callee is sharded: each of its servers holds different keys. */
   readonly isToShard?: true
 }

@@ -1,5 +1,5 @@
-// What one node has to go by, and what it makes of it. A view of what a node knows is computed from its own past and
-// from nothing else: this type is the whole of what such a view may read.
+// Types for a node's local view, which shows only what that node knows. The view is computed from the node's own
+// history alone, and `LocalHistory` is all that it may read.
 
 import type { Scalar } from '../../engine/json.ts'
 import type { Operation } from '../../engine/observer.ts'
@@ -9,69 +9,72 @@ import type { PictureView } from '../system/sim.ts'
 import type { Glyph, Hue, LanePicture, NodePicture, OperationPicture } from './picture.ts'
 import type { TablePicture } from './tablePicture.ts'
 
-/** A message that was delivered to it. When it was sent nobody told it. */
+/** A message delivered to the node. `atUs` is the arrival time; the node does not know the send time. */
 export interface Heard {
   readonly from: NodeId
   readonly message: Message
   readonly atUs: number
 }
 
-/** A message that it sent. What became of it nobody told it. */
+/** A message that the node sent. The node does not know whether it arrived. */
 export interface Sent {
   readonly to: NodeId
   readonly message: Message
   readonly atUs: number
 }
 
-/** What its process said of itself. */
+/** A note that the node's process recorded. */
 export interface Noted {
   readonly code: string
   readonly params: readonly Scalar[]
   readonly atUs: number
 }
 
-/** A node's own past. Messages and notes are those since it last started: a crash forgets what was not on disk. */
+/**
+ * A node's own history. Messages and notes go back only to its last start, because a crash loses everything that is not
+ * on disk.
+ */
 export interface OwnPast<S extends SystemTypes = AnySystem> {
   readonly nowUs: number
-  /** The node as it is now, from inside. */
+  /** The node's current state. */
   readonly self: PictureView<S>['nodes'][number]
-  /** Whom it knows by name, itself among them: its configuration. */
+  /** The nodes in its configuration, including itself. */
   readonly nodes: readonly { readonly id: NodeId; readonly process: string }[]
   readonly settings: SettingsOf<S>
   readonly broken: PictureView<S>['broken']
-  /** When it last started. */
+  /** The time at which the node last started. */
   readonly startedUs: number
-  /** The last message from each of `nodes`; null where it has had none. */
+  /** The last message received from each of `nodes`; null where there has been none. */
   readonly lastHeard: readonly (Heard | null)[]
-  /** The latest of each, the oldest first. */
+  /** The most recent received messages, sent messages and notes, each oldest first. */
   readonly heard: readonly Heard[]
   readonly sent: readonly Sent[]
   readonly noted: readonly Noted[]
-  /** What it asked itself, if it is a client; numbered from 0, without rows of the run. */
+  /** For a client, its own operations. They are numbered from 0 and carry no trace rows. */
   readonly operations: readonly Operation[]
 }
 
-/** How a node is drawn, without what the lab adds. */
+/** A node's picture without the fields that the lab adds. */
 export type KnownNode = Omit<NodePicture, 'id' | 'status' | 'badges' | 'unsyncedWrites' | 'isHearsay'>
 
-/** What a message says of its sender, as of its sending. */
+/** The state of a message's sender at the time of sending, as far as the message reveals it. */
 export interface SenderClaim {
   readonly glyph: Glyph
   readonly letter: string
   readonly hue: Hue
-  /** "leader, term 3" */
+  /** Role and term, such as "leader, term 3". */
   readonly caption: string
   readonly lane: LanePicture['style']
 }
 
-/** How a system draws what one of its nodes knows. A part that is left out is drawn as it is for any system. */
+/** A system's hooks for drawing one node's local view. An omitted hook falls back to the generic drawing. */
 export interface Knowing<S extends SystemTypes = AnySystem> {
-  /** The node itself, from its own state. Undefined for a node without a card. */
+  /** Draws the node itself from its own state. Returns undefined for a node without a card. */
   readonly self?: (past: OwnPast<S>) => KnownNode | undefined
-  /** Null for a message that says nothing of its sender's part. */
+  /** Infers the sender's state from a message. Returns null if the message reveals nothing about the sender's role. */
   readonly claim?: (message: Message, from: NodeId, past: OwnPast<S>) => SenderClaim | null
-  /** Its own data, and what it may conclude of others'. */
+  /** Draws the node's own data, and what it can infer about other nodes' data. */
   readonly table?: (past: OwnPast<S>) => TablePicture | null
-  /** Operations of others that it has been asked for. */
+  /** Returns the client operations that the node has received requests for. */
   readonly operations?: (past: OwnPast<S>) => readonly OperationPicture[]
 }

@@ -11,12 +11,12 @@ export type ValueState = 'committed' | 'pending' | 'stale' | 'lost'
 
 export interface PartValue {
   readonly text: string
-  /** Left out for a value that is simply there. */
+  /** Omitted for a value with no special state. */
   readonly state?: ValueState
   readonly hue?: Hue
-  /** It is not on disk, so a crash now would lose it. */
+  /** True if the value is not on disk, so that a crash now would lose it. */
   readonly isVolatile?: boolean
-  /** Set by the lab, not by systems: it was different a moment ago. */
+  /** Set by the lab, not by systems: the value changed a moment ago. */
   readonly isChanged?: true
 }
 
@@ -35,7 +35,10 @@ export interface LogPart {
   readonly title: string
   /** At most `LOG_WINDOW` entries, the oldest first. They are consecutive, except after a pinned first entry. */
   readonly entries: readonly LogEntryPicture[]
-  /** Set if it is too far behind the longest copy for their entries to line up. */
+  /**
+   * The number of entries by which this log trails the longest copy. Set only if it is too far behind for their entries
+   * to line up.
+   */
   readonly shorterBy?: number
   /** Drawn after the entries: what a crash lost before it was synced, such as "x=1". */
   readonly unsynced?: string
@@ -57,7 +60,7 @@ export interface TablePart {
   readonly lines: number
   /** At most `lines` rows, the most important first. */
   readonly rows: readonly RowPicture[]
-  /** Includes the rows that are left out. */
+  /** The total number of rows, including those not shown. */
   readonly total: number
 }
 
@@ -76,11 +79,11 @@ export interface TimerPart {
   readonly title: string
   /** In simulated time. Null while the timer is not running. */
   readonly span: { readonly fromUs: number; readonly untilUs: number } | null
-  /** Shown while it is not running: "expired". Default: "off". */
+  /** Text shown while the timer is not running, such as "expired". Default: "off". */
   readonly idle?: string
 }
 
-/** One named value. Two counters in a row share a line. */
+/** One named value. Two consecutive counters share a line. */
 export interface CounterPart extends PartValue {
   readonly kind: 'counter'
   readonly title: string
@@ -136,7 +139,10 @@ export interface LogRange {
   /** The first and the last index that the node holds. The log is empty if `first > last`. */
   readonly first: number
   readonly last: number
-  /** The last index of the longest copy of this log. A log that is slightly behind then looks shorter. */
+  /**
+   * The last index of the longest copy of this log. It aligns the copies, so that a log that is slightly behind is
+   * drawn shorter.
+   */
   readonly longest?: number
   /** False if the longest copy is not what this log has to catch up with, so the gap gets no label. */
   readonly isGapShown?: boolean

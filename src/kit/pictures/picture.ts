@@ -1,5 +1,5 @@
-// Pictures: plain data that a view can draw. Sims make them, views draw them, and neither knows the other.
-// Text in pictures is ready to read; it was made from codes by the sim's words.
+// Pictures are plain data that systems produce and views draw, so that neither depends on the other. All text in a
+// picture is already formatted for display.
 
 import type { ClusterNode } from '../cluster/cluster.ts'
 import type { MessageRef, Outcome, Violation } from '../engineTypes.ts'
@@ -7,7 +7,7 @@ import type { Distance } from '../topology/topology.ts'
 import type { LossesPicture } from './losses.ts'
 import type { CounterPart, NodePart } from './nodeParts.ts'
 
-/** A cycle of four hues: term n takes hue ((n - 1) mod 4) + 1. null is ink: nobody's. */
+/** One of four cycling hues: term n gets hue ((n - 1) mod 4) + 1. Null is the neutral color. */
 export type Hue = 1 | 2 | 3 | 4 | null
 
 export function hueOf(term: number): Hue {
@@ -24,7 +24,7 @@ export type Glyph =
   | 'provider'
   | 'client'
 
-/** How a message is drawn: the mark says what it is, the hue whose. */
+/** The symbol for a message. The mark shows the message's kind; its hue shows the term or owner. */
 export type Mark =
   | 'request'
   | 'reply'
@@ -52,15 +52,15 @@ export interface NodePicture {
   /** Shown in place of the id: "Alice". */
   readonly label?: string
   readonly glyph: Glyph
-  /** Marks a leader or a candidate on the smallest card. */
+  /** The letter that marks a leader or a candidate on the smallest card. */
   readonly letter: string
   readonly hue: Hue
   readonly status: 'up' | 'crashed' | 'paused'
-  /** In the top right corner of its card: "term 2". */
+  /** Shown in the top right corner of the card: "term 2". */
   readonly headline?: CounterPart
   /** The body of its card. A compact card shows only the first part and the first timer. */
   readonly parts?: readonly NodePart[]
-  /** All that the smallest card shows of its state, in at most 8 characters: "x=7". */
+  /** The only state shown on the smallest card, in at most 8 characters: "x=7". */
   readonly value?: string
   /** Its role in a word or two: "leader", "failover manager". */
   readonly role?: string
@@ -68,25 +68,31 @@ export interface NodePicture {
   readonly caption: string
   /** The last line of its card, in about 34 characters: what it waits for, or why it cannot proceed. */
   readonly detail: string | null
-  /** Beside its card, for as long as it holds: the rule behind an unusual state, in a sentence of up to 110 characters. */
+  /**
+   * Explains the rule behind an unusual state, in a sentence of up to 110 characters. Shown beside the card while the
+   * state lasts.
+   */
   readonly reason?: string
-  /** Beside its card, the oldest first. The lab takes them from the notes that the system lists in `decisions`. */
+  /**
+   * Recent decisions, oldest first, shown beside the card. The lab takes them from the notes that the system lists in
+   * `decisions`.
+   */
   readonly decisions?: readonly Decision[]
-  /** The detail tells of a broken promise. */
+  /** True if the node's text reports a violated guarantee. */
   readonly isBroken: boolean
-  /** It runs, but is no member: drawn pale. */
+  /** The node is running but is not a cluster member. It is drawn faded. */
   readonly isOutside?: true
-  /** Short words for what is wrong with it besides its status: "slow", "slow disk", "clock +500 ms". */
+  /** Short labels for the node's faults other than its status: "slow", "slow disk", "clock +500 ms". */
   readonly badges: readonly string[]
-  /** Writes not yet synced: in the page cache, gone in a crash. */
+  /** The number of writes that are only in the page cache and would be lost in a crash. */
   readonly unsyncedWrites: number
-  /** It gave its word and may not move before it hears how all ended. */
+  /** The node has voted to commit and is blocked until it learns the outcome. */
   readonly isInDoubt?: true
-  /** Drawn from what another node was told: as of then, and perhaps no longer so. */
+  /** Drawn from another node's last information about this node, which may be out of date. */
   readonly isHearsay?: true
 }
 
-/** A node as its system draws it. What all nodes have, the lab adds. */
+/** The part of a node's picture that its system supplies. The lab adds the fields common to all nodes. */
 export type DrawnNode = Omit<NodePicture, 'id' | 'status' | 'badges' | 'unsyncedWrites' | 'decisions'>
 
 export interface FlightPicture {
@@ -98,38 +104,41 @@ export interface FlightPicture {
   readonly type: string
   readonly mark: Mark
   readonly hue: Hue
-  /** The paper's name, for the mark. */
+  /** The message's name in the protocol's paper, shown with the mark. */
   readonly label: string
   /** One compact line: "n1→n2 AppendEntries term=2 prev=1/1 +2 commit=1". */
   readonly line: string
   readonly sentUs: number
-  /** When it will arrive if nothing happens; for a held one, when it would have. */
+  /** The expected arrival time. For a held message, the time at which it would have arrived. */
   readonly arrivesUs: number
-  /** Set when it is known to be lost: the moment and the plain reason ("lost at the cut"). Lost ones linger a while. */
+  /**
+   * Set once the message is known to be lost: the time and the reason ("lost at the cut"). Lost messages stay visible
+   * briefly.
+   */
   readonly lost: { readonly atUs: number; readonly reason: string } | null
   readonly isHeld: boolean
-  /** A heartbeat, or the answer to one: drawn, but not spoken of. */
+  /** True for a heartbeat or its reply, which is drawn but not narrated. */
   readonly isQuiet: boolean
 }
 
-/** A message that has ended, as a line between two lanes. */
+/** A delivered or lost message, drawn as a line between two lanes. */
 export interface TrailPicture {
-  /** As a flight's: a message that has just been lost is both. */
+  /** The same id as in `FlightPicture`. A message that has just been lost appears as both a flight and a trail. */
   readonly id: number
   readonly from: string
   readonly to: string
   readonly sentUs: number
   readonly endUs: number
-  /** Answers to heartbeats look like heartbeats. */
+  /** Heartbeat replies use the heartbeat mark. */
   readonly mark: Mark
   readonly hue: Hue
-  /** Why it died, if it did, and after how much of its way. */
+  /** For a lost message, the fraction of the way that it traveled and why it was lost; otherwise null. */
   readonly lost: { readonly share: number; readonly reason: string } | null
-  /** What became of it is not known: only that it was sent. */
+  /** Only the sending of the message is known, not whether it arrived. */
   readonly isOpen?: true
 }
 
-/** A cut drawn as a wall. One-way: only messages from the first side to the second are stopped. */
+/** A partition, drawn as a wall. A one-way partition blocks only messages from the first side to the second. */
 export interface WallPicture {
   readonly fault: string
   readonly name: string
@@ -143,7 +152,7 @@ export interface LinkPicture {
   readonly b: string
   /** Which directions are cut. */
   readonly cut: 'none' | 'forth' | 'back' | 'both'
-  /** Changed by a fault: drawn as a spring, with the words. */
+  /** Describes the fault that degrades this link, which is then drawn as a spring; null if there is none. */
   readonly disturbed: string | null
 }
 
@@ -151,13 +160,13 @@ export interface MapNode extends Pick<ClusterNode, 'id' | 'region' | 'place'> {
   readonly isClient: boolean
 }
 
-/** Where the nodes are. It does not change during a run. */
+/** The regions and positions of the nodes. They do not change during a run. */
 export interface MapPicture {
   readonly nodes: readonly MapNode[]
   readonly distances: readonly Distance[]
 }
 
-/** A message that mattered since the previous step of a story. */
+/** An important message sent since the previous step of a story. */
 export interface ArrowPicture extends Pick<FlightPicture, 'id' | 'from' | 'to' | 'mark' | 'hue'> {
   readonly caption: string
   readonly fate: 'flying' | 'delivered' | 'lost'
@@ -167,7 +176,7 @@ export interface ArrowPicture extends Pick<FlightPicture, 'id' | 'from' | 'to' |
   readonly isQueued?: true
   /** It ended a while ago, and is about to leave the stage. */
   readonly isFading?: true
-  /** What is wrong with the answer that it carries: "stale". */
+  /** What is wrong with the reply that the message carries, such as "stale"; null if nothing is. */
   readonly flaw: string | null
 }
 
@@ -176,7 +185,10 @@ export interface LayoutHints {
   /** Nodes that exchange messages. */
   readonly pairs: readonly (readonly [string, string])[]
   readonly partitions: readonly WallPicture['sides'][]
-  /** The pairs must not be drawn as links: they would show a candidate who talks to whom after the question. */
+  /**
+   * If true, `pairs` must not be drawn as links, because they would reveal to an interview candidate which nodes
+   * communicate after the question.
+   */
   readonly isHidden?: boolean
 }
 
@@ -184,7 +196,7 @@ export interface ClusterPicture {
   readonly arrows?: readonly ArrowPicture[]
   readonly losses?: LossesPicture
   readonly hints?: LayoutHints
-  /** Only of a system of one's own, or one with regions. */
+  /** Present only for a user-built system or one with regions. */
   readonly map?: MapPicture
   readonly nodes: readonly NodePicture[]
   readonly links: readonly LinkPicture[]
@@ -192,69 +204,69 @@ export interface ClusterPicture {
   readonly flights: readonly FlightPicture[]
 }
 
-/** A key as its nodes show it: those that show the same stand together. */
+/** The copies of one key, with nodes grouped by the value that they hold. */
 export interface KeyPicture {
   readonly key: string
-  /** Two of them have come apart: each has what the other lacks. */
+  /** True if two copies conflict: each has something that the other lacks. */
   readonly isApart: boolean
   readonly shows: readonly KeyShownPicture[]
 }
 
 export interface KeyShownPicture {
   readonly text: string
-  /** No two that differ have the same, while there are hues. */
+  /** Different values get different hues, as long as there are enough hues. */
   readonly hue: Hue
   readonly nodes: readonly string[]
-  /** It only lacks what another has. */
+  /** True if this copy only lags another one, without conflicting with it. */
   readonly isBehind: boolean
 }
 
-/** What an answer should have been, and by how much it missed. */
+/** Describes a wrong reply: what it should have been, and how far off it was. */
 export interface WrongAnswer {
-  /** "stale", "lost" */
+  /** The kind of error, such as "stale" or "lost". */
   readonly word: string
-  /** What was so instead. */
+  /** The correct value. */
   readonly truth: string
-  /** A sentence on how an anomaly came about, without a full stop. */
+  /** A sentence that explains how the anomaly arose, without a full stop. */
   readonly explanation?: string
-  /** How many newer versions had been acknowledged before it was asked for. */
+  /** The number of newer versions that had been acknowledged before the request was sent. */
   readonly versions?: number
-  /** For how long it had been out of date when it was asked for. */
+  /** How long the value had been out of date when the request was sent. */
   readonly behindUs?: number
-  /** The guarantee that it broke: "read your writes". */
+  /** The guarantee that the reply violated: "read your writes". */
   readonly against?: string
 }
 
 export interface OperationPicture {
   readonly id: number
   readonly client: string
-  /** "x=7", "read x" */
+  /** The request, such as "x=7" or "read x". */
   readonly label: string
   readonly invokedUs: number
   readonly completedUs: number | null
   readonly outcome: Outcome | 'pending'
-  /** "OK", "5", "no answer yet", "refused" */
+  /** The reply, such as "OK", "5", "no answer yet" or "refused". */
   readonly answer: string
-  /** Filled when the answer is known to be wrong: "stale" with what was true. */
+  /** Set if the reply is known to be wrong, for example stale; otherwise null. */
   readonly broken: WrongAnswer | null
 }
 
-/** What was really so, from a moment on. */
+/** The true value of a key from `fromUs` on. */
 export interface TruthPicture {
   readonly key: string
   readonly text: string
   readonly fromUs: number
 }
 
-/** A stretch of a node's past, drawn as its lane. */
+/** An interval of a node's history, drawn as a segment of its lane. */
 export interface LanePicture {
   readonly node: string
   readonly fromUs: number
-  /** null: up to the playhead. */
+  /** Null if the interval extends to the playhead. */
   readonly untilUs: number | null
   readonly style: 'leads' | 'follows' | 'stands' | 'down' | 'paused'
   readonly hue: Hue
-  /** As another node was told. */
+  /** Drawn from another node's information about this node, which may be out of date. */
   readonly isHearsay?: true
 }
 
@@ -265,7 +277,7 @@ export interface ChartState {
   readonly nodes: readonly string[]
 }
 
-/** A role chart (Raft's Figure 4) with the live states lit. */
+/** A role state diagram (Raft's Figure 4), with the current states highlighted. */
 export interface ChartPicture {
   readonly title: string
   readonly states: readonly ChartState[]
@@ -279,24 +291,27 @@ export interface ChartPicture {
 
 export interface PromisePicture {
   readonly id: string
-  /** "One leader per term" */
+  /** Plain-language title: "One leader per term". */
   readonly title: string
-  /** "Election Safety" */
+  /** Formal name: "Election Safety". */
   readonly formal: string
   readonly paper: string
-  /** Why nothing of the kind is promised under the settings of this moment; null when it is. */
+  /** Why the guarantee does not apply under the current settings; null if it applies. */
   readonly notMade: string | null
-  /** null while it holds. */
+  /** The violation; null while the guarantee holds. */
   readonly broken: (Pick<Violation, 'row' | 'atUs'> & { readonly detail: string }) | null
 }
 
-/** The circle of hashes, from 0 to 2^32, in arcs that end at places, each owned by a node; in columns, for there are many. */
+/**
+ * The hash ring, from 0 to 2^32, divided into arcs that are each owned by one node. Stored as parallel arrays because
+ * there can be many arcs.
+ */
 export interface ArcsPicture {
-  /** In rising order. The first arc begins where the last one ends. */
+  /** The end of each arc, in ascending order. The first arc begins where the last one ends. */
   readonly until: ArrayLike<number>
-  /** Index into the picture's nodes. */
+  /** The owner of each arc, as an index into the picture's nodes. */
   readonly owner: ArrayLike<number>
-  /** A key's further copies are with the next other owners round the circle. */
+  /** True if a key's other replicas are on the next distinct owners around the ring. */
   readonly isWalked: boolean
 }
 
@@ -304,28 +319,34 @@ export interface RingNodePicture {
   readonly id: string
   readonly hue: Hue
   readonly weight: number
-  /** A node that is no member keeps nothing, or not for long. */
+  /** A node that is not a member stores no keys, or only temporarily. */
   readonly isMember: boolean
   readonly isUp: boolean
-  /** The most of the circle that it may own, as a share; null where there is no such bound. */
+  /** The maximum share of the ring that the node may own; null if there is no bound. */
   readonly lid: number | null
-  /** Keys that it is the first to keep, now and before the latest change; null if nothing has changed yet. */
+  /**
+   * The number of keys whose primary owner is this node, now and before the latest change. `keysBefore` is null if
+   * nothing has changed yet.
+   */
   readonly keys: number
   readonly keysBefore: number | null
-  /** Keys that its disk has, copies included. */
+  /** The number of keys on the node's disk, including replicas. */
   readonly held: number
-  /** Requests that it has served lately: what is hot now should be seen, not what once was. */
+  /** The number of requests served recently. Older requests are excluded, so that only current hot spots show. */
   readonly load: number
 }
 
 export interface RingKeyPicture {
   readonly key: string
-  /** Where it lies on the circle. */
+  /** The key's position on the ring. */
   readonly at: number
-  /** Who is to keep it, the owner first, and who was before the latest change: indices into the nodes. */
+  /**
+   * The nodes assigned to store the key, primary owner first, now and before the latest change. Both lists hold indices
+   * into `nodes`.
+   */
   readonly owners: readonly number[]
   readonly ownersBefore: readonly number[]
-  /** Whose disks have it, or whose memory in a cache tier. */
+  /** The nodes that actually have the key: on disk, or in memory for a cache tier. */
   readonly held: readonly number[]
   /** `lost`: no disk has it. `unavailable`: no client can reach a quorum of its replicas. */
   readonly fault?: 'lost' | 'unavailable'
@@ -333,7 +354,7 @@ export interface RingKeyPicture {
   readonly isRewritten?: true
 }
 
-/** A key on its way from one node's disk to another's. */
+/** A key being transferred from one node's disk to another's. */
 export interface RingFlightPicture {
   /** Index into the picture's keys. */
   readonly key: number
@@ -343,30 +364,30 @@ export interface RingFlightPicture {
   readonly arrivesUs: number
 }
 
-/** Somebody who goes by another layout than the one that is drawn, and takes some keys to other nodes for it. */
+/** A client or node whose view of the ring differs from the one drawn, so that it routes some keys to other nodes. */
 export interface RingBehindPicture {
   readonly who: string
-  /** "view 1" */
+  /** Label for its view, such as "view 1". */
   readonly says: string
-  /** For each key, by its index: the node that is the first to keep it as far as this one knows. */
+  /** For each key, by index, the primary owner according to this view. */
   readonly owners: readonly number[]
 }
 
-/** A scheme on the same keys and the same change as all others. */
+/** The results of one placement scheme, computed on the same keys and the same change as the other schemes. */
 export interface RingSchemePicture {
   readonly id: string
   readonly title: string
   readonly isChosen: boolean
-  /** Of all keys, those with another owner after the change; null if nothing has changed yet. */
+  /** The share of keys whose owner changed; null if nothing has changed yet. */
   readonly moved: number | null
-  /** The fullest node over its fair share, and the standard deviation of such ratios. */
+  /** The fullest node's load divided by its fair share, and the standard deviation of that ratio over all nodes. */
   readonly maxOverMean: number
   readonly sdOverMean: number
 }
 
-/** Who keeps what, by a scheme of placement, before and after the latest change. */
+/** The placement of keys on nodes under one scheme, before and after the latest change. */
 export interface RingPicture {
-  /** "Hash ring with virtual nodes" */
+  /** The scheme's title, such as "Hash ring with virtual nodes". */
   readonly scheme: string
   /** How keys are placed: a heading and its details. */
   readonly rule?: readonly [string, string]
@@ -376,24 +397,27 @@ export interface RingPicture {
   readonly lookup?: { readonly key: number; readonly steps: readonly [string, string] }
   /** The scheme before the latest change; null if nothing has changed yet. */
   readonly schemeBefore: string | null
-  /** The latest change, after "when": "n6 joins"; null if nothing has changed yet. */
+  /** The latest change, worded to follow "when": "n6 joins". Null if nothing has changed yet. */
   readonly change: string | null
-  /** Keys are still on their way. */
+  /** True while keys are still being transferred. */
   readonly isMoving: boolean
   readonly nodes: readonly RingNodePicture[]
-  /** null where the scheme knows no circle. */
+  /** Null if the scheme does not use a ring. */
   readonly arcs: ArcsPicture | null
   readonly arcsBefore: ArcsPicture | null
-  /** A ruler instead of a circle: the first key of each range, and its owner. */
+  /** For range partitioning, drawn as a line instead of a ring: the first key and the owner of each range. */
   readonly ranges: { readonly starts: readonly string[]; readonly owner: readonly number[] } | null
   readonly keys: readonly RingKeyPicture[]
   readonly flights: readonly RingFlightPicture[]
   readonly behind: readonly RingBehindPicture[]
-  /** What moving a key costs; null where keys are not moved but looked up anew. */
+  /** Bytes transferred per moved key; null if keys are refetched instead of moved. */
   readonly keyBytes: number | null
-  /** From whom to whom keys go, most first. */
+  /** The number of keys that move between each pair of nodes, largest first. */
   readonly moves: readonly { readonly from: number; readonly to: number; readonly keys: number }[]
-  /** Shares of all keys: those that move, and the least that had to. null if nothing has changed yet. */
+  /**
+   * The share of keys that move (`moved`) and the minimum share that had to move (`ideal`). Both are null if nothing
+   * has changed yet.
+   */
   readonly moved: number | null
   readonly ideal: number | null
   readonly schemes: readonly RingSchemePicture[]

@@ -1,39 +1,46 @@
-// What if so many nodes and keys were placed by this scheme, and then a node came or went? Asked beside a run that places
-// keys, answered by the sim's own placement, and shown as any placement is. It changes nothing of the run.
+// What-if placement queries: how a scheme would place a given number of nodes and keys, and what would move if a node
+// joined or left. The system's own placement code answers them, without affecting the run.
 
 import type { PictureView } from '../system/sim.ts'
 import type { RingPicture } from './picture.ts'
 
 export interface PlacingAsk {
-  /** Id of a scheme. One at a time, so that other questions get their turn. */
+  /** The id of one scheme. Schemes are queried one at a time, so that other requests are not blocked. */
   readonly scheme: string
-  /** null: as in the run, at this moment. */
+  /** The number of nodes; null to use the run's current nodes. */
   readonly nodes: number | null
-  /** Points of a node; null: as in the run. */
+  /** Virtual nodes per node; null to use the run's setting. */
   readonly tokens: number | null
-  /** null: those of the run. */
+  /** The number of keys; null to use the run's keys. */
   readonly keys: number | null
-  /** `latest`: the run's own latest change. `leave`: one in the middle of the list. */
+  /** `latest` repeats the run's latest change. `leave` removes a node from the middle of the list. */
   readonly change: 'latest' | 'join' | 'leave'
 }
 
 export interface PlacingPicture {
   readonly id: string
   readonly keys: number
-  /** The placement before and after, with the keys counted on their nodes and not named. */
+  /** The placement before and after the change. It has key counts per node, but no individual keys. */
   readonly ring: RingPicture
-  /** Of all keys, those that moved between two nodes that were there before and after: these need not have moved. */
+  /**
+   * The share of keys that moved unnecessarily, between two nodes that were members both before and after the change.
+   */
   readonly needless: number
-  /** Over their fair shares: the fullest node before and after, and the standard deviation after. */
+  /**
+   * Load relative to the fair share: the fullest node before and after the change, and the standard deviation after it.
+   */
   readonly maxOverMeanBefore: number
   readonly maxOverMean: number
   readonly sdOverMean: number
-  /** Of what the nodes that went had held, the share that the busiest heir took; null if none went. */
+  /** The largest share of the departed nodes' keys that any one node took over; null if no node left. */
   readonly heir: number | null
 }
 
-/** null where nothing is placed yet, or the run has no change to speak of. */
+/**
+ * Answers a placement query. Returns null if nothing is placed yet, or if the query is about the latest change and the
+ * run has none.
+ */
 export type Placing = (view: PictureView, ask: PlacingAsk) => PlacingPicture | null
 
-/** What can be asked for, at most. */
+/** Upper limits for a placement query. */
 export const MAX = { nodes: 200, tokens: 500, keys: 1_000_000 }

@@ -1,35 +1,39 @@
-// One request on its way through a system under load, and where requests spend their time. Both are read from what happened.
+// The path of one request through a system under load, and a breakdown of where requests spend their time. Both are
+// derived from the trace.
 
 import type { AnySystem, SystemTypes } from '../../engine/systemTypes.ts'
 import type { Trace } from '../../engine/trace.ts'
 import type { WhyNotQuestion } from '../explain/question.ts'
 import type { PictureView } from '../system/sim.ts'
 
-/** One of those that ended lately, the latest to begin, or any by its number. */
+/**
+ * Selects a request: a typical, the slowest or a refused one among those that ended recently, the most recently started
+ * (`next`), or any request by its number.
+ */
 export type WhichRequest = 'typical' | 'slowest' | 'refused' | 'next' | number
 
 export interface Stretch {
   readonly fromUs: number
-  /** null: it goes on. */
+  /** Null if the interval has not ended. */
   readonly untilUs: number | null
 }
 
-/** At one box. */
+/** A request's visit to one node. */
 export interface RequestStop {
   readonly node: string
   readonly way: Stretch
   readonly waits: Stretch | null
   readonly works: Stretch | null
-  /** From then on nobody waits for it any more; null while somebody does. */
+  /** The time at which the caller stopped waiting for this call; null if it has not given up. */
   readonly goneUs: number | null
-  /** Why it was turned away here: "the queue is full". */
+  /** Why this node rejected the request, such as "the queue is full"; null if it did not. */
   readonly refusal: string | null
 }
 
 export interface RequestTry {
   readonly number: number
   readonly sentUs: number
-  /** In the order in which it came to them. */
+  /** The nodes that this attempt visited, in order of arrival. */
   readonly stops: readonly RequestStop[]
 }
 
@@ -37,30 +41,30 @@ export interface RequestPicture {
   readonly number: number
   readonly users: string
   readonly wantedUs: number
-  /** When the user was answered or gave up; null while neither. */
+  /** The time at which the user got a reply or gave up; null while the request is pending. */
   readonly endedUs: number | null
-  /** "there was no answer in time"; null for an answered one, and while it is open. */
+  /** Why the request failed, such as "there was no answer in time"; null if it succeeded or is pending. */
   readonly failure: string | null
   readonly tries: readonly RequestTry[]
 }
 
-/** A part of the time that users waited. */
+/** One share of the total time that users waited. */
 export interface TimeShare {
-  /** "waiting at db" */
+  /** Where the time went, such as "waiting at db". */
   readonly what: string
   readonly share: number
 }
 
 export interface RequestReport {
-  /** null where there is none of that kind. */
+  /** Null if no request matches the selector. */
   readonly request: RequestPicture | null
-  /** Of all who were answered or gave up in the last second, the largest first. */
+  /** The time breakdown over all requests that finished or timed out in the last second, largest share first. */
   readonly shares: readonly TimeShare[]
 }
 
-/** A run up to the moment on show. */
+/** The run up to the playhead, as input for request queries. */
 export interface RequestLook<S extends SystemTypes = AnySystem> {
-  /** It may go on behind `row`, which is not to be known. */
+  /** The trace may extend past `row`. Those later rows must not be read. */
   readonly trace: Trace
   readonly row: number
   readonly view: PictureView<S>
@@ -68,6 +72,6 @@ export interface RequestLook<S extends SystemTypes = AnySystem> {
 
 export interface Requests<S extends SystemTypes = AnySystem> {
   readonly report: (look: RequestLook<S>, which: WhichRequest) => RequestReport
-  /** Why the slowest took so long; null if none did. */
+  /** Explains the latency of the slowest request; null if no request was slow. */
   readonly whySlow: (look: RequestLook<S>) => WhyNotQuestion | null
 }

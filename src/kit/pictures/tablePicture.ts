@@ -3,17 +3,17 @@
 import type { Hue } from './picture.ts'
 
 export interface CellPicture {
-  /** The small number: the term it was written in. */
+  /** The small number in the cell, such as the term in which the entry was written. */
   readonly tag: string
   readonly text: string
   readonly hue: Hue
   readonly state: 'appended' | 'committed' | 'overwritten'
   readonly isApplied: boolean
-  /** False while it is only in the page cache. */
+  /** False while the entry is only in the page cache. */
   readonly isOnDisk: boolean
-  /** The leader knows this node has it (matchIndex). */
+  /** True if the leader knows that this node has the entry (matchIndex). */
   readonly isMatched: boolean
-  /** Of an entry that changes the members: who they are from here on. */
+  /** For a configuration change entry, the new members. */
   readonly members?: string
 }
 
@@ -22,41 +22,41 @@ export interface TableRowPicture {
   readonly isUp: boolean
   /** One per column; null where the node has nothing. */
   readonly cells: readonly (CellPicture | null)[]
-  /** The last index that its snapshot covers, and the last that is gone from its log. */
+  /** The last index that the node's snapshot covers, and the last index that was removed from its log. */
   readonly snapshot?: { readonly lastIndex: number; readonly goneIndex: number }
-  /** What stands for its entries before the first column, without a snapshot. Left out: an ellipsis. */
+  /** Text shown in place of the entries before the first column, if there is no snapshot. Default: an ellipsis. */
   readonly front?: string
-  /** A bar stands after this column's index (the commit index); 0 for none. */
+  /** A bar is drawn after the column with this index (the commit index); 0 for no bar. */
   readonly barAfter: number
   /** Printed at the end of the row, under `endTitle`. */
   readonly end: string
-  /** As far as another node was told, or may conclude. */
+  /** The row shows what another node knows or can infer, not the actual state. */
   readonly isHearsay?: true
 }
 
-/** Logs aligned across nodes, or what each node has under each key. */
+/** A table of logs aligned across nodes, or of each node's value for each key. */
 export interface TablePicture {
   readonly title: string
   readonly endTitle: string
   /** Index of the first column; columns run without gaps. */
   readonly firstIndex: number
   readonly columns: number
-  /** Entries before the first column that are not shown. */
+  /** The number of entries before the first column that are not shown. */
   readonly hidden: number
-  /** A line under the key. */
+  /** A line of text shown under the legend. */
   readonly note?: string
-  /** What the columns are called, where they are no entries of a log. */
+  /** Column headings, if the columns are not log entries. */
   readonly names?: readonly string[]
-  /** What marks mean here, where it is not what they mean in a replicated log with a leader. */
+  /** Legend text for marks whose meaning differs from that in a leader-based replicated log. */
   readonly key?: {
     readonly bar?: string
     readonly matched?: string
-    /** The wedge under the last one that counts here. */
+    /** Legend text for the wedge under the last applied entry. */
     readonly applied?: string
-    /** Solid and dashed cells: "newest", "behind". */
+    /** Legend text for solid (`committed`) and dashed (`appended`) cells, such as "newest" and "behind". */
     readonly committed?: string
     readonly appended?: string
-    /** The small number: "version". */
+    /** Legend text for the small number in a cell, such as "version". */
     readonly tag?: string
   }
   readonly rows: readonly TableRowPicture[]

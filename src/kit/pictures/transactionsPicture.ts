@@ -1,34 +1,37 @@
-// Pictures of transactions: what is held for them, who waits for whom, how far each has come, and what anybody could read
-// meanwhile. As all pictures, plain data that knows neither the system it was made from nor the view.
+// Pictures of transactions: their locks, the wait-for graph, their progress, and the intermediate state visible to
+// readers. Like all pictures, they are plain data, independent of both the system and the view.
 
 import type { Hue } from './picture.ts'
 
-/** Rows of a node that a transaction waits for, has locked, or may not let go of: a bar on the node's lane. */
+/**
+ * An interval in which a transaction waits for rows on a node, holds locks on them, or holds them while in doubt. Drawn
+ * as a bar on the node's lane.
+ */
 export interface HoldPicture {
   readonly node: string
-  /** The transaction. Bars of one stand in one line. */
+  /** The transaction's id. Bars of the same transaction are drawn on one line. */
   readonly of: string
   readonly fromUs: number
-  /** null: up to the playhead. */
+  /** Null if the bar extends to the playhead. */
   readonly untilUs: number | null
   readonly style: 'waits' | 'locks' | 'doubts'
   readonly hue: Hue
-  /** "in doubt: may not let go" */
+  /** The bar's label, such as "in doubt: may not let go". */
   readonly text: string
 }
 
-/** A record as it came to the log of a node: a mark on its lane. */
+/** A record appended to a node's log, drawn as a mark on its lane. */
 export interface RecordPicture {
   readonly node: string
   readonly atUs: number
-  /** Nobody is told before it is on disk. */
+  /** True for a forced write: the node sends no message about the record until it is on disk. */
   readonly isForced: boolean
   readonly hue: Hue
-  /** "prepared t3" */
+  /** The mark's label, such as "prepared t3". */
   readonly text: string
 }
 
-/** One transaction waits for what another has. */
+/** An edge of the wait-for graph: one transaction waits for a lock that another holds. */
 export interface WaitPicture {
   readonly from: string
   readonly to: string
@@ -36,15 +39,15 @@ export interface WaitPicture {
   /** The row that is waited for. */
   readonly what: string
   readonly hue: Hue
-  /** Each waits for the next, and the last for the first: none of them ever goes on. */
+  /** True if this edge is part of a deadlock cycle. */
   readonly isInCycle: boolean
 }
 
-/** What is done one after the other, and what takes it back. */
+/** A saga: its sequence of steps and their compensations. */
 export interface StepsPicture {
   readonly of: string
   readonly hue: Hue
-  /** "running", "compensating: no courier", "done" */
+  /** Status text: "running", "compensating: no courier", "done". */
   readonly says: string
   readonly steps: readonly StepPicture[]
 }
@@ -53,28 +56,28 @@ export interface StepPicture {
   readonly title: string
   readonly node: string
   readonly state: 'ahead' | 'running' | 'done' | 'failed' | 'undoing' | 'undone'
-  /** What takes it back; null where nothing can, or need. */
+  /** The compensating action; null if the step cannot be compensated or does not need to be. */
   readonly undo: string | null
-  /** After it there is no way back. */
+  /** True for the pivot step, after which the saga can no longer be rolled back. */
   readonly isPivot: boolean
 }
 
-/** What each node says of the business, as anybody could read it now. */
+/** The application data on each node, as a reader would see it now. */
 export interface LedgerPicture {
   readonly columns: readonly string[]
   readonly rows: readonly {
     readonly node: string
     readonly cells: readonly string[]
-    /** Half of something: it may still be taken back. */
+    /** True if the row shows the effect of an unfinished transaction, which may still be rolled back. */
     readonly isHalf: boolean
   }[]
-  /** What has happened at some nodes and not at others, and whether it will stay so. */
+  /** Transactions that have taken effect on some nodes but not on others. `isWrong` is true if that is permanent. */
   readonly halves: readonly { readonly text: string; readonly isWrong: boolean }[]
-  /** "200 in all", and whether that is as it should be. */
+  /** The sum over all nodes, such as "200 in all", and whether it differs from the expected sum. */
   readonly total: { readonly text: string; readonly isWrong: boolean } | null
 }
 
-/** Transactions as they stand: what is held for them, who waits for whom, how far each has come. */
+/** The current state of transactions: their locks, log records, waits and progress. */
 export interface TransactionsPicture {
   readonly holds: readonly HoldPicture[]
   readonly records: readonly RecordPicture[]

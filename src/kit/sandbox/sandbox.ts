@@ -10,8 +10,9 @@ export interface Sandbox<S extends SystemTypes = AnySystem> {
   /** What the system is meant to guarantee under these settings, in one short sentence. */
   readonly guarantee?: string | ((settings: SettingsOf<S>, nodes: readonly ScenarioNode[]) => string)
   /**
-   * The two or three settings that define the trade-off. Faults are replayed against the far end of the first. The text of
-   * the design or cluster counts as the setting `line`, so an option can replace it.
+   * The two or three settings that define the trade-off. For comparison, the user's faults are replayed with the option
+   * at the opposite end of the first control. The design or cluster text counts as the setting `line`, so an option can
+   * replace it.
    */
   controls?(
     settings: SettingsOf<S> & { readonly line?: Settings[string] },
@@ -29,16 +30,18 @@ type BySettings<S extends SystemTypes, T> = T | ((settings: SettingsOf<S>) => T)
 export interface SettingControl {
   readonly title: string
   readonly options: readonly SettingOption[]
-  /** It chooses what clients do rather than how the system works, so replays keep it as it is. */
+  /** The control changes the client workload rather than the system, so comparison replays leave it unchanged. */
   readonly isWorkload?: true
 }
 
 export interface SettingOption extends TradeoffSide {
   /** The text on its button, if `name` is too long for that. */
   readonly label?: string
-  /** The name of the option that fixes what this one allows. Faults are replayed against it before any other. */
+  /**
+   * The name of the option that prevents the anomaly that this option allows. Comparison replays try that option first.
+   */
   readonly fixedBy?: string
-  /** The first one decides whether the option counts as chosen. The others come along with it. */
+  /** The settings that the option applies. Only the first one determines whether the option is shown as selected. */
   readonly settings: Settings
 }
 
@@ -59,11 +62,11 @@ export interface OutcomeFigure {
 export interface Trigger<S extends SystemTypes = AnySystem> {
   /** It is stored in links, so it must not change. */
   readonly id: string
-  /** "Crash the coordinator after the votes" */
+  /** The trigger's label, such as "Crash the coordinator after the votes". */
   title(settings: SettingsOf<S>): string
-  /** Default: it is always offered. */
+  /** Whether the trigger is offered for this topology. Default: always. */
   appliesTo?(nodes: readonly ScenarioNode[]): boolean
-  /** null if this is not the moment. */
+  /** Returns the command to inject after this note, or null if the note does not match. */
   fire(note: StoryNote<S>, nodes: readonly ScenarioNode[]): Command | null
 }
 

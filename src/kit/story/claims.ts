@@ -1,4 +1,4 @@
-// What stories of every system ask of their run, and what many of them claim.
+// Queries on a finished run and common claims, shared by the stories of all systems.
 
 import type { Scalar } from '../../engine/json.ts'
 import type { NodeView, Operation } from '../../engine/observer.ts'
@@ -6,7 +6,10 @@ import type { AnySystem, GuaranteeId, SystemTypes } from '../../engine/systemTyp
 import { asProcess } from '../system/nodes.ts'
 import type { Claim, Row, Story, StoryNote, ToldMoment } from './scenario.ts'
 
-/** A node of a story or a view, which must run `process` if that is given. */
+/**
+ * Returns the node with this id from a story or view. Throws if it is missing, or if `process` is given and the node
+ * runs another process.
+ */
 export function nodeNamed<N extends NodeView, P extends N['process'] = N['process']>(
   { nodes }: { readonly nodes: readonly N[] },
   id: string,
@@ -17,7 +20,7 @@ export function nodeNamed<N extends NodeView, P extends N['process'] = N['proces
   return asProcess(node, process ?? (node.process as P))
 }
 
-/** The nth operation of a client, from 0. */
+/** Returns a client's nth operation, counted from 0, or null if there is none. */
 export function operation(story: Story, client: string, nth = 0): Operation | null {
   return story.history.filter((one) => one.client === client)[nth] ?? null
 }
@@ -26,7 +29,7 @@ export function isOk(story: Story, client: string, nth = 0): boolean {
   return operation(story, client, nth)?.outcome === 'ok'
 }
 
-/** Had its client asked and not been answered, just after this event? */
+/** True if the operation had been invoked but had not completed just after the event at `row`. */
 export function isWaiting(operation: Operation | null, row: Row): boolean {
   if (operation === null || operation.invokedRow > row) return false
   return operation.completedRow === null || operation.completedRow > row
@@ -51,7 +54,7 @@ export function breaks<S extends SystemTypes = AnySystem>(
   }
 }
 
-/** Adds values that a story computed, so that its sentence can name them. */
+/** Adds computed values to a moment, so that a step's caption can refer to them. */
 export function withFields<Moment extends ToldMoment, Added extends Readonly<Record<string, Scalar>>>(
   moment: Moment,
   added: Added,

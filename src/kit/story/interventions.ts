@@ -1,11 +1,14 @@
-// What stories of every system do to their run, in milliseconds.
+// Builders for the interventions that stories use. Times are in milliseconds.
 
 import type { Intervention, Link } from '../../engine/intervention.ts'
 import type { Json } from '../../engine/json.ts'
 import { MS } from '../util/time.ts'
 import type { ScenarioNode } from './scenario.ts'
 
-/** Messages take about 10 ms, so that interventions between them can be timed in every seed. */
+/**
+ * Settings for a nearly constant message latency of 10 ms, so that interventions can be timed between messages on any
+ * seed.
+ */
 export const STEADY = { latencyMinUs: 9_500, latencyMaxUs: 10_500 } as const
 
 /** Part of a topology: n1, n2, n3 for the prefix "n". */

@@ -3,7 +3,10 @@
 import type { NoteCode, SystemTypes } from '../../engine/systemTypes.ts'
 import type { Beat, Story, StoryNote } from './scenario.ts'
 
-/** The first note with this code and these field values, on the given node if there is one. */
+/**
+ * Returns the first note with this code and these field values, or null. `wanted.node` restricts the search to one
+ * node.
+ */
 export function findNote<S extends SystemTypes, Code extends NoteCode<S>>(
   story: Story<S>,
   code: Code,

@@ -1,5 +1,5 @@
-// What a scenario tells over one run: its sentences that are true of it, each at its moment, and its question. The page,
-// the comparison of two runs and the command line all read it here, so that they say the same.
+// Evaluates a scenario's narration on one run: the captions that apply, each at its row, and the prediction question.
+// The page, the run comparison and the command line all use it, so that they agree.
 
 import { fill } from '../system/words.ts'
 import type { Prediction, Row, Scenario, StepFigure, Story, ToldMoment } from './scenario.ts'
@@ -10,17 +10,17 @@ export interface Sentence {
   readonly show?: StepFigure
 }
 
-/** The question as this run asks it, and its right answer. */
+/** A prediction question with its text filled in for this run, and the correct answer. */
 export interface AskedPrediction {
   readonly row: Row
   readonly question: string
   readonly options: readonly string[]
-  /** What each option is answered with. */
+  /** The feedback for each option. */
   readonly feedback: readonly string[]
   readonly answer: number
 }
 
-/** In their order; two that met in one event stay apart. */
+/** Returns the captions that apply to this run, in row order. Captions at the same row are not merged. */
 export function sentencesOf(scenario: Scenario, story: Story): Sentence[] {
   return scenario.beats
     .flatMap(({ at, say, show }) => {

@@ -1,51 +1,60 @@
-// What can be practised on the run of a story: a task that the run itself decides. A goal is asked of the run and never
-// compared with a solution, so any way that leads there counts.
+// Practice tasks on a story's run. A goal is checked against the run itself, not against a model solution, so any
+// approach that reaches it counts.
 
 import type { AnySystem, SystemTypes } from '../../engine/systemTypes.ts'
 import type { InvariantSpec } from '../system/sim.ts'
 import { MS } from '../util/time.ts'
 import type { Change, Row, Story, ToldMoment } from './scenario.ts'
 
-/** What a goal asks of the run. Most goals ask for one thing only. */
+/** One condition of a goal. Most goals have only one. */
 export interface GoalPart<S extends SystemTypes = AnySystem> {
-  /** Said until it is so: "No acknowledged write is lost yet." */
+  /** Text shown until the condition is met: "No acknowledged write is lost yet." */
   readonly missing: string
-  /** When it is so; null in a run that does not come to it. */
+  /** Returns the moment at which the condition is met, or null if the run never meets it. */
   readonly at: (story: Story<S>) => ToldMoment | Row | null
-  /** What made it so. `{node}`, `{0}` come from the moment, as in the sentences of a story. */
+  /**
+   * Text shown once the condition is met. Placeholders such as `{node}` and `{0}` are filled from the moment, as in a
+   * story's captions.
+   */
   readonly say: string
 }
 
-/** How much may be done. Requests, and repairs of what is broken, are always free; what is not named here is not allowed. */
+/**
+ * Limits on the learner's actions. Requests and repairs are always free. A kind of action that is omitted here is not
+ * allowed.
+ */
 export interface Allowance {
   readonly faults?: number
-  /** Links that may be cut, one way or both; then nothing else may be broken. */
+  /**
+   * The number of links that may be cut, in one or both directions. If set, cuts count against this limit instead of
+   * `faults`.
+   */
   readonly links?: number
-  /** Settings that may be changed, at the start or on the way. */
+  /** The number of settings that may be changed, at the start or during the run. */
   readonly settings?: number
-  /** Options of nodes that may be changed on the way. */
+  /** The number of node options that may be changed during the run. */
   readonly options?: number
   readonly rules?: number
 }
 
 export interface Practice<S extends SystemTypes = AnySystem> {
-  /** Unique in its system. */
+  /** Unique within its system. */
   readonly id: string
-  /** The story that prepares it. */
+  /** The id of the scenario that the task is based on. */
   readonly scenario: string
-  /** One sentence that tells exactly what counts. */
+  /** One sentence that states exactly what the learner must achieve. */
   readonly task: string
   readonly allowed: Allowance
-  /** How the run differs from the story's: what the learner is to do is left out of it. */
+  /** Changes to the scenario's run, typically removing the actions that the learner must perform. */
   readonly start?: Change<S>
-  /** Where it opens: shortly before something can be done. */
+  /** The time at which the task opens, shortly before the learner can act. */
   readonly fromMs: number
   readonly goal: readonly GoalPart<S>[]
-  /** Shown one at a time. The first says where to look, the last nearly what to do. */
+  /** Revealed one at a time. The first says where to look, and the last nearly gives the solution. */
   readonly hints: readonly string[]
 }
 
-/** The run breaks a promise of the system; told in the words of that promise. */
+/** A goal that is met when the run violates the given guarantee. It uses the guarantee's violation text. */
 export function broken<G extends InvariantSpec<never>>(
   promises: readonly G[],
   id: G['id'],
@@ -60,7 +69,7 @@ export function broken<G extends InvariantSpec<never>>(
   }
 }
 
-/** It is so of the run up to then, and stays so: what a whole stretch of time has to show. */
+/** A goal about a whole period: it is met at time `ms` if the run has lasted that long and `holds` is true. */
 export function until<S extends SystemTypes = AnySystem>(
   ms: number,
   missing: string,

@@ -1,5 +1,6 @@
-// A scenario is data: a system, its topology, what happens to it, and the story told over it. One file serves
-// the page, the command line and the tests; what its prose says of the run is claimed, and claims are tests.
+// A scenario is data: a system, its topology, its interventions and its narration. The page, the command line and the
+// tests all use the same definition. Statements that the narration makes about the run are backed by claims, which run
+// as tests.
 
 import type { Command, Intervention } from '../../engine/intervention.ts'
 import type { Json, Scalar } from '../../engine/json.ts'
@@ -25,18 +26,21 @@ export interface ScenarioNode {
   readonly id: string
   /** Name of one of the sim's processes. */
   readonly process: string
-  /** Shown on the stage in place of the id: "Alice", "Payment". No run depends on it. */
+  /** Shown on the stage in place of the id: "Alice", "Payment". It does not affect the simulation. */
   readonly label?: string
-  /** What its disk holds at the start; an empty disk when left out. */
+  /** The initial disk contents. Default: an empty disk. */
   readonly disk?: Json
-  /** Its own options, where its process has any. */
+  /** Per-node options, if the process has any. */
   readonly plan?: Plan
   readonly region?: string
-  /** One way from its region to each of the others, by their names. */
+  /** One-way latency from this node's region to each other region, by region name. */
   readonly distancesUs?: Readonly<Record<string, number>>
-  /** Where somebody has put it. No run depends on it. */
+  /** The position where the user placed the node on the board. It does not affect the simulation. */
   readonly place?: BoardPlace
-  /** What a line of text says of it that a run keeps elsewhere, such as on a disk. */
+  /**
+   * The node's region and options as written in the cluster text. The run itself stores them elsewhere, for example on
+   * the node's disk.
+   */
   readonly written?: Partial<Pick<ClusterNode, 'region' | 'options'>>
 }
 
@@ -45,7 +49,10 @@ export type Row = number
 
 type Fields = Readonly<Record<string, Scalar | undefined>>
 
-/** One note as the story sees it. Stories read `fields`; `params` holds the same values as the trace has them. */
+/**
+ * A note as stories see it. Stories read the named `fields`; `params` holds the same values by position, as in the
+ * trace.
+ */
 export type StoryNote<S extends SystemTypes = AnySystem, Code extends NoteCode<S> = NoteCode<S>> = {
   readonly row: Row
   readonly atUs: number
@@ -60,12 +67,15 @@ export type StoryViolation<S extends SystemTypes = AnySystem> = Violation &
 
 type Where<S extends SystemTypes, Code extends NoteCode<S>> = NoInfer<(note: StoryNote<S, Code>) => boolean>
 
-/** What beats, predictions and claims may ask of a finished run. Rows are null where nothing matches. */
+/**
+ * The query interface over a finished run, used by steps, predictions and claims. Lookups return null if nothing
+ * matches.
+ */
 export interface Story<S extends SystemTypes = AnySystem> {
   readonly nodes: readonly NodeOf<S>[]
-  /** As they were at the end. */
+  /** The settings at the end of the run. */
   readonly settings: SettingsOf<S>
-  /** Was this rule in force from the first event to the last? */
+  /** True if the rule was enabled for the entire run. */
   follows(rule: RuleId<S>): boolean
   readonly history: readonly Operation[]
   /** The observer's state at the end. */
@@ -85,11 +95,17 @@ export interface Story<S extends SystemTypes = AnySystem> {
   intervention(id: string): Row | null
   /** Row of the last event at or before this time. */
   at(us: number): Row
-  /** A node just after this event, which must run `process` if that is given. Costs a replay, so avoid it in loops. */
+  /**
+   * Returns a node's state just after the event at `row`. If `process` is given, the node must run it. This replays the
+   * run, so avoid calling it in loops.
+   */
   node<P extends ProcessName<S> = ProcessName<S>>(id: string, row: Row, process?: P): NodeOf<S, P>
 }
 
-/** A moment that a sentence is told of. `node` and `fields` fill its placeholders; a note of the run is such a moment. */
+/**
+ * The moment that a caption describes. `node` and `fields` fill the caption's placeholders. Any `StoryNote` can serve
+ * as one.
+ */
 export interface ToldMoment {
   readonly row: Row
   readonly node?: string
@@ -98,17 +114,23 @@ export interface ToldMoment {
   readonly params?: readonly Scalar[]
 }
 
-/** What the lesson view shows next to the stage, for a step that is about it. `log` is the system's table. */
+/** The figure that the lesson view shows next to the stage for a step. `log` is the system's table. */
 export type StepFigure = 'log' | 'chart' | 'sequence'
 
-/** A sentence of the story, shown only in a run in which it is true. */
+/** One step of a story. Its caption is shown only in runs where it applies. */
 export interface Beat<S extends SystemTypes = AnySystem> {
-  /** Waits on a meaning, not on a clock time. null: the sentence is not true of this run, or not yet, and is left out. */
+  /**
+   * Locates the step by what happens in the run, not by a fixed time. Returns null if the step does not apply to this
+   * run, or not yet; it is then omitted.
+   */
   readonly at: (story: Story<S>) => ToldMoment | Row | null
-  /** `{node}`, `{token}`, `{ttlUs:ms}` come from the moment, as in the words of a system. */
+  /**
+   * The caption template. Placeholders such as `{node}`, `{token}` and `{ttlUs:ms}` are filled from the moment, as in a
+   * system's note templates.
+   */
   readonly say: string
   readonly show?: StepFigure
-  /** Told only where something was changed: the run as it stands does not come to it. */
+  /** The step occurs only in a modified run. The unmodified scenario never reaches it. */
   readonly isForChangedRuns?: true
   /** The prediction is marked right or wrong here. Default: the step from which its `answer` no longer changes. */
   readonly showsAnswer?: true
@@ -116,16 +138,21 @@ export interface Beat<S extends SystemTypes = AnySystem> {
 
 export interface PredictionOption<S extends SystemTypes = AnySystem> {
   readonly text: string
-  /** Shown to whoever chose it. A function where the reason depends on the run. */
+  /** Shown to a user who chose this option. Use a function if the explanation depends on the run. */
   readonly feedback: string | ((story: Story<S>) => string)
 }
 
 export interface Prediction<S extends SystemTypes = AnySystem> {
-  /** Asked when the playhead reaches this moment; the future is hidden until it is answered or skipped. */
+  /**
+   * The question appears when the playhead reaches this moment. Later events are hidden until it is answered or
+   * skipped.
+   */
   readonly at: (story: Story<S>) => ToldMoment | Row | null
   readonly question: string
   readonly options: readonly PredictionOption<S>[]
-  /** Index of the right option, read off the run; null if none is right in it, and then nothing is asked. */
+  /**
+   * Returns the index of the correct option for this run, or null if none is correct. The question is then not shown.
+   */
   readonly answer: (story: Story<S>) => number | null
 }
 
@@ -140,7 +167,7 @@ export interface Change<S extends SystemTypes = AnySystem> {
 export interface Claim<S extends SystemTypes = AnySystem> {
   readonly text: string
   readonly holds: (story: Story<S>) => boolean
-  /** Chance can spoil it: it holds on the scenario's own seed, and on nine of ten others. */
+  /** The claim is probabilistic: it holds on the scenario's own seed, and on nine out of ten other seeds. */
   readonly isUsual?: true
 }
 
@@ -150,58 +177,70 @@ export interface Design {
 }
 
 export interface Scenario<S extends SystemTypes = AnySystem> {
-  /** "raft/leader-dies": the sim, then a name that reads well in a link. */
+  /** The system's id followed by a name that reads well in a link: "raft/leader-dies". */
   readonly id: string
   readonly sim: string
-  /** Another story has taken its place. Links still open it, but nobody is led to it. */
+  /** The scenario has been superseded. Existing links still open it, but it is no longer listed. */
   readonly isRetired?: true
-  /** No full story, but a short run that shows what this rule switch breaks. */
+  /** Marks a short demonstration rather than a full story: the id of the rule switch whose effect it shows. */
   readonly showsRule?: string
-  /** A question a person would ask. */
+  /** The title, phrased as a natural question. */
   readonly title: string
   /** Under the title in the gallery: one or two short sentences. */
   readonly blurb: string
-  /** What to try to find out; shown beside the stage. */
+  /** The question for the user to investigate, shown beside the stage. */
   readonly question: string
-  /** What the story teaches, in the field's terms. Told at its end, and only if nothing was changed in the run. */
+  /** The takeaway, in standard terminology. Shown at the end of the story, and only if the run was not modified. */
   readonly learnt?: string
   readonly minutes: number
   readonly after?: string
   readonly seed: string
-  /** What it was with the first dice, if it was another: links from then that name no seed mean this one. */
+  /**
+   * The scenario's seed under version 1 of the random streams, if it was different. Version 1 links without a seed use
+   * it.
+   */
   readonly seedOfDice1?: string
   readonly topology: readonly ScenarioNode[]
-  /** The same as one line of text, where its system is built from such lines. */
+  /** The topology as text, for systems that can be built from text. */
   readonly line?: string
   /** The grammar of `line`; 1 when left out. */
   readonly grammar?: Grammar
-  /** What it was before it was corrected. Links and files that name no grammar still open that. */
+  /**
+   * The values that these fields had in grammar version 1, before they were corrected. Links and files without a
+   * grammar version still use them.
+   */
   readonly inGrammar1?: Partial<Pick<Scenario, 'line' | 'topology' | 'interventions' | 'durationUs'>>
-  /** People put their own line in the place of it. */
+  /** The user can replace `line` with their own design or cluster text. */
   readonly isOwn?: true
   readonly design?: Design
   readonly settings: SomeSettings<S>
   readonly rules: readonly RuleId<S>[]
   readonly interventions: readonly Intervention[]
-  /** How much is run at first; playing on past it runs more. */
+  /** The initial length of the run. Playing past the end extends it. */
   readonly durationUs: number
-  /** Where it opens, paused. */
+  /** Returns the row at which the scenario opens, paused. */
   readonly opensAt: (story: Story<S>) => Row | null
-  /** The one obvious thing to press: its label, and what it does at the playhead. 'next' steps to the next beat. */
+  /**
+   * The primary button: its label, and the command that it injects at the playhead. 'next' advances to the next step
+   * instead.
+   */
   readonly press: {
     readonly label: string
     readonly does: 'next' | ((nodes: readonly NodeOf<S>[]) => Command)
-    /** Is the label true of this run? Else the button says "Next". */
+    /** Whether the label applies to this run. If not, the button says "Next". */
     readonly when?: (story: Story<S>) => boolean
   }
   readonly beats: readonly Beat<S>[]
   readonly predict?: Prediction<S>
-  /** The same seed with one thing changed, and what is then so. */
+  /** The variant: a run with the same seed and one change, and the claims that hold for it. */
   readonly contrast?: {
     readonly say: string
     readonly change: Change<S>
     readonly claims: readonly Claim<S>[]
-    /** It breaks other guarantees than the one its rule switch names, so the switch must not link to it. */
+    /**
+     * False if the variant violates other guarantees than the one that its rule switch names. The switch then does not
+     * link to it.
+     */
     readonly isRuleExample?: false
     readonly tradeoff?: Tradeoff<Story<S>>
   }

@@ -1,5 +1,5 @@
-// A finished run as its story sees it: notes by code, rows of interventions, and the state at the end. Beats,
-// predictions and claims ask it; nothing in it changes.
+// Builds the read-only `Story` view of a finished run: notes by code, the rows of interventions, and the final state.
+// Steps, predictions and claims query it.
 
 import { clone } from '../../engine/clone.ts'
 import type { Trace } from '../../engine/trace.ts'
@@ -10,7 +10,10 @@ import type { Row, Story, StoryNote } from './scenario.ts'
 
 type Where = ((note: StoryNote) => boolean) | undefined
 
-/** Tells the run that was recorded in `trace` and ends as `world` stands, at `endUs`: its first `rows` rows. */
+/**
+ * Builds the `Story` for the first `rows` rows of `trace`. `world` must be the state at the end of those rows, at time
+ * `endUs`.
+ */
 export function storyOf(
   world: World,
   trace: Trace,
@@ -72,7 +75,7 @@ export function storyOf(
   }
 }
 
-/** For whoever kept no checkpoints: the run is run again as far as it is asked for. */
+/** Returns a `worldAt` function for callers without checkpoints. It replays the run up to the requested row. */
 function replaying(spec: WorldSpec): (row: Row) => World {
   let world: World | null = null
   return (row) => {
@@ -82,7 +85,7 @@ function replaying(spec: WorldSpec): (row: Row) => World {
   }
 }
 
-/** Rules that were not in force at the start, or were left out on the way. */
+/** Returns the rules that were disabled at the start or at any point during the run. */
 function rulesLeftOut({ spec, interventions, nextIntervention }: World): ReadonlySet<string> {
   const onTheWay = interventions
     .slice(0, nextIntervention)

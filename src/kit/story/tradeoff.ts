@@ -1,4 +1,5 @@
-// How a lesson ends: its run and its variant in two named columns. Authors supply the words; every number is measured.
+// The trade-off table that ends a lesson, with one column for its run and one for its variant. Authors supply the text;
+// every number is measured.
 
 import type { Metric } from '../metrics/metric.ts'
 import type { RunOutcome } from '../outcome/outcome.ts'
@@ -10,14 +11,14 @@ export interface Tradeoff<Story> {
   readonly sides: readonly [TradeoffSide, TradeoffSide]
   /** Default: the figures of the outcome that differ. One broken guarantee per run is always added. */
   readonly rows?: readonly TradeoffRow<Story>[]
-  /** The row of the event that each column pictures. Default: the last step. */
+  /** Returns the row of the event that each column's picture shows. Default: the last step. */
   readonly pictureAt?: (story: Story) => number | null
 }
 
 export interface TradeoffSide {
-  /** "Async", "Two-phase commit (2PC)" */
+  /** The column heading, such as "Async" or "Two-phase commit (2PC)". */
   readonly name: string
-  /** Left out if the variant only removes a safety rule, which nobody would choose. */
+  /** When to choose this side. Omit it if the variant only removes a safety rule, which is never a sensible choice. */
   readonly chooseWhen?: string
   /** Real systems that work this way, checked against their documentation. */
   readonly systems?: string
@@ -25,6 +26,6 @@ export interface TradeoffSide {
 
 export interface TradeoffRow<Story> {
   readonly measure: (story: Story, outcome: RunOutcome) => Metric
-  /** Default: lower. */
+  /** Which direction is better. Default: lower. */
   readonly better?: 'lower' | 'higher' | 'neither'
 }

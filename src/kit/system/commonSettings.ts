@@ -1,5 +1,5 @@
-// What every system lets people change about its network, its disks and its clients: said once, in the same words, so
-// that a setting means the same everywhere. A system that needs another default or another sentence says only that.
+// Network, disk and client settings shared by all systems, defined once so that they mean the same everywhere. A system
+// can override a setting's default, minimum or help text.
 
 import type { Distribution } from '../../engine/distribution.ts'
 import type { Settings } from '../../engine/process.ts'
@@ -95,7 +95,7 @@ interface Differing {
   readonly help?: string
 }
 
-/** A setting that other systems have too, with what is different here. */
+/** Returns a shared setting with this system's overrides applied. */
 export function common<Key extends keyof typeof COMMON>(
   key: Key,
   differing: Differing = {},
@@ -104,7 +104,10 @@ export function common<Key extends keyof typeof COMMON>(
   return { key, ...spec, ...differing }
 }
 
-/** Latencies drawn evenly between the two settings; what is no setting here never happens. */
+/**
+ * A network whose latency is uniform between the minimum and maximum settings. Loss and duplication are 0 if the system
+ * has no such settings.
+ */
 export function evenNetwork(settings: Settings): {
   readonly latency: Distribution
   readonly loss: number
@@ -127,7 +130,10 @@ function numbersOf(settings: Settings): Readonly<Record<string, number>> {
   return settings as Readonly<Record<string, number>>
 }
 
-/** For whoever judges how long things may take: the settings, with the latency between the nodes that are farthest apart. */
+/**
+ * Returns the settings with `latencyMaxUs` raised to include the distance between the two farthest nodes. Use it to
+ * compute time bounds.
+ */
 export function atFarthest<Values extends Settings>({
   settings,
   farthestUs = 0,

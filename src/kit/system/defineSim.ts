@@ -1,4 +1,4 @@
-// Completes a system's definition with what most systems have in common.
+// Builds a `Sim` from a system's definition, filling in the defaults.
 
 import type { Scalar } from '../../engine/json.ts'
 import type { AnySystem, SystemTypes } from '../../engine/systemTypes.ts'
@@ -68,17 +68,17 @@ export function defineSim<S extends SystemTypes = AnySystem>(definition: NoInfer
   } as Sim<S>
 }
 
-/** Where one node has a part that no other can take over. */
+/** Builds `leader` for a system with one fixed leader and no failover: the running node with this process. */
 export function soleLeader(process: string): Sim['leader'] {
   return (nodes) => nodes.find((node) => node.process === process && node.up)?.id ?? null
 }
 
-/** The observer's note `truth`, with a key and what it holds now. */
+/** Default for `truth`: reads the observer's `truth` note, which holds a key and its current value. */
 function truthNoted(code: string, [key, value]: readonly Scalar[]): ReturnType<Sim['truth']> {
   return code === 'truth' ? { key: String(key), text: `${key}=${value}` } : null
 }
 
-/** An observer that keeps a list `wrong` of wrong answers, each with its operation, need say no more. */
+/** Default for `wrong`: reads the observer's `wrong` list, if it has one, and indexes it by operation id. */
 function wrongIn(
   truth: {
     readonly wrong?: readonly ({ readonly operation: number; readonly incident?: unknown } & WrongAnswer)[]

@@ -72,7 +72,7 @@ import type { Words } from './words.ts'
 export interface SimInfo {
   readonly id: string
   readonly title: string
-  /** Under the title in the gallery: what it is and what is promised. */
+  /** Shown under the title in the gallery: what the system is and what it guarantees. */
   readonly blurb: string
   /** The model sheet: what is simulated, what is simplified, what is not modelled. */
   readonly sheet: {
@@ -80,31 +80,37 @@ export interface SimInfo {
     readonly simplified: readonly string[]
     readonly absent: readonly string[]
   }
-  /** Makes its nodes from text, where it can. The grammar is 1 when left out. */
+  /** Builds the topology from text, for systems that support it. The grammar version defaults to 1. */
   readonly nodesOf?: (line: string, grammar?: Grammar) => NodesReading
   /** A `DesignSupport`, for a system whose text is a design. The design layer owns that type; read it with `designsOf`. */
   readonly designs?: object
   /** The graded challenges, by scenario id. Each is loaded on demand. */
   readonly challenges?: Readonly<Record<string, () => Promise<Grader>>>
-  /** What people can build a cluster of it from. Left out: it has no board. */
+  /**
+   * The node kinds and presets from which users can build their own cluster. If omitted, the system has no cluster
+   * editor.
+   */
   readonly kit?: ClusterKit
-  /** Tasks on the runs of its stories; fetched when somebody first wants to practise. */
+  /** Practice tasks based on the system's stories. Loaded on demand. */
   readonly practice?: () => Promise<readonly Practice[]>
   readonly scenarios: readonly Scenario[]
-  /** Further stories. The registry adds them to `scenarios` when a link or file names one, or all are asked for. */
+  /**
+   * Additional stories. The registry adds them to `scenarios` when a link or file names one, or when all scenarios are
+   * requested.
+   */
   readonly moreScenarios?: () => Promise<readonly Scenario[]>
 }
 
-/** What runs, and what can be configured. */
+/** A system's processes, settings and rules. */
 export interface SimProtocol<S extends SystemTypes = AnySystem> {
   readonly processes: {
     readonly [P in ProcessName<S>]: Process<S['nodes'][P]['disk'], S['nodes'][P]['memory'], AnySystem>
   }
-  /** Names of the processes that are the system; the others are its clients. */
+  /** Names of the server processes. All other processes are clients. */
   readonly servers: readonly ProcessName<S>[]
   readonly settings: readonly SettingSpec<keyof SettingsOf<S> & string>[]
   readonly rules: readonly RuleSwitch<RuleId<S>, GuaranteeId<S>>[]
-  /** The network and the disks as the settings describe them. */
+  /** Derive the network model and the disk model from the settings. */
   readonly network: (settings: SettingsOf<S>) => {
     readonly latency: Distribution
     readonly loss: number
@@ -113,53 +119,59 @@ export interface SimProtocol<S extends SystemTypes = AnySystem> {
   readonly disk: (settings: SettingsOf<S>) => { readonly sync: Distribution }
 }
 
-/** How a run is judged. */
+/** How a run is checked for correctness. */
 export interface SimChecks<S extends SystemTypes = AnySystem> {
   readonly invariants: readonly InvariantSpec<SettingsOf<S>>[]
   readonly observer: Observer<S['truth'], S>
-  /** Left out: nobody says by when service must be back. */
+  /** The deadline for service to recover after all faults are healed. If omitted, there is no deadline. */
   readonly comeback?: (settings: SettingsOf<S>) => Comeback
   /** What clients experienced beyond the history: lost writes, stale reads and the system's own figures. */
   outcome?(view: OutcomeView<S['truth'], S>): Findings
-  /** What checkers of histories must know besides what the clients did. */
+  /** Context that the history checkers need besides the client operations. */
   readonly judged?: Judged
-  /** Which operations that are over were answered, where a client may be told no. Left out: those that are "ok". */
+  /**
+   * Tests whether a finished operation counts as answered, for systems in which a refusal is a valid reply. Default:
+   * its outcome is "ok".
+   */
   readonly isAnswer?: IsAnswer
-  /** The truth notes of the observer carry: key and text, or null if this note is not one. */
+  /** Extracts a key and the text of its true value from an observer note. Returns null for other notes. */
   readonly truth: (
     code: string,
     params: readonly Scalar[],
   ) => { readonly key: string; readonly text: string } | null
-  /** Answers known to be wrong, from the violations or the observer's state, by operation id. */
+  /** Returns the replies known to be wrong, by operation id, based on the violations or the observer's state. */
   readonly wrong: (
     truth: S['truth'],
     violations: readonly Violation[],
   ) => Readonly<Record<number, WrongAnswer>>
 }
 
-/** What sweeps and random runs draw from. */
+/** The inputs from which sweeps and chaos runs are generated. */
 export interface SimChaos<S extends SystemTypes = AnySystem> {
-  /** What `sweep --any-cluster` draws for a system that has `nodesOf` but no `kit`. */
+  /** Generates the designs for `sweep --any-cluster`, for a system that has `nodesOf` but no `kit`. */
   readonly randomDesigns?: RandomDesigns
-  /** Settings under which the clients send operations by themselves: sweeps run with them. */
+  /** Settings that make clients generate operations automatically. Sweeps run with them. */
   readonly traffic: SomeSettings<S>
-  /** Values that a run of chaos draws its settings from: every corner should be visited. */
+  /** For each setting, the values that a chaos run picks from. They should cover the extremes. */
   readonly swarm: IfTyped<S, Swarm<S['settings']>, Readonly<Record<string, readonly Settings[string][]>>>
-  /** Settings that only make sense together, such as short timeouts on a quick network: chaos draws one of these over what it drew singly. */
+  /**
+   * Combinations of settings that only make sense together, such as short timeouts on a fast network. A chaos run picks
+   * one, which overrides the values picked from `swarm`.
+   */
   readonly corners?: readonly SomeSettings<S>[]
   /**
-   * Who takes part in a run of chaos: one of these, or for null those of the first scenario. Without it, always those.
+   * The topologies that a chaos run picks from. Null means the first scenario's topology, which is also the default.
    */
   readonly chaosTopologies?: readonly (Scenario['topology'] | null)[]
-  /** Nodes that a random run has besides, for the settings that it drew. None when left out. */
+  /** Returns the extra nodes that a random run needs for the settings that it picked. Default: none. */
   readonly chaosNodes?: (settings: SettingsOf<S>) => readonly ScenarioNode[]
-  /** Orders with which chaos stirs servers up at the worst moment. */
+  /** Orders that a chaos run sends to random servers to provoke races. */
   readonly chaosOrders: readonly Order[]
-  /** What else chaos does now and then, as an operator would: other settings, orders to those in charge. */
+  /** Operator commands that a chaos run injects occasionally, such as setting changes or administrative orders. */
   readonly chaosCommands?: readonly Command[]
-  /** Faults at the worst moments: a third of the runs of chaos have one of these plans, and no other faults. */
+  /** Plans for precisely timed faults. A third of all chaos runs use one of these plans and no other faults. */
   readonly faultPlans?: readonly FaultPlan<S>[]
-  /** What operators do in the other runs, where that depends on who is there. */
+  /** Operator actions that depend on the topology, for chaos runs without a fault plan. */
   readonly chaosOperations?: FaultPlan<S>['steps']
   /** For the search target "blocked transaction": the nodes that hold locks and cannot decide, and since when. */
   blocked?(truth: unknown): readonly { readonly node: NodeId; readonly sinceUs: number }[]
@@ -168,7 +180,7 @@ export interface SimChaos<S extends SystemTypes = AnySystem> {
 /** What a user can do to nodes, beyond the faults that every system has. */
 export interface SimControls<S extends SystemTypes = AnySystem> {
   readonly actions: readonly ActionSpec<S>[]
-  /** What can be done to a node besides what can be done to every one. Nothing when left out. */
+  /** Returns the system-specific actions for a node, in addition to those that every node has. Default: none. */
   readonly nodeActions?: (node: NodeOf<S>, view: NodeActionsView<S>) => readonly NodeAction[]
   /** The settings, requests and triggers of its sandbox. Loaded on demand. */
   readonly sandbox?: () => Promise<Sandbox<S>>
@@ -197,23 +209,26 @@ export interface SimMessages {
     readonly mark: Mark
     readonly hue: Hue
     readonly label: string
-    /** The text on its arrow in a lesson; null for background traffic. Default: the label. */
+    /** The text on the message's arrow in a lesson; null for background traffic. Default: the label. */
     readonly caption?: string | null
-    /** `trigger` is the recorded message that the sender was handling, if any. */
+    /**
+     * Builds a caption from the complete message. `trigger` is the recorded message that the sender was handling, if
+     * any.
+     */
     readonly fullCaption?: (completeMessage: Message, trigger?: Message) => string
   }
-  /** Sentence for the arrival of a message when no note says more. */
+  /** Describes the arrival of a message that caused no more specific note. */
   readonly arrival: (message: Message, from: NodeId, to: NodeId) => string
 }
 
 /** How a moment of a run is drawn. */
 export interface SimView<S extends SystemTypes = AnySystem> {
   /**
-   * Fields of memory by which the code keeps its own house, and observers theirs: of no use to who asks what an event changed.
-   * The state of a node shows them as all others. None when left out.
+   * Memory fields that are only internal bookkeeping of a process or observer. They are hidden from the list of what an
+   * event changed, but still appear in the node's state. Default: none.
    */
   readonly housekeeping?: readonly string[]
-  /** The one that leads now, for "leader alone" and for the first thing to press. */
+  /** Returns the current leader, or null. Used for the "leader alone" partition and for the suggested first action. */
   readonly leader: (nodes: readonly NodeOf<S>[]) => NodeId | null
   /** What the marks on its cards mean. */
   readonly legend?: Legend
@@ -221,63 +236,74 @@ export interface SimView<S extends SystemTypes = AnySystem> {
     readonly nodes: readonly DrawnNode[]
     readonly table: TablePicture | null
     readonly charts: readonly ChartPicture[]
-    /** Who keeps what, where that is what the system is about. */
+    /** Key placement, for systems about partitioning. */
     readonly ring?: RingPicture | null
-    /** What nodes show of each key, where several keep copies of it. */
+    /** Each key's copies across nodes, for systems that replicate keys. */
     readonly keys?: readonly KeyPicture[]
-    /** What is held, as bars on the lanes, where there are no transactions that hold it. */
+    /** Locks or leases, drawn as bars on the lanes, for systems without transactions. */
     readonly holds?: readonly HoldPicture[]
-    /** Where transactions are what the system is about. */
+    /** Locks, waits and progress, for systems about transactions. */
     readonly transactions?: TransactionsPicture | null
-    /** Sessions and row versions, where a system is a single database. */
+    /** Sessions and row versions, for a system that is a single database. */
     readonly database?: DatabasePicture
-    /** Where a system is boxes that ask each other, under load. */
+    /** Components and the traffic between them, for a system under load. */
     readonly flow?: FlowPicture | null
   }
-  /** Requests one by one, where they can be followed. Fetched when somebody first asks. */
+  /** Tracing of individual requests, if the system supports it. Loaded on demand. */
   readonly requests?: () => Promise<Requests<S>>
-  /** What a note does to a node's lane, or null. */
+  /**
+   * Returns the style and hue that a node's lane takes from this note on, or null if the note does not change the lane.
+   */
   readonly lane: (code: string, params: readonly Scalar[]) => Pick<LanePicture, 'style' | 'hue'> | null
   /** The logical clocks that a note shows on the sequence diagram, or null. It sees only `keptNotes`. */
   readonly clockLabel?: (code: string, params: readonly Scalar[]) => ClockLabel | null
-  /** How an operation reads: "x=7", "read x", and its answer. */
+  /** Returns an operation's label, such as "x=7" or "read x", and its reply text. */
   readonly operation: (operation: Operation) => { readonly label: string; readonly answer: string }
-  /** What its nodes know, drawn from their own past alone. Without it they are drawn by what their messages say. */
+  /**
+   * Draws a node's local view from that node's history alone. If omitted, a generic view is derived from its messages.
+   * Loaded on demand.
+   */
   readonly knowing?: () => Promise<Knowing>
-  /** Placements beside the run's own; fetched when somebody first asks. */
+  /** Answers what-if placement queries. Loaded on demand. */
   readonly placing?: () => Promise<Placing>
 }
 
 /** How events are described and explained. */
 export interface SimNarration<S extends SystemTypes = AnySystem> {
   readonly words: Words
-  /** Notes worth stopping at. */
+  /** The notes that stepping and run-until can stop at, with their category. */
   readonly landmarks: KeyedBy<NoteCode<S>, 'election' | 'commit' | 'change' | 'client error'>
   /**
    * Notes that the stage shows beside their node for a while: unusual decisions with their reasons, the most important first.
    * "stored:repair" matches only the `stored` notes that have the parameter "repair".
    */
   readonly decisions: readonly (NoteCode<S> | `${NoteCode<S>}:${string}`)[]
-  /** Fetched when somebody first asks. */
+  /** Generates the "Why not?" questions. Loaded on demand. */
   readonly whyNot: () => Promise<WhyNot>
-  /** Its words for "What happened", loaded on first use. Without them, `landmarks` and the outcome are used. */
+  /** The system's text for "What happened", loaded on first use. If omitted, `landmarks` and the outcome are used. */
   readonly account?: () => Promise<AccountWords<S>>
   /** An order as an imperative phrase: "run COMMIT", "add tea to the cart". Null for the default wording. */
   readonly describeOrder?: (order: Order) => string | null
-  /** Timers that run out because something did not come: their cause is what kept it from coming. */
+  /**
+   * Timeouts: timers that fire because an expected message did not arrive. Their cause is whatever blocked that
+   * message.
+   */
   readonly waits: readonly TimerName<S>[]
   /** For a decision that a periodic check or heartbeat only triggers: what "Why?" follows instead of that trigger. */
   readonly basisOf?: (code: string, params: readonly Scalar[]) => DecisionBasis | null
   /**
-   * Timers that servers set to go on with what a client asked for: what they send then, the operation caused. All their other
-   * timers are upkeep, such as heartbeats. "restart": so does a server that is started again. None when left out.
+   * Timers that servers set to continue a client's request. Messages sent when they fire are attributed to that
+   * operation. All other server timers are background work, such as heartbeats. "restart" also attributes the messages
+   * that a server sends on restarting. Default: none.
    */
   readonly onBehalf?: readonly (TimerName<S> | 'restart')[]
 }
 
 /**
- * Another node's silence; the same node's latest note with one of these codes, unless one of `unless` came after it; or the
- * rows of several events that together make an anomaly, which also explain the reply to `client`.
+ * The evidence behind a decision. One of:
+ * - `silenceOf`: no messages arrived from another node.
+ * - `notes`: this node's latest note with one of these codes, unless a note in `unless` followed it.
+ * - `evidence`: the rows that together form an anomaly. They also explain the reply to `client`.
  */
 export type DecisionBasis =
   | { readonly silenceOf: NodeId }
@@ -286,14 +312,16 @@ export type DecisionBasis =
 
 /** What is measured and charted. */
 export interface SimMeasurement<S extends SystemTypes = AnySystem> {
-  /** How it is tried at several loads, where it is under any. */
+  /** Hooks for the capacity search, for systems under load. */
   readonly underLoad?: UnderLoad
-  /** What a future is told by, where that is not who leads: what happened in its last moments. */
+  /**
+   * Classifies each simulated future by its final moments, for systems where the leader is not the result of interest.
+   */
   readonly ending?: {
-    /** Futures are so long, and looked at over so much of their end. */
+    /** Each future runs for `afterUs`, and its last `overUs` are evaluated. */
     readonly afterUs: number
     readonly overUs: number
-    /** "nearly all are answered in time" */
+    /** Summarizes the gauges at the start and end of that window: "nearly all are answered in time". */
     readonly titleOf: (
       before: readonly number[],
       now: readonly number[],
@@ -302,26 +330,32 @@ export interface SimMeasurement<S extends SystemTypes = AnySystem> {
   }
   /** Codes of the notes that `metrics`, `electorate` and `clockLabel` read. None when left out. */
   readonly keptNotes?: readonly NoteCode<S>[]
-  /** Where servers have a leader that another can take over from. Left out: there is nobody to be without. */
+  /** Present if the system has a leader that can fail over. If omitted, leaderless time is not measured. */
   readonly leadership?: {
-    /** What the time without one is called: "no primary". */
+    /** The label for time without a leader: "no primary". */
     readonly without: string
-    /** It leads only while it reaches most of all servers, or of its electorate. */
+    /** True if a leader counts only while it can reach a majority of all servers, or of its `electorate`. */
     readonly isByMajority: boolean
     readonly electorate?: Electorate
   }
-  /** What is measured as a run goes on: running totals and levels, always in the same order. */
+  /** Samples the running totals and levels during a run. The values must always be in the same order. */
   readonly gauges?: (nodes: readonly NodeOf<S>[], nowUs: number) => readonly number[]
-  /** For "What clients see", if the history holds only a sample of the requests. */
+  /**
+   * Locates the request totals in the gauges for the "What clients see" chart, if the history holds only a sample of
+   * the requests.
+   */
   readonly requestGauges?: (nodes: readonly NodeOf<S>[]) => readonly RequestGauges[]
-  /** What the measurements come to, over time. Left out: how long clients waited, and how many got no answer. */
+  /** Builds time charts from the sampled gauges. Default: charts of client latency and failed requests. */
   readonly timeCharts?: (
     samples: Samples,
     nodes: readonly NodeOf<S>[],
     settings: SettingsOf<S>,
   ) => readonly TimeChart[]
-  /** What else is worth a chart and can be read off any moment. It is asked for only when somebody looks at charts. */
+  /**
+   * An additional chart whose values can be read from any moment of the run. It is evaluated only while charts are
+   * shown.
+   */
   readonly levels?: Levels
-  /** What this system is measured by, besides what every system is. */
+  /** Returns system-specific metrics, in addition to those that every system has. */
   readonly metrics?: (view: PictureView<S>, notes?: readonly KeptNote[]) => readonly Metric[]
 }

@@ -18,7 +18,7 @@ export type GuaranteesOf<List extends Guarantees, Fields> = {
 type SettingsRead<G> = G extends { readonly unless: (settings: infer Values) => unknown } ? Values : unknown
 type Compiled<G> = G extends Guarantees[number] ? Guarantee<G['id'], G['fields'], SettingsRead<G>> : never
 
-/** The sentence `broken` refers to `fields` by name. */
+/** Compiles a system's guarantees. Each `broken` template refers to its `fields` by name. */
 export function defineGuarantees<const List extends Guarantees>(
   list: List,
 ): readonly Compiled<List[number]>[] {
@@ -29,7 +29,7 @@ export function defineGuarantees<const List extends Guarantees>(
   })
 }
 
-/** Keeps the ids as types. `defineSim` checks that each rule breaks a declared guarantee. */
+/** Preserves the rule ids as literal types. `defineSim` checks that each rule breaks a declared guarantee. */
 export function defineRules<const Id extends string, const Breaks extends string>(
   rules: readonly RuleSwitch<Id, Breaks>[],
 ): readonly RuleSwitch<Id, Breaks>[] {

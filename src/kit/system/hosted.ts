@@ -1,15 +1,18 @@
-// What a replication protocol provides so that it can run behind a database of a design. The host (sims/load/database)
-// queues requests, spends their service time and then submits them to the protocol's own, unchanged server process.
+// The interface that a replication protocol implements to run behind a database in a design. The host queues requests,
+// simulates their service time, and then submits them to the protocol's unmodified server process.
 
 import type { AnyProcess, Ctx, Message, NodeId, NodeState, Settings } from '../../engine/process.ts'
 import type { Sim } from './sim.ts'
 
 export interface HostedRequest {
-  /** The reply is addressed to it. The protocol executes a write once per session and serial number. */
+  /**
+   * The client session, to which the reply is addressed. The protocol executes a write once per session and serial
+   * number.
+   */
   readonly session: string
   readonly serial: number
   readonly key: string
-  /** Null for a read. */
+  /** The value to write; null for a read. */
   readonly value: number | null
   /** A read that only prepares a write. */
   readonly isForWrite?: boolean
@@ -19,7 +22,7 @@ export interface HostedReply {
   readonly serial: number
   /** `moved`: this server is not the leader. `unavailable`: too few replicas answered. */
   readonly status: 'ok' | 'moved' | 'unavailable'
-  /** What a read found; 0 for nothing. */
+  /** The value that a read returned; 0 if the key has none. */
   readonly value: number
 }
 
@@ -28,14 +31,16 @@ export interface HostedProtocol<Disk = unknown, Memory = unknown>
   readonly id: string
   readonly server: AnyProcess
   readonly manager?: AnyProcess
-  /** Whether the manager has waited in vain for enough replicas to choose a primary safely. */
+  /** True if the manager's failover is blocked because too few replicas have responded to choose a primary safely. */
   isFailoverBlocked?(manager: NodeState<never, never>, nowUs: number): boolean
-  /** The messages that its nodes exchange. */
+  /** The types of the messages that the protocol's nodes exchange. */
   readonly messageTypes: readonly string[]
-  /** Timeouts must outlast a round trip between the farthest nodes. */
+  /**
+   * Returns the protocol's settings. Its timeouts must exceed `roundTripUs`, the round trip between the farthest nodes.
+   */
   settings(roundTripUs: number): Settings
   toMessage(request: HostedRequest, ctx: Pick<Ctx, 'id' | 'settings'>): Message
-  /** For any message that is addressed to a session. */
+  /** Converts any message that is addressed to a session into a reply. */
   toReply(message: Message): HostedReply
   /** The newest value of a key on this server, committed or not; 0 for none. */
   latest(state: NodeState<Disk, Memory>, key: string): number
@@ -46,18 +51,21 @@ export interface HostedProtocol<Disk = unknown, Memory = unknown>
 }
 
 export interface HostedLog<Disk, Memory> {
-  /** `stampUs` is when the leader took an entry, if the protocol records that. */
+  /**
+   * Returns the log entries on a disk. `stampUs` is the time at which the leader accepted an entry, if the protocol
+   * records it.
+   */
   entriesOn(disk: Disk): readonly (object & { readonly stampUs?: number })[]
   /** The term or epoch of the entry at an index, from 1; 0 if there is none. */
   termAt(disk: Disk, index: number): number
-  /** How many entries it has applied. */
+  /** Returns the number of entries that the server has applied. */
   applied(memory: Memory): number
-  /** The latest write of a session that it has executed. */
+  /** Returns the latest write of a session that the server has executed. */
   session(memory: Memory, id: string): { readonly sequenceNum: number; readonly index: number } | undefined
-  /** The term in which it believes that it leads; 0 if it does not. */
+  /** Returns the term in which the server considers itself the leader; 0 if it does not. */
   leaderTerm(state: NodeState<Disk, Memory>, id: NodeId): number
-  /** A leader may also need a lease. */
+  /** Whether a leader may serve requests now, for protocols that also require a lease. */
   canServe?(state: NodeState<Disk, Memory>, ctx: Ctx<Disk>): boolean
-  /** For a server that does not lead: "follower", "candidate". */
+  /** Returns the role of a non-leader, such as "follower" or "candidate". */
   role(memory: Memory | null): string
 }

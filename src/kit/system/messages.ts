@@ -9,13 +9,16 @@ export interface MessageRow<M> {
   readonly mark: Mark | ((message: M) => Mark)
   /** Follows the type in the one-line description: "token=33 file=2". */
   readonly details?: (message: M) => string
-  /** Default: none. */
+  /** The message's color. Default: neutral. */
   readonly hue?: Hue | ((message: M) => Hue)
-  /** Default: the type. */
+  /** The message's display name. Default: its type. */
   readonly label?: string | ((message: M) => string)
-  /** For a learner, in at most 16 characters: "replicate x=2". Null or left out for background traffic. */
+  /** A caption for lessons, in at most 16 characters: "replicate x=2". Null or omitted for background traffic. */
   readonly caption?: string | ((message: M) => string | null)
-  /** Replaces the caption on the stage. It gets the message as sent, with its lists and records: "append x=5". */
+  /**
+   * Replaces the caption on the stage, for example with "append x=5". It receives the complete message, including lists
+   * and records.
+   */
   readonly fullCaption?: (message: M, trigger?: Message) => string
   /** Narrates an arrival that caused no note. Default: "n2 hears from n1: " and the description. */
   readonly arrival?: (message: M, from: NodeId, to: NodeId) => string
@@ -25,7 +28,7 @@ export type MessageTable<M extends Message> = {
   readonly [Type in M['type']]: MessageRow<M & { readonly type: Type }>
 }
 
-/** `defaults` apply wherever a row leaves something out. */
+/** Builds a system's message display functions from a table. `defaults` fills in the fields that a row omits. */
 export function describeMessages<M extends Message>(
   table: MessageTable<M>,
   defaults: Partial<MessageRow<M>> = {},

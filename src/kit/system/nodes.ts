@@ -11,7 +11,7 @@ export function nodesRunning<N extends Node, P extends N['process']>(
   return nodes.filter((node): node is N & { readonly process: P } => node.process === process)
 }
 
-/** Throws if the node runs another process. */
+/** Narrows a node's type to the given process. Throws if the node runs another process. */
 export function asProcess<N extends Node, P extends N['process']>(
   node: N,
   process: P,

@@ -14,7 +14,7 @@ const MAX_FIELDS = 4
 type Sentences = Readonly<Record<string, string>>
 type Signatures = SystemTypes['notes']
 
-/** 'grants(worker, token)' → 'grants' */
+/** Extracts the code from a signature: 'grants(worker, token)' → 'grants'. */
 export type CodeOf<Key> = Key extends `${infer Code}(${string})` ? Code : Key & string
 type NamesOf<Key> = Key extends `${string}(${infer List})` ? Split<List> : []
 type Split<List> = List extends `${infer First}, ${infer Rest}` ? [First, ...Split<Rest>] : [List]
@@ -40,12 +40,15 @@ export type NotesOf<Table, Fields> = {
   readonly [Key in keyof Table as CodeOf<Key>]: SignatureOf<NamesOf<Key>, Fields>
 }
 
-/** One of the notes `Code`. Comparing `code` narrows `fields`. */
+/** A note with one of the codes in `Code`. Comparing `code` narrows the type of `fields`. */
 export type NamedNote<Notes extends Signatures, Code extends keyof Notes = keyof Notes> = {
   [C in keyof Notes]: { readonly code: C; readonly fields: Notes[C]['fields'] }
 }[Code]
 
-/** Throws if a sentence uses a field that its signature lacks. A reason's signature names the values of its note. */
+/**
+ * Compiles a system's text templates. Throws if a template uses a field that its signature lacks. A reason's signature
+ * lists the fields of the note that uses it.
+ */
 export function defineWords<Table extends Sentences>(declared: {
   readonly notes: Table
   readonly reasons?: Sentences
@@ -107,7 +110,7 @@ export interface RecordedNote {
 /** Typed access to recorded notes outside of stories. */
 export interface NoteReader<Notes extends Signatures> {
   readNote<Note extends RecordedNote>(note: Note): Omit<Note, keyof RecordedNote> & NamedNote<Notes>
-  /** Builds a system's `lane` or `truth` from one case per note. Other notes give null. */
+  /** Builds a system's `lane` or `truth` function from one case per note code. It returns null for other notes. */
   matchNotes<Value>(
     cases: { readonly [Code in keyof Notes]?: (fields: Notes[Code]['fields']) => Value | null },
   ): (code: string, params: readonly Scalar[]) => Value | null

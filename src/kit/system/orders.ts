@@ -5,7 +5,10 @@ import type { ScenarioNode } from '../story/scenario.ts'
 import { quoted } from '../util/result.ts'
 import type { Sim } from './sim.ts'
 
-/** What the field must be, such as "a whole number"; null if the value is valid. A missing field is undefined. */
+/**
+ * Validates one field of an order. Returns what the field must be, such as "a whole number", or null if the value is
+ * valid. A missing field is passed as undefined.
+ */
 export type FieldCheck = (
   value: Json | undefined,
   node: ScenarioNode,

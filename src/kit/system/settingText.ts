@@ -1,4 +1,4 @@
-// The value of a setting as people read it: times in milliseconds, shares in per cent, choices by their names.
+// Formats a setting's value for display: times in milliseconds, shares as percentages, choices by name.
 
 import type { SettingSpec } from './sim.ts'
 import { milliseconds } from './words.ts'
@@ -6,7 +6,7 @@ import { milliseconds } from './words.ts'
 export function settingText(spec: SettingSpec, value: number | boolean | string): string {
   if (typeof value === 'boolean') return value ? 'on' : 'off'
   if (spec.type === 'choice') {
-    // "Lease: the leader trusts its clock": what follows the name explains it.
+    // Drop the explanation after the colon in a title such as "Lease: the leader trusts its clock".
     const title = spec.choices.find((choice) => choice.value === value)?.title
     return title?.split(':')[0] ?? String(value)
   }

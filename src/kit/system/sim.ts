@@ -1,5 +1,5 @@
-// What a sim is: processes that run, rules that can be left out, promises that are checked, and pictures to draw.
-// A sim is data and pure functions; it knows no view, no clock and no network but the engine's.
+// The definition of a system (`Sim`): its processes, rules that can be disabled, guarantees to check, and pictures. A
+// `Sim` is data and pure functions. It does not depend on any view, and uses only the engine's clock and network.
 
 import type { ActiveFault, Command } from '../../engine/intervention.ts'
 import type { Json, Scalar } from '../../engine/json.ts'
@@ -30,7 +30,10 @@ export type SettingSpec<Key extends string = string> = {
   readonly key: Key
   readonly title: string
   readonly help: string
-  /** For a count: the system uses no more than the nodes that run `process` (less `minus`), or than another `setting`. */
+  /**
+   * For a count, its effective maximum: the number of nodes that run `process` (less `minus`), or the value of another
+   * `setting`.
+   */
   readonly cap?: { readonly process: string; readonly minus?: number; readonly setting?: string }
 } & (
   | { readonly type: 'time'; readonly default: number; readonly min: number; readonly max: number }
@@ -44,55 +47,58 @@ export type SettingSpec<Key extends string = string> = {
     }
 )
 
-/** A named way to leave a rule out. */
+/** A switch that disables one rule of the protocol. */
 export interface RuleSwitch<Id extends string = string, Breaks extends string = string> {
   readonly id: Id
-  /** "Votes twice in a term" */
+  /** The behavior without the rule: "Votes twice in a term". */
   readonly title: string
   readonly help: string
-  /** The invariant it breaks. */
+  /** The id of the guarantee that can be violated when the rule is disabled. */
   readonly breaks: Breaks
   readonly paper: string
 }
 
 export interface InvariantSpec<Values = Settings> {
   readonly id: string
-  /** The promise in plain words: "One leader per term". */
+  /** The guarantee in plain language: "One leader per term". */
   readonly title: string
   readonly formal: string
   readonly paper: string
   /** The names of the values that a violation reports. */
   readonly fields?: readonly string[]
-  /** Sentence of a violation, a template over its parameters. */
+  /** The template that describes a violation, filled with the violation's parameters. */
   readonly broken: string
-  /** Under some settings nothing of the kind is promised: why, in a few words; null where it is. Left out: it always is. */
+  /**
+   * Returns a short reason if the guarantee does not apply under these settings, otherwise null. If omitted, the
+   * guarantee always applies.
+   */
   readonly unless?: (settings: Values) => string | null
 }
 
-/** Something a person can tell a node to do. */
+/** An action that the user can trigger on a node. */
 export interface ActionSpec<S extends SystemTypes = AnySystem> {
   readonly id: string
-  /** "Trigger a timeout" */
+  /** The menu label, such as "Trigger a timeout". */
   readonly title: string
-  /** Key that does it to the selection, if any. */
+  /** The keyboard shortcut that applies the action to the selection, if any. */
   readonly key?: string
   readonly appliesTo: (node: NodeOf<S>) => boolean
-  /** Name of the process that is told of the node, where it is not the node itself that is told. */
+  /** The process that receives the order, if the recipient is not the selected node itself. */
   readonly to?: string
-  /** Orders are made from what is so now, so that each write writes a new value. */
+  /** Builds the order from the current state, so that each write can use a new value. */
   readonly order: (node: NodeOf<S>, history: readonly Operation[]) => Order
 }
 
-/** Something a person can do to a node in the terms of its system: a fault, or an option. */
+/** A system-specific action on a node: a fault or an option change. */
 export interface NodeAction {
   readonly id: string
-  /** "Make it five times slower" */
+  /** The menu label, such as "Make it five times slower". */
   readonly title: string
   readonly command: Command
   readonly choice?: NodeChoice
 }
 
-/** Before an order is given, a person chooses the nodes that one of its fields lists. */
+/** A prompt shown before an order is sent, in which the user picks the nodes for one of the order's fields. */
 export interface NodeChoice {
   readonly field: string
   readonly label: string
@@ -116,19 +122,22 @@ export interface KeptNote {
   readonly params: readonly Scalar[]
 }
 
-/** Of whom a server needs a majority, where that is not always all servers. */
+/** The set of servers of which a leader needs a majority, for systems where that is not always all servers. */
 export interface Electorate {
   readonly first: (plan: Plan, servers: readonly NodeId[]) => readonly NodeId[]
-  /** From this note on, of each of these groups. Without a group it takes no part; null if the note changes nothing. */
+  /**
+   * Returns the groups that each require a majority from this note on. An empty list means that the server is not a
+   * member. Returns null if the note changes nothing.
+   */
   readonly after: (note: KeptNote) => readonly (readonly NodeId[])[] | null
 }
 
-/** What a picture may be made from. */
+/** The state from which a picture is built. */
 export interface PictureView<S extends SystemTypes = AnySystem> {
   readonly nowUs: number
   readonly nodes: readonly (NodeOf<S> & {
     readonly unsyncedWrites: number
-    /** Armed timers: when armed, and when due, in simulated µs. */
+    /** Running timers, with the times at which each was set and is due, in simulated µs. */
     readonly timers: KeyedBy<TimerName<S>, { readonly setUs: number; readonly dueUs: number }>
     /** For each log on disk: how many leading items are synced. */
     readonly syncedLengths: Readonly<Record<string, number>>
@@ -139,26 +148,26 @@ export interface PictureView<S extends SystemTypes = AnySystem> {
   readonly truth: S['truth']
   readonly history: readonly Operation[]
   readonly settings: SettingsOf<S>
-  /** Rules left out now. */
+  /** The rules that are currently disabled. */
   readonly broken: KeyedBy<RuleId<S>, boolean>
   readonly faults: readonly ActiveFault[]
-  /** What was measured about a second ago, where a system has gauges: rates are differences to that. */
+  /** The gauge values from about a second ago (`overUs`), for computing rates. Only for systems with gauges. */
   readonly lately?: { readonly values: readonly number[]; readonly overUs: number } | null
   /** Only the nodes, the ring and the flow will be drawn, so costly parts of the picture may be left out. */
   readonly isBrief?: boolean
-  /** The node that this event happened on, as it was before it; null before the first event. */
+  /** The state of the current event's node before that event; null before the first event. */
   readonly before: NodeOf<S> | null
   readonly inFlight: readonly {
     readonly from: NodeId
     readonly to: NodeId
     readonly message: Message
     readonly sentUs: number
-    /** What has arrived and is still here waits its turn. */
+    /** The arrival time. If it is in the past, the message has arrived and is waiting to be processed. */
     readonly arrivesUs: number
   }[]
 }
 
-/** A system as the lab reads it: all groups in one record, with the defaults filled in. */
+/** A system as the lab uses it: all definition groups merged into one record, with the defaults filled in. */
 export interface Sim<S extends SystemTypes = AnySystem>
   extends SimInfo,
     SimProtocol<S>,
@@ -171,21 +180,21 @@ export interface Sim<S extends SystemTypes = AnySystem>
     SimMeasurement<S> {}
 
 export interface Judged {
-  /** What a key holds at the start if nothing else is said of it. Nothing when left out. */
+  /** The initial value of a key that `before` does not list. Default: no value. */
   readonly initial?: Json
-  /** What there is at the start of a run that begins with these disks. Left out: nothing else. */
+  /** Derives the initial state from the disks that a run starts with. If omitted, every key starts at `initial`. */
   readonly before?: (disks: readonly Json[]) => Before
-  /** The operations that checkers are meant for; all when left out. */
+  /** Selects the operations to check. Default: all. */
   readonly meant?: (history: readonly Operation[]) => readonly Operation[]
 }
 
-/** What was done before the run began, by clients that are long gone. */
+/** The state left by operations that took place before the run began. */
 export interface Before {
-  /** By key, what it holds. */
+  /** The initial value of each key. */
   readonly held: Readonly<Record<string, Json>>
-  /** What nobody has settled: each may yet take effect, or never. */
+  /** Operations with an unknown outcome. Each may still take effect, or may never do so. */
   readonly unsettled: readonly Pick<Operation, 'f' | 'key' | 'value'>[]
 }
 
-/** What did not happen and makes sense to ask about at this moment, what matters most first. */
+/** Returns the "Why not?" questions that apply at this moment, most important first. */
 export type WhyNot<S extends SystemTypes = AnySystem> = (view: PictureView<S>) => readonly WhyNotQuestion[]

@@ -1,23 +1,29 @@
-// English from codes. A template names its parameters in braces; `{0}` to `{3}` are a note's parameters,
-// `{node}` the node it happened on, `{0:number}` one with a thousands comma, `{time}` a duration in ms made from a µs value: `{0:ms}`.
-// `{3?; learners }` is these words and then the parameter, or nothing where that is empty.
+// Text templates and number formatting. Placeholders:
+// - `{0}` to `{3}`: a note's parameters.
+// - `{node}`: the node on which the note was recorded.
+// - `{0:number}`: a number with thousands separators.
+// - `{0:ms}`: a value in µs, shown in ms.
+// - `{3?; learners }`: the text after "?" and then the parameter, or nothing if the parameter is empty.
 
 import type { Scalar } from '../../engine/json.ts'
 
 export interface Words {
-  /** Sentence of a note, by its code. At most 25 words, cause before effect, no full stop. */
+  /** The template for each note, by code. At most 25 words, cause before effect, no full stop. */
   readonly notes: Readonly<Record<string, string>>
   /** The names of a note's parameters, by its code. */
   readonly fields?: Readonly<Record<string, readonly string[]>>
-  /** The reason a note gives, by code, where a parameter is itself a code: `{1:reason}`. */
+  /** Templates for reason codes. `{1:reason}` looks up parameter 1 here. */
   readonly reasons: Readonly<Record<string, string>>
-  /** The rule a note stands on, by code: "§5.4.1". */
+  /** The rule or paper section behind each note, by code: "§5.4.1". */
   readonly rules: Readonly<Record<string, string>>
-  /** What it means, by its name, that a timer ran out and there was nothing to note. */
+  /** Text for a timer that fires without producing a note, by timer name. */
   readonly timers?: Readonly<Record<string, string>>
 }
 
-/** Fills a template. Unknown formats and missing parameters are printed as they stand, never thrown. */
+/**
+ * Fills a template. It never throws: an unknown format prints the raw value, and a missing parameter leaves the
+ * placeholder unchanged.
+ */
 export function fill(
   template: string,
   params: readonly Scalar[],
@@ -55,7 +61,7 @@ function formatted(
   return String(value)
 }
 
-/** What is counted, by the name of its format: one of them, and several. */
+/** The singular and plural noun for each count format, such as `{0:entries}`. */
 const COUNTED: Readonly<Record<string, readonly [one: string, several: string]>> = {
   charges: ['charge', 'charges'],
   entries: ['entry', 'entries'],
@@ -73,22 +79,25 @@ const COUNTED: Readonly<Record<string, readonly [one: string, several: string]>>
   votes: ['vote', 'votes'],
 }
 
-/** "1 record", "3 records" */
+/** Formats a count with its noun: "1 record", "3 records". */
 export function counted(n: number, thing: string): string {
   return `${grouped(n)} ${thing}${n === 1 ? '' : 's'}`
 }
 
-/** A share of 1 as a whole percentage. */
+/** Converts a share from 0 to 1 to a whole percentage. */
 export function percent(share: number): number {
   return Math.round(100 * share)
 }
 
-/** 12,345 */
+/** Adds thousands separators to an integer: "12,345". */
 export function grouped(digits: string | number): string {
   return String(digits).replace(/\B(?=(\d{3})+$)/g, ',')
 }
 
-/** Whole milliseconds with a thousands comma; under 10 ms with one decimal, under 1 ms with two. */
+/**
+ * Formats µs as milliseconds with thousands separators: whole numbers from 10 ms, one decimal below 10 ms, and two
+ * below 1 ms.
+ */
 export function milliseconds(us: number): string {
   const ms = us / 1000
   const digits = ms >= 10 || ms === 0 ? 0 : ms >= 1 ? 1 : 2

@@ -1,5 +1,5 @@
-// From what a person chose to what the engine runs: settings with their defaults and ranges, rule switches,
-// and the world's specification. Everything that starts a run (page, command line, tests) starts it here.
+// Validates the user's settings and rule switches, and builds the `WorldSpec` that the engine runs. The page, the
+// command line and the tests all start their runs through this module.
 
 import type { Intervention } from '../../engine/intervention.ts'
 import type { Settings } from '../../engine/process.ts'
@@ -15,12 +15,15 @@ export function defaultSettings(sim: Sim): Settings {
   return Object.fromEntries(sim.settings.map((spec) => [spec.key, spec.default]))
 }
 
-/** What a run of the scenario starts with: defaults, the scenario's own, then a person's difference. */
+/**
+ * Returns a run's initial settings: the defaults, overridden by the scenario's settings and then by the user's
+ * (`difference`).
+ */
 export function startSettings(sim: Sim, scenario: Scenario, difference: Settings): Settings {
   return { ...defaultSettings(sim), ...scenario.settings, ...difference }
 }
 
-/** What is wrong with a value for this setting; null when it will do. */
+/** Returns an error message if the value is invalid for this setting, otherwise null. */
 export function settingProblem(spec: SettingSpec, value: unknown): string | null {
   const is = `${spec.key} is ${quoted(value)}`
   switch (spec.type) {
@@ -45,7 +48,7 @@ export function settingProblem(spec: SettingSpec, value: unknown): string | null
   }
 }
 
-/** Judges a named value against the sim's settings. */
+/** Validates a setting's key and value against the system's settings. */
 export function checkSetting(sim: Sim, key: string, value: unknown): Result<SettingValue> {
   const spec = sim.settings.find((candidate) => candidate.key === key)
   if (spec === undefined) {
@@ -70,7 +73,10 @@ export function readSetting(sim: Sim, key: string, text: string): Result<Setting
 
 const UNIT_US = { us: 1, µs: 1, ms: 1_000, s: 1_000_000 } as const
 
-/** "3400ms", "3.4s", "150us" or a bare number in `bare` units, in whole µs; null when it is none of these. */
+/**
+ * Parses "3400ms", "3.4s", "150us", or a number without a unit (taken to be in `bare`), into whole µs. Returns null for
+ * any other text.
+ */
 export function readTimeUs(text: string, bare: 'us' | 'ms'): number | null {
   const match = /^(\d{1,12}(?:\.\d{1,6})?)(us|µs|ms|s)?$/.exec(text.trim())
   if (match === null) return null
@@ -85,7 +91,10 @@ export function checkRule(sim: Sim, id: string): Result<RuleSwitch> {
   return { ok: false, error: `unknown rule: ${quoted(id)}; try ${known}` }
 }
 
-/** The world a scenario describes. `settings` are complete (see `startSettings`), `broken` the rules left out. */
+/**
+ * Builds the `WorldSpec` for a scenario. `settings` must be complete (see `startSettings`). `broken` lists the disabled
+ * rules.
+ */
 export function worldSpec(
   sim: Sim,
   scenario: Scenario,

@@ -2,12 +2,15 @@
 
 import { type Refusal, refusal, type Span, type TextReading } from './topology.ts'
 
-/** Documents and links that name no grammar use 1. */
+/** The grammar version. Documents and links that do not specify one use version 1. */
 export type Grammar = 1 | 2
 export const LATEST_GRAMMAR: Grammar = 2
 
 export interface Notice {
-  /** A warning: it runs, but probably not as intended. A note: an assumption that the parser made. */
+  /**
+   * A warning means that the design runs, but probably not as intended. A note reports an assumption that the parser
+   * made.
+   */
   readonly severity: 'warning' | 'note'
   readonly text: string
   readonly component?: string
@@ -34,7 +37,10 @@ export class ParseError extends Error {
 
 const MAX_REPAIRS = 5
 
-/** Turns a `ParseError` into a refusal. Its suggestion is the whole repaired text, and is offered only if it parses. */
+/**
+ * Runs `parse` and converts a `ParseError` into an error result. The result's suggestion is the whole repaired text,
+ * and is included only if that text parses.
+ */
 export function tryParse<T>(text: string, parse: (text: string) => T): TextReading<T> {
   let first: Refusal | null = null
   let attempt = text

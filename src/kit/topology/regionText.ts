@@ -1,4 +1,4 @@
-// Regions as people write them: their usual names, and the latency between two of them.
+// Recognizes common region names, and parses the latency between two regions.
 
 import type { Distance } from './topology.ts'
 
@@ -13,12 +13,12 @@ const REGION = new RegExp(
   'i',
 )
 
-/** Any name can be a region in `name[…]`. These are recognized without the brackets too. */
+/** True for names that are recognized as regions even without brackets. With `name[…]`, any name can be a region. */
 export function isRegionName(name: string): boolean {
   return REGION.test(name) || ZONE.test(name)
 }
 
-/** What "multi-az" or "3 zones" makes: a zone of no particular region. */
+/** True for a generated zone name, as created by "multi-az" or "3 zones". Such a zone is in no particular region. */
 export function isUnnamedZone(name: string): boolean {
   return /^zone-[a-i]$/.test(name)
 }
@@ -35,7 +35,7 @@ const QUALIFIER = String.raw`(?:\b(?:rtt|round[- ]trip|ping|one[- ]way|latency|d
 /** A pattern for "80ms", "80 ms RTT" or "latency: 40ms". */
 export const LATENCY = String.raw`${QUALIFIER}\d+(?:\.\d+)?(?:us| ?(?:µs|ms|s))\b *${QUALIFIER.replace('\\s', ' ')}`
 
-/** One way: a round-trip time is halved. */
+/** Parses a latency as a one-way time in µs. A round-trip time is halved. */
 export function parseLatencyUs(text: string): number {
   const [, number, unit] = /(\d+(?:\.\d+)?)(us| ?(?:µs|ms|s)\b)/i.exec(text)!
   const us = Number(number) * ({ s: 1_000_000, ms: 1_000 }[unit!.trim().toLowerCase()] ?? 1)
@@ -51,7 +51,10 @@ const DISTANCE_FORMS = [
   `(?<a>${NAME}) *<?-+ *${LATENCY}-+>? *(?<b>${NAME})`,
 ].map((form) => new RegExp(`^${form}$`, 'iu'))
 
-/** "us <-> eu 80ms rtt", "us-eu: 40ms", "40ms between us and eu"; null unless it names two of these regions. */
+/**
+ * Parses a latency between two regions: "us <-> eu 80ms rtt", "us-eu: 40ms", "40ms between us and eu". Returns null
+ * unless the text names two of `regions`.
+ */
 export function parseDistance(text: string, regions: readonly string[]): Distance | null {
   if (text.length > 120) return null
   const find = (name = '') => regions.find((region) => region.toLowerCase() === name.toLowerCase())

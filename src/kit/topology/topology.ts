@@ -1,17 +1,17 @@
-// The strict notation of grammar 1: components, calls and regions. Released links depend on it, so its meaning is frozen.
+// Parser for grammar version 1, the strict notation for components, calls and regions. Released links depend on it, so
+// its meaning is frozen. Examples:
 //
-//   users(500/s) -> lb -> api*4(20ms) -> (cache(60s) + recs(optional)); cache -> db
-//   frankfurt[n1 + n2 + c1] -24ms- dublin[n3] -76ms- virginia[n4 + n5]
-//
-// An arrow leads to who is asked. Boxes in brackets are asked at once, others one after the other in the order of the text.
-// What options mean is the business of the system that is described; here they are text with a place.
+// users(500/s) -> lb -> api*4(20ms) -> (cache(60s) + recs(optional)); cache -> db
+// frankfurt[n1 + n2 + c1] -24ms- dublin[n3] -76ms- virginia[n4 + n5]
+// An arrow points from caller to callee. Components grouped in parentheses are called in parallel, and others
+// sequentially in text order. Options are returned as text with a position, for the system to interpret.
 
 import type { Settings } from '../../engine/process.ts'
 import type { ScenarioNode } from '../story/scenario.ts'
 import { grouped, quoted } from '../util/result.ts'
 import type { Notice } from './grammar.ts'
 
-/** From where to where in the text. */
+/** A range of character offsets in the source text. */
 export interface Span {
   readonly from: number
   readonly to: number
@@ -23,26 +23,26 @@ export interface Option extends Span {
 
 export interface Box extends Span {
   readonly name: string
-  /** Said after a colon; null where the name must tell. */
+  /** The kind written after a colon; null if it must be inferred from the name. */
   readonly kind: string | null
-  /** `api*4` is one box of four nodes. */
+  /** The number of nodes: `api*4` is one component with four nodes. */
   readonly count: number
   readonly region: string | null
 }
 
-/** A place in the text at which a box is named. */
+/** One occurrence of a component's name in the text. */
 export interface Mention extends Span {
   readonly box: string
-  /** Who asks it here; null at the beginning of a chain. */
+  /** The caller at this occurrence; null at the start of a chain. */
   readonly by: string | null
-  /** Boxes that are asked by the same one at once have the same step. */
+  /** Position in the caller's call sequence. Components that are called in parallel have the same step. */
   readonly step: number
   readonly options: readonly Option[]
 }
 
 export interface Distance {
   readonly between: readonly [string, string]
-  /** One way. */
+  /** One-way latency. */
   readonly us: number
 }
 
@@ -53,7 +53,7 @@ export interface Topology {
   readonly distances: readonly Distance[]
 }
 
-/** `error` is a sentence; the span is what it speaks of. */
+/** A failed parse: an error message and the span of text that it refers to. */
 export interface Refusal extends Span {
   readonly ok: false
   readonly error: string
@@ -79,17 +79,17 @@ export function refusal(error: string, { from, to }: Span): Refusal {
   return { ok: false, error, from, to }
 }
 
-/** More nodes than this nobody can look at, and no run would get anywhere. */
+/** Larger designs would be unreadable on screen and too slow to simulate. */
 export const MAX_NODES = 200
 /** The stage draws every node of a cluster separately, and cannot fit more. */
 export const MAX_IN_CLUSTER = 30
-/** Links and run files hold no longer line. */
+/** The maximum length of the design text in a link or run file. */
 export const MAX_LINE_LENGTH = 10_000
 export const LONGEST_NAME = 30
 
 export function nameProblem(name: string): string | null {
   if (name.length > LONGEST_NAME) return `“${quoted(name)}” is longer than ${LONGEST_NAME} characters`
-  // Protocols keep plain records by the names of their peers, and every record has these keys already.
+  // Protocols use node names as keys of plain objects, so a name must not clash with a key of `Object.prototype`.
   return name in Object.prototype ? `“${name}” is reserved: choose another name` : null
 }
 
@@ -101,7 +101,10 @@ class Unreadable extends Error {
   }
 }
 
-/** Boxes ask each other and may be named again. Nodes only stand side by side: each mention is a box, and there may be none. */
+/**
+ * In 'boxes' mode, components call each other and can be mentioned repeatedly. In 'nodes' mode there are no calls, each
+ * mention is a separate component, and the text may be empty.
+ */
 type Parts = 'boxes' | 'nodes'
 
 export function readTopology(text: string, parts: Parts = 'boxes'): TopologyReading {
@@ -140,7 +143,7 @@ class Reader {
   private readonly mentions: Mention[] = []
   private readonly regions: string[] = []
   private readonly distances: Distance[] = []
-  /** By box: how many steps it has. */
+  /** The number of call steps so far, by caller name. */
   private readonly steps = new Map<string, number>()
   private at = 0
 
@@ -161,7 +164,7 @@ class Reader {
     const { mentions, regions, distances } = this
     const boxes = [...this.boxes.values()]
     const nodes = boxes.reduce((sum, { count }) => sum + count, 0)
-    // A cluster's total is checked in cluster/text.ts, which can name the first node over the limit.
+    // A cluster's total is checked by the cluster parser, which can name the first node over the limit.
     if (this.parts === 'boxes' && nodes > MAX_NODES)
       this.fail(`This design has ${nodes} nodes; the limit is ${MAX_NODES}, users included`)
     return { boxes, mentions, regions, distances }
@@ -186,7 +189,7 @@ class Reader {
     } while (this.takeKind('arrow'))
   }
 
-  /** One box, or several in brackets; gives their names. */
+  /** Parses one component, or several in parentheses, and returns their names. */
   private group(askers: readonly string[]): readonly string[] {
     const steps = askers.map((by) => {
       const step = this.steps.get(by) ?? 0
@@ -228,7 +231,7 @@ class Reader {
     return name
   }
 
-  /** What is said of a box at one place holds at all others. */
+  /** Records a component, merging it with earlier mentions of the same name. Fails if they conflict. */
   private know(box: Box, isCounted: boolean): void {
     const key = this.parts === 'nodes' ? String(box.from) : box.name
     const known = this.boxes.get(key)
@@ -261,7 +264,7 @@ class Reader {
     }
   }
 
-  /** `dublin[n4 + n5]`; later only its name. */
+  /** Parses a region with its nodes, as in `dublin[n4 + n5]`, or the bare name of a region declared earlier. */
   private region(): string {
     const span = { from: this.token.from, to: this.token.to }
     const name = this.word('a region')
@@ -278,7 +281,7 @@ class Reader {
     return name
   }
 
-  /** Up to the closing bracket, apart at commas. */
+  /** Parses comma-separated options up to the closing parenthesis. */
   private options(): readonly Option[] {
     const start = this.lastTo
     const end = this.text.indexOf(')', start)
@@ -319,7 +322,7 @@ class Reader {
     return text
   }
 
-  // Tokens.
+  // Tokenizer state and helpers.
 
   private lastTo = 0
 

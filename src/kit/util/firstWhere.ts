@@ -1,3 +1,3 @@
-// For the systems and the page, which import nothing of the engine.
+// Re-exports `firstWhere` for the systems and the UI, which must not import from the engine.
 
 export { firstWhere } from '../../engine/firstWhere.ts'

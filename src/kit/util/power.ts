@@ -1,4 +1,4 @@
-// Whole powers by multiplication: what machines do with `**` is not the same everywhere.
+// Integer powers by repeated multiplication, because the result of `**` can differ between platforms.
 
 export function power(base: number, exponent: number): number {
   let product = 1

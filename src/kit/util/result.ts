@@ -1,16 +1,17 @@
-// Bad input is a value, not an exception: what is wrong, in one sentence that names the thing and the value.
+// Invalid input is reported as a value, not an exception. The error is one sentence that names the field and the
+// offending value.
 
 export type Result<T> =
   | { readonly ok: true; readonly value: T }
   | { readonly ok: false; readonly error: string }
 
-/** One sentence out of several: the first in full, the others counted. */
+/** Summarizes several problems in one sentence: the first in full, and a count of the rest. */
 export function oneSentence(problems: readonly string[]): string {
   const [first = '', ...others] = problems
   return others.length === 0 ? first : `${first}; and ${others.length} more`
 }
 
-/** A value from outside as it can be shown in a sentence: short, on one line. */
+/** Formats an untrusted value for an error message: on one line, and at most 60 characters long. */
 export function quoted(value: unknown): string {
   const text = (typeof value === 'string' ? value : (JSON.stringify(value) ?? String(value))).replace(
     /\s+/g,
@@ -19,7 +20,7 @@ export function quoted(value: unknown): string {
   return text.length > 60 ? `${text.slice(0, 57)}…` : text
 }
 
-/** 10000000 as 10,000,000. */
+/** Adds thousands separators: 10000000 becomes "10,000,000". */
 export function grouped(value: number): string {
   const [whole = '', rest] = String(value).split('.')
   const commas = whole.replace(/\B(?=(\d{3})+$)/g, ',')

@@ -1,4 +1,5 @@
-// Are two pieces of JSON alike? What is shared is alike at once, so long logs of frozen entries cost little.
+// Deep equality for JSON values. Identical references compare equal immediately, so long logs that share frozen entries
+// are cheap to compare.
 
 export function isSameJson(a: unknown, b: unknown): boolean {
   if (a === b) return true

@@ -1,9 +1,9 @@
-// What a person may have meant: of many names, the few that are spelled most like the one that was typed.
+// "Did you mean" suggestions: finds the names that are spelled most like the typed one.
 
-/** Of what was typed, so much is compared: no name is longer. */
+/** Only this many characters of the input are compared. No name is longer. */
 const LONGEST = 60
 
-/** The nearest first; of equally near ones, the earlier. */
+/** Returns up to `most` names, closest first by edit distance. Ties keep their original order. */
 export function nearest(typed: string, names: readonly string[], most: number): readonly string[] {
   const wanted = typed.slice(0, LONGEST)
   return names
@@ -13,7 +13,7 @@ export function nearest(typed: string, names: readonly string[], most: number): 
     .map(({ name }) => name)
 }
 
-/** Letters to put in, take out or change (Levenshtein). */
+/** Returns the Levenshtein distance: the number of insertions, deletions and substitutions that turn `a` into `b`. */
 export function editsBetween(a: string, b: string): number {
   let above = Array.from({ length: b.length + 1 }, (_, i) => i)
   for (let row = 1; row <= a.length; row++) {

@@ -21,7 +21,7 @@ export interface TradeoffPicture {
 export interface TradeoffCell {
   readonly text: string
   readonly verdict: 'better' | 'worse' | null
-  /** The amount as a fraction of the larger one; null if it is not a number. */
+  /** The value as a fraction of the larger of the two values. Null if it is not numeric. */
   readonly bar: number | null
 }
 
@@ -39,7 +39,7 @@ interface Column {
 const MIN_RELATIVE_DIFFERENCE = 0.1
 const MAX_DEFAULT_ROWS = 4
 
-/** null if the scenario has no variant. The user's own changes apply to both columns. */
+/** Compares a lesson with its variant, or returns null if it has none. The user's own changes apply to both columns. */
 export function measureTradeoff({ place, document }: Recording): TradeoffPicture | null {
   const { contrast } = place.scenario
   if (contrast === undefined) return null
@@ -94,7 +94,9 @@ function measureColumn(recording: Recording, { rows, pictureAt }: Tradeoff<Story
   return { frame, figures, broken: [...expected, ...broken].map(({ title }) => title) }
 }
 
-/** Only one violation per run: the others usually have the same cause. */
+/**
+ * Builds a row for only the first violated guarantee of each run, because later violations usually have the same cause.
+ */
 function guaranteeRows(columns: readonly Column[]): Row[] {
   return [...new Set(columns.flatMap(({ broken }) => broken.slice(0, 1)))].map((title) => ({
     title,

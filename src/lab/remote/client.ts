@@ -1,6 +1,6 @@
-// The page's lab over any way to reach a host. Calls are answered in order, one at a time; of seeks to a place that
-// have not been sent yet only the latest counts, so that scrubbing never queues. Steps are never dropped. When the host
-// has ended, what was to be done is not done, and what was asked waits for the next one.
+// The page's `Lab` client, independent of the transport to the host. Calls run one at a time, in order. Queued absolute
+// seeks are coalesced so that scrubbing builds no backlog; relative steps are never dropped. If the host stops, pending
+// commands are discarded and pending queries wait for the next host.
 
 import type { RunInfo } from '../run/frame.ts'
 import { keptOf } from '../session/kept.ts'
@@ -14,32 +14,32 @@ import type { Lab } from './lab.ts'
 import type { Reply, WireRequest } from './messages.ts'
 import { runUntil } from './runUntil.ts'
 
-/** Brings a call to the host and its answer back; fails with `Stopped` when there is no host any more. */
+/** Sends a call to the host and returns its reply. Rejects with `Stopped` if the host has stopped. */
 export type Carrier = (call: Call) => Promise<Answer>
 
-/** The host has ended: why, in a sentence. */
+/** The host has stopped. The message gives the reason in one sentence. */
 export class Stopped extends Error {}
 
 interface Waiting {
   call: Call
-  /** It asks for something to be done, not to be told. */
+  /** True for a command, false for a query. */
   readonly isMove: boolean
   readonly settle: ((answer: Answer) => void)[]
   readonly fail: ((error: unknown) => void)[]
 }
 
-/** Whoever has waited for so long wonders. */
+/** A call that takes longer than this sets `isSlow`. */
 const SLOW_MS = 5_000
 
-/** `renew` puts another host in the place of the one there is. */
+/** Creates a lab client. `renew` replaces the current host with a new one. */
 export function createLab(carry: Carrier, renew: () => void = () => {}): Lab {
   let state: LabState = emptyState()
-  /** What the host is at. */
+  /** The call that the host is executing. */
   let current: Waiting | null = null
-  /** The run that was last recorded on. */
+  /** The run for which `recordOn` was last sent, used to detect a lack of progress. */
   let partial: RunInfo | null = null
   let latest: Promise<unknown> = Promise.resolve()
-  /** What was opened last, to begin with where nothing is open yet. */
+  /** Arguments of the last `open`. A restart uses them if no session is open yet. */
   let opened: Extract<Call, { verb: 'open' }>['args'] = ['']
   let queue: Waiting[] = []
   const listeners = new Set<() => void>()
@@ -72,7 +72,7 @@ export function createLab(carry: Carrier, renew: () => void = () => {}): Lab {
       const slow = setTimeout(() => show({ ...state, isSlow: true }), SLOW_MS)
       const answer = await carry(mine.call).catch((error: unknown) => error as Error)
       clearTimeout(slow)
-      // It was given up meanwhile.
+      // The call was abandoned while it was in flight.
       if (current !== mine) return
       if (answer instanceof Stopped) return stop(answer.message)
       if (answer instanceof Error) {
@@ -91,7 +91,7 @@ export function createLab(carry: Carrier, renew: () => void = () => {}): Lab {
     giveUp()
   }
 
-  /** What was to be done is not done; what was asked waits for the next host. */
+  /** Resolves pending commands without executing them. Pending queries stay queued for the next host. */
   function giveUp(): void {
     const all = current === null ? queue : [current, ...queue]
     current = null
@@ -99,7 +99,10 @@ export function createLab(carry: Carrier, renew: () => void = () => {}): Lab {
     for (const { isMove, settle } of all) if (isMove) for (const each of settle) each({ value: null, state })
   }
 
-  /** While nothing is asked, a run that is not whole is recorded on, as long as there is more of it each time. */
+  /**
+   * Returns the call to make when the queue is empty: continue recording an incomplete run, as long as each call makes
+   * progress.
+   */
   function rest(): Waiting | undefined {
     const { run } = state
     if (run.isWhole || run === partial) return
@@ -108,7 +111,7 @@ export function createLab(carry: Carrier, renew: () => void = () => {}): Lab {
   }
 
   let moves = 0
-  /** What neither moves the playhead nor changes the run. */
+  /** Sends a command that neither moves the playhead nor changes the run, and so does not cancel a run-until search. */
   const set = async <V extends Verb>(verb: V, ...args: Parameters<Verbs[V]>): Promise<LabState> =>
     (await enqueue({ verb, args } as Call, true)).state
   const move: typeof set = (verb, ...args) => {
@@ -121,7 +124,7 @@ export function createLab(carry: Carrier, renew: () => void = () => {}): Lab {
     return value as Told<V>
   }
 
-  /** Opens this in another host. Questions that wait are about what is open then. */
+  /** Starts a new host and opens `args` in it. Queued queries then run against the newly opened run. */
   function beginAnew(args: typeof opened): Promise<LabState> {
     stop('The lab was started again before this was done.')
     renew()
@@ -161,7 +164,7 @@ export function createLab(carry: Carrier, renew: () => void = () => {}): Lab {
     },
     state: (node) => ask('nodeState', node),
     async gallery() {
-      // Beside the queue: no step waits for the download.
+      // Bypass the queue, so that stepping does not wait for the download.
       await carry({ verb: 'fetchSystems', args: [] }).catch(() => {})
       return ask('gallery')
     },
@@ -170,7 +173,7 @@ export function createLab(carry: Carrier, renew: () => void = () => {}): Lab {
   }
 }
 
-/** Of two seeks by one asker that say where to, not by how much, the earlier one no longer matters. */
+/** True if `call` supersedes `last`: both are absolute seeks with the same `asksFirst`. */
 function isInstead(call: Call, last: Call): boolean {
   return isPlaceSeek(call) && isPlaceSeek(last) && call.args[1] === last.args[1]
 }
@@ -179,7 +182,10 @@ function isPlaceSeek({ verb, args }: Call): boolean {
   return verb === 'seek' && !('by' in args[0])
 }
 
-/** The page's end. `begin` starts a worker, and another one when that has ended: `connectLab(() => new Worker(…))`. */
+/**
+ * Connects the page to a worker. `begin` starts the worker and is called again on a restart: `connectLab(() => new
+ * Worker(…))`.
+ */
 export function connectLab(begin: () => Wire): Lab {
   let state = emptyState()
   const told = (changed: Partial<LabState>) => {
@@ -187,7 +193,7 @@ export function connectLab(begin: () => Wire): Lab {
     return state
   }
   const onEnd = (ended: Line) => {
-    // Nobody may be asking anything: the lab must learn of it all the same.
+    // There may be no call in flight, so make one to let the lab detect that the worker has stopped.
     if (ended === line) void lab.fingerprint()
   }
   let line = lineOver(begin(), told, onEnd)
@@ -204,7 +210,7 @@ interface Line {
   readonly end: () => void
 }
 
-/** Calls over one wire, for as long as there is somebody at its other end. */
+/** Multiplexes calls over one wire. All calls fail once the other end has stopped. */
 function lineOver(
   wire: Wire,
   told: (changed: Partial<LabState>) => LabState,

@@ -1,4 +1,4 @@
-// What the lab shows before its first answer: nothing, in the shape of a state.
+// The placeholder `LabState` used until the host's first reply arrives.
 
 import { LATEST_DICE } from '../../engine/dice.ts'
 import type { Frame, RunInfo } from '../run/frame.ts'

@@ -1,5 +1,5 @@
-// Answers the page's verbs with a session. The same host stands in the worker and, without one, in Node and tests.
-// Whatever goes wrong behind a verb, there is a run to show afterwards and a sentence that says what happened.
+// Executes the page's calls against a session. The same host runs in the worker and, without one, in Node and tests. If
+// a call fails, the reply still contains a usable state and an error message.
 
 import { defaultPlace, type RunDocument, readDocument, scenarioOf } from '../../document/document.ts'
 import { type LinkReading, readRun } from '../../document/links/link.ts'
@@ -15,7 +15,7 @@ import { Session } from '../session/session.ts'
 import { sessionWith } from '../session/sessionWith.ts'
 import type { GallerySection, LabState } from '../session/state.ts'
 
-/** What takes more than the session on show. */
+/** Calls that the host handles itself, because they need more than the current session. */
 interface HostVerbs {
   open(text: string, kept?: Kept | null, isApart?: boolean): void
   practise(task: string): void
@@ -23,17 +23,17 @@ interface HostVerbs {
   gallery(): readonly GallerySection[]
 }
 
-/** The page can call every method of the session on show by its name. */
+/** The calls that the page can make by name: the current session's methods plus the host's own. */
 export type Verbs = Omit<Session, 'document' | 'state' | 'curtain' | 'open'> & HostVerbs
 export type Verb = keyof Verbs
-/** What the page is told. */
+/** The result type of a call. */
 export type Told<V extends Verb> = Awaited<ReturnType<Verbs[V]>>
 export type Call = { [V in Verb]: { readonly verb: V; readonly args: Parameters<Verbs[V]> } }[Verb]
 
 export interface Answer {
   readonly value: unknown
   readonly state: LabState
-  /** Why there is no value. */
+  /** Error message if the call failed. */
   readonly problem?: string | undefined
 }
 
@@ -55,7 +55,7 @@ export class Host {
     try {
       return { value: await this.act(session, call), state: await stateOf(session) }
     } catch (error) {
-      // A load test runs apart from the session, which is unharmed.
+      // A load test runs outside the session, so the session needs no recovery.
       if (call.verb === 'tryLoad' && isRunTooLarge(error))
         return { value: null, state: session.state, problem: error.message }
       const { verb, args } = call
@@ -80,20 +80,23 @@ export class Host {
     }
   }
 
-  /** What was open stays open. */
+  /** Reports a failed `open` and leaves the previous session open. */
   private keep(session: Session, reason: string, text: string): Promise<Answer> {
     this.session = session
     return this.recover(session, { ...troubleOf(reason, text), isKept: true })
   }
 
-  /** Where none has been opened yet, one is begun; but a run that was opened meanwhile stays open. */
+  /**
+   * Returns the current session, creating the default one if there is none. A session opened during the wait takes
+   * precedence.
+   */
   private async sessionNow(): Promise<Session> {
     const begun = this.session ?? (await this.begin())
     this.session ??= begun
     return this.session
   }
 
-  /** What opens without a wish. */
+  /** Creates a session for the default scenario. */
   private async begin(): Promise<Session> {
     const sims = await this.registry.of('')
     return sessionWith(sims, defaultPlace(sims))
@@ -112,13 +115,16 @@ export class Host {
     session.open(await readingOf(place, task), task)
   }
 
-  /** Other calls are answered meanwhile. A system that does not come is reported by the call that needs it. */
+  /**
+   * Loads all systems without blocking other calls. A load failure is reported later, by the call that needs that
+   * system.
+   */
   private async fetchSystems(): Promise<Answer> {
     await this.registry.all().catch(() => {})
     return { value: null, state: (await this.sessionNow()).state }
   }
 
-  /** An idle page asks for this in order to work offline, so it also fetches the chunk of the analysis tools. */
+  /** An idle page calls this to prepare for offline use, so it also prefetches the chunk with the analysis tools. */
   private async gallery(): Promise<GallerySection[]> {
     const [sims] = await Promise.all([this.registry.all(), import('../run/charts/charts.ts').catch(() => {})])
     return sims.map((sim) => ({
@@ -127,7 +133,10 @@ export class Host {
     }))
   }
 
-  /** The session is as it was before the call; if even that cannot be shown, it begins again. */
+  /**
+   * Reports an error on the session, which the failed call left unchanged. If its state cannot be computed, falls back
+   * to a new default session.
+   */
   private async recover(session: Session, trouble: Trouble): Promise<Answer> {
     try {
       session.report(trouble)
@@ -146,7 +155,10 @@ async function stateOf(session: Session): Promise<LabState> {
   return session.state
 }
 
-/** A handed run has a session of its own: no undo and no branch leads from it to the author's, or to another candidate's. */
+/**
+ * True if the link can be opened in the existing session. A handout always gets its own session, so that undo and
+ * branches cannot reach the author's run or another candidate's.
+ */
 function canGoOn(session: Session, { document }: LinkReading): boolean {
   const isHanded = session.state.isHanded || document.handout !== undefined
   return session.document.scenario === document.scenario && !isHanded
@@ -154,7 +166,10 @@ function canGoOn(session: Session, { document }: LinkReading): boolean {
 
 const ANSWER_FIRST = 'Answer the question first: until then the run stays as it was handed over.'
 
-/** Verbs that would tell of the future, or change what the question is about. */
+/**
+ * Calls that are refused until a handout's question is answered, because they would reveal later events or change the
+ * run.
+ */
 const AFTER_THE_ANSWER: readonly Verb[] = [
   'inject',
   'injectAll',
@@ -176,11 +191,11 @@ const AFTER_THE_ANSWER: readonly Verb[] = [
 
 function isHeldBack(session: Session, { verb, args }: Call): boolean {
   if (session.curtain === null || !AFTER_THE_ANSWER.includes(verb)) return false
-  // What the story itself asks to be pressed leads to its question.
+  // Allow the action that the story itself prompts for, because it leads up to the question.
   return verb !== 'inject' || !isSameJson(args[0], session.state.press?.does)
 }
 
-/** The session that was kept, as it was left; null where there is none of this scenario, or another version kept it. */
+/** Restores a stored session. Returns null if there is none for this scenario, or if another version stored it. */
 async function resumed(
   sims: readonly Sim[],
   reading: LinkReading,

@@ -1,5 +1,5 @@
-// The page's side of a session: one store to read and a handful of verbs. The run itself lives in a worker;
-// every verb is answered by a new state. No React here.
+// The page's interface to a session: a state store and a set of commands. The run itself is in a worker, and every
+// command resolves to a new state. This module does not depend on React.
 
 import type { DesignModel } from '../../design/model.ts'
 import type { RunDocument } from '../../document/document.ts'
@@ -38,86 +38,97 @@ import type { Reached, UntilOptions } from './runUntil.ts'
 export interface Lab {
   getState(): LabState
   subscribe(listener: () => void): () => void
-  /** Something asked is not answered yet. */
+  /** True while any call is pending. */
   isBusy(): boolean
-  /** When all that was asked so far is answered. */
+  /** Resolves once all calls made so far have completed. */
   settled(): Promise<void>
   /**
-   * Opens a link (`#/raft/two-leaders?seed=7`), a scenario id, or the text of a saved run. With what was `kept` of an
-   * earlier session with that scenario, all of it is there again. A run that is opened `isApart` shares its branches and
-   * undo history with neither the run before it nor the one after it.
+   * Opens a link (`#/raft/two-leaders?seed=7`), a scenario id, or the text of a saved run. `kept` restores an earlier
+   * session of that scenario. With `isApart`, the run shares no branches or undo history with the runs opened before
+   * and after it.
    */
   open(text: string, kept?: Kept | null, isApart?: boolean): Promise<LabState>
-  /** Puts another worker in the place of one that has ended or is at something for too long: all is as it was before. */
+  /** Replaces a stopped or unresponsive worker and restores the session in the new one. */
   startAgain(): Promise<LabState>
-  /** `asksFirst`: on the way past a question that was not asked yet, it stops there. */
+  /**
+   * Moves the playhead. With `asksFirst`, a forward seek stops at a prediction question that has not been shown yet.
+   */
   seek(target: Target, asksFirst?: boolean): Promise<LabState>
   /**
-   * Adds an intervention at the playhead. On the main line, and where the future was already seen, it goes on in a
-   * branch of its own, and the run it left stays as it was.
+   * Adds an intervention at the playhead. On the main line, or if later events were already viewed, it creates a new
+   * branch and leaves the original run unchanged.
    */
   inject(command: Command): Promise<LabState>
-  /** Several at once, undone as one: “Take down dublin”. */
+  /** Adds several interventions as one undoable action: “Take down dublin”. */
   injectAll(title: string, commands: readonly Command[]): Promise<LabState>
   /** Opens a lesson as a sandbox, arms a trigger, replays with other settings, or drops or delays a message. */
   editSandbox(edit: SandboxEdit): Promise<LabState>
   /** The settings, requests and triggers that the sandbox offers at the playhead. */
   sandbox(): Promise<SandboxPicture>
-  /** Disables, moves, copies, reorders or deletes interventions, planned ones too. What comes of it is a branch. */
+  /** Disables, moves, copies, reorders or deletes interventions, including planned ones. The result is a branch. */
   editInterventions(edit: InterventionEdit): Promise<LabState>
   /**
-   * Replaces the list of hand-made interventions (edited, removed). One with the id of a planned intervention moves
-   * that one; planned ones named in `without` are left out.
+   * Replaces the list of user-added interventions. An entry with the id of a planned intervention moves that
+   * intervention. Planned interventions listed in `without` are omitted.
    */
   setInterventions(list: readonly Intervention[], without?: readonly string[]): Promise<LabState>
-  /** Shows another branch, where it was left, also one that was set aside; 'main' is the main line. */
+  /** Switches to another branch, even an evicted one, at its last playhead position. 'main' is the main line. */
   branch(id: string): Promise<LabState>
-  /** Puts another run beside this one, or puts it away. */
+  /** Shows another run side by side with the current one. Null ends the comparison. */
   compare(against: Against | null): Promise<LabState>
   renameBranch(id: string, name: string): Promise<LabState>
   removeBranch(id: string): Promise<LabState>
   undo(): Promise<LabState>
   redo(): Promise<LabState>
   setSeed(seed: string): Promise<LabState>
-  /** Another system, as a line of text, in the place of the one on show. */
+  /** Replaces the current system with the one that `line` describes. */
   setLine(line: string, edit?: LineEdit): Promise<LabState>
-  /** Before the run began, as against `inject({ kind: 'set' })` in its middle. */
+  /** Changes settings or rules from the start of the run. Use `inject({ kind: 'set' })` to change them mid-run. */
   setAtStart(change: {
     readonly settings?: Readonly<Record<string, number | boolean | string>>
     readonly broken?: readonly string[]
   }): Promise<LabState>
-  /** The same seed with the scenario's one thing changed, from its opening, as one undoable action; `false` takes it back. */
+  /**
+   * Switches to the scenario's variant with the same seed and seeks to its opening, as one undoable action. `false`
+   * switches back.
+   */
   contrast(isOn?: boolean): Promise<LabState>
   predict(choice: number | 'skip'): Promise<LabState>
-  /** Tells this story over the run; null for the scenario's. `isTyping`: edits with one title in a row are undone as one. */
+  /**
+   * Sets the run's story; null restores the scenario's own. With `isTyping`, consecutive edits with the same title form
+   * one undo step.
+   */
   setStory(story: OwnStory | null, title?: string, isTyping?: boolean): Promise<LabState>
-  /** Goes to the opening of the story, with its question open again. */
+  /** Seeks to the story's opening and resets its question to unanswered. */
   rehearse(): Promise<LabState>
-  /** What the run says to a question; null if it has no probe. */
+  /** Evaluates a question's probe against the run. Returns null if the question has no probe. */
   probe(question: OwnQuestion): Promise<ProbeResult | null>
   /** Steps, notes and the right answer, for the speaker. */
   script(): Promise<Script>
   /** Lines of the feed for the rows in [from, to). */
   feed(from: number, to: number): Promise<readonly FeedLine[]>
-  /** What a person may do to a node, or to nothing in particular (null), at the playhead. */
+  /** Returns the actions available at the playhead for a node, or the global actions if `node` is null. */
   menu(node: string | null): Promise<readonly MenuItem[]>
   /** The chain of causes behind an event, a message or a field of a node, as it was at the playhead. */
   why(asked: Asked): Promise<Chain>
-  /** What did not happen here and why: about a node, or, without one, what matters most. */
+  /** Returns explanations of why expected events have not happened: for one node, or the most relevant ones overall. */
   whyNot(node?: string | null): Promise<readonly WhyNotQuestion[]>
-  /** What can be practised on this story, and how far the run on show has come with it. */
+  /** Returns the story's practice tasks and the current run's progress on the active one. */
   practice(): Promise<PracticePicture>
-  /** Sets a task: its run begins where there is something to do, in a branch of its own. */
+  /** Starts a practice task in a new branch, with the playhead where the user should act. */
   practise(task: string): Promise<LabState>
-  /** What another cluster, or another scheme, would make of keys and a change; null where nothing is placed. */
+  /**
+   * Computes key placement for a hypothetical cluster, scheme or change. Returns null if the system does not place
+   * keys.
+   */
   placing(ask: PlacingAsk): Promise<PlacingPicture | null>
   /**
-   * Goes to the next event, or with `step: -1` the last one, that answers a wish, or the first that answers one of
-   * several: "commit", "n3 memory.role = leader". On the way on it stops at an open question. The run is recorded as
-   * far as that takes, at most a minute or 200,000 events on. Any other move calls it off.
+   * Seeks to the next event (the previous one with `step: -1`) that matches any of the conditions: "commit", "n3
+   * memory.role = leader". A forward search stops at an unanswered question. The run is extended as needed, by at most
+   * one minute or 200,000 events. Any other move cancels the search.
    */
   runUntil(wish: Until | string | readonly (Until | string)[], options?: UntilOptions): Promise<Reached>
-  /** Every operation up to the playhead, and the verdicts on them. */
+  /** Returns every operation up to the playhead, with the checkers' verdicts. */
   judge(): Promise<Judgement>
   /** State of one node, or of all, as plain JSON. */
   state(node?: string): Promise<unknown>
@@ -131,42 +142,50 @@ export interface Lab {
   fingerprint(): Promise<string>
   /** A link to the run, at the playhead by default. */
   link(options?: LinkOptions): Promise<string>
-  /** The whole run as a file; `open` takes the text of a 'run'. */
+  /** Exports the whole run as a file. `open` accepts files of the 'run' format. */
   export(format: Format): Promise<ExportedFile>
-  /** The run file for a candidate: no private notes, and the question open. */
+  /** Exports a run file for a candidate, without private notes and with the question unanswered. */
   candidateFile(): Promise<ExportedFile>
-  /** What a fault touched, by its id: every message, timer, write and operation. Null for what is no fault. */
+  /** Returns every message, timer, write and operation that a fault affected. Null if the id is not that of a fault. */
   receipt(fault: string): Promise<ImpactPicture | null>
-  /** The run in columns for the space-time diagram: the part behind what the page has, null for all of it. */
+  /**
+   * Returns the run as columns for the space-time diagram: only the part beyond `have`, or everything if `have` is
+   * null.
+   */
   diagram(have: Have | null): Promise<DiagramPart>
-  /** What was measured over the time of the run, and of the one beside it. */
+  /** Returns time series of the metrics for the run and for the comparison run. */
   charts(): Promise<ChartsPicture>
   /**
-   * One request on its way through the boxes, and where the time of all goes: 'typical', 'slowest' or 'refused' of the last
-   * second, 'next' for the one that has just begun, or any by its number. Null where requests cannot be followed.
+   * Traces one request through the components, with an overall latency breakdown. `which` is a request number, 'next'
+   * for the request that has just begun, or the 'typical', 'slowest' or 'refused' request of the last second. Returns
+   * null if the system does not support request tracing.
    */
   request(which: WhichRequest): Promise<RequestReport | null>
-  /** What is wrong with a system as text; null if `setLine` would take it. */
+  /** Validates a system's text. Returns null if `setLine` would accept it. */
   checkLine(line: string): Promise<LineProblem | null>
-  /** Any text in grammar 2 as components and calls with all their options. Null for a system that has no designs. */
+  /**
+   * Parses grammar 2 text into components and calls with all their options. Returns null for a system without designs.
+   */
   readDesign(text: string): Promise<TextReading<DesignModel> | null>
   /** The challenge of the open scenario, if it has one. */
   challenge(): Promise<ChallengeBrief | null>
-  /** What a design costs in that challenge, and what grading replaces in it. Null if it cannot be graded. */
+  /**
+   * Returns a design's cost in the open challenge, and the values that grading overrides. Null if it cannot be graded.
+   */
   priceDesign(text: string): Promise<PricedDesign | null>
-  /** What would change if the line on show were read with grammar 2, one sentence each. */
+  /** Lists what would change if the current text were parsed with grammar 2, one sentence per change. */
   previewUpgrade(): Promise<Result<readonly string[]>>
-  /** Requests a second at which the system can be tried; none where it is under no load. */
+  /** Returns the request rates (req/s) at which the system can be load-tested. Empty if it has no load. */
   loads(): Promise<readonly number[]>
   tryLoad(perS: number): Promise<LoadPoint>
-  /** The document with the playhead: what futures begin from. */
+  /** Returns the run document including the playhead. Simulated futures start from it. */
   moment(): Promise<RunDocument>
-  /** Everything that can be opened. */
+  /** Lists every scenario that can be opened, grouped by system. */
   gallery(): Promise<readonly GallerySection[]>
   /** While set, frames leave out what only Inspect shows, so that their cost does not grow with the run. */
   setBrief(isBrief: boolean): void
-  /** Dismisses the trouble. */
+  /** Clears `LabState.trouble`. */
   dismiss(): void
-  /** Shows what one node knows, and nothing else; null shows everything. */
+  /** Switches to one node's local view. Null restores the global view. */
   seeAs(node: string | null): Promise<LabState>
 }

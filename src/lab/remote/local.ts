@@ -1,4 +1,4 @@
-// A lab without a worker: for tests, for Node, and for pages that cannot have one.
+// A lab that runs in the caller's thread: for tests, Node, and pages that cannot start a worker.
 
 import { registryWith } from '../../document/registry.ts'
 import type { Sim } from '../../kit/system/sim.ts'

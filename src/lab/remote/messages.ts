@@ -1,5 +1,5 @@
-// What goes over the wire between the page and the worker that holds the run. Of a state only the parts that changed
-// are sent: a seek costs a frame, not the whole run.
+// The protocol between the page and the worker that holds the run. Replies carry only the changed parts of the state,
+// so a seek transfers one frame rather than the whole run.
 
 import type { LabState } from '../session/state.ts'
 import type { Answer, Call } from './host.ts'
@@ -11,10 +11,12 @@ export interface WireRequest {
 
 export type Reply =
   | (Pick<Answer, 'value' | 'problem'> & { readonly number: number; readonly changed: Partial<LabState> })
-  /** There is nothing to answer with, now or later. */
+  /** A fatal error: the worker cannot serve this or any later call. */
   | { readonly number: number; readonly error: string }
 
-/** The typed arrays in an answer: they were made for it and are given away with it. */
+/**
+ * Collects the buffers of the typed arrays in a reply. They are allocated per reply, so it is safe to transfer them.
+ */
 export function buffersOf(value: unknown): ArrayBuffer[] {
   if (ArrayBuffer.isView(value)) return [value.buffer as ArrayBuffer]
   if (typeof value !== 'object' || value === null || Array.isArray(value)) return []

@@ -6,7 +6,7 @@ import type { Target } from '../run/timeline/seek.ts'
 import type { LabState } from '../session/state.ts'
 import type { Lab } from './lab.ts'
 
-/** Simulated µs shown in one second. */
+/** Playback speeds, in simulated µs per real second. */
 export const RATES: readonly { readonly usPerSecond: number }[] = [
   { usPerSecond: 1_000 },
   { usPerSecond: 5_000 },
@@ -19,7 +19,10 @@ export const RATES: readonly { readonly usPerSecond: number }[] = [
 ]
 const DEFAULT_RATE = 3
 
-/** A moment at which playing forward stops: the first violation, an open prediction, or the goal of a journey. */
+/**
+ * A point at which forward playback stops: the first violation, an unanswered prediction, or the target of a `TRAVEL`
+ * event.
+ */
 export interface Stop {
   readonly row: number
   readonly us: number
@@ -27,7 +30,9 @@ export interface Stop {
 }
 
 export interface PlaybackContext {
-  /** The moment on screen; a fraction of a µs is kept, so that odd frame times add up. */
+  /**
+   * The simulated time on screen. It keeps fractions of a µs, so that rounding errors do not accumulate across frames.
+   */
   readonly cursorUs: number
   /** Index into RATES. */
   readonly rate: number
@@ -36,7 +41,7 @@ export interface PlaybackContext {
   readonly journey: { readonly goal: Stop; readonly usPerSecond: number } | null
   /** Why playback stopped automatically; null if the user paused it. */
   readonly stoppedBy: Stop['why'] | 'end' | 'start' | null
-  /** Where the lab should seek. Compared by identity, so each request is a new object. */
+  /** The position that the lab should seek to. Compared by identity, so each request is a new object. */
   readonly target: Target | null
 }
 
@@ -53,11 +58,11 @@ export type PlaybackEvent =
   /** Plays to the given event in `inMs` of real time. */
   | { readonly type: 'TRAVEL'; readonly row: number; readonly us: number; readonly inMs: number }
   | { readonly type: 'TICK'; readonly elapsedMs: number }
-  /** There is nothing after the cursor. */
+  /** The cursor has reached the end of the run. */
   | { readonly type: 'END' }
   /** The lab reports its position. */
   | { readonly type: 'ARRIVED'; readonly us: number }
-  /** The run changed; what comes after `knownUs` was not known before. */
+  /** The run changed. Everything after `knownUs` is newly recorded. */
   | { readonly type: 'RUN'; readonly stops: readonly Stop[]; readonly knownUs: number }
 
 const playbackMachine = setup({
@@ -157,7 +162,7 @@ function moveBy({ cursorUs }: PlaybackContext, byUs: number): Partial<PlaybackCo
 function nextStop(context: PlaybackContext, elapsedMs: number): Stop | null {
   const { cursorUs, stops, journey } = context
   const until = cursorUs + passedUs(context, elapsedMs)
-  // A journey to the next story step plays through violations, which that step explains.
+  // Playing to the next story step does not stop at violations, because that step explains them.
   const ahead = journey === null ? stops : [...stops.filter(({ why }) => why === 'prediction'), journey.goal]
   return firstOf(ahead.filter(({ us }) => us > cursorUs && us <= until))
 }
@@ -195,7 +200,7 @@ export function createPlayback(): Playback {
   return createActor(playbackMachine).start()
 }
 
-/** A choice that can be made while playing. */
+/** An observable boolean setting that can change during playback. */
 export interface Choice {
   readonly get: () => boolean
   readonly subscribe: (listener: () => void) => () => void
@@ -248,7 +253,10 @@ function isPlaying(playback: Playback): boolean {
   return playback.getSnapshot().value === 'forward'
 }
 
-/** The lab records as far as it is asked to go; when it did not, there is no more. */
+/**
+ * True if the target is past the end of the run. The lab records up to any requested time, so falling short means that
+ * the run has ended.
+ */
 function isBeyond(asked: Target, { frame }: LabState): boolean {
   return 'us' in asked && asked.us > frame.endUs
 }

@@ -1,21 +1,21 @@
-// Asks for one look after another until something is found, nothing will be, or it is called off.
+// Drives a run-until search slice by slice until it finds a match, reaches its limit, or is cancelled.
 
 import { asSentence } from '../run/words/trouble.ts'
 import type { LabState } from '../session/state.ts'
 import type { Looked, Search } from '../session/until/search.ts'
 
 export interface UntilOptions {
-  /** 1 looks on, -1 back. On when left out. */
+  /** 1 searches forward (the default), and -1 searches backward. */
   readonly step?: 1 | -1
-  /** On the way past a question that was not asked yet, the playhead stops there. */
+  /** If true, the search also stops at an unanswered question. */
   readonly asksFirst?: boolean
-  /** Stops it: the playhead stays where it was. */
+  /** Cancels the search and leaves the playhead where it was. */
   readonly signal?: AbortSignal
-  /** After each look: events looked through so far, and how far that is, in simulated µs. */
+  /** Called after each slice with the number of events searched so far and the simulated time reached, in µs. */
   readonly onProgress?: (progress: { readonly events: number; readonly us: number }) => void
 }
 
-/** How it ended, in a sentence. Only what is found moves the playhead. */
+/** The result of a search, with a one-sentence message. Only 'found' moves the playhead. */
 export interface Reached {
   readonly kind: 'found' | 'nothing' | 'problem' | 'stopped'
   readonly says: string
@@ -26,7 +26,7 @@ export interface Searcher {
   readonly look: (search: Search) => Promise<Looked>
   readonly goTo: (row: number) => Promise<LabState>
   readonly state: () => LabState
-  /** Something else was asked of the lab meanwhile. */
+  /** True if another command has moved the playhead or changed the run since the search began. */
   readonly isOvertaken: () => boolean
 }
 
@@ -40,7 +40,7 @@ export async function runUntil(
     const looked: Looked = await look({ until, step, begun, asksFirst })
     const isOff = isOvertaken()
     if (isOff || signal?.aborted === true) {
-      // After another move the run is another's: only one that still stands is given back as it was.
+      // Discard the extra recording only if no other command has run, because that command may depend on it.
       if (!isOff && looked.kind === 'further')
         await look({ until, step, begun: looked.begun, isGivenUp: true })
       const says = isOff ? 'Stopped looking: something else was done to the run' : 'Stopped looking'

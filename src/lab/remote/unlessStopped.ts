@@ -1,4 +1,5 @@
-// For those who have no button to press: where the lab has stopped, an answer that does not come is an error that says why.
+// Rejects a pending call with the reason if the lab stops. For callers that have no restart button and would otherwise
+// wait forever.
 
 import type { Lab } from './lab.ts'
 

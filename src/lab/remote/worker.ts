@@ -1,4 +1,4 @@
-// The worker's end of the wire: a host that answers what the page asks.
+// The worker's side of the wire: passes the page's calls to a host and posts the replies.
 
 import type { Registry } from '../../document/registry.ts'
 import type { LabState } from '../session/state.ts'
@@ -6,7 +6,7 @@ import type { Wire } from '../tools/wire.ts'
 import { Host } from './host.ts'
 import { buffersOf, type Reply, type WireRequest } from './messages.ts'
 
-/** `serveLab(registry, self)` */
+/** Serves calls that arrive on `wire`. In a worker: `serveLab(registry, self)`. */
 export function serveLab(registry: Registry, wire: Wire): void {
   const host = new Host(registry)
   let sent: LabState | null = null
@@ -25,7 +25,7 @@ export function serveLab(registry: Registry, wire: Wire): void {
   wire.start?.()
 }
 
-/** The parts that are other objects than before. */
+/** Returns the fields of `after` that differ by identity from `before`. */
 function changedParts(before: LabState | null, after: LabState): Partial<LabState> {
   if (before === null) return after
   const parts = Object.entries(after).filter(([key, value]) => before[key as keyof LabState] !== value)

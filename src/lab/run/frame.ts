@@ -1,5 +1,5 @@
-// One moment of a run, ready to draw: what the worker sends the page after every seek. Everything in it was
-// computed at this moment, so no view depends on having played up to it.
+// A frame is one moment of a run, ready to draw. The worker sends one to the page after every seek. It is computed
+// entirely from that moment, so no view depends on playback history.
 
 import type { Command, FaultImpact, Intervention, Json } from '../../kit/engineTypes.ts'
 import type { Metric } from '../../kit/metrics/metric.ts'
@@ -25,21 +25,21 @@ import type { HoldPicture, TransactionsPicture } from '../../kit/pictures/transa
 import type { StepFigure } from '../../kit/story/scenario.ts'
 import type { NodeChoice } from '../../kit/system/sim.ts'
 
-/** From best to worst. A slot shows the worst that happened in it. */
+/** Ordered from best to worst. A time slot shows the worst state that occurred in it. */
 export const SLOT_STATES = ['idle', 'ok', 'waiting', 'failed', 'wrong'] as const
 export type SlotState = (typeof SLOT_STATES)[number]
 
 export interface ClientStatus {
   readonly name: string
-  /** It stands for many users. */
+  /** Set if this entry represents a group of users. */
   readonly isGroup?: true
-  /** `SLOTS` spans of `SLOT_US` each. The last one holds the present. */
+  /** Recent history as `SLOTS` slots of `SLOT_US` each. The last slot contains the present. */
   readonly slots: readonly SlotState[]
-  /** Set while it keeps asking without success, counted from its first unanswered request. */
+  /** Set while the client's requests keep going unanswered. The duration counts from the first unanswered request. */
   readonly outage: { readonly durationUs: number; readonly hasErrors: boolean } | null
-  /** What was wrong with its latest answer: "stale". */
+  /** What was wrong with the client's latest reply, such as "stale"; null if nothing was. */
   readonly wrongAnswer: string | null
-  /** Requests fail, though that is no outage: "the last request failed". */
+  /** Describes recent failures, even if they do not amount to an outage: "the last request failed". */
   readonly failure: string | null
 }
 
@@ -48,22 +48,22 @@ export interface FeedLine {
   readonly row: number
   readonly atUs: number
   readonly node: string
-  /** Who sent the message that has arrived or is lost; null where the event is about none. */
+  /** The sender of the delivered or lost message; null if the event involves no message. */
   readonly from: string | null
   readonly kind: 'boot' | 'deliver' | 'lost' | 'timer' | 'synced' | 'intervention'
   /** One plain sentence, at most 25 words. */
   readonly text: string
   /** Further sentences: reasons, refusals, what did not happen. */
   readonly also: readonly string[]
-  /** "§5.4.1" */
+  /** The rule or paper section behind the event, such as "§5.4.1". */
   readonly rule: string | null
-  /** The message line, where there is one. */
+  /** The one-line description of the event's message, if it has one. */
   readonly detail: string | null
   readonly hue: Hue
   readonly landmark: Landmark['kind'] | null
-  /** The event that caused this one; null for a root: the start, or a person. */
+  /** The row of the event that caused this one; null for a boot or an intervention. */
   readonly cause: number | null
-  /** In the answer to "Why?": one of the events that together make an anomaly, so it must not be left out. */
+  /** In a "Why?" explanation, marks one of the events that together form an anomaly. It must not be omitted. */
   readonly isEvidence?: true
 }
 
@@ -74,7 +74,7 @@ export interface Landmark {
   readonly hue: Hue
 }
 
-/** A field the current event changed: "disk.currentTerm", 3, 4. */
+/** A field that the current event changed, such as "disk.currentTerm" from 3 to 4. */
 export interface FieldChange {
   readonly node: string
   readonly path: string
@@ -84,14 +84,14 @@ export interface FieldChange {
 
 export interface FaultChip {
   readonly id: string
-  /** "n1 crashed" */
+  /** The fault's label, such as "n1 crashed". */
   readonly title: string
   readonly sinceUs: number
-  /** The scenario did it, not the person. */
+  /** True if the fault was not injected by the user. */
   readonly isPlanned: boolean
-  /** Keeps its name: scripts read it through `window.netsplit.lab`. */
+  /** The fault's impact so far. Do not rename this field: scripts read it through `window.netsplit.lab`. */
   readonly receipt: FaultImpact
-  /** "12 messages lost", or "no effect on this run" (yet). */
+  /** The impact as text: "12 messages lost", "no effect yet" or "no effect on this run". */
   readonly effect: string
 }
 
@@ -106,14 +106,14 @@ export interface InspectedNode {
 }
 
 export interface Frame {
-  /** Row of the event the playhead stands on; -1 before the first. */
+  /** The row of the event at the playhead; -1 before the first event. */
   readonly row: number
   /** Events recorded so far in this run. */
   readonly rows: number
   /** The playhead in simulated time: at least the row's time, before the next row's. */
   readonly atUs: number
   readonly rowAtUs: number
-  /** When the next event happens; null at the end of what was run. */
+  /** The time of the next event; null at the end of the recording. */
   readonly nextUs: number | null
   readonly endUs: number
   readonly fingerprint: string
@@ -122,20 +122,20 @@ export interface Frame {
   readonly charts: readonly ChartPicture[]
   readonly ring: RingPicture | null
   readonly transactions: TransactionsPicture | null
-  /** Also in a brief frame, which leaves `transactions` out. */
+  /** True if the system has a transactions picture. Also set in a brief frame, which omits `transactions`. */
   readonly hasTransactions: boolean
   readonly database?: DatabasePicture
   readonly flow: FlowPicture | null
-  /** What is held, where there are no transactions that hold it. */
+  /** Locks or leases, for systems without transactions. */
   readonly holds: readonly HoldPicture[]
-  /** The latest logical clocks, where the system has any. */
+  /** The latest logical clock labels, if the system has any. */
   readonly clocks?: readonly ClockPicture[]
-  /** Who shows what of each key that several keep. */
+  /** The copies of each replicated key across nodes. */
   readonly keys: readonly KeyPicture[]
   readonly operations: readonly OperationPicture[]
   readonly truth: readonly TruthPicture[]
   readonly lanes: readonly LanePicture[]
-  /** The latest messages between servers that have ended: no order is promised. */
+  /** The most recent delivered or lost messages between servers, in no particular order. */
   readonly trails: readonly TrailPicture[]
   readonly now: FeedLine | null
   readonly changes: readonly FieldChange[]
@@ -147,36 +147,36 @@ export interface Frame {
   readonly nodes: readonly InspectedNode[]
   readonly metrics: readonly Metric[]
   readonly settings: Readonly<Record<string, number | boolean | string>>
-  /** Rule switches thrown at this moment: the run is an unsafe variant. */
+  /** The rules that are disabled at this moment. If there are any, the run is unsafe. */
   readonly brokenRules: readonly string[]
-  /** Rows of events that share this microsecond, in order, if more than one. */
+  /** The number of events in the same microsecond as the current event, including it. */
   readonly ties: number
 }
 
-/** What a person may press on a node now, made by the lab from the sim and the state. */
+/** An action that the user can take at the playhead. The lab derives it from the system and the current state. */
 export interface MenuItem {
   readonly id: string
   readonly title: string
   readonly key: string | null
   readonly command: Command
   readonly choice?: NodeChoice
-  /** It is one of the system's `nodeActions`. */
+  /** Set if the item is one of the system's `nodeActions`. */
   readonly isNodeAction?: true
 }
 
-/** One line of the list of what is done to a run. */
+/** One entry in a run's intervention list. */
 export type ListedIntervention = Intervention & {
   readonly isPlanned: boolean
-  /** It is kept in the list, but does not take place. */
+  /** The intervention stays in the list but is not executed. */
   readonly isDisabled: boolean
-  /** "Crash n1" */
+  /** The entry's label, such as "Crash n1". */
   readonly title: string
 }
 
-/** Feed and scrub bar: what changes only when the run does, not with the playhead. */
+/** Data for the feed and the scrub bar. It changes when the run changes, but not when the playhead moves. */
 export interface RunInfo {
   readonly landmarks: readonly Landmark[]
-  /** Painted on the scrub bar: who led when. */
+  /** Leadership intervals, drawn on the scrub bar. */
   readonly bands: readonly {
     readonly fromUs: number
     readonly untilUs: number
@@ -187,10 +187,10 @@ export interface RunInfo {
     readonly fromUs: number
     readonly untilUs: number | null
     readonly title: string
-    /** The node that is down or paused for it: its lane is hatched. */
+    /** The node that the fault crashes or pauses, whose lane is hatched; null for other faults. */
     readonly node: string | null
   }[]
-  /** In their order also those that do not take place. */
+  /** All interventions in execution order, including disabled ones. */
   readonly interventions: readonly ListedIntervention[]
   readonly beats: readonly {
     readonly row: number
@@ -198,11 +198,13 @@ export interface RunInfo {
     readonly say: string
     readonly show?: StepFigure
   }[]
-  /** Set once the user has intervened: the lesson view's steps, and when it measures the outcome. */
+  /**
+   * Set once the user has intervened: the steps for the lesson view, and the time up to which it measures the outcome.
+   */
   readonly experiment?: { readonly steps: RunInfo['beats']; readonly untilUs: number }
-  /** Under continuous traffic, the outcome up to where the story opens. */
+  /** For runs with continuous traffic, the outcome up to the story's opening. */
   readonly warmUp?: RunOutcome
-  /** Where the next step is: each of the story's, and what was done by hand. */
+  /** The positions at which stepping stops: the story's steps and the user's interventions. */
   readonly stops: readonly { readonly row: number; readonly atUs: number }[]
   readonly predict: {
     readonly row: number
@@ -210,13 +212,13 @@ export interface RunInfo {
     readonly question: string
     readonly options: readonly string[]
   } | null
-  /** What the story teaches; null for a run in which something was changed. */
+  /** The story's takeaway; null if the run was modified. */
   readonly learnt: string | null
   /** Events recorded so far. */
   readonly rows: number
   readonly endUs: number
-  /** It is recorded up to its end; otherwise the lab goes on recording while nothing is asked of it. */
+  /** True once the run is recorded to its end. Until then, the lab continues recording while it is idle. */
   readonly isWhole: boolean
-  /** Why it cannot go on beyond its end, in a sentence; null while it can. */
+  /** Why the run cannot be extended past its end; null if it can. */
   readonly limit: string | null
 }

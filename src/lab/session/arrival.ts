@@ -1,4 +1,5 @@
-// Coming to the moment that a link names, and noticing when the run there is not the one that was written down.
+// Seeks to the position that a link specifies, and detects whether the run there differs from the one that was
+// recorded.
 
 import type { Reading, RunDocument, SavedMoment } from '../../document/document.ts'
 import { partingWords } from '../../document/links/marks.ts'
@@ -7,9 +8,9 @@ import type { Playhead } from '../run/timeline/seek.ts'
 
 interface Arrival {
   readonly playhead: Playhead
-  /** The story's question is behind it. */
+  /** True if the playhead is past the story's question. */
   readonly isPastQuestion: boolean
-  /** What is wrong with the link; null when all is as it says. */
+  /** A description of the problem with the link, or null if there is none. */
   readonly reason: string | null
 }
 
@@ -20,7 +21,7 @@ export function arrivalOf(recording: Recording, { document, problem }: Reading, 
   return { playhead, isPastQuestion, reason: problem ?? differenceFrom(document, recording, playhead) }
 }
 
-/** Without a playhead: where the scenario opens. */
+/** Seeks to the saved position, or to the scenario's opening if `at` is null. */
 function arrivalAt(recording: Recording, at: SavedMoment | null, from: Playhead): Playhead {
   if (at === null) return recording.seek({ to: 'opening' }, from)
   if (at.row === null) return recording.seek({ us: at.us }, from)
@@ -28,7 +29,7 @@ function arrivalAt(recording: Recording, at: SavedMoment | null, from: Playhead)
   return recording.stay({ row: at.row, us: at.us })
 }
 
-/** In words from which event on this run is another than the one a link was written for; null if it is the same. */
+/** Describes where this run diverges from the run that the link was recorded from. Returns null if they match. */
 function differenceFrom(
   { fingerprint, marks }: RunDocument,
   recording: Recording,

@@ -1,5 +1,5 @@
-// What a link carries of the tree of branches: the branch on show, all it came from, and what stands beside it. And
-// the way back: the branches of a link are planted in the tree, those that are there already are found again.
+// Converts between the branch tree and links. A link carries the current branch, its ancestors and the comparison run.
+// Opening a link merges its branches into the tree and reuses any that already exist.
 
 import { type RunDocument, withoutPlayhead } from '../../document/document.ts'
 import type { Beside, Family, Relative } from '../../document/links/family.ts'
@@ -12,11 +12,11 @@ import { type Branch, seedling } from './tree.ts'
 
 const OPENED = 'opened'
 
-/** The family of the branch on show; null where the main line stands alone. */
+/** Collects the branches to put in a link. Returns null if there is only the main line and no comparison. */
 export function familyOf(branches: Branches, against: Against | null): Family | null {
   const { current } = branches
   const other = against !== null && 'branch' in against ? branches.named(against.branch) : null
-  // A candidate returns all that they tried.
+  // A link to a handout includes every branch that the candidate tried.
   const tried = branches.isHanded ? branches.pictures().map(({ id }) => branches.named(id)) : []
   const related = [...new Set([current, other, ...tried].flatMap((branch) => ancestry(branches, branch)))]
   if (related.length === 1 && against === null) return null
@@ -34,12 +34,12 @@ function besideOf(against: Against | null, place: number | null): Beside | null 
   return { name: against.name, settings: against.settings ?? {}, broken: against.broken ?? null }
 }
 
-/** The main line first, the branch itself last. */
+/** Returns the path from the main line down to `branch`, inclusive. */
 function ancestry(branches: Branches, branch: Branch | null): readonly Branch[] {
   return branch === null ? [] : [...ancestry(branches, branches.parentOf(branch)), branch]
 }
 
-/** The tree that a link begins: its run alone, or the runs it came from with it on show. */
+/** Creates the branch tree for a link: either its single run, or that run and its ancestors with the run selected. */
 export function treeOf({ document, family }: LinkReading, scenario: Scenario): Branches {
   const main = family?.branches[0]?.document ?? withoutPlayhead(document)
   const branches = new Branches(scenario, seedling(main, document.story, document.handout !== undefined))
@@ -47,7 +47,7 @@ export function treeOf({ document, family }: LinkReading, scenario: Scenario): B
   return branches
 }
 
-/** Puts the runs of a family into the tree. Gives the id of the branch to show, and what to compare it with. */
+/** Merges a link's branches into the tree. Returns the id of the branch to show and the comparison target. */
 export function plant(branches: Branches, { branches: relatives, shown, beside }: Family) {
   const planted: Branch[] = []
   for (const relative of relatives) {
@@ -57,7 +57,10 @@ export function plant(branches: Branches, { branches: relatives, shown, beside }
   return { shown: planted[shown]!.id, against: againstOf(beside, planted) }
 }
 
-/** The branch that is this run already, or a new one. A main line that is another than ours grows from ours. */
+/**
+ * Returns the existing branch with the same run, or adds a new one. A link's main line that differs from ours becomes a
+ * child of ours.
+ */
 function branchFor(branches: Branches, { name, madeUs, document }: Relative, parent: Branch | null): Branch {
   const isIt = (branch: Branch) =>
     isSameJson(runOf(branch.document), runOf(document)) &&

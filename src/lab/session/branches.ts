@@ -1,6 +1,5 @@
-// What is done to the tree of runs. Nothing is discarded by acting: where the future was already seen, and on the main
-// line, an edit leaves that run as it is and goes on in a branch of its own. Everything done can be taken back, in the
-// order in which it was done.
+// Operations on the tree of runs. Edits never discard a run: on the main line, or if later events were already viewed,
+// an edit creates a new branch. Every operation can be undone, in reverse order.
 
 import { produce } from 'immer'
 import type { RunDocument } from '../../document/document.ts'
@@ -24,7 +23,7 @@ import {
 } from './tree.ts'
 
 const LONGEST_NAME = 60
-/** What was done before these can be edited, but no longer undone. */
+/** Older actions can still be edited, but no longer undone. */
 const MAX_UNDO_ENTRIES = 500
 
 /** A branch as the page lists and draws it. */
@@ -32,15 +31,15 @@ export interface BranchPicture {
   readonly id: string
   readonly name: string
   readonly parent: string | null
-  /** When it leaves its parent. */
+  /** The time at which the branch diverges from its parent. */
   readonly forkUs: number
   readonly seenUs: number
-  /** When it and the branch on show stop being one run. */
+  /** The time at which the branch diverges from the current branch; `MAX_SAFE_INTEGER` if it never does. */
   readonly partsUs: number
   readonly isCurrent: boolean
 }
 
-/** One that was set aside. */
+/** A branch that was evicted from the visible list. */
 export type AsidePicture = Pick<BranchPicture, 'id' | 'name'>
 
 export class Branches {
@@ -56,7 +55,7 @@ export class Branches {
     this.asideIds = asideIn(tree)
   }
 
-  /** All of it, to be kept elsewhere: another object whenever something was done. */
+  /** The whole tree, for external storage. Its identity changes with every operation. */
   get whole(): Tree {
     return this.tree
   }
@@ -69,12 +68,12 @@ export class Branches {
     return this.current.document
   }
 
-  /** Where the playhead stood last in the branch on show. */
+  /** The last playhead position in the current branch. */
   get playhead(): Playhead {
     return this.tree.visits[this.tree.current]!.playhead
   }
 
-  /** The task that the run on show is for. */
+  /** Id of the practice task that the current branch belongs to, or null. */
   get task(): string | null {
     for (let branch: Branch | null = this.current; branch !== null; branch = this.grewFrom(branch))
       if (branch.task !== undefined) return branch.task
@@ -101,14 +100,14 @@ export class Branches {
     return this.canUndo ? this.version.title : null
   }
 
-  /** The same object as long as nothing in it changes. */
+  /** Lists the visible branches. Returns the same array until its contents change. */
   pictures(): readonly BranchPicture[] {
     const now = this.all.filter(({ id }) => !this.asideIds.has(id)).map((branch) => this.picture(branch))
     if (!isSameJson(now, this.listed)) this.listed = now
     return this.listed
   }
 
-  /** Those that made room, the latest first; the same object as long as they are the same. */
+  /** Lists the evicted branches, most recent first. Returns the same array until its contents change. */
   aside(): readonly AsidePicture[] {
     const now = this.all.filter(({ id }) => this.asideIds.has(id)).map(({ id, name }) => ({ id, name }))
     if (!isSameJson(now.reverse(), this.setAside)) this.setAside = now
@@ -119,18 +118,18 @@ export class Branches {
     return this.find((branch) => branch.id === id)
   }
 
-  /** The first branch, the main line before all others, of which this is true. */
+  /** Returns the first branch that matches, in creation order (the main line is first), or null. */
   find(isIt: (branch: Branch) => boolean): Branch | null {
     return this.all.find(isIt) ?? null
   }
 
-  /** What a branch grew from, as far as it is listed. */
+  /** Returns the nearest ancestor that has not been evicted, or null for the main line. */
   parentOf(branch: Branch): Branch | null {
     const parent = this.grewFrom(branch)
     return parent !== null && this.asideIds.has(parent.id) ? this.parentOf(parent) : parent
   }
 
-  /** Takes in a run that was made elsewhere, as a branch; no undo leads to before it. */
+  /** Adds an external run as a branch. It is added to every version of the tree, so undo does not remove it. */
   adopt(name: string, parent: Branch | null, madeUs: number, document: RunDocument): Branch {
     const branch = this.newBranch(name, parent?.id ?? MAIN, madeUs, document)
     const { versions } = this.tree
@@ -140,14 +139,16 @@ export class Branches {
     return branch
   }
 
-  /** The playhead has been here, on the branch on show. */
+  /** Records a playhead position in the current branch, and advances `seenUs` if necessary. */
   stood(playhead: Playhead): void {
     const { visits, current } = this.tree
     const visit = visits[current]!
     visits[current] = { ...visit, playhead, seenUs: Math.max(visit.seenUs, playhead.us) }
   }
 
-  /** Changes the current document, or a branch of it; false if the recipe changed nothing. */
+  /**
+   * Applies a recipe to the current document, in place or in a new branch. Returns false if the recipe changed nothing.
+   */
   edit(title: string, playhead: Playhead, recipe: Recipe, of: EditOf = 'run'): boolean {
     const { current } = this
     const document = produce(current.document, recipe)
@@ -159,24 +160,26 @@ export class Branches {
     return true
   }
 
-  /** Another run altogether: whatever is on show, it leaves the main line at its start. */
+  /** Starts an unrelated run as a branch of the main line at time 0, whichever branch is current. */
   startOver(playhead: Playhead, document: RunDocument, task?: string): void {
     const branch = this.newBranch(task === undefined ? 'Start over' : 'Practice', MAIN, 0, document)
     this.fork(task === undefined ? branch : { ...branch, task }, playhead, 'run')
   }
 
-  /** Where the edit just made came to stand, for redo. */
+  /** Records the playhead position after the latest edit, so that redo can return to it. */
   arrivedAt(playhead: Playhead): void {
     this.amend({ after: { branch: this.tree.current, playhead } })
   }
 
-  /** Another story over all runs. Without a title it is part of the latest edit, and undone with it. */
+  /**
+   * Sets the story that all branches share. With a null title, the change joins the latest edit and is undone with it.
+   */
   tell(story: OwnStory | null, title: string | null): void {
     if (title !== null) this.did(title, this.all)
     this.amend({ story })
   }
 
-  /** Takes the latest edit back. Gives where to stand, null where nothing moves. */
+  /** Undoes the latest edit. Returns the new playhead, or null if the playhead does not move. */
   undo(): Playhead | null {
     if (!this.canUndo) return null
     const { before } = this.version
@@ -193,18 +196,20 @@ export class Branches {
     return this.named(current.id) === null ? this.show(this.grewFrom(current)!.id) : null
   }
 
-  /** Forgets the edit just made: its run cannot be computed. */
+  /** Undoes the latest edit and removes it from the redo history. Used when its run cannot be computed. */
   takeBack(): void {
     this.undo()
     this.change({ versions: this.tree.versions.slice(0, this.tree.at + 1) })
   }
 
-  /** Shows another branch, where it was left, also one that was set aside. Null for an unknown one. */
+  /**
+   * Switches to a branch, even an evicted one, and returns its last playhead position. Returns null for an unknown id.
+   */
   go(id: string): Playhead | null {
     return this.named(id) === null ? null : this.show(id)
   }
 
-  /** Calls a branch by another name; a sentence where that cannot be. */
+  /** Renames a branch. Returns an error message, or null on success. */
   rename(id: string, name: string): string | null {
     const branch = this.named(id)
     if (branch === null) return noBranch(id)
@@ -215,7 +220,7 @@ export class Branches {
     return null
   }
 
-  /** Removes a branch; what grew from it hangs on what it grew from. A sentence where it must stay. */
+  /** Removes a branch and attaches its children to its parent. Returns an error message, or null on success. */
   remove(id: string): string | null {
     const branch = this.named(id)
     if (branch === null) return noBranch(id)
@@ -232,12 +237,12 @@ export class Branches {
     return this.version.branches
   }
 
-  /** The latest edit changed the list of the run on show. */
+  /** True if the latest edit changed the intervention list of the current branch. */
   private get isListing(): boolean {
     return this.version.of === 'list' && this.version.after?.branch === this.tree.current
   }
 
-  /** The main line, where what it grew from was undone. */
+  /** Returns the branch's parent. Falls back to the main line if the parent no longer exists. */
   private grewFrom({ parent }: Branch): Branch | null {
     return parent === null ? null : (this.named(parent) ?? this.named(MAIN))
   }
@@ -272,7 +277,10 @@ export class Branches {
     this.did(branch.name, grown(this.all, branch, this.asideIds), of, { branch: branch.id, playhead })
   }
 
-  /** Another version of the tree, in the place of all that was undone. `after`: what an edit puts on show. */
+  /**
+   * Appends a new version of the tree and discards the redo history. `after` is the branch and playhead to show after
+   * the edit.
+   */
   private did(
     title: string,
     branches: readonly Branch[],
@@ -289,7 +297,10 @@ export class Branches {
     this.redo()
   }
 
-  /** Without a playhead: where it was left. The main line, where it was lost to those made by a program. */
+  /**
+   * Makes a branch current. The playhead defaults to its last position. Falls back to the main line if the branch was
+   * dropped because of the branch limit.
+   */
   private show(branch: string, playhead = this.tree.visits[branch]!.playhead): Playhead {
     const id = this.named(branch) === null ? MAIN : branch
     const turns = this.tree.turns + 1

@@ -1,4 +1,4 @@
-// Scenarios and sims as the gallery and the bar show them: data only, fit to be sent to the page.
+// Plain-data summaries of scenarios and systems for the gallery and the toolbar. They can be posted to the page.
 
 import type { Place } from '../../document/document.ts'
 import type { ClusterKit } from '../../kit/cluster/cluster.ts'
@@ -29,7 +29,10 @@ export function scenarioCard(scenario: Scenario): ScenarioCard {
   }
 }
 
-/** A contrast that changes more than rules does not show what a switch alone does. */
+/**
+ * Returns the rule switches that a scenario demonstrates. The variant's rules count only if it changes nothing else,
+ * because otherwise it does not show the effect of the switch alone.
+ */
 export function switchesOf({ rules, contrast }: Scenario): readonly string[] {
   const { rules: contrasted = [], ...more } = contrast?.change ?? {}
   return Object.keys(more).length === 0 && contrast?.isRuleExample !== false
@@ -37,7 +40,10 @@ export function switchesOf({ rules, contrast }: Scenario): readonly string[] {
     : rules
 }
 
-/** What the scenario contrasts itself with, where that differs from the start and in nothing that is done later. */
+/**
+ * Returns the scenario's variant as a side-by-side comparison, provided that it changes only initial settings and
+ * rules, not interventions. Otherwise returns null.
+ */
 function besideOf({ contrast, rules }: Scenario): Against | null {
   if (contrast === undefined) return null
   const { settings = {}, rules: others = [], without, add } = contrast.change

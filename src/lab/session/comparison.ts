@@ -1,5 +1,5 @@
-// Another run beside the one on show: same seed, same moment, and what is different. The other run is a branch, the
-// main line, or this run with one thing changed; where the two part is found in their traces, not guessed.
+// Compares the current run with another at the same moment. The other run is a branch, the main line, or the current
+// run with different settings or rules. The point of divergence is found by comparing their traces.
 
 import { listedInterventions, type Place, type RunDocument } from '../../document/document.ts'
 import type { Trace } from '../../engine/trace.ts'
@@ -16,7 +16,7 @@ import type { Playhead } from '../run/timeline/seek.ts'
 import type { Branches } from './branches.ts'
 import type { Recordings } from './recordings.ts'
 
-/** What to compare with: a branch by its id, or this run with settings or rules other than here, all through it. */
+/** A comparison target: a branch id, or the current run with different settings or rules throughout. */
 export type Against =
   | { readonly branch: string }
   | {
@@ -29,30 +29,33 @@ export interface Consequence {
   readonly title: string
   readonly here: string
   readonly there: string
-  /** "+170 ms", "−1"; empty where the two are the same or are no numbers. */
+  /** "+170 ms", "−1". Empty if the values are equal or not numeric. */
   readonly difference: string
 }
 
 export interface ComparisonPicture {
-  /** What the other run is called. */
+  /** The name of the other run. */
   readonly name: string
   readonly against: Against
   /** The other run at the same moment. */
   readonly frame: Frame
-  /** First event that is not the same in both, as each run tells it; null while they are the same as far as recorded. */
+  /**
+   * The first event at which the runs diverge, with each run's description of it. Null if they match as far as they are
+   * recorded.
+   */
   readonly parting: {
     readonly row: number
     readonly atUs: number
     readonly here: FeedLine | null
     readonly there: FeedLine | null
-    /** "Because “Crash n1” is done only here"; what was changed that made them part. */
+    /** The change that caused the divergence: "Because “Crash n1” is done only here". */
     readonly because: string
   } | null
   readonly consequences: readonly Consequence[]
 }
 
 interface Found {
-  /** Of so many it is known. */
+  /** Number of rows compared so far. */
   readonly rows: number
   readonly row: number | null
 }
@@ -64,7 +67,7 @@ export class Comparison {
   readonly against: Against
   private readonly recordings: Recordings
   private other: Recording
-  /** The document on show when the other run was computed. */
+  /** The document that was current when the other run was computed. */
   private beside: RunDocument
   private found = NOTHING_FOUND
 
@@ -82,12 +85,12 @@ export class Comparison {
     this.other = recordings.beside(document)
   }
 
-  /** The run beside the one on show. */
+  /** The comparison run. */
   get recording(): Recording {
     return this.other
   }
 
-  /** Both runs at the same moment. */
+  /** Builds the comparison at the playhead's time. */
   picture(mine: Recording, playhead: Playhead, here: Frame, branches: Branches): ComparisonPicture {
     this.keepUp(branches)
     const { other } = this
@@ -103,14 +106,14 @@ export class Comparison {
     }
   }
 
-  /** The first row that is not the same in both, as far as this run is recorded; null for none. */
+  /** Returns the first row at which the runs diverge, within the recorded part of `mine`, or null. */
   partsAt(mine: Recording, branches: Branches): number | null {
     this.keepUp(branches)
     this.other.extendTo(mine.timeline.endUs)
     return this.partingRow(mine)
   }
 
-  /** After an edit the other run is this one with its difference again, and they may part elsewhere. */
+  /** Recomputes the other run and resets the divergence point if the current document has changed. */
   private keepUp(branches: Branches): void {
     if (branches.document === this.beside) return
     this.beside = branches.document
@@ -128,7 +131,7 @@ export class Comparison {
     return { row, atUs, here, there, because: becauseText(differences, roots) }
   }
 
-  /** Found once for as much as is recorded of both. */
+  /** Returns the first diverging row, or null. The result is cached, and only newly recorded rows are compared. */
   private partingRow(mine: Recording): number | null {
     const [here, there] = [mine.timeline.trace, this.other.timeline.trace]
     const rows = Math.min(here.rows, there.rows)
@@ -139,14 +142,14 @@ export class Comparison {
     return this.found.row
   }
 
-  /** Before anything differs in their documents, nothing does in the runs. */
+  /** Counts the rows before the documents first differ. These rows are identical in both runs. */
   private sharedRows({ timeline, document, place }: Recording): number {
     const us = firstDifferenceUs(document, this.other.document, place.scenario)
     return us === null ? 0 : timeline.trace.rowAt(us - 1) + 1
   }
 }
 
-/** The comparison asked for, or a sentence on why it cannot be had. */
+/** Creates the requested comparison, or returns an error message. */
 export function comparisonWith(
   against: Against,
   branches: Branches,
@@ -165,12 +168,12 @@ export function comparisonWith(
   return new Comparison(name, against, recordings, document ?? branches.document, branches.document)
 }
 
-/** The document of the other run as things stand; null for a branch that is not there. */
+/** Derives the other run's document from the current state. Returns null if the branch does not exist. */
 function otherDocument(against: Against, branches: Branches, scenario: Scenario): RunDocument | null {
   if ('branch' in against) return branches.named(against.branch)?.document ?? null
   const { document } = branches
   const { settings = {}, broken } = against
-  // What is to hold all through the run is not set otherwise in its middle.
+  // The compared settings and rules apply to the whole run, so disable mid-run interventions that would override them.
   const isOverruled = ({ do: command }: Intervention) =>
     (command.kind === 'set' && command.key in settings) || (command.kind === 'rule' && broken !== undefined)
   const overruled = listedInterventions(document, scenario).filter(isOverruled)
@@ -182,7 +185,7 @@ function otherDocument(against: Against, branches: Branches, scenario: Scenario)
   }
 }
 
-/** First row, from one on, that is not the same event in both traces; null if one is the beginning of the other. */
+/** Returns the first row at or after `from` at which the traces differ, or null if one is a prefix of the other. */
 export function firstDifference(a: Trace, b: Trace, from = 0): number | null {
   const rows = Math.min(a.rows, b.rows)
   for (let row = from; row < rows; row++) if (!isSameRow(a, b, row)) return row
@@ -209,7 +212,10 @@ function isSameMessage(a: Trace, b: Trace, row: number): boolean {
   )
 }
 
-/** Every number that either run has. The outcome comes first; a metric with the same title adds its total. */
+/**
+ * Pairs up every metric that either run has. Outcome metrics come first; a system metric with the same title supplies
+ * the value instead.
+ */
 function consequences(here: Frame, there: Frame): Consequence[] {
   const both = [here, there].map(({ clients, metrics }) => [
     ...(clients === null ? [] : outcomeMetrics(clients)),

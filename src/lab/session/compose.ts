@@ -1,4 +1,4 @@
-// All that the page is told of a session: the run, the moment, what stands beside it, and what can be done.
+// Builds the `LabState` that the page receives: the run, the current frame, the comparison and the available actions.
 
 import type { Place, RunDocument } from '../../document/document.ts'
 import { grammarForEdits } from '../../document/line.ts'
@@ -26,7 +26,7 @@ export interface SessionParts {
   readonly prediction: PredictionChoice
   readonly trouble: Trouble | null
   readonly cards: ReturnType<typeof cardsOf>
-  /** Of the node whose view is shown; null for everything. */
+  /** The selected node's local view, or null for the global view. */
   readonly localView: LocalView | null
   readonly isBrief: boolean
 }
@@ -35,9 +35,9 @@ export function compose(parts: SessionParts): LabState {
   const { recording, branches, playhead, comparison, localView } = parts
   const { document } = branches
   const { telling } = recording
-  // Before the frame is read, because it may replay the run to other moments.
+  // Compute this before the frame, because it may replay the run to other moments.
   const prediction = predictionState(parts.prediction, recording)
-  // What a task is about is for the learner to find.
+  // A practice task suggests no action: finding it is the exercise.
   const press =
     branches.task === null
       ? nextActionOf(recording, document, playhead.row, () => recording.world(playhead).nodes)
@@ -82,7 +82,10 @@ function lineOf({ scenario: { line, isOwn } }: Place, document: RunDocument): La
   return { text: line, isOwn: isOwn === true, grammar: grammarForEdits(document) }
 }
 
-/** Where a story opens before its first intervention, the event of that moment is none of the story. */
+/**
+ * Returns the caption for a row, or null. If the story opens before its first step, the opening gets a caption that
+ * names the first action.
+ */
 function sayAt({ beats, openingRow }: Telling, row: number, press: LabState['press']): string | null {
   const beat = beats.find((each) => each.row === row)
   if (beat !== undefined) return beat.say

@@ -1,5 +1,5 @@
-// What a candidate's or an audience's page is told while the question is open. The future is taken out here, in one place,
-// so that no view can show it by mistake.
+// Redacts the state of a handout while its question is unanswered. Later events are removed here, in one place, so that
+// no view can show them by mistake.
 
 import type { Chain } from '../explain/why/why.ts'
 import type { RunInfo } from '../run/frame.ts'
@@ -9,7 +9,7 @@ import type { LabState } from './state.ts'
 
 type Curtain = NonNullable<RunInfo['predict']>
 
-/** The page compares runs by identity. */
+/** Caches redacted runs, because the page compares runs by identity. */
 const known = new WeakMap<RunInfo, RunInfo>()
 
 export function beforeCurtain(state: LabState, curtain: Curtain, recording: Recording): LabState {
@@ -21,7 +21,7 @@ export function beforeCurtain(state: LabState, curtain: Curtain, recording: Reco
     effect: fault.effect.replace('on this run', 'yet'),
   }))
   const { hints } = frame.cluster
-  // A sandbox's hints do not depend on its run.
+  // A sandbox's hints do not depend on its run, so they can stay visible.
   const cluster =
     hints && !state.isSandbox ? { ...frame.cluster, hints: { ...hints, isHidden: true } } : frame.cluster
   return { ...state, run, frame: { ...frame, rows: run.rows, faults, cluster }, compare: null }

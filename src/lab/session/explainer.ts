@@ -1,5 +1,5 @@
-// What a session asks about causes: the account, "Why?", and the account as the steps of a lesson or a story. It is
-// loaded on first use, and keeps one builder for all the runs of the session that start alike.
+// A session's entry point for causal explanations: the account, "Why?", and the account as lesson or story steps. It is
+// loaded on first use, and reuses one builder for all runs with the same initial state.
 
 import type { OwnStory } from '../../document/ownStory.ts'
 import { STORY_LIMITS } from '../../document/storyLimits.ts'
@@ -30,12 +30,12 @@ export class Explainer {
   }
 
   account(recording: Recording, playhead: Playhead): Account {
-    // Every line must be a place to seek to, even past the end of the run so far.
+    // The user must be able to seek to every line, even one past the current end of the run.
     recording.allowSeeksUntil(lookAheadOf(playhead).us)
     return this.builderFor(recording).build(playhead, lookAheadOf(playhead))
   }
 
-  /** Tells nothing of what comes after `limit`. */
+  /** Builds the account without revealing anything after `limit`. */
   accountUntil(recording: Recording, playhead: Playhead, limit = playhead): Account {
     return this.builderFor(recording).build(playhead, limit)
   }
@@ -53,7 +53,10 @@ export class Explainer {
     return whyOf(recording.narrated(), run, timeline, asked, playhead.row, explain)
   }
 
-  /** The user's actions with their consequences, and those of the scenario's later actions that the story no longer tells. */
+  /**
+   * Builds lesson steps from the user's actions and their consequences, plus the consequences of later scenario actions
+   * that the story no longer narrates.
+   */
   experiment(recording: Recording, { ids, untilUs }: OwnActions): Experiment {
     const { actions } = this.accountUntil(recording, { row: Number.POSITIVE_INFINITY, us: untilUs })
     const isTold = (row: number) => recording.telling.beats.some((beat) => beat.row === row)
@@ -65,13 +68,16 @@ export class Explainer {
       if (ids.includes(action.id)) return [action, ...action.consequences]
       const news = action.consequences.filter(({ topic }) => topic !== 'verdict')
       if (action.kind === 'tell' || news.length === 0 || isTold(action.row)) return []
-      // A script also pins timers and the like, which is not worth a step.
+      // Of the scenario's own actions, only lasting faults get a step. Setup such as aligning timers does not.
       return PERSISTENT.has(action.kind) ? [action, ...news] : news
     })
     return { steps: listSteps(lines).map(({ text, ...place }) => ({ ...place, say: text })), untilUs }
   }
 
-  /** Null if nothing was done before the playhead. A story has room for only so many steps; the notes hold the rest. */
+  /**
+   * Converts the account up to the playhead into a story; null if there were no actions. Lines beyond the step limit go
+   * into the story's notes.
+   */
   story(recording: Recording, playhead: Playhead): OwnStory | null {
     const { actions } = this.accountUntil(recording, playhead)
     const lines = listSteps(actions.flatMap((action) => [action, ...action.consequences]))

@@ -1,5 +1,5 @@
-// What outlives the worker that holds a run, and the page: all that a person did in a session, and where they stood. It is
-// plain data, taken from what the page was told last.
+// The session state that survives a worker restart or a page reload: the user's actions and position. It is plain data,
+// extracted from the latest `LabState`.
 
 import type { Playhead } from '../run/timeline/seek.ts'
 import type { Against } from './comparison.ts'
@@ -10,16 +10,16 @@ import type { Tree } from './tree.ts'
 export interface Kept {
   readonly tree: Tree
   readonly playhead: Playhead
-  /** The latest moment that was looked at in the run on show. */
+  /** The latest time that the user has viewed in the current branch. */
   readonly seenUs: number
-  /** What was said to the story's question; null while it is open. */
+  /** The user's answer to the story's question, or null while it is unanswered. */
   readonly prediction: PredictionChoice | null
   readonly against: Against | null
-  /** Whose view was on. */
+  /** The node whose local view was shown, or null for the global view. */
   readonly seenBy: string | null
 }
 
-/** Null before anything was opened. */
+/** Extracts the state to store. Returns null if no run has been opened yet. */
 export function keptOf({ tree, frame, branches, prediction, compare, seen }: LabState): Kept | null {
   if (tree === null) return null
   const isAnswered = prediction !== null && (prediction.chosen !== null || prediction.skipped)

@@ -60,7 +60,7 @@ const lessonMachine = createMachine({
   },
 })
 
-/** What Next or Back does here; null if it does nothing. */
+/** Returns the effect of Next or Back at this position, or null if there is none. */
 export function findLessonEffect(position: LessonPosition, move: LessonMove): LessonEffect | null {
   const current = lessonMachine.resolveState({ value: position.phase, context: position })
   const [, [effect]] = transition(lessonMachine, current, { type: move })

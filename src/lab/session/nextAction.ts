@@ -1,4 +1,4 @@
-// The one obvious thing to press at a moment of a scenario.
+// Chooses the primary action to offer at the playhead.
 
 import type { RunDocument } from '../../document/document.ts'
 import type { NodeView } from '../../kit/engineTypes.ts'
@@ -7,7 +7,10 @@ import type { Recording } from '../run/recording/recording.ts'
 import { NEXT } from '../run/words/next.ts'
 import type { LabState } from './state.ts'
 
-/** In a fresh run what its scenario says; once it has begun, the one obvious thing is to watch. */
+/**
+ * Returns the scenario's own action at the opening of an unmodified run. After that it returns Next, or null if no step
+ * is left.
+ */
 export function nextActionOf(
   recording: Recording,
   document: RunDocument,

@@ -1,4 +1,4 @@
-// What the page shows of a scenario when another story is told over it, or when its question is open for a candidate.
+// Adapts a scenario's card for a user-written story, or for a handout whose question is unanswered.
 
 import type { OwnStory } from '../../document/ownStory.ts'
 import type { ScenarioCard } from './state.ts'
@@ -7,7 +7,7 @@ const STEPS_A_MINUTE = 3
 
 export function ownCard(card: ScenarioCard, story: OwnStory | null, isCurtained: boolean): ScenarioCard {
   if (story === null && !isCurtained) return card
-  // These speak of how the scenario's own story ends.
+  // Clear the fields that reveal how the scenario's own story ends.
   const silent = { ...card, blurb: '', contrast: null, beside: null, design: null }
   if (story === null) return silent
   const question = story.question?.text.trim() ?? ''
@@ -19,7 +19,7 @@ export function ownCard(card: ScenarioCard, story: OwnStory | null, isCurtained:
   }
 }
 
-/** The first thing that is said, which gives nothing away. */
+/** Returns the story's first caption or question, which cannot give the ending away. */
 function opening({ question, steps: [first] }: OwnStory): string {
   const isAskedFirst = question !== null && (first === undefined || question.at.us <= first.at.us)
   return ((isAskedFirst ? question.text : first?.say) ?? '').trim()

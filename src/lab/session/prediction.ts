@@ -1,4 +1,5 @@
-// A prediction asked of the person: what they chose, what of it is shown, and how far the run may be known meanwhile.
+// The story's prediction question: the user's answer, the feedback shown, and how much of the run may be revealed
+// before the answer.
 
 import type { Horizon } from '../run/diagram/known.ts'
 import type { Recording } from '../run/recording/recording.ts'
@@ -13,19 +14,19 @@ export interface PredictionChoice {
 export const UNASKED: PredictionChoice = { chosen: null, skipped: false }
 export const SKIPPED: PredictionChoice = { chosen: null, skipped: true }
 
-/** What was said to a story's question. */
+/** Converts the user's choice to a prediction. An invalid option counts as skipped. */
 export function chosen(choice: number | 'skip', { telling, place }: Recording): PredictionChoice {
   const predict = telling.predict ?? place.scenario.predict
   const isOption = choice !== 'skip' && predict?.options[choice] !== undefined
   return isOption ? { chosen: choice, skipped: false } : SKIPPED
 }
 
-/** Whoever practises is not asked what to expect; what was said to the story stays. */
+/** Marks an unanswered question as skipped, as when a practice task starts. An existing answer is preserved. */
 export function settled(prediction: PredictionChoice): PredictionChoice {
   return prediction === UNASKED ? SKIPPED : prediction
 }
 
-/** null for a run that asks for none. */
+/** Returns the prediction state for the page, or null if the run has no question. */
 export function predictionState(
   { chosen, skipped }: PredictionChoice,
   { telling }: Recording,
@@ -38,7 +39,7 @@ export function predictionState(
   return { chosen, skipped, feedback, answer, ...(answerRow !== undefined && { answerRow }) }
 }
 
-/** The row of the question that one would go past without having been asked; null if there is none. */
+/** Returns the row of an unanswered question that a seek from `from` to `to` would skip over, or null. */
 export function questionBetween(
   prediction: PredictionChoice,
   { telling: { predict } }: Recording,
@@ -49,7 +50,10 @@ export function questionBetween(
   return from.row < predict.row && to.row > predict.row ? predict.row : null
 }
 
-/** Until it is answered, nothing behind the question may be known. */
+/**
+ * Returns how much of the run may be shown. Until the question is answered, that is only up to the question or the
+ * playhead, whichever is later.
+ */
 export function horizonOf(
   { chosen, skipped }: PredictionChoice,
   { telling: { predict }, timeline: { rows, endUs } }: Recording,

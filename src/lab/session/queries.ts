@@ -1,5 +1,5 @@
-// What can be asked of a session: everything is read from the run on show, at the playhead, and nothing changes by it.
-// The checkers, the writers of files and the like are loaded when they are first asked for.
+// Read-only queries on a session, evaluated on the current run at the playhead. Checkers, exporters and similar modules
+// are loaded on first use.
 
 import type { DesignModel } from '../../design/model.ts'
 import { designsOf } from '../../design/support.ts'
@@ -52,7 +52,7 @@ import type { LabState, LineProblem } from './state.ts'
 import type { ProbeResult, Script } from './story/script.ts'
 import type { Looked, Search } from './until/search.ts'
 
-/** Questions about what did not happen, when none is asked of a node in particular. */
+/** Maximum number of "why not" questions returned when none is specific to the selected node. */
 const FIRST_QUESTIONS = 3
 
 export interface LinkOptions {
@@ -63,21 +63,21 @@ export interface LinkOptions {
   readonly for?: 'audience'
 }
 
-/** Each method can be called by the page, by its name. */
+/** The page can call every public method by name. */
 export class SessionQueries {
   protected readonly sims: readonly Sim[]
   protected readonly branches: Branches
   protected readonly recordings: Recordings
-  /** The run on show. */
+  /** The current run. */
   protected recording: Recording
   protected playhead: Playhead = { row: -1, us: 0 }
   protected prediction = UNASKED
   protected comparison: Comparison | null = null
   protected trouble: Trouble | null = null
-  /** Of the node whose view is shown; null for everything. */
+  /** The selected node's local view, or null for the global view. */
   protected localView: LocalView | null = null
   protected isBrief = false
-  /** What the page was told last; null when something has changed since. */
+  /** The cached state last returned to the page. Null if something has changed since. */
   protected shown: LabState | null = null
   protected cards: ReturnType<typeof cardsOf>
   private loadedExplainer: Explainer | null = null
@@ -112,14 +112,14 @@ export class SessionQueries {
     return this.shown
   }
 
-  /** The open question of a handed run, behind which nothing may be known; null otherwise. */
+  /** The unanswered question of a handout, after which all events must stay hidden. Null otherwise. */
   get curtain(): RunInfo['predict'] {
     return this.branches.isHanded && this.prediction === UNASKED ? this.recording.telling.predict : null
   }
 
   async probe(question: OwnQuestion): Promise<ProbeResult | null> {
     const { probeResultOf } = await import('./story/script.ts')
-    // More of the run may be recorded for it.
+    // The probe may record more of the run, so invalidate the cached state.
     this.shown = null
     return probeResultOf(this.recording, question)
   }
@@ -143,7 +143,10 @@ export class SessionQueries {
     return this.curtain === null ? chain : chainBefore(this.curtain, chain)
   }
 
-  /** What did not happen, with the facts that decide it: about one node, or else what matters most. */
+  /**
+   * Explains why expected events have not happened. Returns the questions about `node`, or else the most relevant ones
+   * overall.
+   */
   async whyNot(node: string | null = null): Promise<readonly WhyNotQuestion[]> {
     const whyNot = await this.recording.place.sim.whyNot()
     const requests = await this.recording.place.sim.requests?.()
@@ -154,49 +157,53 @@ export class SessionQueries {
     return ofNode.length > 0 ? ofNode : questions.slice(0, FIRST_QUESTIONS)
   }
 
-  /** One request on its way, and where the time of all goes; null where requests cannot be followed. */
+  /**
+   * Traces one request, with an overall latency breakdown. Returns null if the system does not support request tracing.
+   */
   async request(which: WhichRequest): Promise<RequestReport | null> {
     const requests = await this.recording.place.sim.requests?.()
     return requests?.report(this.requestLook(), which) ?? null
   }
 
-  /** What another cluster, or another scheme, would make of it. */
+  /** Computes key placement for a hypothetical cluster or scheme. Returns null if the system does not place keys. */
   async placing(ask: PlacingAsk): Promise<PlacingPicture | null> {
     const placing = await this.recording.place.sim.placing?.()
     return placing?.(this.recording.view(this.playhead), ask) ?? null
   }
 
-  /** Looks for what was wished, a bounded number of events on or back. The playhead stays. */
+  /** Runs one bounded slice of a run-until search, forward or backward. The playhead does not move. */
   async look(search: Search): Promise<Looked> {
     const { look } = await import('./until/search.ts')
     const { recording, comparison, branches, prediction, playhead } = this
     if (this.curtain !== null && search.step === 1)
       return { kind: 'problem', says: 'answer the question first' }
-    // More of the run may be recorded for it.
+    // The search may record more of the run, so invalidate the cached state.
     this.shown = null
     const partingRow = () => comparison?.partsAt(recording, branches)
     return look(recording, { partingRow, isAsked: prediction === UNASKED }, search, playhead.row)
   }
 
-  /** Every operation up to the playhead, and the verdicts on them. The checkers are loaded when first asked for. */
+  /** Returns every operation up to the playhead, with the checkers' verdicts. */
   async judge(): Promise<Judgement> {
     const { judgementOf } = await import('../explain/verdicts/judgement.ts')
     return judgementOf(this.recording.place.sim, this.world())
   }
 
-  /** What can be practised on this story, and how far the run on show has come with it. */
+  /** Returns the story's practice tasks and the current run's progress on the active one. */
   async practice(): Promise<PracticePicture> {
     const { practiceOf } = await import('./practice/practice.ts')
     return practiceOf(this.recording, this.branches.task)
   }
 
-  /** What a fault touched, thing by thing; null for what is no fault, or has not happened yet. */
+  /**
+   * Lists everything that a fault affected. Returns null if the intervention is not a fault or has not happened yet.
+   */
   async receipt(id: string): Promise<ImpactPicture | null> {
     const { impactOf } = await import('../explain/impact/impact.ts')
     return impactOf(this.recording.timeline, this.known(), id)
   }
 
-  /** What is wrong with a system as text, and where; null if it can be run. */
+  /** Validates a system's text. Returns the error and its position, or null if the text is valid. */
   checkLine(line: string): LineProblem | null {
     const refusal = findRefusal(this.recording.place.sim, line, grammarForEdits(this.document))
     if (refusal === null) return null
@@ -226,19 +233,19 @@ export class SessionQueries {
     return listUpgradeChanges(sim, scenario.line!, scenario.topology)
   }
 
-  /** Requests a second at which the system can be tried; none where it is under no load. */
+  /** Returns the request rates (req/s) at which the system can be load-tested. Empty if it has no load. */
   async loads(): Promise<readonly number[]> {
     const { loadsFor } = await import('../explain/knee.ts')
     return loadsFor(this.recording.place)
   }
 
-  /** How it does under that load. */
+  /** Measures the system at a load of `perS` req/s. */
   async tryLoad(perS: number): Promise<LoadPoint> {
     const { tryLoad } = await import('../explain/knee.ts')
     return tryLoad(this.recording.place, this.document, perS)
   }
 
-  /** State of one node, or of all by name, in full; null for an unknown one. */
+  /** Returns the full state of one node, or of all nodes keyed by name. Null for an unknown node. */
   nodeState(node?: string): unknown {
     return stateOf(this.world(), node)
   }
@@ -288,7 +295,7 @@ export class SessionQueries {
     return this.world().fingerprint()
   }
 
-  /** With the branches this one came from, and `see`: what the page shows. */
+  /** Returns a link to the run that includes its ancestor branches. `see` lists the visible views. */
   link({ at, see = [], for: reader }: LinkOptions = {}): Promise<string> {
     if (reader === 'audience') return writeLink(this.audienceDocument(at ?? 'start'), this.sims, { see })
     const { recording, branches } = this
@@ -304,7 +311,7 @@ export class SessionQueries {
     return { name: `candidate-${name}`, text }
   }
 
-  /** Without notes and branches, and with the question open. */
+  /** Returns the document for an audience: no notes, no branches, and the question unanswered. */
   private audienceDocument(at: 'start' | 'playhead'): RunDocument {
     const { story } = this.branches
     const atStart = { ...this.document, marks: this.recording.marks(this.recording.timeline.rows) }
@@ -312,20 +319,23 @@ export class SessionQueries {
     return withStory(run, story && withoutNotes(story), { choice: null })
   }
 
-  /** The whole run as a file. Writers are loaded when they are first asked for. */
+  /** Exports the whole run as a file. */
   async export(format: Format): Promise<ExportedFile> {
     const recorded = this.recording.recorded(this.moment())
     const { exportRun } = await import('../explain/export/exportRun.ts')
     return exportRun(recorded, format)
   }
 
-  /** The run in columns, from behind what the page has and as far as it may be known. */
+  /**
+   * Returns the run as columns for the space-time diagram, from the end of `have` up to the last event that may be
+   * shown.
+   */
   async diagram(have: Have | null): Promise<DiagramPart> {
     const { diagramPart } = await import('../run/diagram/diagramPart.ts')
     return diagramPart(this.known(), have)
   }
 
-  /** The run over time, as far as it may be known, and the one beside it as far. */
+  /** Returns time series for the run and the comparison run, up to the last time that may be shown. */
   async charts(): Promise<ChartsPicture> {
     const { chartsPicture } = await import('../run/charts/charts.ts')
     const { recording, comparison } = this
@@ -333,7 +343,7 @@ export class SessionQueries {
     return chartsPicture(recording, comparison?.recording ?? null, us)
   }
 
-  /** The document with the playhead and the fingerprint there, as links and files carry it. */
+  /** Returns the document with the playhead and its fingerprint, as stored in links and files. */
   moment(): RunDocument {
     const { row, us } = this.playhead
     const isAfterAll = this.recording.timeline.trace.rowAt(us) === row
@@ -362,7 +372,7 @@ export class SessionQueries {
     return this.recording.world(this.playhead)
   }
 
-  /** As much of the run as may be shown. */
+  /** Returns the part of the run that may be shown to the user. */
   protected known() {
     return this.recording.known(horizonOf(this.prediction, this.recording, this.playhead))
   }

@@ -1,20 +1,19 @@
-// The recorded runs of one session. A run is forked from the kept one that it has most in common with, so that only
-// what comes after their fork is computed; going back to a kept one computes nothing. Those that were shown longest ago
-// make room: a branch is a document, and its run can be computed again.
+// An LRU cache of a session's recorded runs. A new run is forked from the cached run with the longest common prefix, so
+// only the rest is computed. Eviction is safe because a branch's run can be recomputed from its document.
 
 import { type Place, placeOf, type RunDocument } from '../../document/document.ts'
 import { isSameJson } from '../../kit/util/sameJson.ts'
 import { Recording } from '../run/recording/recording.ts'
 import { firstDifferenceUs } from '../run/timeline/difference.ts'
 
-/** What all of them may hold together, roughly; the one on show stays whatever it holds. */
+/** Approximate memory limit for all cached runs together. The current run is retained whatever its size. */
 const MAX_BYTES = 160_000_000
 const MAX_KEPT = 60
 
 export class Recordings {
   private readonly place: Place
   private readonly mostBytes: number
-  /** The one shown last is the last. */
+  /** Ordered from least to most recently shown. */
   private kept: readonly Recording[] = []
 
   constructor(place: Place, mostBytes = MAX_BYTES) {
@@ -26,12 +25,15 @@ export class Recordings {
     return this.kept.length
   }
 
-  /** Bytes that they hold together, roughly. */
+  /** Approximate total memory use in bytes. */
   get bytes(): number {
     return bytesOf(this.kept)
   }
 
-  /** The run of a document, to be shown; it reaches as far as the one shown before. */
+  /**
+   * Returns the run of a document and makes it the current one. Its intended length is at least that of the previous
+   * run.
+   */
   of(document: RunDocument): Recording {
     const last = this.kept.at(-1)
     const found = this.known(document) ?? this.forkOf(document)
@@ -41,13 +43,13 @@ export class Recordings {
     return found
   }
 
-  /** The run of a document, to stand beside the one on show: never that one itself, though it may be a copy. */
+  /** Returns the run of a document for comparison. If that is the current run, returns a separate copy. */
   beside(document: RunDocument): Recording {
     const known = this.known(document)
     return known === null || known === this.kept.at(-1) ? this.forkOf(document) : known
   }
 
-  /** Lets go of those shown longest ago while there is too much. */
+  /** Evicts the least recently shown runs until the cache is within its limits. */
   makeRoom(): void {
     while (this.kept.length > MAX_KEPT || (this.kept.length > 1 && this.bytes > this.mostBytes))
       this.kept = this.kept.slice(1)
@@ -62,7 +64,7 @@ export class Recordings {
     return new Recording(placeOf(this.place, document), document, this.nearest(document))
   }
 
-  /** The kept one that has recorded most of what both have in common; null where nothing is. */
+  /** Returns the cached run with the longest recorded prefix in common with `document`, or null if there is none. */
   private nearest(document: RunDocument): Recording | null {
     let best: { readonly one: Recording; readonly us: number } | null = null
     for (const one of this.kept) {

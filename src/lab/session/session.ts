@@ -1,5 +1,5 @@
-// A session with one run: what a person can do in it. Its verbs are plain functions; the worker, the tests and the command
-// line all call these and nothing else.
+// A session and the commands that a user can run in it. The commands are plain methods, and they are the only entry
+// points for the worker, the tests and the CLI.
 
 import { interventionsOf, nodeProblem, stockPlaceOf, withoutPlayhead } from '../../document/document.ts'
 import { grammarForEdits, lineProblem } from '../../document/line.ts'
@@ -37,9 +37,9 @@ import { tellOwn } from './story/ownTelling.ts'
 import { withNames } from './story/renamed.ts'
 import { type EditOf, MAIN } from './tree.ts'
 
-/** Each method can be called by the page, by its name. */
+/** The page can call every public method by name. */
 export class Session extends SessionQueries {
-  /** With what was `kept` of an earlier session it goes on where that ended; otherwise it begins with a link's run. */
+  /** Restores an earlier session from `kept` if it is given. Otherwise starts with the link's run. */
   constructor(sims: readonly Sim[], reading: LinkReading, original: string, kept: Kept | null = null) {
     const place = stockPlaceOf(sims, reading.document)
     super(
@@ -52,9 +52,9 @@ export class Session extends SessionQueries {
     else this.goOn(kept, reading, original)
   }
 
-  // Moving.
+  // Navigation.
 
-  /** `asksFirst`: on its way past a question that was not asked yet, it stops there. */
+  /** Moves the playhead. With `asksFirst`, it stops at an unanswered question instead of skipping over it. */
   seek(target: Target, asksFirst = false): void {
     const { recording, prediction, playhead: from } = this
     const there = recording.seek(target, from)
@@ -64,7 +64,7 @@ export class Session extends SessionQueries {
     this.shown = null
   }
 
-  /** Records some more of a run that reaches farther than it is recorded. */
+  /** Records one more slice of a run that is not yet recorded to its intended length. */
   recordOn(): void {
     this.recording.recordOn()
     this.recordings.makeRoom()
@@ -76,7 +76,7 @@ export class Session extends SessionQueries {
     this.shown = null
   }
 
-  /** Shows what one node knows; null shows everything. */
+  /** Switches to one node's local view. Null restores the global view. */
   async seeAs(node: string | null): Promise<void> {
     const problem = node === null ? null : nodeProblem(this.recording.place.scenario, node)
     if (problem !== null) return this.refuse(problem, String(node))
@@ -85,14 +85,14 @@ export class Session extends SessionQueries {
     this.shown = null
   }
 
-  // Changing.
+  // Editing.
 
-  /** Adds an intervention at the playhead and stands on it, to see what it did. */
+  /** Adds an intervention at the playhead and moves the playhead onto it, so that its effect is visible. */
   inject(command: Command): void {
     this.injectAll(null, [command])
   }
 
-  /** Several at once, as one thing to undo. Without a title it is called after the last. */
+  /** Adds several interventions as one undoable action. The title defaults to that of the last command. */
   injectAll(title: string | null, commands: readonly Command[]): void {
     const { recording, document } = this
     const { sim, scenario } = recording.place
@@ -117,7 +117,7 @@ export class Session extends SessionQueries {
     if (planned.focus !== undefined) this.standOn(planned.focus)
   }
 
-  /** Disables, moves, copies, reorders or takes out interventions; what comes of it is a branch. */
+  /** Disables, moves, copies, reorders or deletes interventions. The result is a branch. */
   async editInterventions(edit: InterventionEdit): Promise<void> {
     const { editInterventions } = await import('../run/document/interventionEdits.ts')
     const edited = editInterventions(this.document, this.recording.place, edit)
@@ -126,7 +126,10 @@ export class Session extends SessionQueries {
     this.edit(edited.title, () => structuredClone(edited.document) as never, 'list')
   }
 
-  /** Replaces the hand-made ones; one with the id of a planned one moves it, and `without` leaves planned ones out. */
+  /**
+   * Replaces the user-added interventions. An entry with the id of a planned intervention moves it, and `without` lists
+   * planned interventions to omit.
+   */
   setInterventions(given: readonly Intervention[], without: readonly string[] = []): void {
     const { place } = this.recording
     const list = given.map((each) => (each?.do ? { ...each, do: normalizeCommand(each.do) } : each))
@@ -143,7 +146,9 @@ export class Session extends SessionQueries {
     })
   }
 
-  /** What was done to nodes that are no longer there is left out. */
+  /**
+   * Replaces the system with the one that `line` describes. Interventions on nodes that no longer exist are dropped.
+   */
   setLine(line: string, edit: LineEdit = {}): void {
     const { title = 'Change the system', renamed = {}, grammar = grammarForEdits(this.document) } = edit
     const place = stockPlaceOf(this.sims, this.document)
@@ -166,7 +171,10 @@ export class Session extends SessionQueries {
     this.edit('Change the start', startRecipe(place, change))
   }
 
-  /** The same seed with the one thing changed that the scenario names, from its opening; or back to the run as it was. */
+  /**
+   * Switches to the scenario's variant with the same seed and seeks to its opening. `false` switches back to the
+   * original run.
+   */
   contrast(isOn = true): void {
     const { scenario } = this.recording.place
     const { contrast } = scenario
@@ -186,7 +194,7 @@ export class Session extends SessionQueries {
     this.returnTo(this.branches.redo())
   }
 
-  /** Puts another run beside this one; null puts it away. */
+  /** Shows another run side by side with the current one. Null ends the comparison. */
   compare(against: Against | null): void {
     this.shown = null
     const { branches, recordings, recording } = this
@@ -195,7 +203,7 @@ export class Session extends SessionQueries {
     if (typeof found === 'string') this.refuse(found, JSON.stringify(against))
   }
 
-  /** Shows another branch, where it was left. */
+  /** Switches to another branch, at its last playhead position. */
   branch(id: string): void {
     const playhead = this.branches.go(id)
     if (playhead === null) return this.refuse(`there is no branch ${id}`, id)
@@ -217,13 +225,13 @@ export class Session extends SessionQueries {
   }
 
   predict(choice: number | 'skip'): void {
-    // A candidate has seen the future since.
+    // A candidate cannot change their answer, because answering revealed the rest of the run.
     if (this.branches.isHanded && this.prediction !== UNASKED) return
     this.prediction = chosen(choice, this.recording)
     this.retell()
   }
 
-  /** `isTyping`: edits with one title in a row are undone as one. */
+  /** Sets the story. With `isTyping`, consecutive edits with the same title form one undo step. */
   setStory(story: OwnStory | null, title = 'Change the story', isTyping = false): void {
     const { branches } = this
     if (branches.isHanded) return this.refuse('only its author can change this story', JSON.stringify(story))
@@ -231,7 +239,7 @@ export class Session extends SessionQueries {
     if (read?.ok === false) return this.refuse(read.error, JSON.stringify(story))
     const goesOn = isTyping && branches.lastTitle === title && !branches.canRedo
     branches.tell(read?.value ?? null, goesOn ? null : title)
-    // Whoever writes a question is not held up by it.
+    // Skip the question, so that it does not interrupt its own author.
     this.prediction = SKIPPED
     this.retell()
   }
@@ -249,13 +257,16 @@ export class Session extends SessionQueries {
     this.seek({ to: 'opening' })
   }
 
-  /** Says what went wrong, until it is dismissed. */
+  /** Sets the error to display until it is dismissed. Null clears it. */
   report(trouble: Trouble | null): void {
     this.trouble = trouble
     this.shown = null
   }
 
-  /** Opens another run of the same scenario: an edit that can be undone or, where the link brings branches, one of those. */
+  /**
+   * Opens another run of the same scenario, as an undoable edit. If the link carries branches, merges them and switches
+   * to the linked one.
+   */
   open(reading: LinkReading, original: string): void {
     this.trouble = null
     this.prediction = reading.task === undefined ? UNASKED : settled(this.prediction)
@@ -274,7 +285,7 @@ export class Session extends SessionQueries {
     this.arrive(reading, original)
   }
 
-  // Behind the verbs.
+  // Private helpers.
 
   private edit(title: string, recipe: Recipe, of: EditOf = 'run'): void {
     if (this.branches.edit(title, this.playhead, recipe, of)) this.computeEdit()
@@ -289,7 +300,7 @@ export class Session extends SessionQueries {
     this.branches.arrivedAt(this.playhead)
   }
 
-  /** An edit whose run cannot be computed is taken back. */
+  /** Computes the run after an edit. If that throws, the edit is rolled back. */
   private computeEdit(): void {
     try {
       this.recompute(this.playhead)
@@ -313,7 +324,7 @@ export class Session extends SessionQueries {
     this.retell()
   }
 
-  /** Brings what is told up to date with the story and the run on show. */
+  /** Resolves the story against the current run again, and updates the scenario card. */
   private retell(): void {
     const { recording, branches, recordings } = this
     const { story, isHanded } = branches
@@ -334,7 +345,7 @@ export class Session extends SessionQueries {
   private arrive(reading: LinkReading, original: string): void {
     const arrival = arrivalOf(this.recording, reading, this.playhead)
     this.playhead = arrival.playhead
-    // Its branches are planted by now, so they are only found again.
+    // The branches are already merged, so this call only looks them up.
     if (reading.family !== undefined) this.compare(plant(this.branches, reading.family).against)
     this.shown = null
     const { handout } = reading.document
@@ -344,10 +355,10 @@ export class Session extends SessionQueries {
     if (arrival.reason !== null) this.refuse(arrival.reason, original)
   }
 
-  /** As it was left. */
+  /** Restores the playhead, prediction and comparison of a stored session. */
   private goOn(kept: Kept, reading: LinkReading, original: string): void {
     const { playhead, seenUs, prediction, against } = kept
-    // The link may be older than the latest intervention, and then says nothing of this run.
+    // The link may predate the latest intervention. Check its fingerprint only if it describes the restored run.
     const isOfThis = isSameJson(withoutPlayhead(reading.document), this.document)
     const reason = isOfThis ? arrivalOf(this.recording, reading, playhead).reason : reading.problem
     this.prediction = prediction ?? UNASKED

@@ -1,4 +1,4 @@
-// A session with a stock run, as the gallery opens it.
+// Creates a session with a scenario's default run, as opened from the gallery.
 
 import { type Place, stockDocument } from '../../document/document.ts'
 import type { Sim } from '../../kit/system/sim.ts'

@@ -1,4 +1,4 @@
-// Why a move did not lead where it was to. Every key, button and call that moves nothing says so.
+// Explains why a seek did not reach its target, so that no key, button or call fails silently.
 
 import type { Target } from '../run/timeline/seek.ts'
 import type { LabState } from './state.ts'
@@ -7,7 +7,7 @@ const START = 'This is the start of the run.'
 const STORY_END = 'The story ends here. Press → to step through further events.'
 const OPENING = 'This is where the story opens.'
 
-/** Null when it led there. `before` is the state in which it was asked. */
+/** Returns the explanation, or null if the seek succeeded. `before` and `after` are the states around the seek. */
 export function standstill(target: Target, before: LabState, after: LabState): string | null {
   const { frame, run } = after
   const isAtLast = frame.nextUs === null

@@ -16,7 +16,7 @@ import type { Against, ComparisonPicture } from './comparison.ts'
 import type { Tree } from './tree.ts'
 import type { MarkUntil } from './until/until.ts'
 
-/** What the gallery and the bar show of a scenario. */
+/** Scenario metadata shown in the gallery and the top bar. */
 export interface ScenarioCard {
   readonly id: string
   readonly sim: string
@@ -28,15 +28,18 @@ export interface ScenarioCard {
   readonly contrast: string | null
   /** The names of the story's run and of its variant: "Sync", "Async". */
   readonly sides?: readonly string[]
-  /** Rule switches that it throws, itself or as its contrast. */
+  /** The rule switches that the scenario or its variant flips. */
   readonly switches?: readonly string[]
-  /** No full story, but a short run that shows what this rule switch breaks. */
+  /** Set if the scenario is a short demonstration of what this rule switch breaks, rather than a full lesson. */
   readonly showsRule?: string
-  /** What a system to be designed could grow by, how it could be broken, and what could be asked. */
+  /** For a system design scenario: suggested extensions, faults and questions. */
   readonly design: Design | null
-  /** The run with the contrast, as one to put beside the stock run; null if more than the start is changed. */
+  /**
+   * The variant as a comparison target for the default run. Null if the variant changes more than the initial
+   * configuration.
+   */
   readonly beside: Against | null
-  /** The cluster of the open scenario as a line to build on; null in the gallery, and where there is no board. */
+  /** The open scenario's cluster as editable text. Null in the gallery and for systems without a board. */
   readonly line: string | null
 }
 
@@ -52,12 +55,12 @@ export interface SimCard {
   readonly settings: readonly SettingSpec[]
   readonly rules: readonly RuleSwitch[]
   readonly alignable: { readonly timer: string; readonly title: string } | null
-  /** How long its futures are, where that is not as for all others. */
+  /** Duration of each simulated future, or null for the default. */
   readonly futureUs: number | null
   readonly legend: Legend | null
-  /** What a cluster of one’s own is built from; null where there is no board. */
+  /** The building blocks for a user-defined cluster. Null for systems without a board. */
   readonly kit: ClusterKit | null
-  /** Marks of its runs that one can go on to. */
+  /** System-specific events that a run-until search can target. */
   readonly marks: readonly MarkUntil[]
 }
 
@@ -70,50 +73,55 @@ export interface LabState {
   readonly status: 'loading' | 'ready'
   readonly scenario: ScenarioCard
   readonly sim: SimCard
-  /** The system on show as text, whether people may write another, and in which grammar; null where it has no such text. */
+  /** The current system as text, whether the user may edit it, and its grammar. Null if the system has no text form. */
   readonly line: { readonly text: string; readonly isOwn: boolean; readonly grammar: Grammar } | null
-  /** The story of one's own as its author edits it; null without one, and for whoever was handed the run. */
+  /**
+   * The editable user-written story. Null if there is none, or if the run was shared with a candidate or an audience.
+   */
   readonly story: OwnStory | null
-  /** The playhead, as a story names it. */
+  /** The playhead position in the form that story steps use. */
   readonly here: StoryMoment
-  /** What is told was written in the page, not in the scenario. */
+  /** True if the current story was written by the user rather than supplied by the scenario. */
   readonly isOwnStory: boolean
   /** No script is running: the scenario has none, or the user has left it. */
   readonly isSandbox: boolean
-  /** The run is a candidate's or an audience's: while its question is open, nothing behind it is shown. */
+  /**
+   * True if the run was shared with a candidate or an audience. Events after its question stay hidden until it is
+   * answered.
+   */
   readonly isHanded: boolean
   readonly seed: string
   readonly dice: DiceVersion
   readonly run: RunInfo
   readonly frame: Frame
-  /** What one node knows of this moment; null while everything is shown. */
+  /** One node's local view of this moment, or null while the global view is shown. */
   readonly seen: SeenPicture | null
   readonly trouble: Trouble | null
-  /** The one obvious thing to press here, with what it does. */
+  /** The primary action at this point: its button label and its effect. */
   readonly press: { readonly label: string; readonly does: 'next' | Command } | null
-  /** The run has the one thing changed that its scenario names in `contrast`. */
+  /** True if the run is the scenario's variant (`contrast`). */
   readonly isContrast: boolean
-  /** Beat the playhead is in: 1-based, 0 before the first. */
+  /** The story step that contains the playhead: 1-based, or 0 before the first step. */
   readonly beat: number
-  /** The story's sentence at the playhead, when it stands exactly on a beat, or where the story opens. */
+  /** The story's caption if the playhead is exactly on a step or at the story's opening, otherwise null. */
   readonly say: string | null
   readonly canUndo: boolean
   readonly canRedo: boolean
-  /** What the last undoable action was: "Crash n1". */
+  /** Title of the last undoable action: "Crash n1". */
   readonly lastAction: string | null
   /** Every run of this session, the main line first. */
   readonly branches: readonly BranchPicture[]
-  /** Runs that made room for newer ones in that list, the latest first. */
+  /** Branches evicted from `branches` to make room for newer ones, most recent first. */
   readonly aside: readonly AsidePicture[]
-  /** All that was done in this session, as it is kept outside the worker; null before anything is open. */
+  /** The session's branches and history, in the form stored outside the worker. Null until a run is open. */
   readonly tree: Tree | null
-  /** The task that the run on show is for; null while nothing is practised. */
+  /** Id of the practice task that the current run belongs to, or null outside practice. */
   readonly task: string | null
-  /** Why nothing is answered any more: the worker has ended. Null while it lives. */
+  /** The reason the worker stopped, or null while it is running. */
   readonly stopped: string | null
-  /** The lab has been at one question for so long that people wonder. */
+  /** True if the current call has been running long enough to show a notice. */
   readonly isSlow: boolean
-  /** The run beside this one, at the same moment. */
+  /** The comparison run at the same moment, or null if there is none. */
   readonly compare: ComparisonPicture | null
   readonly prediction: {
     readonly chosen: number | null
@@ -125,7 +133,7 @@ export interface LabState {
   } | null
 }
 
-/** A sentence, and the place in the text that it speaks of. */
+/** An error message and the range of the text that it refers to. */
 export interface LineProblem {
   readonly error: string
   readonly from: number
@@ -134,12 +142,12 @@ export interface LineProblem {
   readonly suggestion?: string
 }
 
-/** What was done to a line, where more is known of it than the new text. */
+/** Optional details about an edit to the system's text. */
 export interface LineEdit {
   /** For undo: "Add n4". */
   readonly title?: string
-  /** New names by old ones: what was done to a node follows it. */
+  /** Maps old node names to new ones, so that interventions follow a renamed node. */
   readonly renamed?: Readonly<Record<string, string>>
-  /** Left out: that of `LabState.line`. Setting the same text with grammar 2 is the upgrade. */
+  /** Defaults to the grammar of `LabState.line`. To upgrade a text, set it again with grammar 2. */
   readonly grammar?: Grammar
 }

@@ -1,5 +1,5 @@
-// The tree of runs of one session as plain data, which can be kept outside the worker. Branches never change: each edit
-// makes another version of the tree, and undo goes back to the one before.
+// A session's tree of runs as plain data, which can be stored outside the worker. Branches are immutable: each edit
+// creates a new version of the tree, and undo returns to the previous version.
 
 import type { RunDocument } from '../../document/document.ts'
 import { MAX_BRANCHES } from '../../document/links/family.ts'
@@ -7,75 +7,78 @@ import type { OwnStory } from '../../document/ownStory.ts'
 import type { Playhead } from '../run/timeline/seek.ts'
 
 export const MAIN = 'main'
-/** Branches that are listed and set aside; whoever makes more by a program loses the oldest that nobody named. */
+/**
+ * Limit on visible and evicted branches together. Beyond it, the oldest evicted branch that the user has not named is
+ * deleted.
+ */
 const MAX_KEPT = 200
 
 export interface Branch {
   readonly id: string
   readonly name: string
-  /** A person called it so. */
+  /** True if the user chose the name. */
   readonly isNamed: boolean
-  /** What it grew from; null for the main line. */
+  /** Id of the parent branch. Null for the main line. */
   readonly parent: string | null
-  /** It was begun to practise this task; so were those that grew from it. */
+  /** Id of the practice task that the branch was created for. Its descendants inherit the task. */
   readonly task?: string
-  /** When it leaves what it grew from. */
+  /** The simulated time at which the branch was forked from its parent. */
   readonly madeUs: number
   readonly document: RunDocument
 }
 
 /**
- * What was edited: the run at the playhead, or the list of interventions, which may change what was seen. Edits of the
- * list that follow each other go on in the branch that the first of them made.
+ * The kind of edit: 'run' acts at the playhead, and 'list' changes the intervention list, possibly in the past.
+ * Consecutive list edits share the branch that the first one created.
  */
 export type EditOf = 'run' | 'list'
 
-/** A branch on show, and where the playhead stands in it. */
+/** A branch and a playhead position in it. */
 export interface Stand {
   readonly branch: string
   readonly playhead: Playhead
 }
 
-/** The tree as one edit made it. */
+/** The state of the tree after one edit. */
 export interface Version {
-  /** In the order in which they were made, the main line first. */
+  /** In creation order, starting with the main line. */
   readonly branches: readonly Branch[]
-  /** Told over all of them. */
+  /** The user-written story, shared by all branches. */
   readonly story?: OwnStory | null
-  /** What was done: "Crash n1". */
+  /** Title of the edit: "Crash n1". */
   readonly title: string
-  /** null for what was done to the tree alone. */
+  /** Null if the edit changed no run, such as renaming a branch. */
   readonly of: EditOf | null
-  /** Where undo and redo lead; null where they move nothing. */
+  /** The position that undo restores; `after` is the one that redo restores. Null if the position does not change. */
   readonly before: Stand | null
   readonly after: Stand | null
 }
 
-/** What was seen of a branch. No undo takes that back. */
+/** The viewing state of a branch. Undo does not affect it. */
 interface Visit {
-  /** Where the playhead stood when it was left. */
+  /** The last playhead position in the branch. */
   readonly playhead: Playhead
-  /** The latest moment that was looked at: acting before it forks. */
+  /** The latest time that the user has viewed. An edit before this time creates a new branch. */
   readonly seenUs: number
-  /** The higher, the later it was made or shown. */
+  /** A sequence number for LRU ordering, updated when the branch is created or shown. */
   readonly turn: number
 }
 
 export interface Tree {
   readonly versions: readonly Version[]
-  /** The version that holds. Those behind it were undone. */
+  /** Index of the current version. Later versions have been undone. */
   readonly at: number
-  /** Id of the branch on show. */
+  /** Id of the current branch. */
   readonly current: string
-  /** So many branches were made, and so many were made or shown. */
+  /** Number of branches created so far. `turns` counts both creations and branch switches. */
   readonly made: number
   readonly turns: number
   readonly visits: Record<string, Visit>
-  /** It is a candidate's or an audience's: the main line is what they were given. */
+  /** True for a handout to a candidate or an audience. The main line is the run they received. */
   readonly isHanded?: boolean
 }
 
-/** A tree with nothing but its main line. */
+/** Creates a tree that has only a main line. */
 export function seedling(document: RunDocument, story: OwnStory | null = null, isHanded = false): Tree {
   const main = { id: MAIN, name: MAIN, isNamed: false, parent: null, madeUs: 0, document }
   const version = { branches: [main], story, title: '', of: null, before: null, after: null }
@@ -83,12 +86,12 @@ export function seedling(document: RunDocument, story: OwnStory | null = null, i
   return { versions: [version], at: 0, current: MAIN, made: 0, turns: 0, visits, isHanded }
 }
 
-/** With this one in the place of what it was. */
+/** Replaces the branch that has the same id as `branch`. */
 export function replaced(branches: readonly Branch[], branch: Branch): readonly Branch[] {
   return branches.map((one) => (one.id === branch.id ? branch : one))
 }
 
-/** What grew from it hangs on what it grew from. */
+/** Removes a branch and attaches its children to its parent. */
 export function without(branches: readonly Branch[], { id, parent }: Branch): readonly Branch[] {
   return branches.filter((one) => one.id !== id).map((one) => (one.parent === id ? { ...one, parent } : one))
 }
@@ -99,7 +102,10 @@ export function grown(branches: readonly Branch[], branch: Branch, aside: Readon
   return [...(oldest === undefined ? branches : without(branches, oldest)), branch]
 }
 
-/** Ids of those that make room in the list: first what nobody named, and of that what was not shown for longest. */
+/**
+ * Returns the ids of the branches that do not fit in the visible list. Unnamed branches are evicted first, least
+ * recently shown first.
+ */
 export function asideIn({ versions, at, current, visits }: Tree): ReadonlySet<string> {
   const free = versions[at]!.branches.filter(({ id }) => id !== MAIN && id !== current)
   const listed = MAX_BRANCHES - (versions[at]!.branches.length - free.length)

@@ -1,19 +1,19 @@
 // The message channel between a caller and a worker, in the browser or in Node.
 
-/** What a worker, a worker's own scope and a message port have in common. */
+/** The interface shared by a worker, a worker's global scope and a message port. */
 export interface Wire {
-  /** What is named in `transfer` goes over as it is, and is no longer here. */
+  /** Buffers listed in `transfer` are moved, not copied, and become unusable for the sender. */
   postMessage(message: unknown, options?: { transfer?: ArrayBuffer[] }): void
   addEventListener(type: 'message', listener: (event: { readonly data: unknown }) => void): void
-  /** Message ports wait for this. */
+  /** Message ports deliver nothing until this is called. */
   start?(): void
-  /** Tells why when nothing will come over it any more. */
+  /** Registers a callback that receives the reason when the connection ends. */
   onEnd?(tell: (why: string) => void): void
-  /** Ends whatever is at the other end, at once. */
+  /** Terminates the other end immediately. */
   end?(): void
 }
 
-/** A wire to a worker of one's own. */
+/** A wire to a worker that the caller owns and can terminate. */
 export interface WorkerWire extends Wire {
   end(): void
 }

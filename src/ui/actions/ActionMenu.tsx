@@ -1,4 +1,4 @@
-// A menu of actions that hangs on something.
+// A popover menu of actions, anchored to an element.
 
 import type { RefObject } from 'react'
 import { Header, Menu, MenuItem, MenuSection, Popover } from 'react-aria-components'
@@ -10,7 +10,7 @@ export interface ActionMenuProps {
   readonly label: string
   readonly actions: readonly Action[]
   readonly onClose: () => void
-  /** The label is also printed at the top. */
+  /** If true, the label is also shown as the menu's header. */
   readonly isTitled?: boolean
 }
 

@@ -1,4 +1,4 @@
-// The frame of every dialog: a modal with its title and a way out. Closing gives the focus back to where it was.
+// The shared frame of all dialogs: a modal with a title and a close button. Closing it restores the previous focus.
 
 import { X } from 'lucide-react'
 import type { ReactNode } from 'react'
@@ -9,7 +9,7 @@ interface Props {
   readonly title: string
   readonly kind: 'small' | 'wide' | 'sheet' | 'palette'
   readonly children: ReactNode
-  /** For a dialog that is not the view's. */
+  /** Overrides the default close handler, for a dialog that is not controlled by `view.dialog`. */
   readonly onClose?: () => void
 }
 

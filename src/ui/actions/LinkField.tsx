@@ -1,4 +1,4 @@
-// A link to copy, in a field that can be selected where copying is not allowed.
+// A read-only link field with a copy button. The user can copy from the field where clipboard access is denied.
 
 import { useRef } from 'react'
 import { useWorkspace } from '../state/workspace.ts'
@@ -45,7 +45,10 @@ export function LinkField({ label, link, isFirst = false, what = 'link' }: LinkF
   )
 }
 
-/** Pages that came by plain http have no clipboard; what is selected can be copied there too, in most browsers. */
+/**
+ * Copies a field's text. Pages served over plain HTTP have no Clipboard API, so it falls back to copying the selection,
+ * which most browsers allow.
+ */
 async function copyFrom(field: HTMLInputElement): Promise<boolean> {
   try {
     await navigator.clipboard.writeText(field.value)

@@ -1,5 +1,5 @@
-// Where menus of actions hang: on a thing that was pointed at (right click, long press, Menu key, its actions button),
-// and on buttons of a toolbar.
+// Action menus: the context menu of a node, link or message (right click, long press, Menu key or its actions button),
+// and toolbar menu buttons.
 
 import { type ReactNode, useEffect, useLayoutEffect, useRef, useState } from 'react'
 import type { MenuItem as Offer } from '../../lab/run/frame.ts'
@@ -19,7 +19,7 @@ export function titleOf({ lab }: Workspace, target: Selection): string {
   return flightOf(frame, target.id)?.line ?? 'A message that has arrived'
 }
 
-/** The menu on a thing, opened at a place on the screen by setting `view.menu`. */
+/** The context menu of a node, link or message. Setting `view.menu` opens it at a screen position. */
 export function ThingMenu() {
   const workspace = useWorkspace()
   const { menu } = useView()
@@ -52,15 +52,15 @@ export function ThingMenu() {
 }
 
 interface ActionsButtonProps {
-  /** Of the button, when it says more than its text, and of the menu. */
+  /** The accessible name of the button and the menu. It may be longer than the button's text. */
   readonly label: string
   readonly children: ReactNode
-  /** Made anew when the menu opens. */
+  /** Called while the menu is open, so that the actions are current. */
   readonly actions: () => readonly Action[]
   readonly className?: string
 }
 
-/** A button that opens a menu of actions. Time stands still while it is open. */
+/** A button that opens a menu of actions. Playback is paused while the menu is open. */
 export function ActionsButton({ label, children, actions, className = 'btn' }: ActionsButtonProps) {
   const workspace = useWorkspace()
   const button = useRef<HTMLButtonElement>(null)

@@ -1,4 +1,4 @@
-// What can be done to the selection.
+// The toolbar of actions for the selected node, link or message.
 
 import { ChevronDown } from 'lucide-react'
 import { Toolbar } from 'react-aria-components'

@@ -1,24 +1,24 @@
-// One thing a person can do, wherever it is offered: on a key, in the palette, in a menu, on a toolbar.
+// A user action, shared by keyboard shortcuts, the command palette, menus and toolbars.
 
 export const GROUPS = ['Playback', 'Break', 'Heal and undo', 'Build', 'Explore', 'Select', 'Page'] as const
 export type Group = (typeof GROUPS)[number]
 
 export interface Action {
   readonly id: string
-  /** On the thing itself: "Crash". */
+  /** The short title, shown next to the action's target: "Crash". */
   readonly title: string
-  /** Away from it: "Crash n1". */
+  /** The standalone title, which names the target: "Crash n1". */
   readonly full: string
-  /** Names as `keyName` gives them; the first is the one that is shown. */
+  /** Keyboard shortcuts in the format of `keyName`. Only the first is displayed. */
   readonly keys: readonly string[]
   readonly group: Group
-  /** For a choice between several: this one is chosen. */
+  /** For an option or a toggle: whether it is selected. */
   readonly isOn?: boolean
-  /** What it will touch, never what will come of it. */
+  /** Describes what the action affects. It must not reveal the outcome. */
   readonly scope?: string
-  /** Other words to find it by. */
+  /** Extra search keywords for the palette. */
   readonly also?: string
-  /** Why it cannot be done now; null when it can. */
+  /** The reason why the action is disabled, or null if it is enabled. */
   readonly why: string | null
   readonly run: () => void
 }

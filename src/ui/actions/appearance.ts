@@ -1,4 +1,4 @@
-// How the page looks: themes and the size of text.
+// Appearance actions: theme and text size.
 
 import type { Theme } from '../state/prefs.ts'
 import type { Workspace } from '../state/workspace.ts'

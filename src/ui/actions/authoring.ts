@@ -4,7 +4,7 @@ import { createStore, useStore } from '../base/store.ts'
 import { useLabPart, type Workspace } from '../state/workspace.ts'
 import { type Action, action } from './action.ts'
 
-/** By its scenario: another one opens without the editor. */
+/** The scenario whose story is being edited. Any other scenario opens without the editor. */
 const writing = createStore<{ readonly scenario: string | null }>({ scenario: null })
 
 export function useIsWriting(): boolean {
@@ -14,7 +14,7 @@ export function useIsWriting(): boolean {
 
 export function startWriting({ lab, player, view }: Workspace): void {
   player.pause()
-  // An author moves freely through the run.
+  // Skip the question, so that the author can move freely through the run.
   void lab.predict('skip')
   view.set({ dialog: null, isEditingCluster: false })
   writing.set({ scenario: lab.getState().scenario.id })

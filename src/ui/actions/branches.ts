@@ -1,4 +1,4 @@
-// Commands on the tree of runs: show another branch, put one beside this one, go back to the main line.
+// Branch commands: switch branches, compare with another branch, and return to the main line.
 
 import type { BranchPicture } from '../../lab/session/branches.ts'
 import { milliseconds } from '../figures/shared/time.ts'
@@ -7,13 +7,13 @@ import { type Action, action } from './action.ts'
 
 export const MAIN = 'main'
 
-/** For the menu of branches: each of them, and where they are called by other names and removed. */
+/** Actions for the branch menu: one per branch, plus the dialog for renaming and removing branches. */
 export function branchActions(workspace: Workspace): readonly Action[] {
   const { branches } = workspace.lab.getState()
   return [...branches.map((branch) => showAction(workspace, branch)), editAction(workspace)]
 }
 
-/** The palette has everything that can be done to any of them. */
+/** Actions for the palette: show, rename and remove for each branch. */
 export function everyBranchAction(workspace: Workspace): readonly Action[] {
   const { branches } = workspace.lab.getState()
   if (branches.length < 2) return []
@@ -24,7 +24,7 @@ export function everyBranchAction(workspace: Workspace): readonly Action[] {
   ]
 }
 
-/** Keys of their own: back to the main line, the branches before and after, and side by side. */
+/** Branch actions with keyboard shortcuts: main line, previous branch, next branch and compare. */
 export function branchKeys(workspace: Workspace): readonly Action[] {
   const { lab } = workspace
   const { branches, compare } = lab.getState()
@@ -33,7 +33,7 @@ export function branchKeys(workspace: Workspace): readonly Action[] {
   const home = action({
     id: 'branch.home',
     title: 'Back to the main line',
-    // Escape closes, then deselects, then leads home.
+    // Escape first closes overlays, then clears the selection, and only then returns to the main line.
     keys: isFree ? ['Escape'] : [],
     group: 'Playback',
     why: current === undefined || current.id === MAIN ? 'this is the main line' : null,
@@ -53,7 +53,7 @@ export function branchKeys(workspace: Workspace): readonly Action[] {
   return [home, ...neighbours(workspace), side]
 }
 
-/** One key each way through the list of branches, round and round. */
+/** Actions for the previous and next branch. They wrap around at the ends of the list. */
 function neighbours(workspace: Workspace): readonly Action[] {
   const { branches } = workspace.lab.getState()
   const at = branches.findIndex(({ isCurrent }) => isCurrent)

@@ -1,4 +1,4 @@
-// Actions on a design as a whole, and the ways between the Design page and the sandbox.
+// Actions on a whole design, and navigation between the Design page and the sandbox.
 
 import { lineLink, ownLink } from '../../document/links/stockLink.ts'
 import { goTo } from '../state/hooks/useRoute.ts'
@@ -23,7 +23,7 @@ export function lineActions(workspace: Workspace): readonly Action[] {
   ]
 }
 
-/** A design that was running continues when the dialog closes. */
+/** Opens a dialog and pauses playback. A running design resumes when the dialog closes. */
 export function openDialog(workspace: Workspace, kind: 'knee' | 'estimate' | 'share'): void {
   const { view } = workspace
   const release = holdPlayback(workspace)
@@ -35,7 +35,9 @@ export function openDialog(workspace: Workspace, kind: 'knee' | 'estimate' | 'sh
   })
 }
 
-/** The design of a lesson is opened as a copy. From a drill, this returns to the design that was graded. */
+/**
+ * Opens the design editor. A lesson's design opens as a copy. From a drill, this returns to the design that was graded.
+ */
 export async function editDesign(workspace: Workspace): Promise<void> {
   const design = workspace.view.get().watched?.design
   if (design !== undefined) await openLink(workspace, design.link, design.kept)
@@ -45,7 +47,7 @@ export async function editDesign(workspace: Workspace): Promise<void> {
   else goTo(ownLink(sim.id, line.text))
 }
 
-/** A candidate's design as an ordinary challenge, with grading and the interview guide. */
+/** Returns a link that opens a candidate's design as an ordinary challenge, with grading and the interview guide. */
 export function reviewLink({ lab, view }: Workspace): string {
   const { scenario, line } = lab.getState()
   const { draft } = view.get()
@@ -55,6 +57,6 @@ export function reviewLink({ lab, view }: Workspace): string {
 
 export function showDesignAs(workspace: Workspace, designView: DesignView): void {
   workspace.view.set({ designView, selection: null })
-  // The page that is left pauses the run as it unmounts.
+  // Start after this render, because the previous page pauses the run when it unmounts.
   setTimeout(() => startSandbox(workspace))
 }

@@ -1,4 +1,4 @@
-// The way into the cluster editor. Its own commands are loaded with it.
+// The action that opens the cluster editor. The editor's own commands are loaded with it.
 
 import { ownLink } from '../../document/links/stockLink.ts'
 import type { LabState } from '../../lab/session/state.ts'
@@ -21,7 +21,10 @@ export function clusterActions({ lab, view, player }: Workspace): readonly Actio
   return [action({ ...way, id: 'cluster.edit', group: 'Build', also: 'board build add node region use' })]
 }
 
-/** With the story's settings, except its times: those are too short for regions. */
+/**
+ * Returns a link to the cluster editor with the story's settings, except its durations, which are too short for
+ * cross-region latency.
+ */
 export function linkToEditor({ sim, frame }: LabState, line: string): string {
   const settings = sim.settings
     .filter((spec) => !spec.key.endsWith('Us'))

@@ -1,5 +1,4 @@
-// Commands that put another run beside this one: a branch, or this run with one setting or one rule otherwise, all
-// through it.
+// Commands that compare the current run with a branch, or with itself under one different setting or rule.
 
 import { settingText } from '../../kit/system/settingText.ts'
 import type { RuleSwitch, SettingSpec } from '../../kit/system/sim.ts'
@@ -8,7 +7,7 @@ import { type Action, action } from './action.ts'
 
 type Value = number | boolean | string
 
-/** Everything that this run can be compared with; the branches first, the main line before the others. */
+/** Lists every available comparison: branches (starting with the main line), then settings, then rules. */
 export function compareActions(workspace: Workspace): readonly Action[] {
   const { sim, branches } = workspace.lab.getState()
   return [
@@ -18,7 +17,7 @@ export function compareActions(workspace: Workspace): readonly Action[] {
   ]
 }
 
-/** The setting as it could be otherwise: the other choice or choices; of a number, half and double. */
+/** Lists comparisons with other values of a setting: every other choice or, for a number, half and double the value. */
 export function compareSetting(workspace: Workspace, spec: SettingSpec): readonly Action[] {
   const { frame } = workspace.lab.getState()
   const now = frame.settings[spec.key] ?? spec.default
@@ -28,7 +27,7 @@ export function compareSetting(workspace: Workspace, spec: SettingSpec): readonl
   })
 }
 
-/** The rule left out, or kept where it is left out. */
+/** Returns the comparison with a rule toggled: disabled if it is on, restored if it is off. */
 export function compareRule(workspace: Workspace, { id, title }: RuleSwitch): Action {
   const { brokenRules } = workspace.lab.getState().frame
   const isBroken = brokenRules.includes(id)

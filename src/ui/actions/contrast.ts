@@ -1,9 +1,9 @@
-// The command that runs the scenario with its one thing changed, or goes back from that.
+// Commands for a scenario's variant: switch to it, switch back, or compare it with the original run.
 
 import type { Workspace } from '../state/workspace.ts'
 import { type Action, action } from './action.ts'
 
-/** null where the scenario names nothing to change, or that would give a task away. */
+/** Returns null if the scenario has no variant, or during a practice task, whose answer the variant would reveal. */
 export function contrastAction({ lab, player }: Workspace): Action | null {
   const { scenario, isContrast, task } = lab.getState()
   if (scenario.contrast === null || task !== null) return null
@@ -18,7 +18,10 @@ export function contrastAction({ lab, player }: Workspace): Action | null {
   })
 }
 
-/** Puts the run with the change beside the stock run; null where that cannot be, or it is there. */
+/**
+ * Returns the action that shows the variant next to the original run. Null if that is unavailable or a comparison is
+ * already shown.
+ */
 export function besideAction({ lab }: Workspace): Action | null {
   const { scenario, isContrast, compare, task } = lab.getState()
   const { beside, contrast } = scenario
@@ -31,7 +34,7 @@ export function besideAction({ lab }: Workspace): Action | null {
   })
 }
 
-/** For the middle of a sentence. */
+/** Lowercases the first letter and drops a final full stop, for use inside a sentence. */
 export function uncapitalised(text: string): string {
   return text.charAt(0).toLowerCase() + text.slice(1).replace(/\.$/, '')
 }

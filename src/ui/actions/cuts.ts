@@ -1,4 +1,4 @@
-// The named shapes of a cut, offered over the servers of this cluster and around the node they are about.
+// Named partition shapes, built from the cluster's servers around a pivot node.
 
 import { type Shape, type ShapeName, shape } from '../../kit/chaos/partitions.ts'
 import type { LabState } from '../../lab/session/state.ts'
@@ -6,7 +6,7 @@ import { servers } from './names.ts'
 
 export interface CutShape extends Shape {
   readonly id: ShapeName
-  /** As an entry of a menu: "Leader alone". */
+  /** The menu title: "Leader alone". */
   readonly title: string
 }
 
@@ -20,7 +20,7 @@ const TITLES: readonly (readonly [ShapeName, (pivot: string) => string])[] = [
   ['majorities-ring', () => 'Ring: each node reaches a different majority'],
 ]
 
-/** Around the selected node, or around the one that leads. */
+/** Lists the distinct partition shapes around the selected node or, without one, around the leader. */
 export function cutShapes(state: LabState, selected: string | null = null): readonly CutShape[] {
   const nodes = servers(state.frame).filter(({ isOutside }) => !isOutside)
   const ids = nodes.map(({ id }) => id)
@@ -40,7 +40,7 @@ export function cutShapes(state: LabState, selected: string | null = null): read
   )
 }
 
-/** Of few servers, a minority may be one alone: nobody need choose between two names of one cut. */
+/** True if two shapes cut the same links. In a small cluster, for example, a minority is a single node. */
 function isSameCut(a: CutShape, b: CutShape): boolean {
   const [mine, others] = [a, b].map(({ links }) => links.map((link) => link.join(' ')).sort())
   return mine!.join() === others!.join()

@@ -3,7 +3,7 @@
 import type { Workspace } from '../state/workspace.ts'
 import { type Action, action } from './action.ts'
 
-/** Pictures it can be saved as, with their types. */
+/** The image formats for export, with their MIME types. */
 export const FORMAT_OF = { svg: 'image/svg+xml', png: 'image/png' } as const
 export type PictureFormat = keyof typeof FORMAT_OF
 

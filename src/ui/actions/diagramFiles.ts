@@ -1,4 +1,5 @@
-// The diagram as a file: what it shows now if it is open, all of the run otherwise, with the link of the moment on it.
+// Exports the space-time diagram as an image: the visible span if the diagram is open, otherwise the whole run. The
+// image includes a link to the current moment.
 
 import { MARKS } from '../../lab/run/diagram/part.ts'
 import { clock, count } from '../base/format.ts'
@@ -16,7 +17,7 @@ import { FORMAT_OF } from './diagram.ts'
 import { download } from './files.ts'
 import { wholeLink } from './links.ts'
 
-/** Pixels of a PNG for each of the sheet. */
+/** PNG pixels per unit of the diagram sheet. */
 const SHARPNESS = 2
 
 export async function saveDiagram(workspace: Workspace, format: PictureFormat): Promise<void> {
@@ -31,7 +32,7 @@ function svgOf(sheet: Sheet): Blob {
 }
 
 async function pngOf(sheet: Sheet): Promise<Blob> {
-  // Text on a canvas waits for no font.
+  // Canvas text does not wait for fonts to load.
   await document.fonts.ready
   const canvas = document.createElement('canvas')
   canvas.width = SHEET.width * SHARPNESS
@@ -78,7 +79,7 @@ async function wordsNow(workspace: Workspace, rows: number): Promise<SheetWords>
     title: scenario.title,
     about: `${system} · seed ${seed} · ${count(rows)} events · at ${clock(frame.atUs)}`,
     unsafe: broken.length === 0 ? null : `unsafe variant: ${broken.join(', ')}`,
-    // A picture is made to be shown, so its link is without the author's notes.
+    // An image is meant to be shared, so its link omits the author's notes.
     link: wholeLink(await (story === null ? linkHere(workspace) : workspace.lab.link({ for: 'audience' }))),
   }
 }

@@ -1,5 +1,5 @@
-// What can be done to a node, a link, a message, or to the whole network. Menus, toolbars, keys, the palette, the
-// outline and the phone's sheet all ask here, so that every fault is reachable in each of these ways.
+// Actions on a node, a link, a message or the whole network. Menus, toolbars, keys, the palette, the outline and the
+// mobile sheet all use these lists, so every fault is available in each of them.
 
 import type { Command, Link, MessageAct } from '../../kit/engineTypes.ts'
 import type { FlightPicture } from '../../kit/pictures/picture.ts'
@@ -36,7 +36,7 @@ function form(workspace: Workspace, form: FaultForm): () => void {
   }
 }
 
-/** Actions on whatever is selected or was pointed at. */
+/** Lists the actions for a selected or clicked node, link or message. */
 export function actionsOn(
   workspace: Workspace,
   target: Selection,
@@ -48,7 +48,10 @@ export function actionsOn(
   return flight === null ? arrowActions(workspace, target.id) : messageActions(workspace, flight)
 }
 
-/** A step draws its messages just before they leave, and after they have arrived. */
+/**
+ * Actions for a message that is drawn but not in flight. A story step also draws messages just before they leave and
+ * after they arrive.
+ */
 function arrowActions(workspace: Workspace, id: number): readonly Action[] {
   const arrow = workspace.lab.getState().frame.cluster.arrows?.find((each) => each.id === id)
   if (arrow === undefined) return []
@@ -161,7 +164,7 @@ function isolateAction(workspace: Workspace, id: string): Action {
       })
 }
 
-/** What the system itself can be asked: a write, a read, an early timeout, a changed option. */
+/** Lists the system-specific actions: a write, a read, an early timeout, a changed option. */
 export function tellActions(
   workspace: Workspace,
   items: readonly MenuItem[],
@@ -238,7 +241,7 @@ export function messageActions(workspace: Workspace, flight: FlightPicture): rea
   ]
 }
 
-/** On the network as a whole, and on the cluster by named shapes. */
+/** Lists the actions on the whole network, including regions and named partition shapes. */
 export function worldActions(workspace: Workspace): readonly Action[] {
   const make = (kind: string, title: string, run: () => void) =>
     action({ id: `world.${kind}`, title, group: 'Break', run })
@@ -265,7 +268,7 @@ export function worldActions(workspace: Workspace): readonly Action[] {
   ]
 }
 
-/** Everything that can be done to each server, for the palette. */
+/** Lists the actions of every server, for the palette. */
 export function everyNodeAction(workspace: Workspace): readonly Action[] {
   return servers(workspace.lab.getState().frame).flatMap((node) => nodeActions(workspace, node.id, []))
 }

@@ -1,5 +1,5 @@
-// Files: every format a run is saved in, and opening a saved run, chosen or dropped on the page. Whatever is opened is
-// read by the lab, which says in a sentence what is wrong with it.
+// Saving a run in each file format, and opening a chosen or dropped file. The lab parses an opened run and reports any
+// errors.
 
 import { fileText } from '../../document/links/fileText.ts'
 import { FORMAT_TITLES, FORMATS, type Format } from '../../lab/explain/export/format.ts'
@@ -8,10 +8,13 @@ import { linkHere, openLink } from '../state/openLink.ts'
 import type { Workspace } from '../state/workspace.ts'
 import { type Action, action } from './action.ts'
 
-/** A saved run is some kilobytes; nothing near this is one. A shelf may be as large as a browser's storage. */
+/**
+ * File size limits. A saved run is only a few kilobytes, but an export of My runs can be as large as the browser's
+ * storage.
+ */
 const MAX_BYTES = 2_000_000
 const MAX_SHELF_BYTES = 20_000_000
-/** Some browsers begin to read what is saved only after the click. */
+/** Delay before a download URL is revoked. Some browsers start reading it only after the click has returned. */
 const LONG_ENOUGH_MS = 10_000
 const SHELF = /"format":\s*"netsplit-shelf"/
 
@@ -51,7 +54,7 @@ export async function saveCandidateFile(workspace: Workspace): Promise<void> {
   download(workspace, name, new Blob([text], { type: 'text/plain' }))
 }
 
-/** Gives a file to the browser to keep. */
+/** Starts a browser download of the content. */
 export function download({ view }: Workspace, name: string, content: Blob): void {
   const url = URL.createObjectURL(content)
   const anchor = document.createElement('a')
@@ -87,14 +90,14 @@ export async function openFile(workspace: Workspace, file: File | undefined): Pr
   else await openText(workspace, text)
 }
 
-/** What was played is saved as a file as well: it is taken in. */
+/** Imports the text if it is a progress file, and returns whether it was. */
 async function isProgress(text: string): Promise<boolean> {
   if (!text.includes('progress')) return false
   const { importProgress } = await import('../state/progress/storage.ts')
   return importProgress(text)
 }
 
-/** Opens a saved run, or a scenario by its name, and shows it wherever one was. */
+/** Opens a saved run or a scenario id, and navigates to it from any page. */
 export async function openText(from: Workspace, text: string): Promise<void> {
   const workspace = from.parent ?? from
   await openLink(workspace, text)

@@ -1,4 +1,4 @@
-// Opening the impact of a fault: of one in force, and of one that is long healed.
+// Actions that open the impact dialog of a fault, whether active or healed.
 
 import { isFault } from '../../lab/explain/impact/isFault.ts'
 import type { Workspace } from '../state/workspace.ts'
@@ -9,7 +9,7 @@ export function openImpact({ player, view }: Workspace, fault: string): void {
   view.set({ dialog: { kind: 'impact', fault } })
 }
 
-/** For the palette: every fault that has begun. */
+/** Lists a palette action for every fault that has started by the playhead. */
 export function impactActions(workspace: Workspace): readonly Action[] {
   const { run, frame } = workspace.lab.getState()
   const begun = run.interventions.filter((one) => one.atUs <= frame.atUs && isFault(one.do))

@@ -17,7 +17,7 @@ export function setInspecting({ view, prefs }: Workspace, isInspecting: boolean)
   view.set({ isInspecting })
 }
 
-/** Only the switch changes the stored preference. */
+/** Opens a tab without changing the stored preference, which only the Inspect toggle does. */
 function openTab({ view }: Workspace, inspectTab: InspectTab): void {
   view.set({ isInspecting: true, inspectTab })
 }

@@ -1,27 +1,27 @@
-// Keys may come faster than the lab answers. What a key does is decided by what is on the screen when its turn comes:
-// it waits until everything before it is answered, so that Undo undoes the action of the key before it.
+// Queues key presses that arrive faster than the lab replies. Each key is resolved to an action only after all earlier
+// calls have completed, so that Undo undoes the action of the preceding key.
 
 import type { Offers } from '../state/offers.ts'
 import type { Action } from './action.ts'
 
 export interface KeyDesk {
-  /** Nothing is waited for: what is known is what there is. */
+  /** True if no call is pending and the available actions are up to date. */
   readonly isSettled: () => boolean
-  /** A lesson step is queued but has not reached the lab, so even a move of the playhead would overtake it. */
+  /** True if a lesson step is queued but has not reached the lab, so that even a playhead move would overtake it. */
   readonly isStepping: () => boolean
-  /** When all is answered, with what is offered then. */
+  /** Waits for all pending calls, and resolves to the system actions available at that point. */
   readonly settle: () => Promise<Offers>
-  /** What a key means now, with these offers or those at hand; null if nothing. */
+  /** Returns the action bound to a key, or null. `offers` defaults to the cached ones. */
   readonly find: (name: string, offers?: Offers) => Action | null
   readonly run: (action: Action) => void
 }
 
-/** Moves of the playhead wait for nothing: the lab takes them in their order anyway. */
+/** Playhead moves need not wait, because the lab executes them in order anyway. */
 function isAtOnce({ id, why }: Action): boolean {
   return id.startsWith('move.') && why === null
 }
 
-/** `press` gives whether the key means anything. */
+/** Creates the queue. `press` returns whether the key is bound to an action. */
 export function createKeyQueue(desk: KeyDesk): { readonly press: (name: string) => boolean } {
   const waiting: string[] = []
 

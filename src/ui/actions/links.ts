@@ -1,13 +1,16 @@
-// Links as they are given to others: with the address of the page.
+// Builds shareable links, which include the page's URL.
 
-/** A page that is a text inside another one has no address: its links can be opened in any lab. */
+/**
+ * Prefixes a fragment link with the page's URL. An inline (`about:`) page has no URL, so its links stay fragments,
+ * which any Netsplit page can open.
+ */
 export function wholeLink(link: string): string {
   return link.startsWith('#') && location.protocol !== 'about:'
     ? `${location.href.split(/[?#]/)[0]}${link}`
     : link
 }
 
-/** What shows the run of a link inside another page, without what a slide does not need. */
+/** Returns the iframe markup that embeds a run in another page, with the reduced embed UI. */
 export function frameOf(link: string): string {
   const address = link.replace('#', '?embed#').replaceAll('&', '&amp;').replaceAll('"', '&quot;')
   return `<iframe src="${address}" width="960" height="540" title="Netsplit"></iframe>`
@@ -15,7 +18,7 @@ export function frameOf(link: string): string {
 
 const LOOPBACK_HOST = /^((.+\.)?localhost\.?|127(\.\d+){3}|0\.0\.0\.0|\[::1?\])$/
 
-/** Why links to a page at this address will not open on another computer; null if they may. */
+/** Returns a warning if links to this page cannot be opened on another computer, otherwise null. */
 export function localLinkWarning(pageUrl: string): string | null {
   const { protocol, hostname } = new URL(pageUrl)
   if (protocol !== 'file:' && !LOOPBACK_HOST.test(hostname)) return null

@@ -1,9 +1,9 @@
-// Seeing the run as one node: what it knows, and nothing else; and back to everything.
+// Actions that switch between one node's local view and the global view.
 
 import type { Workspace } from '../state/workspace.ts'
 import { type Action, action } from './action.ts'
 
-/** Shift+V goes there and back; Escape goes back first of all. */
+/** Shift+V toggles the local view. While it is shown, Escape leaves it before doing anything else. */
 export function seenActions(workspace: Workspace): readonly Action[] {
   const { lab, view } = workspace
   const { seen, frame } = lab.getState()
@@ -23,7 +23,7 @@ export function seenActions(workspace: Workspace): readonly Action[] {
   return node === undefined ? [] : [seeAction(workspace, node, ['Shift+v'])]
 }
 
-/** In the menu of a node. */
+/** Returns the action that shows one node's local view. */
 export function seeAction({ lab, player }: Workspace, node: string, keys: readonly string[] = []): Action {
   return action({
     id: `seen.${node}`,
@@ -38,7 +38,7 @@ export function seeAction({ lab, player }: Workspace, node: string, keys: readon
   })
 }
 
-/** For the palette: every node. */
+/** Lists the local view action of every node, for the palette. */
 export function seenByAll(workspace: Workspace): readonly Action[] {
   return workspace.lab.getState().frame.cluster.nodes.map(({ id }) => seeAction(workspace, id))
 }

@@ -1,4 +1,5 @@
-// Small words about the cluster, used in titles and scopes: who is a client, which links a cut would close.
+// Cluster lookups and labels for action titles and scopes: servers, messages in flight, and the links that a cut
+// covers.
 
 import { between, oneWay } from '../../kit/chaos/partitions.ts'
 import type { Link } from '../../kit/engineTypes.ts'
@@ -18,12 +19,12 @@ export function flightOf(frame: Frame, id: number): FlightPicture | null {
   return frame.cluster.flights.find((flight) => flight.id === id) ?? null
 }
 
-/** A message as a person says it: "RequestVote from n2 to n4". */
+/** A message's display name: "RequestVote from n2 to n4". */
 export function flightName(flight: FlightPicture): string {
   return `${flight.label} from ${flight.from} to ${flight.to}`
 }
 
-/** "cuts n1↔n3, n1↔n4, n2→n5", at most six. */
+/** Formats up to six links: "n1↔n3, n1↔n4, n2→n5". */
 export function linksInWords(links: readonly Link[]): string {
   const keys = new Set(links.map(([from, to]) => `${from} ${to}`))
   const words: string[] = []
@@ -36,13 +37,16 @@ export function linksInWords(links: readonly Link[]): string {
   return words.slice(0, 6).join(', ') + (rest > 0 ? ` and ${rest} more` : '')
 }
 
-/** Leaves out the links of spares. They are cut too, so that a node that joins later does not bridge the cut. */
+/**
+ * Formats links, omitting those of spare nodes. Those links are cut too, so that a node that joins later cannot bridge
+ * the cut.
+ */
 export function describeLinks(frame: Frame, links: readonly Link[]): string {
   const inUse = links.filter((link) => link.every((id) => !nodeOf(frame, id)?.isOutside))
   return linksInWords(inUse.length > 0 ? inUse : links)
 }
 
-/** Every link between the chosen nodes and the rest, clients among them. Clients do not talk to each other. */
+/** Lists every link between the chosen nodes and all others, including clients. Client-to-client links are excluded. */
 export function linksBetween(
   frame: Frame,
   chosen: readonly string[],
@@ -55,7 +59,7 @@ export function linksBetween(
   return links.filter(([from, to]) => !(clients.has(from) && clients.has(to)))
 }
 
-/** Nothing gets through any of them as it is. */
+/** True if every one of these links is already cut. */
 export function areCut({ cluster }: Frame, links: readonly Link[]): boolean {
   return links.every(([from, to]) =>
     cluster.links.some(

@@ -1,4 +1,4 @@
-// Asking the lab what can be done to the selected node, to the first client, and to nothing in particular.
+// Fetches the system actions available for the selected node, for the first client, and for the cluster as a whole.
 
 import type { Offers } from '../state/offers.ts'
 import type { Workspace } from '../state/workspace.ts'
@@ -12,14 +12,14 @@ function targets({ lab, view }: Workspace): { readonly node: string | null; read
   }
 }
 
-/** The moment and the selection as one text: offers are good for one of each. */
+/** Returns the cache key for fetched actions, which depend on the playhead and the selection. */
 export function offersOf(workspace: Workspace): string {
   const { row, fingerprint } = workspace.lab.getState().frame
   const { node, client } = targets(workspace)
   return [row, fingerprint, node, client].join(' ')
 }
 
-/** Several parts of the page want the same offers: the lab is asked once. */
+/** Caches the latest request, because several components need the same actions. */
 const asked = new WeakMap<Workspace, { readonly of: string; readonly offers: Promise<Offers> }>()
 
 export function askOffers(workspace: Workspace): Promise<Offers> {

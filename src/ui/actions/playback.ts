@@ -1,9 +1,9 @@
-// Changing a run needs a playhead that stands still. A sandbox that was running continues afterwards.
+// Pauses playback while the run is being changed. A sandbox that was running resumes afterwards.
 
 import { opened } from '../state/openLink.ts'
 import type { Workspace } from '../state/workspace.ts'
 
-/** Pauses, and returns the function that ends the hold. */
+/** Pauses playback and returns a function that releases the hold. */
 export function holdPlayback(workspace: Workspace): () => void {
   const { lab, player, view } = workspace
   const { isPlaying, isOnJourney, direction } = player.getPlaying()

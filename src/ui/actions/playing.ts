@@ -1,4 +1,4 @@
-// Commands that move the playhead, and the sentences that go with them.
+// Playback commands: play, step, seek and speed.
 
 import { stockLink } from '../../document/links/stockLink.ts'
 import { speedToFollow } from '../figures/flow/stream.ts'
@@ -37,15 +37,15 @@ export function playingActions(workspace: Workspace): readonly Action[] {
   ]
 }
 
-/** As it opened, with nothing done to it; what was done comes back with Undo. */
+/** Resets the run to its opening state. Undo restores the discarded changes. */
 export function startOver({ lab, player, view }: Workspace): void {
   const { canUndo, prediction, scenario, seed, dice, isOwnStory, isHanded, line } = lab.getState()
   const isAnswered = prediction !== null && (prediction.chosen !== null || prediction.skipped)
-  // Only there: the playhead on its way back would see it all once more.
+  // Call this only after the playhead is back. Otherwise the later events would be marked as viewed again.
   const asNew = () => view.set({ begun: view.get().begun + 1 })
   player.pause()
   if (isHanded || isOwnStory || line?.isOwn) {
-    // A cluster of one's own stays, and so do the faults that a story of one's own tells of.
+    // Preserve a user-defined cluster, and the faults that a user-written story describes.
     if (isHanded) void lab.branch('main')
     else if (!isOwnStory) void lab.setInterventions([])
     void lab.rehearse()
@@ -58,7 +58,7 @@ export function formatSpeed(rate: number): string {
   return `${RATES[rate]!.usPerSecond / 1e6}×`
 }
 
-/** How fast, and whether a broken promise stops it. */
+/** Actions for the playback speed, and for whether a guarantee violation pauses playback. */
 export function rateActions({ lab, player, prefs }: Workspace): readonly Action[] {
   const { stopsAtViolation } = prefs.get()
   const { flow } = lab.getState().frame

@@ -1,4 +1,4 @@
-// Presenting: the same screen enlarged, or a speaker's window with a second one for the audience.
+// Presentation modes: an enlarged layout, or a speaker window with a second window for the audience.
 
 import { routeOf } from '../state/hooks/useRoute.ts'
 import { endTalk, present, speaking } from '../state/presentation/talk.ts'
@@ -28,7 +28,7 @@ export function presentAction(workspace: Workspace): Action {
   return action({
     id: 'page.present',
     title: isOn ? 'Stop presenting' : 'Present in two windows',
-    // Not Escape: many clickers send it.
+    // Escape is not used, because many presentation clickers send it.
     keys: isOn ? ['Shift+q'] : [],
     also: 'speaker notes audience lecture interview clicker',
     group: 'Page',

@@ -1,4 +1,4 @@
-// What can be done to a whole region at once: take it down, cut it off, bring it back.
+// Actions on a whole region: crash it, partition it off, or restore it.
 
 import { listNodes } from '../../kit/account/reach.ts'
 import { cutRegion } from '../../kit/chaos/partitions.ts'

@@ -1,5 +1,5 @@
-// The one list of commands. Keys, the sheet of keys, the palette, toolbars and menus are all fed from it, so that
-// nothing can be done in one place only.
+// The central list of commands. Keyboard shortcuts, the shortcut help, the palette, toolbars and menus all read it, so
+// that no command is available in only one place.
 
 import { glossaryLink } from '../base/glossaryLink.ts'
 import { goTo } from '../state/hooks/useRoute.ts'
@@ -25,7 +25,7 @@ import { enlargeAction, presentAction } from './presenting.ts'
 import { stopSearchActions, untilAction } from './search.ts'
 import { whyActions } from './why.ts'
 
-/** Everything that can be done now, in the order it is listed. The first with a key has that key. */
+/** Lists all current actions in display order. If several share a key, the first one wins. */
 export function actionsNow(workspace: Workspace, offers: Offers): readonly Action[] {
   const ofMode = modeCommands.get(workspace)?.()
   const common = commonActions(workspace, offers)
@@ -156,7 +156,10 @@ function pageActions(workspace: Workspace): readonly Action[] {
   ]
 }
 
-/** Keys that need a selection say so in the sheet and when they are pressed without one. */
+/**
+ * Placeholder actions for keys that need a selection. They appear in the shortcut help, and show a hint when pressed
+ * without a selection.
+ */
 function needsSelection(workspace: Workspace): readonly Action[] {
   const need = (keys: readonly string[], title: string, what: string) => {
     const run = () => workspace.view.set({ notice: `${title.split(',')[0]}: select ${what} first` })

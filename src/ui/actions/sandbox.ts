@@ -1,4 +1,4 @@
-// The way from a lesson into the sandbox.
+// Turns the current lesson into a sandbox.
 
 import { addHistoryEntry } from '../state/hooks/useRoute.ts'
 import { startSandbox } from '../state/sandbox.ts'

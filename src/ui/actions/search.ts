@@ -1,4 +1,4 @@
-// The keys that begin and end a search for an event.
+// The shortcuts that start and stop a run-until search.
 
 import type { Workspace } from '../state/workspace.ts'
 import { type Action, action } from './action.ts'
@@ -16,7 +16,7 @@ export function untilAction({ view, player }: Workspace): Action {
   })
 }
 
-/** Escape means this first, while something is looked for. */
+/** While a search is running, Escape stops it before doing anything else. */
 export function stopSearchActions({ view }: Workspace): readonly Action[] {
   const { search } = view.get()
   if (search === null) return []

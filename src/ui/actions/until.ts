@@ -1,4 +1,4 @@
-// Running on, or looking back, to the next event that one wishes to see. While it is looked for Escape stops it.
+// Runs forward or backward to the next event that matches a condition. Escape stops the search.
 
 import type { Reached } from '../../lab/remote/runUntil.ts'
 import type { MarkUntil, Until } from '../../lab/session/until/until.ts'
@@ -7,7 +7,7 @@ import { isAsked } from '../state/player.ts'
 import type { Workspace } from '../state/workspace.ts'
 import { type Action, action } from './action.ts'
 
-/** As in "run until …" and "back to …". */
+/** The phrases that complete "Run until …" and "Go back to …". */
 export const MARK_TITLES: Readonly<Record<MarkUntil, readonly [until: string, back: string]>> = {
   'leader change': ['a leader change', 'the last leader change'],
   commit: ['a commit', 'the last commit'],
@@ -16,7 +16,7 @@ export const MARK_TITLES: Readonly<Record<MarkUntil, readonly [until: string, ba
   divergence: ['the runs diverge', 'where the runs diverge'],
 }
 
-/** Goes there and says what was found, or stays and says that nothing was. */
+/** Searches for a matching event and seeks to it. Shows a notice with the result, whether or not there was a match. */
 export async function runUntil(
   workspace: Workspace,
   wish: Until,
@@ -46,7 +46,7 @@ export async function runUntil(
   }
 }
 
-/** For the palette: every mark of this system's runs, on and back. */
+/** Lists palette actions that search forward and backward for each event kind of this system. */
 export function untilMarkActions(workspace: Workspace): readonly Action[] {
   const { sim, compare } = workspace.lab.getState()
   const marks = sim.marks.filter((mark) => mark !== 'divergence' || compare !== null)

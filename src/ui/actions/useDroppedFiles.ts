@@ -1,4 +1,4 @@
-// A file dragged onto the page is a saved run to open. Anything else that is dragged is none of the page's business.
+// Opens a file that is dropped on the page as a saved run. Drags of anything other than files are ignored.
 
 import { useEffect } from 'react'
 import type { Workspace } from '../state/workspace.ts'

@@ -1,4 +1,5 @@
-// The one listener for keys. It stays out of text fields, open menus and dialogs, and of the widgets that own arrows.
+// The global keyboard listener. It ignores keys in text fields, open menus and dialogs, and widgets that handle arrow
+// keys themselves.
 
 import { useEffect } from 'react'
 import { belongsToWidget, isChord, isTyping, keyName } from '../base/keys.ts'
@@ -42,7 +43,7 @@ function run(workspace: Workspace, { id, title, why, run }: Action): void {
   else workspace.view.set({ notice: `${title}: ${why}` })
 }
 
-/** What is pressed while nobody can answer must not happen later. */
+/** True if the worker has stopped. Keys pressed then must not be queued and run after a restart. */
 function isStopped({ lab }: Workspace): boolean {
   return lab.getState().stopped !== null
 }
@@ -54,7 +55,7 @@ function mayAct(workspace: Workspace, name: string, target: EventTarget | null):
   return isChord(name) || workspace.prefs.get().keysOn
 }
 
-/** A dialog or a menu is open, and has the keys. */
+/** True if an open dialog or menu is handling the keyboard. */
 function isFloating({ view }: Workspace): boolean {
   const { dialog, menu } = view.get()
   return dialog !== null || menu !== null

@@ -1,4 +1,5 @@
-// Keeps what the lab offers true to the moment and the selection; not while playing, when nobody can press that fast.
+// Prefetches the system actions for the current playhead and selection. Skipped during playback, when they change too
+// fast to use.
 
 import { useEffect } from 'react'
 import { usePlaying } from '../state/player.ts'
@@ -12,7 +13,7 @@ export function useOffersKept(): void {
   const { isPlaying } = usePlaying(workspace.player)
   const of = offersOf(workspace)
 
-  // Deliberate extra dependency: another moment or selection has other offers.
+  // `of` is a deliberate extra dependency: the actions must be refetched when the playhead or selection changes.
   useEffect(() => {
     if (isPlaying || status === 'loading') return
     let isStale = false

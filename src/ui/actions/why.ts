@@ -1,4 +1,4 @@
-// Asking why: of an event, a message, a field or what is selected; and walking the chain of causes, back and forth.
+// "Why?" commands for an event, a message, a field or the selection, and navigation along a causal chain.
 
 import type { Asked } from '../../lab/explain/why/why.ts'
 import { isAlong, pastOf } from '../state/hooks/useChain.ts'
@@ -7,7 +7,7 @@ import type { Workspace } from '../state/workspace.ts'
 import { type Action, action } from './action.ts'
 import { flightName, flightOf } from './names.ts'
 
-/** Shows the chain behind something, beside the moment it is asked from. */
+/** Shows the causal chain for a query in the Events tab, without moving the playhead. */
 export async function ask(workspace: Workspace, asked: Asked, title: string | null): Promise<void> {
   const { lab, player, view } = workspace
   player.pause()
@@ -20,7 +20,7 @@ export async function ask(workspace: Workspace, asked: Asked, title: string | nu
   })
 }
 
-/** E asks about the selection; without one, about the current event. */
+/** The E key explains the selection or, without one, the current event. */
 export function whyActions(workspace: Workspace): readonly Action[] {
   const { selection } = workspace.view.get()
   const { frame } = workspace.lab.getState()
@@ -35,7 +35,7 @@ export function whyActions(workspace: Workspace): readonly Action[] {
   ]
 }
 
-/** On a node or a message, in its menu. */
+/** Returns the "Why?" action for the menu of a node or a message. */
 export function whyAction(workspace: Workspace, target: Exclude<Selection, { kind: 'link' }>): Action {
   const { frame } = workspace.lab.getState()
   const make = (full: string, asked: Asked, title: string) =>
@@ -63,7 +63,7 @@ function chainFrom({ lab }: Workspace, lines: AskedChain['lines'], title: string
   return { title, lines, fromRow: frame.row, past: pastOf(run) }
 }
 
-/** The chain on show, if one was asked for. */
+/** Returns the displayed causal chain if it still applies to the current position, otherwise null. */
 function current({ lab, view }: Workspace): AskedChain | null {
   const { asked } = view.get()
   return asked !== null && isAlong(asked, lab.getState()) ? asked : null
@@ -85,7 +85,7 @@ async function walkBack(workspace: Workspace): Promise<void> {
   if (next !== undefined) player.seek({ row: next.row })
 }
 
-/** Back along the chain that was walked; from its beginning, on to what the event brought about. */
+/** Steps toward the queried event along the displayed chain. At that event, continues to its first effect. */
 async function walkOn(workspace: Workspace): Promise<void> {
   const { lab, player, view } = workspace
   const { row } = lab.getState().frame

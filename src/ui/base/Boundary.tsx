@@ -1,9 +1,10 @@
-// A crash in a view never blanks the page: its place says so, the rest goes on, and the link is kept.
+// An error boundary. If a view throws, it is replaced by an error message with the run's link, and the rest of the page
+// keeps working.
 
 import { Component, type ReactNode } from 'react'
 
 interface Props {
-  /** As in "this panel could not be drawn". */
+  /** Names the view in the error message, as in "this panel could not be drawn". */
   readonly what: string
   readonly children: ReactNode
 }

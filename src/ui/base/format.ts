@@ -1,4 +1,4 @@
-// How values, fields and moments are printed in panels. Data stays compact; names become words.
+// Formatters for values, field names and times in panels.
 
 import type { Json } from '../../kit/engineTypes.ts'
 import { milliseconds } from '../../kit/system/words.ts'
@@ -8,7 +8,7 @@ export function clock(us: number): string {
   return `${milliseconds(us)} ms`
 }
 
-/** Whole thousands with commas: "12,345". */
+/** Formats an integer with thousands separators: "12,345". */
 export function count(n: number): string {
   return String(n).replace(/\B(?=(\d{3})+$)/g, ',')
 }
@@ -23,13 +23,13 @@ export function fieldName(path: string): string {
     .join(' ')
 }
 
-/** A value under its name: fields that end in `Us` are times, and −1 µs says that there is none. */
+/** Formats a field's value. Fields whose names end in `Us` are times, for which −1 means "none". */
 export function fieldValue(path: string, json: Json): string {
   if (path.endsWith('Us') && json === -1) return 'none'
   return path.endsWith('Us') && typeof json === 'number' ? clock(json) : value(json, 28)
 }
 
-/** A value in few words: lists by their length, records as `term=3 op=write`, nothing as "none". */
+/** Formats a value compactly: long lists by their length, objects as `term=3 op=write`, and null as "none". */
 export function value(json: Json | undefined, limit = 40): string {
   if (json === undefined || json === null) return 'none'
   if (json === '') return '(empty)'
@@ -51,7 +51,7 @@ function short(text: string, limit: number): string {
   return text.length > limit ? `${text.slice(0, limit - 1)}…` : text
 }
 
-/** In a design that has regions, it matters that a server is in none: no regional outage reaches it. */
+/** "in eu" or "in no region". The latter is stated explicitly, because no regional outage affects such a server. */
 export function describeRegion(region: string | null): string {
   return region === null ? 'in no region' : `in ${region}`
 }

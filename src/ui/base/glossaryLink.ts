@@ -1,6 +1,6 @@
-// The address of the glossary, apart from all that stands in it.
+// Builds links to the glossary without importing its content.
 
-/** `term`: the id of the one to show. */
+/** `term` is the id of the term to show. */
 export function glossaryLink(term: string | null = null): string {
   return term === null ? '#/glossary' : `#/glossary/${term}`
 }

@@ -1,4 +1,4 @@
-// Keys by name: one spelling for the registry, the listener and what is printed beside a command.
+// Canonical key names, shared by the command registry, the keyboard listener and the displayed shortcuts.
 
 const isApple = typeof navigator !== 'undefined' && /Mac|iPhone|iPad/.test(navigator.platform)
 
@@ -22,7 +22,7 @@ const PRINTED: Readonly<Record<string, string>> = {
   Escape: 'Esc',
 }
 
-/** As it is printed: "⌘K" or "Ctrl K", "Shift →". */
+/** Formats a key name for display: "⌘K" or "Ctrl K", "Shift →". */
 export function printed(name: string): string {
   return name
     .split(/\+(?=.)/)
@@ -38,7 +38,7 @@ export function isChord(name: string): boolean {
   return name.startsWith('Mod+') || name.startsWith('Alt+') || name === 'Escape'
 }
 
-/** Where a person is typing, no single key is a command. */
+/** True if the target accepts text input, where single keys must not trigger commands. */
 export function isTyping(target: EventTarget | null): boolean {
   if (!(target instanceof HTMLElement)) return false
   if (
@@ -50,7 +50,7 @@ export function isTyping(target: EventTarget | null): boolean {
   return target instanceof HTMLInputElement && !['radio', 'checkbox', 'button', 'range'].includes(target.type)
 }
 
-/** Composite widgets keep the keys that move inside them; only what scrolls keeps the page keys as well. */
+/** Composite widgets handle their own navigation keys. Only scrolling widgets also handle Page Up and Page Down. */
 const SCROLLS = '[role=menu],[role=listbox],[role=tree],[role=treegrid],[role=grid],input[type=range]'
 const COMPOSITES = `${SCROLLS},[role=slider],[role=separator],[role=tablist],[role=radiogroup],[role=toolbar],[aria-roledescription]:not([data-pointed] *, [data-pointed]),input[type=radio]`
 const PRESSED =

@@ -8,7 +8,7 @@ const IDLE_MS = 1500
 const loaders: (() => void)[] = []
 const idle = createStore({ isReached: false })
 
-/** Returns a hook that starts loading and gives the value, or null until it has loaded. */
+/** Returns a hook that starts loading and returns the value, or null until it has loaded. */
 export function lazyValue<T>(load: () => Promise<T>): (onError?: (error: unknown) => void) => T | null {
   const loaded = createStore<{ value: T | null }>({ value: null })
   const start = (onError = (_: unknown) => {}) => {

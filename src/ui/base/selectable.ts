@@ -1,4 +1,4 @@
-// What a person can point at on the stage. The page decides what pointing does.
+// The items that the user can select on the stage: nodes, links and messages.
 
 export type Thing =
   | { readonly kind: 'node'; readonly id: string }
@@ -9,11 +9,11 @@ export interface LinkThing {
   readonly kind: 'link'
   readonly a: string
   readonly b: string
-  /** The servers at each end of a line that stands for several links. `a` and `b` may then name components. */
+  /** The servers at each end of a line that represents several links. `a` and `b` may then be component names. */
   readonly ends?: readonly [readonly string[], readonly string[]]
 }
 
-/** Every link that it stands for, from `a` to `b` and back. */
+/** Lists every link that a drawn line represents, in each direction. */
 export function listLinks({ a, b, ends: [from, to] = [[a], [b]] }: LinkThing) {
   const forth = from.flatMap((one) => to.map((other) => [one, other] as const))
   const back = forth.map(([one, other]) => [other, one] as const)

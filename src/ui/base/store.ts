@@ -1,5 +1,5 @@
-// The smallest store that React can read: what the page itself remembers (selection, open dialog, preferences)
-// lives in stores like this one, apart from the lab, which remembers the run.
+// A minimal observable store for React. UI state (selection, open dialog, preferences) lives in such stores, separate
+// from the lab, which holds the run.
 
 import { useSyncExternalStore } from 'react'
 

@@ -1,5 +1,5 @@
-// A button that was pressed can go away with its moment. What comes in its place takes the focus then, so that it is heard and the
-// keyboard goes on from there.
+// Moves focus to a newly mounted element if the focused button was just removed. Screen readers then announce it, and
+// keyboard navigation continues from there.
 
 import { type RefObject, useEffect } from 'react'
 

@@ -1,10 +1,10 @@
-// Which of three page shapes fits the window. Decided once here, so that no component measures for itself.
+// Chooses one of three page layouts from the window width, so that components need not measure it themselves.
 
 import { useSyncExternalStore } from 'react'
 
 export type Shape = 'wide' | 'narrow' | 'phone'
 
-// Paper has the wide page, of which it shows a part.
+// The queries match only screens, so printing always uses the wide layout.
 const narrow = matchMedia('screen and (max-width: 1099px)')
 const phone = matchMedia('screen and (max-width: 640px)')
 

@@ -1,4 +1,4 @@
-// The page: which route is open, the one keyboard, the dialogs and menus that float above it.
+// The root component: routing, the global keyboard handler, dialogs and menus.
 
 import { useEffect, useRef } from 'react'
 import { I18nProvider } from 'react-aria-components'
@@ -35,7 +35,7 @@ const DiagnosePage = lazyView(
 )
 const SetListPage = lazyView(async () => (await import('./pages/SetListPage.tsx')).SetListPage, Waiting)
 
-/** The page speaks English, so its widgets do too, whatever the browser speaks: words, digits, and which way arrows go. */
+/** The UI is in English, so widgets use en-US for text, digits and direction regardless of the browser's locale. */
 export function App({ workspace, home }: { workspace: Workspace; home: string }) {
   return (
     <I18nProvider locale="en-US">
@@ -48,14 +48,14 @@ export function App({ workspace, home }: { workspace: Workspace; home: string })
   )
 }
 
-/** The audience's window and incidents have none of the lab's keys, menus and dialogs. A replay has its own. */
+/** The audience window and incident pages omit the lab's shortcuts, menus and dialogs. A replay has its own. */
 function Routed({ home }: { home: string }) {
   const route = useRoute(useWorkspace(), home)
   const title = useLabPart((state) => state.scenario.title)
   const isSpeaker = useStore(speaking).talk !== null
   const isHome = useStore(homePage).isShown && route.page === 'lab'
   useEffect(() => {
-    // Whoever shares a window picks it by its title.
+    // Distinct titles let a presenter pick the right window for screen sharing.
     const lab = isHome ? '' : `${isSpeaker ? 'Speaker · ' : ''}${title} · `
     const own = {
       lab,
@@ -103,7 +103,7 @@ function Page({ route, isHome }: { route: Route; isHome: boolean }) {
   )
 }
 
-/** What goes along with every step: apart, so that the page is not rendered for it. */
+/** Runs the hooks that react to every step. It is a separate component so that they do not re-render the page. */
 function Kept({ isLab }: { isLab: boolean }) {
   const workspace = useWorkspace()
   useAddress(workspace, isLab)
@@ -122,7 +122,7 @@ function usePrefetch(workspace: Workspace): void {
   useEffect(() => (isDue ? prefetchWhenIdle(() => fetchCatalogue(workspace)) : undefined), [workspace, isDue])
 }
 
-/** A branch that made room for another says where it is. */
+/** Shows a notice when a branch is set aside to make room for a new one. */
 function useNoticeOfAside({ view }: Workspace): void {
   const scenario = useLabPart((state) => state.scenario)
   const aside = useLabPart((state) => state.aside)
@@ -130,7 +130,7 @@ function useNoticeOfAside({ view }: Workspace): void {
   useEffect(() => {
     const before = known.current
     known.current = { scenario, aside }
-    // In another session they are not news.
+    // A different scenario means a different session, whose set-aside branches are not new.
     if (before.scenario !== scenario) return
     const one = aside.find(({ id }) => before.aside.every((other) => other.id !== id))
     const where = 'Find it in the branch menu, under “Rename, remove or compare…”'

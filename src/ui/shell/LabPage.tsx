@@ -25,7 +25,7 @@ export function LabPage() {
   const isHanded = useLabPart((state) => state.isHanded)
   const speaker = useStore(speaking)
   const talk = isHanded ? null : speaker.talk
-  // An author needs the sandbox's tools and timeline, to make the run that the story is about.
+  // An author needs the sandbox's tools and timeline to create the story's run.
   const isWriting = useIsWriting()
   const isLesson = useLabPart(isStory) && !isDesign && !isWriting && !isEditingCluster
   const Mode = isLesson ? LessonMode : isDesign && !isWriting ? DesignMode : SandboxMode

@@ -1,4 +1,4 @@
-// The workspace while there is no run to show yet, and a bar for when the simulation keeps the page waiting.
+// The placeholder workspace shown while a run loads, and a progress bar for when the simulation is busy.
 
 import { useEffect, useState } from 'react'
 import { PageBar } from '../features/header/PageBar.tsx'

@@ -1,15 +1,15 @@
-// A moment on paper: its picture as it stands on the screen, made to fit, and where its run is found.
+// Print support: scales the stage to fit the page, and prints the link to the run.
 
 import { useEffect, useState } from 'react'
 import { flushSync } from 'react-dom'
 import { useLabPart } from '../state/workspace.ts'
 
-/** What A4 and Letter, lying, have room for. */
+/** The printable area that fits both A4 and Letter in landscape, in CSS pixels. */
 const PAPER = { width: 900, height: 480 }
 
 export function Printed() {
   const [link, setLink] = useState('')
-  // The address of an author's page holds their notes.
+  // The link is not printed for a story's author, because it contains their private notes.
   const isAuthor = useLabPart(({ story }) => story !== null)
   useEffect(() => {
     let undress = () => {}
@@ -31,7 +31,7 @@ export function Printed() {
   return link === '' || isAuthor ? null : <p className="printed data">{link}</p>
 }
 
-/** Gives what takes it off again. */
+/** Applies the light theme and the stage size for printing. Returns a function that restores the previous styles. */
 function dressed(): () => void {
   const { dataset, style } = document.documentElement
   const { theme } = dataset

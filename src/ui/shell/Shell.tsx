@@ -1,5 +1,5 @@
-// The one workspace: a header, the scene with the Inspect drawer below it, a side panel and the transport. Each mode
-// fills these places, and none has a layout of its own.
+// The workspace layout: a header, the scene with the Inspect drawer below it, a side panel and the transport. Every
+// mode fills these slots instead of defining its own layout.
 
 import { type ReactNode, useEffect, useLayoutEffect } from 'react'
 import type { LabState } from '../../lab/session/state.ts'
@@ -30,12 +30,12 @@ interface Props {
   /** The scene. */
   readonly children: ReactNode
   readonly side?: ReactNode
-  /** The side panel waits for the user, so a tool goes below it instead of replacing it. */
+  /** Set when the side panel needs user input. A side tool then appears below the panel instead of replacing it. */
   readonly keepsSide?: boolean
   readonly transport: ReactNode
   /** Replaces the Inspect drawer. */
   readonly drawer?: ReactNode
-  /** The scene or the side panel draws parts of the frame that playback would otherwise leave out. */
+  /** Set when the scene or the side panel draws frame details that are normally omitted during playback. */
   readonly needsDetails?: boolean
 }
 
@@ -82,13 +82,16 @@ export function Shell(props: Props) {
 
 const CROWD_NODES = 18
 
-/** The figures that need more of a phone's height than others. */
+/** Identifies the figures that need extra height on a phone. Undefined for all others. */
 function findFigureKind({ frame: { database, flow, cluster } }: LabState): 'database' | 'crowd' | undefined {
   if (database !== undefined) return 'database'
   return flow === null && cluster.nodes.length >= CROWD_NODES ? 'crowd' : undefined
 }
 
-/** These take over the side panel in any mode but the audience's. */
+/**
+ * The tool that takes over the side panel (node view, comparison or story editor), or null. Always null in audience
+ * mode.
+ */
 function useSideTool(mode: Props['mode']): ReactNode {
   const isWriting = useIsWriting()
   const isSeen = useLabPart(({ seen }) => seen !== null)
@@ -99,7 +102,7 @@ function useSideTool(mode: Props['mode']): ReactNode {
   return isWriting ? <StoryEditor /> : null
 }
 
-/** The stylesheet enlarges all text by this attribute. */
+/** Sets `data-presenting` on the root element while presenting, which makes the stylesheet enlarge all text. */
 function usePresentingAttribute(): void {
   const isPresenting = useViewPart((view) => view.isPresenting)
   useLayoutEffect(() => {
@@ -109,7 +112,9 @@ function usePresentingAttribute(): void {
   }, [isPresenting])
 }
 
-/** A component of its own, so that starting and stopping playback does not render the workspace. */
+/**
+ * Requests reduced frames during playback. A separate component, so that play and pause do not re-render the workspace.
+ */
 function BriefFrames({ needsDetails }: { readonly needsDetails: boolean }) {
   const { lab, player } = useWorkspace()
   const { isPlaying } = usePlaying(player)

@@ -1,4 +1,5 @@
-// The lab does not answer: why, that nothing is lost, and a new beginning where one was.
+// The alert shown when the lab has stopped or is slow to respond: the reason, a note that changes are saved, and a
+// restart button.
 
 import { useLabPart, useWorkspace } from '../state/workspace.ts'
 

@@ -1,5 +1,5 @@
-// Bad input: one sentence, and the text as it came, for copying. Behind it stands the safe default. A lab that does not answer
-// comes first.
+// The alert for invalid input: an error message and the original text, for copying. A valid run stays on screen behind
+// it. An unresponsive lab takes priority over this alert.
 
 import { X } from 'lucide-react'
 import { useLabPart, useWorkspace } from '../state/workspace.ts'

@@ -1,5 +1,6 @@
-// The open diagram as a link spells it: "time,380..720ms", "event,120..480,-heartbeat,-n3,each,list". First how time is shown, then
-// the stretch in view in ms or in columns, what is left out, and whether local events stand apart and the list is open.
+// Encodes the diagram settings in a link: "time,380..720ms", "event,120..480,-heartbeat,-n3,each,list". The parts are
+// the time axis mode, the visible range in ms or columns, the hidden message types and nodes, whether local events are
+// expanded ("each"), and whether the list is open.
 
 import type { Mark } from '../../kit/pictures/picture.ts'
 import type { LabState } from '../../lab/session/state.ts'
@@ -15,7 +16,7 @@ const MARKS: readonly Mark[] = [
   'snapshot',
   'handover',
 ]
-/** Units of a stretch in a link, in those of the diagram: milliseconds are read more easily. */
+/** Diagram units per link unit. Links use milliseconds because they are easier to read than microseconds. */
 const UNIT = { time: 1000, event: 1 } as const
 const SUFFIX = { time: 'ms', event: '' } as const
 
@@ -36,7 +37,7 @@ function spelled({ mode, span, hiddenMarks, hiddenNodes, isCollapsed, hasList }:
   ].join(',')
 }
 
-/** The settings, or the word that means nothing. */
+/** Parses the settings, or returns the first unrecognized token. */
 export function diagramSpelled(
   text: string,
   { frame }: LabState,
@@ -71,7 +72,7 @@ function read(
   return isNode(left) ? { hiddenNodes: [...hiddenNodes, left] } : null
 }
 
-/** To the thousandth: what the link said. */
+/** Rounds to three decimals, the precision used in links. */
 function whole(value: number): number {
   return Math.round(value * 1000) / 1000
 }

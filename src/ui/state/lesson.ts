@@ -1,4 +1,4 @@
-// Where in a story the playhead is.
+// The playhead's position within a story: step, phase and caption.
 
 import type { LessonPosition } from '../../lab/session/lessonFlow.ts'
 import type { LabState } from '../../lab/session/state.ts'
@@ -12,7 +12,7 @@ export function countStepsReached(state: LabState): number {
   return listSteps(state).filter(({ row }) => row <= state.frame.row).length
 }
 
-/** A custom story ends with its own last step. */
+/** Custom and handed-out stories have no variant: they end at their last step. */
 export function hasVariant({ scenario, isOwnStory, isHanded }: LabState): boolean {
   return scenario.contrast !== null && !isOwnStory && !isHanded
 }

@@ -1,12 +1,12 @@
-// What the lab offers to do here, asked for beforehand: a key must not wait for an answer.
+// The actions available at the playhead, prefetched so that a keyboard shortcut does not have to wait for the lab.
 
 import type { MenuItem } from '../../lab/run/frame.ts'
 
 export interface Offers {
-  /** The moment and the selection they are for. */
+  /** Identifies the moment and the selection that these actions apply to. */
   readonly of: string
   readonly onSelection: readonly MenuItem[]
-  /** On the first client, so that a write is one key away whatever is selected. */
+  /** The actions of the first client, so that a write takes one key press regardless of the selection. */
   readonly onClient: { readonly id: string; readonly items: readonly MenuItem[] } | null
   readonly onAnything: readonly MenuItem[]
 }

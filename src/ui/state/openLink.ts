@@ -1,5 +1,5 @@
-// Opening whatever a person has in hand, a link, a scenario's name, a saved run: the run is the lab's, and what the link
-// says of the page is the page's. What it says that cannot be is named, and costs nothing else.
+// Opens a link, a scenario name or a saved run. The lab opens the run, and the page applies the link's view options.
+// Invalid options are reported in a notice and otherwise ignored.
 
 import { seenIn } from '../../document/links/see.ts'
 import { oneSentence } from '../../kit/util/result.ts'
@@ -11,18 +11,21 @@ import { canEditCluster, isDesigning, OPENING_VIEW } from './view.ts'
 import { readView, writeView } from './viewParts.ts'
 import type { Workspace } from './workspace.ts'
 
-/** Opened while another was on its way: the earlier one no longer says what is on show. */
+/** Counts calls to `openLink`, so that a call superseded by a later one does not update the view. */
 let latest = 0
 
-/** A cluster of one's own to which nothing was done yet. */
+/** Matches the link of a custom cluster that has not been edited yet. */
 const UNBUILT = /\/own(\?dice=\d+(&grammar=\d+)?)?$/
 
 const SANDBOX = /^#\/\w+\/sandbox/
 
-/** A link that names no moment. Scripts open scenarios by name, and find them paused. */
+/**
+ * Matches a link with no time, interventions or view options. Scripts open scenarios by name instead, and those start
+ * paused.
+ */
 const FRESH_LINK = /^#\/(?!.*[?&](t|x|see)=)/
 
-/** The run as it was opened, to tell edits from it; null while one is on its way. */
+/** The lab state right after opening, used to detect edits. Null while a run is being opened. */
 export const opened = createStore({ state: null as LabState | null })
 
 /** The home page is shown until anything else is opened, by a link, a file or a script. */
@@ -34,7 +37,7 @@ export function openHome(workspace: Workspace, scenario: string): Promise<LabSta
   return openLink(workspace, scenario, null, { isHome })
 }
 
-/** With what was `kept` of the session that had this address, all of it is there again. */
+/** Opens `text` in the lab. `kept` is the session stored for this URL, if any, and is restored in full. */
 export async function openLink(
   { lab, view, player, prefs }: Workspace,
   text: string,
@@ -56,7 +59,7 @@ export async function openLink(
   }
   const { seen, problems } = readView(seenIn(text), state)
   view.set({
-    // A canvas needs the room.
+    // Keep the Inspect drawer closed for a design, because the canvas needs the space.
     isInspecting: prefs.get().isInspecting && !isDesigning({ designView: seen.designView ?? null }, state),
     isEditingCluster: UNBUILT.test(text) && canEditCluster(state),
     ...seen,

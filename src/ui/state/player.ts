@@ -1,5 +1,5 @@
-// Playing on the page: the one owner of requestAnimationFrame. It ticks the playback machine, asks the lab for the
-// next moment only as events are crossed, and says which moment to draw between two events.
+// Playback on the page, and the only owner of the requestAnimationFrame loop. It ticks the playback state machine,
+// requests a new frame from the lab only when an event is crossed, and supplies the time to draw between events.
 
 import { useSyncExternalStore } from 'react'
 import type { Lab } from '../../lab/remote/lab.ts'
@@ -12,19 +12,19 @@ export { RATES }
 
 export interface Playing {
   readonly isPlaying: boolean
-  /** Playing to the next step of the story. */
+  /** True while animating to the next step of the story. */
   readonly isOnJourney: boolean
   readonly direction: 1 | -1
   /** Index into RATES. */
   readonly rate: number
-  /** Simulated time in a second on the screen: on the way to a step it has a speed of its own. */
+  /** Simulated microseconds per real second. The animation to a story step uses its own speed. */
   readonly usPerSecond: number
 }
 
 export interface Player {
   getPlaying(): Playing
   subscribe(listener: () => void): () => void
-  /** The moment to draw. Changes up to once per screen frame while playing. */
+  /** The simulated time to draw. Changes up to once per animation frame while playing. */
   nowUs(): number
   onMoment(listener: () => void): () => void
   toggle(): void
@@ -32,20 +32,22 @@ export interface Player {
   pause(): void
   setRate(rate: number): void
   faster(): void
-  /** Slower; slower than the slowest is backwards. */
+  /** Reduces the speed. Below the slowest rate, playback reverses. */
   slower(): void
-  /** Any deliberate move stops playing and acts at once. */
+  /** Stops playback and moves to the target. */
   seek(target: Target): void
-  /** Animates the run up to a later step. Called again on the way, it jumps there. */
+  /** Animates the run up to a later step. If called during playback, it jumps there instead. */
   playTo(step: { readonly row: number; readonly atUs: number }): void
 }
 
-/** The way to the next sentence of the story: long enough to see what happens, short enough not to wait. */
+/**
+ * Duration of the animation to the next story step: long enough to follow, short enough not to keep the user waiting.
+ */
 const JOURNEY_MS = 1_200
 
 const HELD = 'What do you expect? Choose, or step again to skip'
 
-/** `say` shows why a move leads nowhere; an empty text takes that back. */
+/** `say` displays a notice that explains why a move had no effect. An empty string clears the notice. */
 export function createPlayer(lab: Lab, say: (notice: string) => void, stopsAtViolation: Choice): Player {
   const playback = createPlayback()
   const stillness = matchMedia('(prefers-reduced-motion: reduce)')
@@ -78,11 +80,14 @@ export function createPlayer(lab: Lab, say: (notice: string) => void, stopsAtVio
   const moved = () => {
     for (const listener of momentListeners) listener()
   }
-  /** An open prediction holds what would show the future. A second step is taken as skipping it. */
+  /**
+   * Whether an unanswered prediction blocks this move because it would reveal the future. A second step skips the
+   * prediction.
+   */
   const isHeld = (target: Target | null) => {
     const state = lab.getState()
     if (!isAsked(state) || (target !== null && !isAhead(state, target))) return false
-    // A candidate skips on purpose or not at all.
+    // A candidate must skip explicitly, so stepping twice does not count.
     const isStep = target !== null && 'by' in target && !state.isHanded
     if (isStep && heldAt === state.run) {
       void lab.predict('skip')
@@ -96,7 +101,7 @@ export function createPlayer(lab: Lab, say: (notice: string) => void, stopsAtVio
   const sendUnlessHeld = (type: 'PLAY' | 'TOGGLE' | 'FASTER') => {
     if (playing.isPlaying || !isHeld(null)) playback.send({ type })
   }
-  /** Stopped by hand between two events: the lab comes to the moment that is drawn. */
+  /** After a manual pause between two events, moves the lab to the time that is drawn. */
   const settle = () => {
     const { stoppedBy, cursorUs } = playback.getSnapshot().context
     if (stoppedBy === null) void lab.seek({ us: Math.max(0, Math.floor(cursorUs)) }, true)
@@ -165,7 +170,7 @@ export function createPlayer(lab: Lab, say: (notice: string) => void, stopsAtVio
       )
     },
     seek: (target) => {
-      // On the way already: whoever asks again wants to be there.
+      // Seeking during an animation jumps straight to the target.
       const isUnderWay = playback.getSnapshot().context.journey !== null
       playback.send({ type: 'PAUSE' })
       if (isHeld(target)) return
@@ -187,7 +192,7 @@ function isSameWay(a: Playing, b: Playing): boolean {
   )
 }
 
-/** Where one goes on to, if that lies ahead of the moment on show. */
+/** The next story step to animate to. Null if the target is not the next step, or that step is not later in time. */
 function nextSentence({ run, frame }: LabState, target: Target): { row: number; us: number } | null {
   if (!('by' in target) || target.by !== 'beat' || target.step !== 1) return null
   const next = run.stops.find(({ row }) => row > frame.row)
@@ -198,7 +203,7 @@ function isCrossed({ frame }: LabState, us: number): boolean {
   return us < frame.rowAtUs || frame.nextUs === null || us >= frame.nextUs
 }
 
-/** Would it show what comes after the open question? */
+/** Whether moving to `target` would reveal events after the open question. */
 function isAhead({ run, frame }: LabState, target: Target): boolean {
   const asked = run.predict
   if ('by' in target) return target.step === 1
@@ -208,13 +213,13 @@ function isAhead({ run, frame }: LabState, target: Target): boolean {
     : target.row > frame.row
 }
 
-/** The playhead stands where the story asks for a prediction, and none was given. */
+/** Whether the playhead has reached the story's prediction question, and it has been neither answered nor skipped. */
 export function isAsked({ run: { predict }, frame, prediction }: LabState): boolean {
   if (predict === null || frame.row < predict.row) return false
   return prediction === null || (prediction.chosen === null && !prediction.skipped)
 }
 
-/** A candidate has yet to answer, wherever they stand. */
+/** Whether a candidate still has to answer the question, regardless of the playhead position. */
 export function isCurtained({ isHanded, prediction }: LabState): boolean {
   return isHanded && prediction !== null && prediction.chosen === null && !prediction.skipped
 }
@@ -223,12 +228,12 @@ export function usePlaying(player: Player): Playing {
   return useSyncExternalStore(player.subscribe, player.getPlaying)
 }
 
-/** The moment to draw; renders its component up to once per screen frame while playing. */
+/** The simulated time to draw. Re-renders the component up to once per animation frame while playing. */
 export function useMoment(player: Player): number {
   return useSyncExternalStore(player.onMoment, player.nowUs)
 }
 
-/** Letters of a question and its options that fit in their usual place. */
+/** The maximum number of characters of a question and its options that fit the default layout. */
 const SHORT_QUESTION = 260
 
 export function isQuestionLong({ run: { predict } }: LabState): boolean {

@@ -1,5 +1,5 @@
-// What a person prefers, kept between visits where the browser allows it. The theme is written to <html> at once,
-// so that the stylesheet alone decides every colour.
+// User preferences, persisted between visits if the browser allows it. The theme is set on <html> immediately, so that
+// the stylesheet alone determines every colour.
 
 import { createStore, type Store } from '../base/store.ts'
 
@@ -8,11 +8,11 @@ export type Theme = 'system' | 'light' | 'dark' | 'projector'
 export interface Prefs {
   readonly theme: Theme
   readonly isLarge: boolean
-  /** Single-key shortcuts; chords with Ctrl or ⌘ always work. */
+  /** Enables single-key shortcuts. Chords with Ctrl or ⌘ always work. */
   readonly keysOn: boolean
-  /** Playing, and running until something, stop where a promise breaks. */
+  /** Playback and run-until searches stop when a guarantee is violated. */
   readonly stopsAtViolation: boolean
-  /** Runs open with the Inspect drawer. */
+  /** Whether the Inspect drawer is open when a run is opened. */
   readonly isInspecting: boolean
   readonly isPresenting: boolean
   /** The height of the drawer. Null: the default. */
@@ -30,10 +30,10 @@ const DEFAULTS: Prefs = {
   drawerPx: null,
 }
 const KEY = 'netsplit.prefs'
-/** Version 1 had no number, and stored a layout and the sizes of its panes. */
+/** Version 1 had no version field, and stored a layout and its pane sizes. */
 const VERSION = 2
 
-/** What to say once a choice could not be kept. */
+/** The notice shown when preferences cannot be saved. */
 export const NOT_KEPT = 'This browser stores nothing for this page: your choices last until you close it'
 
 export function createPrefs(say: (notice: string) => void = () => {}): Store<Prefs> {
@@ -52,7 +52,7 @@ export function createPrefs(say: (notice: string) => void = () => {}): Store<Pre
 
 function dress({ theme, isLarge }: Prefs): void {
   const root = document.documentElement
-  // The browser darkens all that is light.
+  // The browser is force-darkening the page, so a light theme would not stay light.
   if (root.dataset.darkened !== undefined) root.dataset.theme = 'dark'
   else if (theme === 'system') delete root.dataset.theme
   else root.dataset.theme = theme
@@ -64,7 +64,7 @@ function isTheme(value: unknown): value is Theme {
   return THEMES.includes(value as Theme)
 }
 
-/** `?theme=dark` wins over what was stored, for links and for embedding. */
+/** `?theme=dark` in the URL overrides the stored theme, for links and embedding. */
 function fromAddress(): Partial<Prefs> {
   const theme = new URLSearchParams(location.search).get('theme')
   return isTheme(theme) ? { theme } : {}
@@ -78,7 +78,7 @@ function stored(): Partial<Prefs> {
   }
 }
 
-/** Keeps what is valid. The layouts of version 1 become their nearest equivalents. */
+/** Returns the valid fields of stored preferences. Version 1 layouts map to their nearest equivalents. */
 export function parsePrefs(read: Readonly<Record<string, unknown>>): Partial<Prefs> {
   const { theme, drawerPx, layout } = read
   const switches = ['isLarge', 'keysOn', 'stopsAtViolation', 'isInspecting', 'isPresenting']
@@ -93,7 +93,7 @@ export function parsePrefs(read: Readonly<Record<string, unknown>>): Partial<Pre
   }
 }
 
-/** False where storage is blocked. */
+/** Returns false if storage is blocked. */
 function keep(prefs: Prefs): boolean {
   try {
     localStorage.setItem(KEY, JSON.stringify({ version: VERSION, ...prefs }))

@@ -1,4 +1,4 @@
-// The address of a replay: a generated run with its story, and optionally the same run under a safer setting.
+// The URL of a replay: a generated run with its story, and optionally the same run under a safer setting.
 
 import { goTo } from './hooks/useRoute.ts'
 
@@ -20,14 +20,17 @@ export function parseReplay(query: string): ReplayLinks {
   return { run: parts.get('run') ?? '', safer: parts.get('safer') }
 }
 
-/** Where the browser's Back button leads. It is kept in the history entry, so a reload has it and a shared link does not. */
+/**
+ * The name of the page that Back leads to, or null. It is stored in the history entry, so it survives a reload but is
+ * not part of a shared link.
+ */
 export function recallOrigin(): string | null {
   const origin = pendingOrigin ?? (history.state as { readonly origin?: string } | null)?.origin ?? null
   pendingOrigin = null
   try {
     history.replaceState({ origin }, '')
   } catch {
-    // Some browsers let no framed page write to its history.
+    // Some browsers do not let a framed page write to its history.
   }
   return origin
 }

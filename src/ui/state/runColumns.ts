@@ -1,9 +1,10 @@
-// The page's copies of runs in columns, each kept as long as its scenario is open, so that looking again costs nothing.
+// The page's cache of runs in columnar form. An entry lives as long as its scenario is open, so reopening a view needs
+// no refetch.
 
 import type { Lab } from '../../lab/remote/lab.ts'
 import { RunColumns } from '../../lab/run/diagram/columns.ts'
 
-/** By the card of the scenario, which is a new object for every run that is opened. */
+/** Keyed by the scenario card, which is a new object for every opened run. */
 const kept = new WeakMap<object, RunColumns>()
 
 export function keptColumns(scenario: object): RunColumns {
@@ -12,10 +13,10 @@ export function keptColumns(scenario: object): RunColumns {
   return columns
 }
 
-/** Between two parts, for keys and drawing to get their turn. */
+/** The pause between chunks, so that input handling and rendering can run. */
 const PAUSE_MS = 8
 
-/** Asks the lab for all that the columns lack, part by part. `onPart` says false when nobody waits any more. */
+/** Fetches the missing column data from the lab, chunk by chunk. Stops early if `onPart` returns false. */
 export async function fillColumns(
   lab: Lab,
   columns: RunColumns,
@@ -24,7 +25,7 @@ export async function fillColumns(
   for (;;) {
     const { version } = columns
     const part = await lab.diagram(columns.have)
-    // Another call was quicker: what it added is not added twice.
+    // If a concurrent call has updated the columns meanwhile, drop this chunk so that nothing is added twice.
     if (columns.version === version) columns.add(part)
     if (!onPart(columns) || columns.isWhole) return
     await new Promise((go) => setTimeout(go, PAUSE_MS))

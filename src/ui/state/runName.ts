@@ -1,8 +1,11 @@
-// What the open run is called when it is compared with another.
+// The display name of the open run in a comparison.
 
 import type { LabState } from '../../lab/session/state.ts'
 
-/** A story and its variant go by the names of their trade-off ("2PC", "Saga"); other runs by their branch. */
+/**
+ * A story compared with its variant uses the name of its side of the trade-off ("2PC", "Saga"). Other runs use their
+ * branch name.
+ */
 export function nameOpenRun({ branches, scenario, compare }: LabState): string {
   const current = branches.find(({ isCurrent }) => isCurrent)
   const { beside } = scenario

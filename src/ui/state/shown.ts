@@ -1,5 +1,5 @@
-// The state as it is shown: the whole truth, or in its place what one node knows. Commands go by the truth; figures and
-// panels go by this, so that nothing of the rest is on the page.
+// The state to display: the global state, or one node's local view of it. Commands use the global state. Figures and
+// panels use this one, so that a local view reveals nothing the node does not know.
 
 import type { LabState } from '../../lab/session/state.ts'
 

@@ -1,20 +1,21 @@
-// Where a story begins and ends. Its last step is told like every other, and who goes on from there is told what it teaches.
+// Detects the start and end of a story. The last step is shown like any other, and advancing from it shows the
+// takeaway.
 
 import { NEXT } from '../../lab/run/words/next.ts'
 import type { LabState } from '../../lab/session/state.ts'
 import type { View } from './view.ts'
 
-/** Its own first thing to press is yet to be pressed. */
+/** Whether the story's custom opening button has yet to be pressed. */
 export function isAtOpening({ press, beat }: LabState): boolean {
   return press !== null && press.label !== NEXT && beat < 2
 }
 
-/** The last step is told. */
+/** Whether the story has reached its last step. */
 export function isOver({ press, beat, run, frame, task }: LabState): boolean {
   return task === null && press === null && (beat >= run.beats.length || frame.row >= run.rows - 1)
 }
 
-/** What it teaches is on the screen. */
+/** Whether the story's takeaway is on screen. */
 export function isSummedUp(state: LabState, { summedUp }: Pick<View, 'summedUp'>): boolean {
   return summedUp === state.frame.fingerprint && isOver(state) && state.compare === null
 }

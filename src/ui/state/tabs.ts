@@ -26,7 +26,7 @@ export const PLACEMENT_VIEWS: readonly (readonly [PlacementView, string])[] = [
   ['schemes', 'Schemes'],
 ]
 
-/** What the bars of the ring can be. */
+/** The measures that the ring's bars can show, with their labels. */
 export const BARS: readonly (readonly [Measure, string])[] = [
   ['keys', 'Keys'],
   ['held', 'Copies'],
@@ -37,7 +37,7 @@ export const BARS: readonly (readonly [Measure, string])[] = [
 const LOCAL_TABS: readonly InspectTab[] = ['clients', 'logs', 'node']
 const DETAILED_TABS: readonly InspectTab[] = ['transactions', 'logs', 'node', 'events', 'clients', 'charts']
 
-/** The list must not depend on whether the frame is brief, or tabs would come and go with playback. */
+/** The list must be the same for brief and full frames, or tabs would appear and disappear with playback. */
 export function listTabs({ frame, seen }: Pick<LabState, 'frame' | 'seen'>): readonly InspectTab[] {
   if (seen !== null) return LOCAL_TABS
   const isOffered: Partial<Record<InspectTab, boolean>> = {
@@ -58,7 +58,7 @@ export function findOpenTab(
   if (!isInspecting) return null
   const tabs = listTabs(state)
   if (inspectTab !== null && tabs.includes(inspectTab)) return inspectTab
-  // Thousands of messages per second make no readable diagram.
+  // Default to charts under load: a diagram of thousands of messages per second is unreadable.
   return tabs.includes('requests') ? 'charts' : tabs[0]!
 }
 

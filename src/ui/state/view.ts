@@ -1,4 +1,4 @@
-// What the page is showing and what is selected in it. One selection for all views; nothing here is part of a run.
+// View state: what the page shows and what is selected. All views share one selection. None of this is part of a run.
 
 import { isSandboxId } from '../../document/links/stockLink.ts'
 import type { Link } from '../../kit/engineTypes.ts'
@@ -10,7 +10,7 @@ import type { DrillResult } from '../../lab/tools/grade/drillAccount.ts'
 import type { Thing } from '../base/selectable.ts'
 import { createStore, type Store } from '../base/store.ts'
 
-/** What is selected: the same things that can be pointed at on the stage. */
+/** Anything that can be pointed at on the stage can be selected. */
 export type Selection = Thing
 
 export type InspectTab =
@@ -34,7 +34,7 @@ export type DesignView = 'design' | 'sandbox'
 /** The quantity that the ring's bars compare. */
 export type Measure = 'keys' | 'held' | 'load'
 
-/** A fault with numbers to choose before it is put in. */
+/** A fault whose parameters the user enters before it is injected. */
 export type FaultForm =
   | { readonly kind: 'slow' | 'slowDisk' | 'clock'; readonly node: string }
   | { readonly kind: 'latency' | 'loss' | 'duplicate' | 'reorder'; readonly links: 'all' | readonly Link[] }
@@ -43,7 +43,7 @@ export type OpenDialog =
   | {
       readonly kind: 'palette' | 'compare' | 'keys' | 'share' | 'go' | 'odds' | 'until' | 'knee' | 'estimate'
     }
-  /** `rename`: the branch whose name is to be written. */
+  /** `rename`: the branch to rename. */
   | { readonly kind: 'branches'; readonly rename?: string }
   | { readonly kind: 'impact'; readonly fault: string }
   | { readonly kind: 'choice'; readonly item: MenuItem }
@@ -51,14 +51,14 @@ export type OpenDialog =
   | { readonly kind: 'fault'; readonly form: FaultForm }
   | { readonly kind: 'sheet'; readonly target: Selection }
 
-/** A chain of causes that was asked for: it stays while the playhead walks along it. */
+/** A causal chain that the user requested. It stays visible while the playhead moves along it. */
 export interface AskedChain {
-  /** What was asked about, when it is not an event: "n2 voted for: n1". */
+  /** The subject of the chain, such as "n2 voted for: n1". Null if the subject is an event. */
   readonly title: string | null
   readonly lines: readonly FeedLine[]
-  /** Where the playhead stood. */
+  /** The playhead row when the chain was requested. */
   readonly fromRow: number
-  /** What had been done to the run. */
+  /** Identifies the run's interventions when the chain was requested. */
   readonly past: string
 }
 
@@ -66,21 +66,21 @@ export interface AskedChain {
 export interface WatchedDrill extends DrillResult {
   /** Identifies the run as it was graded. */
   readonly runKey: string
-  /** The session of the design, as it was left. */
+  /** The design's session, saved so that it can be restored. */
   readonly design: { readonly link: string; readonly kept: Kept | null }
 }
 
-/** How the diagram of the whole run is shown, while it is shown. */
+/** Display settings for the message diagram of the whole run. */
 export interface DiagramSettings {
-  /** True time, or one column an event. */
+  /** The horizontal axis: simulated time, or one column per event. */
   readonly mode: 'time' | 'event'
-  /** The stretch in view, in µs or in columns; null for all of it. */
+  /** The visible range, in µs or in columns. Null shows the whole run. */
   readonly span: { readonly from: number; readonly to: number } | null
   readonly hiddenMarks: readonly Mark[]
   readonly hiddenNodes: readonly string[]
-  /** Runs of local events share a column. */
+  /** Consecutive local events share a column. */
   readonly isCollapsed: boolean
-  /** The list of all events stands beside it. */
+  /** The event list is shown beside the diagram. */
   readonly hasList: boolean
 }
 
@@ -89,40 +89,43 @@ export interface View {
   readonly isInspecting: boolean
   /** Null: the default tab of the run. */
   readonly inspectTab: InspectTab | null
-  /** The workspace is enlarged for a room. */
+  /** The workspace is enlarged for a projector. */
   readonly isPresenting: boolean
   readonly selection: Selection | null
   readonly dialog: OpenDialog | null
-  /** An open context menu: whose, and where on the screen. */
+  /** The open context menu: its target and its screen position. */
   readonly menu: { readonly target: Selection; readonly x: number; readonly y: number } | null
-  /** What the page itself has to say: "Link copied". */
+  /** A status message from the page itself, such as "Link copied". */
   readonly notice: string
-  /** Raised when somebody starts over: the future is unseen again. */
+  /** Incremented when the user starts over, so that the rest of the run counts as unseen again. */
   readonly begun: number
-  /** Fingerprint of the moment at which somebody went on from the last step of a story: there it says what it teaches. */
+  /**
+   * The fingerprint of the frame at which the user advanced past a story's last step. The takeaway is shown at that
+   * frame.
+   */
   readonly summedUp: string | null
   /** The sandbox shows its replay with another setting. */
   readonly isComparing: boolean
-  /** Two runs that are compared stand in one picture. */
+  /** Two compared runs are overlaid in one picture. */
   readonly isFolded: boolean
-  /** How much time the lanes show. */
+  /** The time range that the lanes show. */
   readonly spanUs: number
   readonly asked: AskedChain | null
   /** The events filter takes the focus once it is mounted, and resets this. */
   readonly wantsFilterFocus: boolean
-  /** Calls off the search that is going on. */
+  /** Cancels the search in progress. */
   readonly search: AbortController | null
   readonly diagram: DiagramSettings
   /** Null: the default view of the placement scheme. */
   readonly placement: PlacementView | null
-  /** A key of the placement whose way is shown. */
+  /** The placement key whose lookup path is shown. */
   readonly key: string | null
-  /** What the bars in the middle of the ring are. */
+  /** The measure shown by the bars in the middle of the ring. */
   readonly bars: Measure
   readonly isEditingCluster: boolean
   /** Which page shows an editable design. Null: the default of its scenario. */
   readonly designView: DesignView | null
-  /** The text of an edited design that cannot run yet. The run is still that of the last one that could. */
+  /** The text of an edited design that cannot run yet. The run still uses the last valid design. */
   readonly draft: string | null
   readonly watched: WatchedDrill | null
 }
@@ -136,7 +139,7 @@ export const DIAGRAM: DiagramSettings = {
   hasList: false,
 }
 
-/** A cluster of one's own can be edited, but not by whoever was handed it. */
+/** A custom cluster can be edited, except by a candidate or audience. */
 export function canEditCluster({ sim, line, isHanded }: LabState): boolean {
   return sim.kit !== null && line?.isOwn === true && !isHanded
 }
@@ -146,7 +149,7 @@ export function hasCanvas({ sim, line, isHanded, isOwnStory }: LabState): boolea
   return sim.kit === null && line?.isOwn === true && !(isHanded && isOwnStory)
 }
 
-/** The run is told step by step. A candidate gets the story even of a cluster that nobody wrote one for. */
+/** Whether the run is shown step by step. A candidate gets the story view even for a cluster that has no story. */
 export function isStory(state: LabState): boolean {
   return !state.isSandbox || state.isOwnStory || (state.isHanded && !hasCanvas(state))
 }
@@ -163,11 +166,11 @@ export function isDesigning({ designView }: Pick<View, 'designView'>, state: Lab
   return hasCanvas(state) && (designView ?? defaultDesignView(state)) === 'design'
 }
 
-/** How much time the lanes can show, at the least and at the most. */
+/** The minimum and maximum time range of the lanes. */
 export const SHORTEST_SPAN_US = 25_000
 export const LONGEST_SPAN_US = 12_800_000
 
-/** What is on show of a run that was just opened. */
+/** The view state of a newly opened run. */
 export const OPENING_VIEW = {
   selection: null,
   dialog: null,

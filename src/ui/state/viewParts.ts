@@ -1,5 +1,5 @@
-// What of the page a link carries beside the run: one entry for each part, which writes it and reads it again. A part
-// that is as a run opens is not written, so that the links of plain runs stay short. To carry one more, add an entry.
+// The view state that a link carries alongside the run. Each part has one entry that writes and reads it. Default
+// values are omitted, so that links to plain runs stay short. To carry more state, add an entry.
 
 import { quoted, type Result } from '../../kit/util/result.ts'
 import type { LabState } from '../../lab/session/state.ts'
@@ -18,11 +18,11 @@ import {
 } from './view.ts'
 
 export interface ViewPart {
-  /** As links spell it: `see=tab:events` is the part "tab". */
+  /** The part's name in links: `see=tab:events` is the part "tab". */
   readonly name: string
-  /** What a link says of it; null for what need not be said. */
+  /** Returns the part's value for a link, or null to omit it. */
   readonly write: (view: View, state: LabState) => string | null
-  /** What it means for the run that was opened, or a sentence on why it means nothing. */
+  /** Parses the value for the opened run. Returns the view change or an error message. */
   readonly read: (text: string, state: LabState, earlier: Partial<View>) => Result<Partial<View>>
 }
 
@@ -124,7 +124,7 @@ const VIEW_PARTS: readonly ViewPart[] = [
       oneOf('bars', text, Object.fromEntries(BARS.map(([bars]) => [bars, { ...inTab('placement'), bars }]))),
   },
   {
-    // A link with a story opens on the story.
+    // Not written for a custom story, because its link must open on the story.
     name: 'board',
     write: (view, state) =>
       view.isEditingCluster && canEditCluster(state) && !state.isOwnStory ? 'open' : null,
@@ -146,7 +146,7 @@ const VIEW_PARTS: readonly ViewPart[] = [
   },
 ]
 
-/** Parts of the view as a link carries them. */
+/** Serializes the view as the "name:value" parts of a link. */
 export function writeView(view: View, state: LabState): readonly string[] {
   return VIEW_PARTS.flatMap(({ name, write }) => {
     const text = write(view, state)
@@ -154,7 +154,9 @@ export function writeView(view: View, state: LabState): readonly string[] {
   })
 }
 
-/** What parts of a link mean for the run that was opened. Each that means nothing is named, and the others hold. */
+/**
+ * Parses a link's view parts for the opened run. Invalid parts are reported in `problems`, and the rest still apply.
+ */
 export function readView(see: readonly string[], state: LabState) {
   let seen: Partial<View> = {}
   const problems: string[] = []

@@ -1,4 +1,4 @@
-// Everything a component may reach: the lab, the player, the view and the preferences, handed down once.
+// The React context that gives components the lab, the player, the view and the preferences.
 
 import { createContext, use, useSyncExternalStore } from 'react'
 import type { Lab } from '../../lab/remote/lab.ts'
@@ -16,12 +16,12 @@ export interface Workspace {
   readonly player: Player
   readonly view: Store<View>
   readonly prefs: Store<Prefs>
-  /** Everything that can be opened; empty until the lab has said so. */
+  /** All scenarios that can be opened. Empty until fetched from the lab. */
   readonly catalogue: Store<{ readonly list: readonly GallerySection[] }>
   readonly offers: Store<Offers>
-  /** Starts one worker for each core, to run futures. */
+  /** Starts one worker per core, for simulating possible futures of the run. */
   readonly startFutures: () => readonly WorkerWire[]
-  /** A second lab, for what takes long and must not hold up the first. */
+  /** Starts a second lab, for slow work that must not block the first. */
   readonly startSpare: () => SpareLab
   /** One worker for the tasks of `src/lab/tools/search`. Use it through `startSearchPool`. */
   readonly startSearchWorker: () => WorkerWire
@@ -31,7 +31,7 @@ export interface Workspace {
 
 export interface SpareLab {
   readonly lab: Lab
-  /** Ends whatever it is at, at once. */
+  /** Terminates the lab immediately, even in the middle of a request. */
   readonly end: () => void
 }
 
@@ -64,13 +64,16 @@ export function useWorkspace(): Workspace {
   return workspace
 }
 
-/** What is shown: while a node's view is on, only that. */
+/** The lab state to display. While a node's local view is on, it contains only that view. */
 export function useLab(): LabState {
   const { lab } = useWorkspace()
   return shownOf(useSyncExternalStore(lab.subscribe, lab.getState))
 }
 
-/** One part of it: what does not change it does not render the component again. It must be the same when it is equal. */
+/**
+ * Selects part of the displayed lab state, and re-renders only when that part changes. `part` must return the identical
+ * value for an unchanged state.
+ */
 export function useLabPart<T>(part: (state: LabState) => T): T {
   const { lab } = useWorkspace()
   return useSyncExternalStore(lab.subscribe, () => part(shownOf(lab.getState())))
@@ -80,7 +83,7 @@ export function useView(): View {
   return useStore(useWorkspace().view)
 }
 
-/** As `useLabPart`. */
+/** Like `useLabPart`, for the view state. */
 export function useViewPart<T>(part: (view: View) => T): T {
   const { view } = useWorkspace()
   return useSyncExternalStore(view.subscribe, () => part(view.get()))

@@ -1,16 +1,16 @@
 // Consistent hashing with bounded loads. Mirrokni, Thorup and Zadimoghaddam, SODA 2018.
 //
-// A ring on which every node has a lid: no more than ceil((1 + epsilon) K/n) of K keys. A key that finds its node full
-// goes on to the next one with room. So nobody is ever above the lid, and a change moves a few keys more than on a
-// plain ring: those that a full node passed on. Clients cannot know all keys, so here equal parts of the circle are
-// what is placed, in the order of their numbers; `boundedOwners` does it for keys themselves.
+// A ring on which every node has a load limit of ceil((1 + epsilon) K/n) out of K keys. A key whose node is full goes
+// to the next node with room. No node ever exceeds its limit, but a change moves slightly more keys than on a plain
+// ring, because overflowed keys can move too. Clients cannot know all keys, so this scheme places equal partitions of
+// the hash space, in numerical order. `boundedOwners` can also place individual keys.
 
 import { mix32 } from './hash.ts'
 import type { Member, Placement, PlacementOptions, Scheme } from './placement.ts'
 import { placeOnRing, type Ring } from './ring.ts'
 import { firstAtOrAfter, walk } from './tokens.ts'
 
-/** Tells its load from outside: which part has gone to whom. */
+/** A placement that exposes the owner of each partition and the load limit of each member. */
 export interface BoundedPlacement extends Placement {
   readonly partOwners: Int32Array
   readonly lids: readonly number[]
@@ -45,7 +45,7 @@ export function placeBounded(members: readonly Member[], options: PlacementOptio
   }
 }
 
-/** Places the keys one after another: each on the first node from its hash on that has room. */
+/** Places the hashes in order, each on the first node clockwise that is below its load limit. */
 export function boundedOwners(ring: Ring, hashes: readonly number[], epsilon: number): Int32Array {
   const { tokens, members } = ring
   const lids = lidsOf(members, hashes.length, epsilon)
@@ -59,16 +59,18 @@ export function boundedOwners(ring: Ring, hashes: readonly number[], epsilon: nu
   })
 }
 
-/** The most that each member may hold of so many. Together they have room for all. */
+/** The load limit of each member for `count` items. The limits add up to at least `count`. */
 export function lidsOf(members: readonly Member[], count: number, epsilon: number): readonly number[] {
   const all = members.reduce((sum, { weight }) => sum + weight, 0)
   return members.map(({ weight }) => Math.ceil(((count + epsilon * count) * weight) / all - ROUNDING))
 }
 
-/** A tenth is not exact in binary; a lid that is a whole number must not grow by one for it. */
+/**
+ * Absorbs floating-point error (0.1 is inexact in binary), so that a limit that is a whole number is not rounded up.
+ */
 const ROUNDING = 1e-9
 
-/** Which of so many equal parts of the circle a hash lies in. */
+/** The index of the partition that contains `hash`, with the hash space cut into `parts` equal partitions. */
 export function partOf(hash: number, parts: number): number {
   return Math.floor((hash * parts) / 4_294_967_296)
 }

@@ -1,15 +1,18 @@
-// Where the copies of a key are kept: on the first nodes of its preference that do not fail together. Dynamo, SOSP
-// 2007, §4.3: the preference list passes over points of nodes it already has; here also over those of the same host,
-// rack or zone, as HDFS (Shvachko et al., MSST 2010, §3) and Cassandra's topology strategy do.
+// Replica placement: the first nodes of a key's preference list that are in different failure domains. In Dynamo (SOSP
+// 2007, §4.3) the list skips tokens of nodes it already contains. Here it also skips nodes on the same host, rack or
+// zone, like HDFS (Shvachko et al., MSST 2010, §3) and Cassandra's topology strategy.
 
 import type { Placement } from './placement.ts'
 
-/** What two copies of a key should not share. A zone has racks, and a rack has hosts. */
+/** The failure domain level that two replicas should not share. A zone contains racks, and a rack contains hosts. */
 export type Apart = 'zone' | 'rack' | 'host'
 
 const LEVELS: readonly Apart[] = ['zone', 'rack', 'host']
 
-/** "eu/r1/h1" is host h1 in rack r1 of zone eu; a name without strokes is all three. */
+/**
+ * Truncates a domain path to `level`. "eu/r1/h1" is host h1 in rack r1 of zone eu. A name without slashes serves as all
+ * three levels.
+ */
 export function domainAt(domain: string, level: Apart): string {
   return domain
     .split('/')
@@ -18,8 +21,8 @@ export function domainAt(domain: string, level: Apart): string {
 }
 
 /**
- * Indices of up to `count` members, the owner first. If there are fewer zones than copies, the rest stand in other racks,
- * then on other hosts, then where the preference says. null: nobody looks at domains.
+ * The member indices of up to `count` replicas, primary first. With fewer zones than replicas, the rest go to different
+ * racks, then to different hosts, then follow the preference list. If `apart` is null, failure domains are ignored.
  */
 export function copiesOf(
   placement: Placement,
@@ -31,7 +34,7 @@ export function copiesOf(
   if (count === 1) return [placement.owner(hash, key)]
   const order = placement.preference(hash, key)
   const { shard } = placement.members[order[0]!]!
-  // Others stand in only where a shard has lost a member.
+  // Prefer members of the primary's shard. Other nodes are used only if the shard has lost a member.
   const replicas =
     shard === undefined ? [] : order.filter((member) => placement.members[member]!.shard === shard)
   const levels = apart === null ? [] : LEVELS.slice(LEVELS.indexOf(apart))

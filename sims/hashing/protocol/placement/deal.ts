@@ -1,20 +1,20 @@
-// Parts dealt out to nodes, and dealt again when nodes come and go: a node that comes takes parts from the fullest, and
-// those of a node that goes are given to the emptiest. No part ever changes hands between two nodes that stay as they
-// are, which is why what was dealt before must be remembered.
+// Assigns partitions to nodes, and reassigns them when membership changes. A joining node takes partitions from the
+// fullest nodes, and a leaving node's partitions go to the emptiest. No partition moves between two unchanged nodes,
+// which is why the previous assignment must be stored.
 
 import type { Deal, Member } from './placement.ts'
 
-/** A deal under way: how many parts each member has. */
+/** A member's partition count while an assignment is being computed. */
 interface Hand {
   readonly member: Member
-  /** Its fair share of all parts. */
+  /** The member's fair number of partitions, by weight. */
   readonly fair: number
   count: number
-  /** It came, or has another weight than before: it may take and give. */
+  /** Whether the member has joined or changed its weight, and therefore needs rebalancing. */
   readonly isNew: boolean
 }
 
-/** Deals parts in this order, each to who then has least for its weight. */
+/** Assigns the partitions in this order, each to the member with the fewest for its weight. */
 export function dealAnew(order: readonly number[], members: readonly Member[]): string[] {
   const hands = handsOf([], members, order.length, null)
   const owners: string[] = new Array(order.length).fill('')
@@ -22,13 +22,13 @@ export function dealAnew(order: readonly number[], members: readonly Member[]): 
   return owners
 }
 
-/** Only what belongs to nobody any more is dealt. */
+/** Reassigns only the partitions whose owner has left. */
 export function dealOrphans(before: Deal, members: readonly Member[]): Deal {
   const hands = handsOf(before.owners, members, before.owners.length, before.weights)
   return { ...before, owners: adopted(before.owners, hands), weights: weightsOf(members) }
 }
 
-/** Deals what belongs to nobody, then gives who came, or has another weight, its fair share. */
+/** Reassigns the partitions whose owner has left, then brings each new or reweighted member to its fair share. */
 export function dealFairly(before: Deal, members: readonly Member[]): Deal {
   const hands = handsOf(before.owners, members, before.owners.length, before.weights)
   const owners = adopted(before.owners, hands)
@@ -65,7 +65,7 @@ function take(hand: Hand): string {
   return hand.member.id
 }
 
-/** Takes from the fullest up to its fair share, or gives to the emptiest down to it. */
+/** Brings a member to its fair share, by taking partitions from the fullest members or giving them to the emptiest. */
 function level(hand: Hand, hands: readonly Hand[], owners: string[]): void {
   const others = hands.filter((other) => other !== hand)
   if (others.length === 0) return
@@ -77,7 +77,7 @@ function level(hand: Hand, hands: readonly Hand[], owners: string[]): void {
   while (hand.count - 1 >= hand.fair) pass(hand, emptiest(others), owners)
 }
 
-/** The last part that the one has becomes the other's. */
+/** Moves the last partition of `from` to `to`. */
 function pass(from: Hand, to: Hand, owners: string[]): void {
   owners[owners.lastIndexOf(from.member.id)] = to.member.id
   from.count--

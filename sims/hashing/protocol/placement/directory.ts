@@ -1,8 +1,8 @@
-// A directory: a table says where each part is, and somebody keeps it. As the master of Ghemawat, Gobioff and Leung,
-// "The Google File System", SOSP 2003, §2.6.
+// Directory-based placement: a central table maps each partition to a node, like the master in Ghemawat, Gobioff and
+// Leung, "The Google File System", SOSP 2003, §2.6.
 //
-// Any part can be anywhere, so nothing moves unless somebody wants it to: a node that comes has nothing until it is
-// given something. The price is a lookup, and a keeper that must be asked before anything is found.
+// Any partition can be on any node, so data moves only on request: a new node holds nothing until it is assigned
+// partitions. The cost is an extra lookup, and a dependency on the directory to find any key.
 
 import { dealOrphans } from './deal.ts'
 import { dealtParts, placeParts } from './partitions.ts'
@@ -23,7 +23,7 @@ export const directory: Scheme = {
   place: (members, options, deal) => placeParts(members, deal ?? dealtParts(members, options)),
 }
 
-/** Gives one part to a node by hand. */
+/** Returns the assignment with one partition manually moved to `owner`. */
 export function assigned(deal: Deal, part: number, owner: string): Deal {
   return { ...deal, owners: deal.owners.map((was, i) => (i === part ? owner : was)) }
 }

@@ -1,10 +1,10 @@
-// The default hash of keys and tokens: MurmurHash3 (Austin Appleby, 2011, x86, 32 bits). Well mixed, fast, and nothing
-// but integer multiplications, so every machine places every key alike.
+// The default hash for keys and tokens: MurmurHash3 (Austin Appleby, 2011, x86, 32 bits). It is fast and well mixed,
+// and uses only integer arithmetic, so every machine places keys identically.
 
 const C1 = 0xcc9e2d51
 const C2 = 0x1b873593
 
-/** 32 bits of the text's UTF-8 bytes, as a number from 0 to 2^32 - 1. */
+/** The hash of the text's UTF-8 bytes, from 0 to 2^32 - 1. */
 export function murmur3(text: string, seed = 0): number {
   const { length } = text
   let h = seed | 0
@@ -44,7 +44,7 @@ function rotated(x: number, by: number): number {
   return (x << by) | (x >>> (32 - by))
 }
 
-/** Murmur's last step: every bit of 32 reaches every other, and no two numbers become one. */
+/** The MurmurHash3 finalizer: a 32-bit bijection in which every input bit affects every output bit. */
 export function mix32(x: number): number {
   let h = x
   h = Math.imul(h ^ (h >>> 16), 0x85ebca6b)
@@ -52,7 +52,6 @@ export function mix32(x: number): number {
   return (h ^ (h >>> 16)) >>> 0
 }
 
-/** The bytes of a text as UTF-8. */
 export function utf8(text: string): Uint8Array {
   return new TextEncoder().encode(text)
 }

@@ -1,8 +1,9 @@
 // Jump consistent hash. Lamping and Veach, "A Fast, Minimal Memory, Consistent Hash Algorithm", 2014.
 //
-// The key's own random numbers say at which sizes of the cluster it would have moved; the last of these below the
-// present size is its place. No memory, nearly perfect balance, and 1/(n+1) moves; but nodes have numbers and no
-// names, so only the last may come or go. A node that leaves in the middle renumbers those after it.
+// A pseudorandom sequence seeded by the key gives the cluster sizes at which the key would jump to the new bucket. The
+// last jump below the current size is its bucket. It needs no memory, balances almost perfectly, and a join moves
+// 1/(n+1) of the keys. But buckets are numbered, so only the last node can join or leave cheaply: removing one in the
+// middle renumbers all later ones.
 
 import { mix32 } from './hash.ts'
 import { assertMembers, fromThere, type Scheme } from './placement.ts'
@@ -21,7 +22,8 @@ export const jump: Scheme = {
       members,
       owner: (hash) => jumpHash(0, hash, length),
       preference(hash) {
-        // The paper knows no copies: a second one is placed as another key, passing over who has the first.
+        // The paper does not cover replicas. Each further replica is placed by rehashing the key, skipping nodes
+        // already chosen.
         const places: number[] = []
         for (let copy = 0, key = hash; places.length < length && copy < 8 * length; copy++) {
           const place = jumpHash(0, key, length)
@@ -42,7 +44,8 @@ export function jumpHash(high: number, low: number, buckets: number): number {
   let next = 0
   while (next < buckets) {
     bucket = next
-    // key * 2862933555777941757 + 1, on halves: the product of the low ones, and what else reaches the high one.
+    // key * 2862933555777941757 + 1 in 32-bit halves: the full product of the low halves, plus the cross terms in the
+    // high half.
     const product = timesPlusOne(lo)
     hi = (product.carry + Math.imul(hi, LOW) + Math.imul(lo, HIGH)) >>> 0
     lo = product.low
@@ -58,7 +61,7 @@ const LOW_TOP = LOW >>> 16
 const LOW_END = LOW & 0xffff
 const product = { low: 0, carry: 0 }
 
-/** `lo` times the low half, plus one: 64 bits from products of 16 bits, which are exact. */
+/** Computes `lo * LOW + 1` as 64 bits, from 16-bit partial products, which are exact in a double. */
 function timesPlusOne(lo: number): { readonly low: number; readonly carry: number } {
   const [top, end] = [lo >>> 16, lo & 0xffff]
   const ends = end * LOW_END + 1

@@ -1,8 +1,9 @@
 // Maglev hashing. Eisenbud et al., "Maglev: A Fast and Reliable Software Network Load Balancer", NSDI 2016, §3.4.
 //
-// Every node has a permutation of a table's entries, and takes turns with the others to claim the next free one of its
-// own. The table is a prime much larger than the number of nodes, so that nobody has over a per cent more than another.
-// Looking is one access. Nodes that stay lose few entries, but some: evenness comes before least movement here.
+// Each node has its own permutation of the lookup table's entries, and the nodes take turns claiming their next free
+// entry. The table size is a prime much larger than the number of nodes, so shares differ by at most 1%. A lookup is
+// one table access. A change also moves a few entries between unchanged nodes: Maglev favours balance over minimal
+// movement.
 
 import { murmur3 } from './hash.ts'
 import { assertMembers, type Member, type PlacementOptions, type Scheme } from './placement.ts'
@@ -25,7 +26,7 @@ export const maglev: Scheme = {
   },
 }
 
-/** The paper's pseudocode 1. A heavier node has more turns. */
+/** Builds the lookup table (the paper's pseudocode 1). A heavier node gets more turns. */
 export function maglevTable(members: readonly Member[], { tableSize, salt }: PlacementOptions): Int32Array {
   const skips = members.map(({ id }) => 1 + (murmur3(id, salt ^ 0x5bd1e995) % (tableSize - 1)))
   const next = members.map(({ id }) => murmur3(id, salt ^ 0x2545f491) % tableSize)

@@ -1,10 +1,10 @@
-// Placements as numbers: how even one is, and what it takes to get from one to another. All of it from the same keys,
-// so that schemes can be put beside each other.
+// Measures placements: how balanced one is, and how many keys move between two. All measurements use the same keys, so
+// that schemes can be compared.
 
 import { murmur3 } from './hash.ts'
 import type { Member, Placement } from './placement.ts'
 
-/** Keys with their hashes, seasoned with a cluster's salt. */
+/** Keys with their hashes, seeded with the cluster's salt. */
 export interface Keys {
   readonly texts: readonly string[]
   readonly hashes: Uint32Array
@@ -31,11 +31,11 @@ export function countsOf(owners: Uint16Array, members: number): readonly number[
 export interface Evenness {
   /** The fullest member's load over its fair share. */
   readonly maxOverMean: number
-  /** Standard deviation of loads over fair shares, around 1. */
+  /** The standard deviation around 1 of each member's load divided by its fair share. */
   readonly sdOverMean: number
 }
 
-/** Loads beside what each member should have for its weight. */
+/** Compares each member's load with its fair share by weight. */
 export function evenness(loads: readonly number[], members: readonly Member[]): Evenness {
   const total = loads.reduce((sum, load) => sum + load, 0)
   const all = members.reduce((sum, { weight }) => sum + weight, 0)
@@ -54,11 +54,11 @@ export interface Flow {
 export interface Moves {
   readonly moved: number
   readonly keys: number
-  /** From whom to whom, most first. */
+  /** The moved keys by source and destination, largest flow first. */
   readonly flows: readonly Flow[]
 }
 
-/** Which keys have another owner in the second placement. */
+/** Counts the keys whose owner differs between two placements. */
 export function movesBetween(a: Placement, b: Placement, keys: Keys): Moves {
   const [before, after] = [ownersOf(a, keys), ownersOf(b, keys)]
   return movesOf(
@@ -68,7 +68,7 @@ export function movesBetween(a: Placement, b: Placement, keys: Keys): Moves {
   )
 }
 
-/** Of so many keys, those whose owner is another afterwards, by who owned the ith before and who does after. */
+/** Counts the keys whose owner changes. `before(i)` and `after(i)` return the old and the new owner of key i. */
 export function movesOf(keys: number, before: (i: number) => string, after: (i: number) => string): Moves {
   const flows = new Map<string, Flow>()
   let moved = 0
@@ -86,7 +86,7 @@ function byKeys(a: Flow, b: Flow): number {
   return b.keys - a.keys || (a.from < b.from ? -1 : a.from > b.from ? 1 : a.to < b.to ? -1 : 1)
 }
 
-/** The least share of keys that must move if both clusters are to hold what is fair. */
+/** The minimum fraction of keys that must move if every member holds its fair share before and after. */
 export function leastMoved(before: readonly Member[], after: readonly Member[]): number {
   const share = (members: readonly Member[], id: string) => {
     const own = members.find((member) => member.id === id)?.weight ?? 0
@@ -95,7 +95,7 @@ export function leastMoved(before: readonly Member[], after: readonly Member[]):
   return after.reduce((sum, { id }) => sum + Math.max(0, share(after, id) - share(before, id)), 0)
 }
 
-/** Of what a node that goes has held, the share that its busiest heir takes. 0 if it held nothing. */
+/** The largest fraction of a departed node's keys that any single node takes over. 0 if it held no keys. */
 export function heirsShare({ flows }: Moves, gone: string): number {
   const inherited = flows.filter(({ from }) => from === gone).map(({ keys }) => keys)
   const total = inherited.reduce((sum, keys) => sum + keys, 0)

@@ -1,5 +1,5 @@
-// Modulo N: the hash divided by the number of nodes, and the rest says which. It balances as well as anything, and
-// when the number changes nearly every key has another rest: n of n + 1 move. What consistent hashing was made for.
+// Hash mod N. It balances well, but adding a node to n nodes moves n/(n+1) of the keys. This is the problem that
+// consistent hashing solves.
 
 import { assertMembers, fromThere, type Scheme } from './placement.ts'
 

@@ -1,7 +1,8 @@
 // Fixed partitions: strategy 3 of DeCandia et al., "Dynamo", SOSP 2007, §6.2.
 //
-// The circle is cut into Q equal parts once and for all, and S nodes have Q/S of them each. A part is what moves, as a
-// file, and who has which is a small table that everybody knows. If S divides Q, all nodes hold exactly as much.
+// The hash space is permanently cut into Q equal partitions, and each of S nodes holds Q/S of them. A partition moves
+// as a whole, like a file, and all nodes know the small table of owners. If S divides Q, all nodes hold exactly the
+// same share.
 
 import { partOf } from './bounded.ts'
 import { dealAnew, dealFairly, weightsOf } from './deal.ts'
@@ -30,7 +31,10 @@ export const partitions: Scheme = {
   place: (members, options, deal) => placeParts(members, deal ?? dealtParts(members, options)),
 }
 
-/** All parts in an order that the cluster's salt decides, so that neighbours on the circle have different nodes. */
+/**
+ * The initial assignment. Partitions are assigned in an order shuffled by the cluster's salt, so that adjacent
+ * partitions tend to be on different nodes.
+ */
 export function dealtParts(members: readonly Member[], { parts, salt }: PlacementOptions): Deal {
   const places = Array.from({ length: parts }, (_, part) => mix32(part ^ mix32(salt)))
   const order = places.map((_, part) => part).sort((a, b) => places[a]! - places[b]!)
@@ -47,13 +51,13 @@ export function placeParts(members: readonly Member[], { owners }: Deal): Placem
   }
 }
 
-/** A part whose owner is no member any more falls to the first: there is nobody else to ask for it. */
+/** Maps owner ids to member indices. A partition whose owner is no longer a member falls back to the first member. */
 export function indicesOf(owners: readonly string[], members: readonly Member[]): readonly number[] {
   const index = new Map(members.map(({ id }, i) => [id, i]))
   return owners.map((owner) => index.get(owner) ?? 0)
 }
 
-/** Owners of the parts from this one on, going round; who has no part comes last. */
+/** The distinct owners of the partitions from `from` onward, wrapping around. Members without a partition come last. */
 export function ownersFrom(table: readonly number[], from: number, members: number): readonly number[] {
   const met: number[] = []
   for (let step = 0; step < table.length && met.length < members; step++) {

@@ -1,29 +1,29 @@
-// What every scheme of placement is: a pure function from nodes to an answer for every key. A scheme is one file,
-// after one paper; all are of this type, so that they can be put side by side on the same keys.
+// The interface of a placement scheme: a pure function from the members to an owner for every key. Each scheme is one
+// file and follows one paper. The shared interface lets them be compared on the same keys.
 
 /** A node that keys can be placed on. */
 export interface Member {
   readonly id: string
-  /** How much it should hold, beside the others: a node of weight 2 twice as much as one of weight 1. */
+  /** The node's relative capacity. A node of weight 2 should hold twice as much as one of weight 1. */
   readonly weight: number
-  /** What fails as one: its host, rack or zone. */
+  /** The node's failure domain: its zone, rack and host. */
   readonly domain: string
-  /** Members of the same shard keep the copies of each other's keys. */
+  /** Members of the same shard replicate each other's keys. */
   readonly shard?: string
 }
 
 export interface PlacementOptions {
-  /** Points on the ring for a node of weight 1. */
+  /** Tokens (virtual nodes) on the ring for a node of weight 1. */
   readonly tokens: number
-  /** Equal parts of the ring, for schemes that deal parts out. */
+  /** The number of equal partitions of the hash space, for schemes that assign partitions. */
   readonly parts: number
-  /** How much more than its fair share a node may hold, for bounded loads: 0.25 is a quarter more. */
+  /** For bounded loads: how far a node may exceed its fair share. 0.25 means 25% more. */
   readonly epsilon: number
   /** Entries of Maglev's table, a prime. */
   readonly tableSize: number
-  /** Seasons every hash, so that another cluster has another ring. */
+  /** Seeds every hash, so that each cluster has a different ring. */
   readonly salt: number
-  /** First keys of the ranges that a cluster starts with; the first is ''. */
+  /** The start keys of the initial ranges. The first is ''. */
   readonly starts: readonly string[]
 }
 
@@ -36,21 +36,23 @@ export const DEFAULT_OPTIONS: PlacementOptions = {
   starts: [''],
 }
 
-/** Which node has which part: what schemes with a memory keep. Plain data, sent from node to node. */
+/** The owner of each partition, for stateful schemes. Plain data, so that it can be sent in messages. */
 export interface Deal {
-  /** Ids of members, part by part. */
+  /** The owner's id, by partition. */
   readonly owners: readonly string[]
-  /** The first key of each part, in order, if the parts are ranges of keys. */
+  /** The start key of each partition, in order. Present only for range partitions. */
   readonly starts?: readonly string[]
-  /** What each member weighed when it was dealt its parts. */
+  /** Each member's weight when the assignment was made. */
   readonly weights: Readonly<Record<string, number>>
 }
 
 export interface Placement {
   readonly members: readonly Member[]
-  /** Index of the member that owns the key. `hash` is the key's `murmur3`, seasoned as the options say. */
+  /** The index of the member that owns the key. `hash` is the key's `murmur3`, seeded with `PlacementOptions.salt`. */
   owner(hash: number, key: string): number
-  /** Indices of all members, the owner first, in the order in which they would keep the key's next copy. */
+  /**
+   * The key's preference list: the indices of all members in the order in which they would hold replicas, owner first.
+   */
   preference(hash: number, key: string): readonly number[]
 }
 
@@ -71,15 +73,19 @@ export interface Scheme {
   readonly title: string
   readonly paper: string
   /**
-   * What a change of nodes moves. `least`: no key moves between two nodes that stay as they are. `atEnd`: least, as
-   * long as nodes come and go at the end of the list. `few`: a few more than that. `most`: nearly all.
+   * How many keys a membership change moves. `least`: none move between two unchanged nodes. `atEnd`: the same,
+   * provided that nodes join and leave at the end of the list. `few`: slightly more than the minimum. `most`: nearly
+   * all.
    */
   readonly moves: 'least' | 'atEnd' | 'few' | 'most'
-  /** Whether a node of weight 2 gets twice as much. */
+  /** Whether the scheme honours weights. */
   readonly isWeighted: boolean
-  /** Deals parts out anew, from how they were dealt before; null where names and weights decide alone. */
+  /**
+   * Computes the partition assignment from the previous one. Null for stateless schemes, where ids and weights alone
+   * determine placement.
+   */
   readonly deal: ((members: readonly Member[], options: PlacementOptions, before: Deal | null) => Deal) | null
-  /** There must be at least one member. `before` may be built upon; it never changes the outcome. */
+  /** Requires at least one member. `before` is only an optimization, and never changes the result. */
   place(
     members: readonly Member[],
     options: PlacementOptions,
@@ -88,12 +94,12 @@ export interface Scheme {
   ): Placement
 }
 
-/** Broken code: nothing can be placed on nobody. */
+/** Throws if there are no members, which indicates a bug in the caller. */
 export function assertMembers(members: readonly Member[]): void {
   if (members.length === 0) throw new Error('assertion failed: keys are placed on at least one node')
 }
 
-/** The members in the order of a list that starts at one of them and goes round. */
+/** The indices 0 to `count - 1`, rotated to start at `first`. */
 export function fromThere(first: number, count: number): readonly number[] {
   return Array.from({ length: count }, (_, i) => (first + i) % count)
 }

@@ -1,8 +1,8 @@
-// Range partitions, as the tablets of Chang et al., "Bigtable", OSDI 2006, §5.
+// Range partitions, like the tablets of Chang et al., "Bigtable", OSDI 2006, §5.
 //
-// Keys are kept in their own order, and each part is all keys from its first one to the next part's first one. What
-// belongs together stays together, so that a query over a range asks few nodes; but keys that come in order all go to
-// the last part, which no hash spreads. A part that is too hot can be split.
+// Keys stay sorted, and each partition covers the keys from its start key up to the next partition's. Adjacent keys
+// share a node, so a range query touches few nodes. But sequential keys all go to the last partition, because no hash
+// spreads them. A hot partition can be split.
 
 import { firstWhere } from '../../../../src/kit/index.ts'
 import { dealFairly, weightsOf } from './deal.ts'
@@ -22,7 +22,7 @@ export const ranges: Scheme = {
   place: (members, { starts }, deal) => placeRanges(members, deal ?? dealtRanges(members, starts)),
 }
 
-/** Neighbouring ranges go to the same node, as much as it should hold. */
+/** The initial assignment: each node gets consecutive ranges, in proportion to its weight. */
 function dealtRanges(members: readonly Member[], starts: readonly string[]): Deal {
   const all = members.reduce((sum, { weight }) => sum + weight, 0)
   const owners: string[] = []
@@ -49,7 +49,7 @@ export function rangeOf(key: string, starts: readonly string[]): number {
   return Math.max(0, firstWhere(starts.length, (range) => starts[range]! > key) - 1)
 }
 
-/** Cuts the range of the key in two before the key, and gives the second half to a node. */
+/** Splits the range that contains `key` just before it, and assigns the upper part to `owner`. */
 export function splitAt(deal: Deal, key: string, owner: string): Deal {
   const { owners, starts = [''] } = deal
   const at = rangeOf(key, starts)

@@ -1,8 +1,9 @@
 // Rendezvous hashing, or highest random weight. Thaler and Ravishankar, "Using Name-Based Mappings to Increase Hit
 // Rates", IEEE/ACM Transactions on Networking 1998; weights after Schindelhauer and Schomaker, SPAA 2005.
 //
-// Every node draws a number for every key, from both names; the highest draw has the key. Who loses a node falls back
-// on the second highest, which is another one for every key, so the heirs share evenly. Looking costs a draw a node.
+// Each node gets a score for each key by hashing both names, and the highest score owns the key. If a node leaves, each
+// of its keys goes to the second highest score. That differs from key to key, so the load spreads evenly. A lookup
+// costs one hash per node.
 
 import { ln } from '../../../../src/kit/index.ts'
 import { mix32, murmur3 } from './hash.ts'
@@ -19,7 +20,7 @@ export const rendezvous: Scheme = {
     assertMembers(members)
     const seeds = members.map(({ id }) => murmur3(id, salt ^ 0x2545f491))
     const isEven = members.every(({ weight }) => weight === members[0]!.weight)
-    // With equal weights the order of the scores is the order of the draws.
+    // With equal weights, the raw hashes have the same order as the weighted scores.
     const score = isEven
       ? (hash: number, i: number) => drawOf(hash, seeds[i]!)
       : (hash: number, i: number) => weighted(drawOf(hash, seeds[i]!), members[i]!)
@@ -49,7 +50,7 @@ function drawOf(hash: number, seed: number): number {
   return mix32(hash ^ mix32(seed + hash))
 }
 
-/** The chance of the highest score is each one's weight over the sum of all. */
+/** The weighted score. A node's probability of having the highest score is its weight divided by the total weight. */
 function weighted(draw: number, { weight }: Member): number {
   return -weight / ln((draw + 0.5) / 4_294_967_296)
 }

@@ -1,9 +1,9 @@
 // The hash ring with virtual nodes. Karger et al., "Consistent Hashing and Random Trees", STOC 1997; virtual nodes as
 // in DeCandia et al., "Dynamo", SOSP 2007, §4.2.
 //
-// Every node has many points on a circle, at hashes of its name. A key belongs to the node whose point comes first at
-// or after the key's own hash. A node that comes takes the arcs that end at its points, and nothing else changes
-// hands. With v points each, the shares of n nodes spread by sqrt((n - 1) / (nv + 1)) of their mean.
+// Each node has many tokens on the ring, at hashes of its name. A key belongs to the node with the first token at or
+// after the key's hash. A joining node takes the arcs that end at its tokens, and no other keys move. With v tokens per
+// node, the standard deviation of the shares of n nodes is sqrt((n - 1) / (nv + 1)) times their mean.
 
 import { mix32, murmur3 } from './hash.ts'
 import {
@@ -25,10 +25,10 @@ import {
   walk,
 } from './tokens.ts'
 
-/** A placement that lies on a circle: a view may draw it. */
+/** A placement on a ring. It exposes its tokens so that the ring can be drawn. */
 export interface Ring extends Placement {
   readonly tokens: Tokens
-  /** What the points were made from. */
+  /** The options that the tokens were generated with. */
   readonly options: Pick<PlacementOptions, 'tokens' | 'salt'>
 }
 
@@ -42,7 +42,7 @@ export const ring: Scheme = {
   place: (members, options, _deal, before) => placeOnRing(members, options, before),
 }
 
-/** Points of nodes that were on the ring before are taken over as they are; the outcome is the same without. */
+/** Builds the ring. As an optimization it reuses the tokens in `before`, which does not change the result. */
 export function placeOnRing(
   members: readonly Member[],
   options: PlacementOptions,
@@ -81,7 +81,7 @@ function anew(members: readonly Member[], options: PlacementOptions): Tokens {
   )
 }
 
-/** Takes out who left, and puts in who came. */
+/** Updates the tokens incrementally: removes those of departed members and merges in those of new members. */
 function changed(before: Ring, members: readonly Member[], options: PlacementOptions): Tokens {
   const isKept = (a: Member, b: Member) => a.id === b.id && a.weight === b.weight
   const newIndex = before.members.map((was) => members.findIndex((member) => isKept(member, was)))
@@ -94,7 +94,9 @@ function changed(before: Ring, members: readonly Member[], options: PlacementOpt
   return came.length === 0 ? left : merged(left, tokensOf(members, came, options))
 }
 
-/** Two hashes of each name, so that no two nodes share a row of points. */
+/**
+ * Generates the tokens of the given members. Each id is hashed twice, so that no two nodes share a sequence of tokens.
+ */
 function tokensOf(
   members: readonly Member[],
   indices: readonly number[],
@@ -112,12 +114,12 @@ function tokensOf(
   return inOrder(order)
 }
 
-/** At least one, however light the node. */
+/** The number of tokens for a node of this weight, at least one. */
 function pointsOf(weight: number, tokens: number): number {
   return Math.max(1, Math.round(tokens * weight))
 }
 
-/** The share of all keys that each member owns, exactly. */
+/** The exact fraction of the ring that each member owns. */
 export function ringShares({ tokens, members }: Ring): readonly number[] {
   return sharesOf(tokens, members.length)
 }

@@ -1,4 +1,4 @@
-// All schemes, in the order in which they are shown beside each other.
+// All placement schemes, in display order.
 
 import { bounded } from './bounded.ts'
 import { directory } from './directory.ts'
@@ -29,13 +29,13 @@ export function schemeOf(id: SchemeId): Scheme {
   return found
 }
 
-/** A placement and, for schemes with a memory, the deal it stands on. */
+/** A placement and, for stateful schemes, the partition assignment behind it. */
 export interface Placed {
   readonly placement: Placement
   readonly deal: Deal | null
 }
 
-/** Places by a scheme, after another placement by the same scheme or from nothing. */
+/** Computes a placement, either from scratch or from a previous placement by the same scheme. */
 export function placed(
   scheme: Scheme,
   members: readonly Member[],

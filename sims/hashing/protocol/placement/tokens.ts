@@ -1,13 +1,13 @@
-// Points on a circle of 2^32, sorted, and the first of them at or after a hash. The circle is cut into equal stretches
-// with about two points each, so that a lookup begins next to what it looks for.
+// Sorted tokens on a ring of size 2^32, and the lookup of the first token at or after a hash. An index cuts the ring
+// into equal buckets of about two tokens each, so that a lookup starts close to its result.
 
-/** Columns: `at` is where a point lies, `of` the index of the member it belongs to. */
+/** Parallel arrays: `at` is each token's position, and `of` is the index of its member. */
 export interface Tokens {
   readonly at: Uint32Array
   readonly of: Uint16Array
-  /** For each stretch: the first point in it or after it. */
+  /** For each bucket, the index of the first token in or after it. */
   readonly firstIn: Int32Array
-  /** A hash shifted right by this is its stretch. */
+  /** `hash >>> shift` is the hash's bucket. */
   readonly shift: number
 }
 
@@ -16,21 +16,21 @@ export interface Point {
   readonly of: number
 }
 
-/** More members than this would not fit behind a point's place in one exact number. */
+/** The limit at which a position and a member index still pack into one exact double. */
 export const MAX_MEMBERS = 65_536
 const CIRCLE = 4_294_967_296
 
-/** Sorted by place; of two points at one place the member that is listed first comes first. */
+/** Sorts by position. Ties go to the member with the lower index. */
 export function sortedTokens(points: readonly Point[]): Tokens {
   return inOrder(Float64Array.from(points, ({ at, of }) => packed(at, of)))
 }
 
-/** A place and the index of its member as one exact number, ordered by place and then by member. */
+/** Packs a position and a member index into one exact number, which sorts by position and then by member. */
 export function packed(at: number, of: number): number {
   return at * MAX_MEMBERS + of
 }
 
-/** Tokens of packed numbers, in whatever order these are; they are sorted in place. */
+/** Builds tokens from packed numbers in any order. Sorts `order` in place. */
 export function inOrder(order: Float64Array): Tokens {
   order.sort()
   const at = new Uint32Array(order.length)
@@ -54,14 +54,14 @@ function stretches(at: Uint32Array): Pick<Tokens, 'firstIn' | 'shift'> {
   return { firstIn, shift }
 }
 
-/** Index of the first point at or after the hash, going round. */
+/** The index of the first token at or after the hash, wrapping around. */
 export function firstAtOrAfter({ at, firstIn, shift }: Tokens, hash: number): number {
   let i = firstIn[hash >>> shift]!
   while (i < at.length && at[i]! < hash) i++
   return i === at.length ? 0 : i
 }
 
-/** The tokens of these and of more members, without sorting the old ones again. */
+/** Merges two sorted sets of tokens without sorting again. */
 export function merged(tokens: Tokens, more: Tokens): Tokens {
   const count = tokens.at.length + more.at.length
   const at = new Uint32Array(count)
@@ -81,7 +81,7 @@ function isBefore(a: Tokens, i: number, b: Tokens, j: number): boolean {
   return a.at[i] === b.at[j] ? a.of[i]! < b.of[j]! : a.at[i]! < b.at[j]!
 }
 
-/** The tokens of the members that have a new index; the others' are taken out. -1 stands for none. */
+/** Remaps each token's member through `newIndex`, and drops the tokens of members that map to -1. */
 export function renumbered(tokens: Tokens, newIndex: readonly number[]): Tokens {
   const at = new Uint32Array(tokens.at.length)
   const of = new Uint16Array(tokens.of.length)
@@ -96,7 +96,7 @@ export function renumbered(tokens: Tokens, newIndex: readonly number[]): Tokens 
   return { at: left, of: of.subarray(0, count), ...stretches(left) }
 }
 
-/** The share of the circle that ends at the points of each member. */
+/** The fraction of the ring in the arcs that end at each member's tokens. */
 export function sharesOf({ at, of }: Tokens, members: number): number[] {
   const lengths = new Array<number>(members).fill(0)
   for (let i = 0; i < at.length; i++) {
@@ -106,7 +106,7 @@ export function sharesOf({ at, of }: Tokens, members: number): number[] {
   return lengths.map((length) => length / CIRCLE)
 }
 
-/** Members in the order in which their points come, from a point on. */
+/** The distinct members in clockwise order, starting at token `from`. */
 export function walk({ of }: Tokens, from: number, members: number): readonly number[] {
   const met: number[] = []
   const isMet = new Uint8Array(members)

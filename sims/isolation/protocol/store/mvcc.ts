@@ -5,11 +5,11 @@ import type { Level, Range, Row, SqlError, Statement } from '../sql.ts'
 
 export interface Version {
   readonly value: number
-  /** The transaction that created it. */
+  /** The transaction that created this version. */
   readonly xmin: number
-  /** The transaction that replaced or deleted it. */
+  /** The transaction that replaced or deleted this version. */
   xmax: number | null
-  /** Otherwise a version with an `xmax` is succeeded by the next one in the list. */
+  /** True if `xmax` deleted the row. Otherwise `xmax` replaced this version with the next one in the list. */
   isDeleted: boolean
 }
 
@@ -21,7 +21,7 @@ export interface VersionedRow {
   lockedBy: number | null
 }
 
-/** Sees the transactions below `nextXid` that were no longer active when it was taken. */
+/** A snapshot sees the transactions below `nextXid` that were no longer active when it was taken. */
 export interface Snapshot {
   readonly nextXid: number
   readonly active: readonly number[]
@@ -33,12 +33,15 @@ export interface Transaction {
   readonly level: Level
   /** The number of the session's latest request in this transaction. */
   request: number
-  /** At read committed, only while a statement runs. */
+  /** Null before the first statement. At read committed, set only while a statement runs. */
   snapshot: Snapshot | null
-  /** Predicate (SIREAD) locks, at serializable. They block no one. */
+  /** Predicate (SIREAD) locks, used at serializable. They never block. */
   readonly reads: Range[]
   readonly writes: string[]
-  /** It can no longer abort, but stays invisible and keeps its locks until its commit record is flushed. */
+  /**
+   * A committing transaction can no longer abort, but stays invisible and keeps its locks until its commit record is
+   * flushed.
+   */
   isCommitting: boolean
 }
 
@@ -48,14 +51,14 @@ export interface Waiter {
   holder: number
 }
 
-/** A serializable transaction that has committed, kept while it overlaps an active one. */
+/** A committed serializable transaction, retained while it overlaps an active one. */
 export interface Committed extends Pick<Transaction, 'xid' | 'reads' | 'writes'> {
   readonly snapshot: Snapshot
-  /** It missed a write of a transaction that committed before it. */
+  /** Whether this transaction missed a write of one that committed before it. */
   readonly hasConflictOut: boolean
 }
 
-/** What the store did. The server turns effects into log records and replies, and the observer checks them. */
+/** An action of the store. The server turns effects into log records and replies, and the observer checks them. */
 export type Effect = { readonly xid: number; readonly session: string; readonly request: number } & (
   | { readonly kind: 'began'; readonly level: Level }
   | { readonly kind: 'blocked'; readonly key: string; readonly holder: number }
@@ -94,12 +97,15 @@ export function findTransaction({ active }: Store, xid: number | null): Transact
   return active.find((transaction) => transaction.xid === xid)
 }
 
-/** Has the transaction committed, as far as every current and future snapshot is concerned? */
+/** Whether the transaction's commit is visible to every current and future snapshot. */
 export function isSeenByAll({ active }: Store, xid: number): boolean {
   return active.every((other) => other.xid !== xid && (other.snapshot === null || sees(other.snapshot, xid)))
 }
 
-/** Removes the versions that no snapshot can see. An old snapshot holds back all later ones, which is table bloat. */
+/**
+ * Removes the versions that no snapshot can see. One old snapshot prevents the removal of all later versions, which
+ * causes table bloat.
+ */
 export function vacuum(store: Store, { versions }: VersionedRow): void {
   while (versions[0]?.xmax != null && isSeenByAll(store, versions[0].xmax)) versions.shift()
 }

@@ -33,7 +33,7 @@ export function rememberCommit(store: Store, transaction: Transaction): void {
   committed.push(Object.freeze({ xid, snapshot, reads, writes, hasConflictOut }))
 }
 
-/** The committed transactions that its snapshot misses, in commit order. */
+/** The committed transactions that this transaction's snapshot does not see, in commit order. */
 function listConcurrent({ committed }: Store, { snapshot }: Transaction): Committed[] {
   if (snapshot === null) return []
   // Writers become visible in commit order. A read-only transaction needs no flush, so it can overtake them.

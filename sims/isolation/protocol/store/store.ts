@@ -1,6 +1,6 @@
-// Executes statements with the semantics of PostgreSQL (chapter 13 of its manual). Readers use a snapshot and never wait.
-// Writers hold a row lock until their transaction ends. The levels differ in two places: when the snapshot is taken, and
-// what a writer does about a row that has changed since then. Serializable adds the check in ssi.ts.
+// Executes statements with the semantics of PostgreSQL (chapter 13 of its manual). Readers use a snapshot and never
+// wait. Writers hold a row lock until their transaction ends. The levels differ in two places: when the snapshot is
+// taken, and what a writer does about a row that has changed since then. Serializable adds the SSI check.
 
 import type { Rules } from '../../system.ts'
 import { covers, isWrite, type Level, type Row, type SqlError, type Statement } from '../sql.ts'
@@ -44,7 +44,7 @@ export function begin(store: Store, session: string, request: number, level: Lev
   store.effects.push({ kind: 'began', xid, session, request, level })
 }
 
-/** The first statement takes the snapshot, not BEGIN. */
+/** Executes a statement. The snapshot is taken at the first statement, not at BEGIN. */
 export function execute(store: Store, transaction: Transaction, statement: Statement, rules: Rules): void {
   transaction.snapshot ??= takeSnapshot(store)
   const { xid, session, request, level } = transaction

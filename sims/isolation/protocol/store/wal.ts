@@ -2,7 +2,7 @@
 
 import { type Row, withRow } from '../sql.ts'
 
-/** A change, where a null value is a delete, or with a null key a commit record. */
+/** A change to a key, or a commit record if `key` is null. A change with a null value is a delete. */
 export type LogRecord = { readonly xid: number; readonly key: string | null; readonly value: number | null }
 
 export type Checkpoint = {
@@ -27,7 +27,7 @@ export function listCommitted(wal: readonly LogRecord[]): number[] {
   return wal.filter(({ key }) => key === null).map(({ xid }) => xid)
 }
 
-/** Row locks ensure that the changes to a key are logged in commit order. */
+/** Replays the log onto the checkpoint. Row locks ensure that the changes to a key are logged in commit order. */
 export function redo({ checkpoint, wal }: Readonly<Disk>, includesUncommitted = false): Checkpoint {
   const committed = new Set(listCommitted(wal))
   let { rows, xmins, nextXid } = checkpoint

@@ -1,20 +1,20 @@
-// A circuit breaker as resilience4j has it, with a window of the latest calls. Closed, it judges once the window is full, and
-// opens at its share of failures. Open, it refuses all. After a while it lets a few through, and judges when all of them
-// have ended: open again, or closed.
+// A circuit breaker modeled on resilience4j, with a sliding window of the latest calls. When closed, it opens once the
+// window is full and the failure rate reaches the threshold. When open, it rejects all calls. After a wait it becomes
+// half-open and allows a few probes. When all of them have finished, it either reopens or closes.
 
 import type { CallPlan } from '../../../../src/design/plan.ts'
 
 export interface Breaker {
   state: 'closed' | 'open' | 'half'
-  /** 1 for a failure; the oldest is written over. */
+  /** A ring buffer of recent outcomes: 1 for a failure, 0 for a success. */
   outcomes: number[]
   at: number
   failures: number
-  /** It stays open until then. */
+  /** The time until which the breaker stays open. */
   untilUs: number
-  /** Half open: how many it has let through. */
+  /** The number of probes allowed since the breaker became half-open. */
   probes: number
-  /** When it became half open. Calls sent earlier are not probes. */
+  /** The time at which the breaker became half-open. Calls sent earlier are not probes. */
   halfOpenUs: number
 }
 
@@ -22,7 +22,7 @@ export function freshBreaker(): Breaker {
   return { state: 'closed', outcomes: [], at: 0, failures: 0, untilUs: 0, probes: 0, halfOpenUs: 0 }
 }
 
-/** May this call be made? A half-open breaker counts it. */
+/** True if the call is allowed. A half-open breaker counts the call as a probe. */
 export function lets(breaker: Breaker, plan: CallPlan, nowUs: number, opensWide: boolean): boolean {
   if (breaker.state === 'closed') return true
   if (breaker.state === 'open') {
@@ -40,7 +40,7 @@ export function releaseProbe(breaker: Breaker, sentUs: number): void {
   if (breaker.state === 'half' && sentUs >= breaker.halfOpenUs) breaker.probes--
 }
 
-/** A call that it let through has ended. Gives the new state if it changes. */
+/** Records the outcome of a call. Returns the breaker's new state, or null if it is unchanged. */
 export function judge(
   breaker: Breaker,
   { breakAt, breakOf, openUs, probes }: CallPlan,

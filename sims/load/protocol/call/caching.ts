@@ -19,8 +19,8 @@ export function cacheKeyOf(about: About | null, plan: CallPlan): About | null {
 }
 
 /**
- * Returns the error that remains of a finished call. A timeout of a healthy inline cache remains one: its origin is
- * slow, and calling it again would double the load.
+ * Returns the error to report for a finished call, or '' if the caller can bypass the cache. A timeout of a healthy
+ * inline cache stays an error: its origin is slow, and calling the origin again would double the load.
  */
 export function onCacheEnd(
   job: Job,
@@ -37,7 +37,10 @@ export function onCacheEnd(
   return ''
 }
 
-/** After a successful answer, from a lookaside cache or from its origin. */
+/**
+ * Handles a successful reply from a lookaside cache or its origin: records the hit or miss, or fills or invalidates the
+ * cache.
+ */
 export function updateCaches(job: Job, calls: readonly Call[], one: Try, answer: Answer, ctx: LoadCtx): void {
   const plans = plansOf(ctx)
   const { cache, unlessHit, to } = plans[calls[one.call]!.box]!
@@ -61,7 +64,10 @@ export function updateCaches(job: Job, calls: readonly Call[], one: Try, answer:
   })
 }
 
-/** Only the server that this caller reads the key from. Caches in other regions keep their copy until it expires. */
+/**
+ * Invalidates the key only on the servers that this caller reads it from. Caches in other regions keep their copy until
+ * it expires.
+ */
 function invalidate(call: Call, plan: CallPlan, key: number, version: number, ctx: LoadCtx): void {
   const servers = plan.choose === 'key' ? [route(call, plan, key, ctx)] : call.usable
   for (const server of servers)

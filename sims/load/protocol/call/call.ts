@@ -1,5 +1,5 @@
-// How a box asks others: which server, how long it waits, whether it tries again, and when it had better not ask at all. A job
-// goes through its calls step by step; those of one step are made at once.
+// Outgoing calls: server selection, timeouts, retries, hedging and failing fast. A job makes its calls in steps, and
+// the calls of one step run in parallel.
 
 import type { CallPlan } from '../../../../src/design/plan.ts'
 import type { NodeId } from '../../../../src/kit/index.ts'
@@ -18,16 +18,16 @@ import { beginsStep, needs } from './steps.ts'
 import { type Asker, routingKey, transmit } from './transmit.ts'
 import { close, find, isFull, open, type Try } from './tries.ts'
 
-/** What a box does with a job whose calls are over. `why` of the job says how they ended. */
+/** Called when all of a job's calls have finished. The job's `why` holds the error, or '' on success. */
 export type Done<Memory> = (memory: Memory, job: number, ctx: LoadCtx) => void
 
 const LONGEST_BACKOFF_US = 20_000_000
-/** Tries of a call are packed beside its index. */
+/** An agenda entry encodes a retry as call index × this constant + attempt number. */
 const MAX_TRIES = 1000
-/** In the place of these: the entry is about a call that has no answer yet. */
+/** Marks an agenda entry as a hedge for an open call instead of a retry. */
 const HEDGE = -1
 
-/** Goes on with a job: the calls of its next step, or its end when there are none left. */
+/** Starts the calls of the job's next step, or calls `done` if the job has failed or has no steps left. */
 export function goOn<Memory extends Asker>(
   memory: Memory,
   at: number,
@@ -46,7 +46,9 @@ export function goOn<Memory extends Asker>(
   }
 }
 
-/** Asks one of the servers of a box, unless something speaks against it. */
+/**
+ * Starts one attempt of a call. It fails at once if no server is available, the pool is full or the breaker is open.
+ */
 function ask<Memory extends Asker>(
   memory: Memory,
   index: number,
@@ -69,7 +71,7 @@ function ask<Memory extends Asker>(
     later(memory, plan.hedgeUs, c, HEDGE, ctx)
 }
 
-/** Gives the number by which the answer will find it. */
+/** Sends an attempt and returns its call number, which the reply carries back. */
 function send(
   memory: Asker,
   index: number,
@@ -96,7 +98,10 @@ function send(
   return c
 }
 
-/** No answer yet: another server is asked as well, and the first answer counts. Paid for like a retry. */
+/**
+ * Sends a hedged request to another server if the call is still open. The first reply wins. A hedge spends retry
+ * budget.
+ */
 function hedge(memory: Asker, c: number, ctx: LoadCtx): void {
   const one = find(memory.tries, c)
   if (one === null) return
@@ -111,7 +116,10 @@ function hedge(memory: Asker, c: number, ctx: LoadCtx): void {
   find(memory.tries, one.twin)!.twin = c
 }
 
-/** True if the job still waits for the other server; where that is no longer needed, it is forgotten. */
+/**
+ * True if this attempt failed and the job must still wait for its hedged twin. If this attempt succeeded, the twin is
+ * canceled.
+ */
 function waitsForTwin(memory: Asker, call: Call, { twin }: Try, isFailure: boolean, ctx: LoadCtx): boolean {
   const other = twin < 0 ? null : find(memory.tries, twin)
   if (other === null) return false
@@ -173,7 +181,7 @@ function onAnswer<Memory extends Asker>(
   end(memory, one, m.why, ctx, done)
 }
 
-/** One try is over, answered or not. */
+/** Ends one attempt, with or without a reply, then retries or settles the call. */
 function end<Memory extends Asker>(
   memory: Memory,
   one: Try,
@@ -186,7 +194,7 @@ function end<Memory extends Asker>(
   const nowUs = ctx.now()
   forget(memory, call, one, ctx)
   if (call.driver !== null) endCall(memory, one, why, ctx)
-  // Whoever counts has done its work when it says no.
+  // A rejection by a shared rate limit counter is a valid reply, not a failure.
   const isFailure = why !== '' && !(plan.counts && why === 'limit')
   learn(call, plan, one.server, isFailure, nowUs, ctx)
   if (waitsForTwin(memory, call, one, isFailure, ctx)) return
@@ -203,14 +211,17 @@ function end<Memory extends Asker>(
   )
 }
 
-/** The timer stands at the first that will run out of time. */
+/** Sets the timeout timer to the earliest deadline among the open attempts. */
 function waitForFirst({ tries }: Asker, call: Call, nowUs: number, ctx: LoadCtx): void {
   const first = call.first < 0 ? null : tries.list[call.first]!
   if (first === null) ctx.clearTimer(call.timeout)
   else ctx.setTimer(call.timeout, Math.max(0, first.dueUs - nowUs))
 }
 
-/** Retries are paid for by successes: when everything fails they stop by themselves. */
+/**
+ * True if a retry is allowed, in which case it spends retry budget. Only successes refill the budget, so retries stop
+ * when everything fails.
+ */
 function mayRetry(
   { jobs }: Asker,
   call: Call,
@@ -251,7 +262,7 @@ function later({ agenda }: Asker, waitUs: number, of: number, what: number, ctx:
   if (agenda[0]!.atUs === atUs) ctx.setTimer('again', waitUs)
 }
 
-/** A call is over for good. Without an answer that was needed, so is the job. */
+/** Records the final result of a call. If a required call failed, the job fails too. */
 function settle<Memory extends Asker>(
   memory: Memory,
   at: number,
@@ -268,7 +279,7 @@ function settle<Memory extends Asker>(
   if (job.open === 0) goOn(memory, at, ctx, done)
 }
 
-/** True if the timer was one of those that calls need. */
+/** Handles the timers that belong to calls. Returns false for any other timer. */
 export function onCallTimer<Memory extends Asker>(
   memory: Memory,
   timer: Timer,

@@ -1,4 +1,4 @@
-// Which server is asked. Envoy's two choices are drawn with replacement, and on a tie the first one stays.
+// Load balancing policies. As in Envoy, the two random choices are drawn with replacement, and the first wins a tie.
 
 import type { CallPlan, Choice } from '../../../../src/design/plan.ts'
 import { mix } from '../../parts/hash.ts'
@@ -42,7 +42,7 @@ function fallbackFor(key: number, usable: readonly number[]): number {
   return usable.reduce((best, server) => (weight(server) > weight(best) ? server : best), usable[0] ?? -1)
 }
 
-/** Index of a server; -1 if nobody may be asked. `place`: what always belongs to the same one. */
+/** The index of the chosen server, or -1 if none is usable. `place` is the key that the `key` policy hashes. */
 export function choose(
   call: Choosing,
   choice: Choice,
@@ -70,7 +70,7 @@ export function choose(
   }
 }
 
-/** Among equals they take turns. */
+/** Least connections, with round robin among ties. */
 function leastBusy(call: Choosing): number {
   const { servers, usable } = call
   const count = usable.length

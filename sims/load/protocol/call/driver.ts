@@ -1,7 +1,7 @@
 // The client library of a replicated database, or of a service with a leader. It hashes the key to a shard and picks a
-// server by its role. When a call is slow or turned away it asks the shard's servers for their roles, and sends the open
-// calls to the new leader with their old identity, so that the protocol applies a write once. All of that happens within
-// one attempt: timeouts and retries stay above it.
+// server by its role. When a call is slow or reaches a non-leader, it probes the shard's servers for their roles. It
+// then resends the open calls to the new leader with their original ids, so that the protocol applies each write once.
+// All of this happens within one attempt, below timeouts and retries.
 
 import type { CallPlan } from '../../../../src/design/plan.ts'
 import type { NodeId } from '../../../../src/kit/index.ts'
@@ -21,7 +21,7 @@ function isRead({ about }: Job, { counts }: CallPlan): boolean {
   return !counts && !isWrite(about) && about?.tags?.swap === undefined
 }
 
-/** A balancer first chooses among its targets, by the usual rules. */
+/** Picks a server by its role. A load balancer first chooses one of its targets with its normal policy. */
 export function routeByRole(call: Call, plan: CallPlan, job: Job, key: number, ctx: LoadCtx): number {
   const { shards, size } = plan.groups![0]!
   const target = shards * size === plan.to.length ? 0 : route(call, plan, key, ctx)
@@ -71,7 +71,7 @@ function probeShard({ driver }: Call, plan: CallPlan, member: number, ctx: LoadC
   }
 }
 
-/** True if it was the leader, and was not in doubt before. */
+/** Marks the shard's leader as suspect. Returns true if `server` is the leader and was not already suspect. */
 function doubtLeader({ driver }: Call, plan: CallPlan, server: number): boolean {
   const { first } = shardOf(plan, server)!
   if (driver!.leaders[first] !== server || driver!.terms[first] === -1) return false

@@ -1,26 +1,26 @@
-// Who may be asked. Servers are taken out by failed checks (as HAProxy does it) or by errors in a row (as Envoy does it), and if
-// too few are left all are asked again.
+// Tracks which servers are usable. A server is removed after failed health checks (as in HAProxy) or consecutive errors
+// (as in Envoy). If too few remain, all are used again (panic mode).
 
 import type { CallPlan } from '../../../../src/design/plan.ts'
 
 export interface Health {
-  /** Open calls, by which the least busy one is found. */
+  /** The number of open calls, used by the least-connections policy. */
   active: number
-  // Running totals: requests to it, those of them that were tried before, and those that failed.
+  // Running totals of requests to this server: all, retries, and failures.
   asked: number
   again: number
   bad: number
-  /** Checks in a row that went the other way than it stands. */
+  /** The number of consecutive health checks whose result contradicts `isDown`. */
   against: number
   isDown: boolean
-  /** An autoscaler has stopped it, or not started it yet. */
+  /** True if an autoscaler has stopped the server, or has not started it yet. */
   isOff: boolean
-  /** The latest check is not answered yet. */
+  /** True while the latest health check has no reply. */
   isAsked: boolean
   errors: number
   /** Multiplier of the ejection time: up by one per ejection, down by one per sweep that finds the server in service. */
   ejections: number
-  /** Taken out for errors until then; 0 when it is not. */
+  /** The time at which the server's ejection ends, or 0 if it is not ejected. */
   outUntilUs: number
 }
 
@@ -44,14 +44,14 @@ function isWell({ isDown, outUntilUs }: Health): boolean {
   return !isDown && outUntilUs === 0
 }
 
-/** Indices of those who may be asked. */
+/** The indexes of the servers that may receive requests. */
 export function usableOf(servers: readonly Health[], panic: number, trustsChecks: boolean): number[] {
   const all = servers.map((_, i) => i).filter((i) => !servers[i]!.isOff)
   const well = all.filter((i) => isWell(servers[i]!))
   return well.length < panic * all.length && !trustsChecks ? all : well
 }
 
-/** A check was answered, or not in time. True if the server is taken out or comes back. */
+/** Records the result of a health check. Returns true if the server changes between up and down. */
 export function checked(health: Health, { fall, rise }: CallPlan, isAnswered: boolean): boolean {
   health.isAsked = false
   if (isAnswered !== health.isDown) {
@@ -64,12 +64,12 @@ export function checked(health: Health, { fall, rise }: CallPlan, isAnswered: bo
   return true
 }
 
-/** Never more than this share of all servers, but at least one. */
+/** The maximum fraction of servers that can be ejected at once. One server can always be ejected. */
 const MAX_EJECTED = 0.1
 /** Envoy's default `max_ejection_time`. A longer base ejection time overrides it. */
 const MAX_EJECTION_US = 300_000_000
 
-/** A call has ended. True if the server is taken out for it. */
+/** Records the result of a call for outlier detection. Returns true if the server is ejected. */
 export function ended(
   servers: readonly Health[],
   at: number,

@@ -1,5 +1,5 @@
-// What a box knows of another one that it asks, and how it keeps that up to date: health checks, those who were taken out, and
-// options that change while it runs.
+// A caller's state for each dependency, and its upkeep: health checks, ejection sweeps, and options that change during
+// a run.
 
 import type { CallPlan } from '../../../../src/design/plan.ts'
 import type { NodeId } from '../../../../src/kit/index.ts'
@@ -11,43 +11,43 @@ import { checked, freshHealth, type Health, sweep, usableOf } from './health.ts'
 import { type Driver, freshDriver } from './roles.ts'
 import type { Ends } from './tries.ts'
 
-/** What stores have on disk: by key, how often it was written. */
+/** A store's disk contents: the version of each key, which is the number of writes to it. */
 export type Versions = Readonly<Record<string, number>>
 
 export type LoadCtx = Ctx<Versions>
 
-/** What a box knows of another one that it asks. */
+/** A caller's state for one dependency. */
 export interface Call extends Ends {
   readonly box: string
   readonly timeout: Timer
   servers: Health[]
-  /** Indices of those who may be asked. */
+  /** The indexes of the servers that may receive requests. */
   usable: number[]
   turn: number
-  /** Thousandths of retries that have been earned. */
+  /** The remaining retry budget, in thousandths of a retry. */
   tokens: number
-  /** The same, without what was spent or did not fit. */
+  /** The total retry budget ever earned, in thousandths, ignoring spending and the cap. */
   earned: number
   breakers: Breaker[]
-  /** Time between two health checks; 0 while there are none. */
+  /** The health check interval, or 0 if health checks are off. */
   checkUs: number
   round: number
-  /** Whoever was taken out for errors is looked after. */
+  /** True once the periodic sweep that ends ejections has been started. */
   isSwept: boolean
   active: number
   /** Null unless the callee's servers have roles. */
   driver: Driver | null
-  // Running totals: tries, those of them that were not the first, and how they ended.
+  // Running totals of attempts: all, retries, successes and failures.
   asked: number
   again: number
   good: number
   bad: number
 }
 
-/** Retries that are saved up at most, and at the start. */
+/** The maximum and initial retry budget, in retries. */
 export const MAX_TOKENS = 10
 export const A_TOKEN = 1000
-/** Envoy looks for those whose time is over this often. */
+/** Envoy's default interval for checking whether ejections have expired. */
 const SWEEP_US = 10_000_000
 
 export type Plans = Readonly<Record<string, CallPlan>>
@@ -98,7 +98,7 @@ function breakersOf({ to, breakEach }: CallPlan): Breaker[] {
   return (breakEach ? to : [null]).map(freshBreaker)
 }
 
-/** Options have changed while the box runs. */
+/** Applies options that changed during the run. */
 export function adaptCalls(calls: readonly Call[], ctx: LoadCtx): void {
   for (const call of calls) {
     const plan = plansOf(ctx)[call.box]!
@@ -110,7 +110,10 @@ export function adaptCalls(calls: readonly Call[], ctx: LoadCtx): void {
   }
 }
 
-/** Checks begin, come at another pace, or end: then nobody is taken out for them any more. */
+/**
+ * Starts the ejection sweep if needed, and starts, reschedules or stops health checks. Stopping them marks all servers
+ * as up.
+ */
 function watch(call: Call, { checkUs, ejectAfter }: CallPlan, ctx: LoadCtx): void {
   if (ejectAfter > 0 && !call.isSwept) {
     call.isSwept = true
@@ -149,7 +152,7 @@ export function check(call: Call, ctx: LoadCtx): void {
   ctx.setTimer(`check ${call.box}`, plan.checkUs)
 }
 
-/** A server answered a check; one of an earlier round came too late to count. */
+/** Handles a health check reply. Replies from earlier rounds are ignored. */
 export function onAlive(calls: readonly Call[], from: NodeId, { round }: Alive, ctx: LoadCtx): void {
   for (const call of calls) {
     const plan = plansOf(ctx)[call.box]!
@@ -160,7 +163,7 @@ export function onAlive(calls: readonly Call[], from: NodeId, { round }: Alive, 
   }
 }
 
-/** A server has been started or stopped. One that starts is as good as new. */
+/** Handles the news that a server has started or stopped. Its health state is reset, but its counters are preserved. */
 export function onReady(calls: readonly Call[], from: NodeId, { isOn }: Ready, ctx: LoadCtx): void {
   for (const call of calls) {
     const plan = plansOf(ctx)[call.box]!

@@ -3,14 +3,17 @@
 import type { CallPlan, GroupPlan } from '../../../../src/design/plan.ts'
 import { MAX_OPEN } from './tries.ts'
 
-/** Its lists are indexed by server. A shard's entry stands at its first server. */
+/**
+ * The state of a role-aware client. The lists are indexed by server, and a shard's entry is at the index of its first
+ * server.
+ */
 export interface Driver {
   readonly leaders: number[]
-  /** The leader's term; -1 once it is in doubt, so that any server's claim is believed. */
+  /** The leader's term, or -1 once the leader is suspect, so that any server's claim to leadership is accepted. */
   readonly terms: number[]
   /** `probed` becomes `silent` if no reply arrives before the next round. */
   readonly statuses: ('up' | 'probed' | 'silent')[]
-  /** By the slot of an open call: the number of the call that opened the connection, or -1. */
+  /** For each open-call slot, the number of the call that opened its connection, or -1. */
   readonly connections: number[]
   turn: number
   isWatching: boolean
@@ -46,7 +49,10 @@ export function needsLeader({ routing }: GroupPlan, isRead: boolean): boolean {
   return routing === 'leader' || (routing === 'replicaReads' && !isRead)
 }
 
-/** Without a leader to go to, the nearest responsive servers take turns. Replica reads spare the primary if they can. */
+/**
+ * Returns the leader if the request needs it. Otherwise uses round robin among the nearest responsive servers. Replica
+ * reads avoid the primary if possible.
+ */
 export function pickMember(driver: Driver, plan: CallPlan, { group, first }: Shard, isRead: boolean): number {
   const leader = driver.leaders[first]!
   if (needsLeader(group, isRead)) return leader

@@ -6,8 +6,8 @@ import type { Job } from '../../parts/jobs.ts'
 import type { Call, Plans } from './known.ts'
 
 /**
- * Moves a job to the next step of which it needs a call; false if there is none. Its calls are counted before any is made, so
- * that one that ends at once does not end the step.
+ * Advances the job to the next step in which it makes a call, and returns false if there is none. All calls of the step
+ * are counted before any is made, so that a call that ends immediately does not end the step.
  */
 export function beginsStep(job: Job, calls: readonly Call[], plans: Plans): boolean {
   job.step++
@@ -20,7 +20,9 @@ export function beginsStep(job: Job, calls: readonly Call[], plans: Plans): bool
   return job.open > 0 || (hasMore && beginsStep(job, calls, plans))
 }
 
-/** A request that needs a box needs it whenever it is tried again, too. */
+/**
+ * True if the job calls this component. The choice is deterministic, so every retry of a request makes the same calls.
+ */
 export function needs(job: Job, box: string, plan: CallPlan): boolean {
   if (job.from === null && job.about?.tags?.swap !== undefined) return plan.lease !== undefined
   if (plan.lease === 'only' || isSkipped(job, plan)) return false

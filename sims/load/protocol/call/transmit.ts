@@ -1,4 +1,4 @@
-// The request message of an open call.
+// Builds and sends the request message of an open call.
 
 import { boxPlan, type CallPlan } from '../../../../src/design/plan.ts'
 import { askAbout, isWrite } from '../../parts/about.ts'
@@ -17,7 +17,10 @@ export interface Asker {
   jobs: Jobs
   tries: Tries
   calls: Call[]
-  /** Retries that wait: `of` is the job, `what` the call and the number of the try. And calls that may be hedged. */
+  /**
+   * Scheduled retries and hedges. For a retry, `of` is the job and `what` encodes the call and the attempt number. For
+   * a hedge, `of` is the call number.
+   */
   agenda: Entry[]
 }
 
@@ -36,7 +39,7 @@ export function transmit(memory: Asker, one: Try, ctx: LoadCtx): void {
   const plan = plansOf(ctx)[call.box]!
   const job = memory.jobs.list[one.job]!
   const nowUs = ctx.now()
-  // A user's second try is the second everywhere behind, too.
+  // Attempt numbers propagate: an upstream retry counts as a retry in every downstream call too.
   const nth = one.number + job.try - 1
   const health = call.servers[one.server]!
   health.active++

@@ -1,21 +1,24 @@
-// Calls that are open, by number: the answer brings it back. They are linked in the order in which they were made, for each kind
-// of call apart; as all of a kind wait equally long, the first is always the next to run out of time.
+// The table of open calls, looked up by the call number that a reply carries. The calls to each dependency form a
+// linked list in send order. They all have the same timeout, so the head of the list is always the next to time out.
 
 export interface Try {
-  /** Its place and how often that was used: no late answer is taken for another's. */
+  /**
+   * The call number. It encodes the slot and how often the slot has been reused, so a late reply cannot match a newer
+   * call.
+   */
   readonly c: number
-  /** Indices of the call and of the job that it is made for. */
+  /** The indexes of the call and of the job that this attempt belongs to. */
   readonly call: number
   readonly job: number
-  /** 1 for the first try of its job. */
+  /** The attempt number, starting at 1. */
   readonly number: number
-  /** Index of the server that was asked. */
+  /** The index of the server that the attempt was sent to. */
   server: number
-  /** That server is not the leader, and the call waits until one is found. */
+  /** True if the server is not the leader and the call is waiting for a leader to be found. */
   isParked: boolean
   readonly sentUs: number
   readonly dueUs: number
-  /** Number of the other one, where two servers were asked for the same answer; -1 for none. */
+  /** The call number of the other attempt of a hedged pair, or -1. */
   twin: number
   before: number
   after: number
@@ -23,19 +26,19 @@ export interface Try {
 
 export interface Tries {
   list: (Try | null)[]
-  /** Numbers for the next calls, by places that are free. */
+  /** The next call number for each free slot. */
   free: number[]
-  /** When the node started. Call numbers begin again after a crash. */
+  /** The node's boot time. Call numbers start over after a crash. */
   readonly bootUs: number
 }
 
-/** The ends of a linked list; -1 where it is empty. */
+/** The head and tail slots of a linked list, both -1 if it is empty. */
 export interface Ends {
   first: number
   last: number
 }
 
-/** As many calls can be open at once as an address has ports. */
+/** The maximum number of open calls, which is the number of ports on one IP address. */
 export const MAX_OPEN = 65_536
 
 export function noTries(bootUs: number): Tries {
@@ -46,7 +49,7 @@ export function isFull({ list, free }: Tries): boolean {
   return free.length === 0 && list.length >= MAX_OPEN
 }
 
-/** Makes room for a call at the end of its list, and gives its number. */
+/** Appends an attempt to its list and returns its call number. */
 export function open(
   tries: Tries,
   ends: Ends,
@@ -75,7 +78,7 @@ export function open(
   return c
 }
 
-/** The open call of that number; null if it is over. */
+/** The open attempt with this call number, or null if it has ended. */
 export function find({ list }: Tries, c: number): Try | null {
   const one = list[c % MAX_OPEN] ?? null
   return one?.c === c ? one : null

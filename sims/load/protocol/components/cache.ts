@@ -1,10 +1,11 @@
-// A cache before a store. It answers what it remembers and is still valid, and asks for the rest. Writes go through it: then it
-// forgets the old value (cache-aside), keeps the new one (write-through), or saves it later (write-back).
+// A cache in front of a store. It serves valid entries and fetches the rest from the store. Writes pass through it, and
+// it either invalidates the old value (cache-aside), stores the new one (write-through), or flushes it later
+// (write-back).
 //
-// A lookaside cache has no calls. It only reports a miss; its caller reads the origin and fills it (see call/caching.ts).
+// A lookaside cache makes no calls. It only reports a miss, and its caller reads the origin and fills the cache.
 //
-// The race that every cache has: a read leaves the store, the key is written, and the old value arrives last. Here versions
-// decide, as leases do at Facebook (Nishtala et al. 2013).
+// Every cache has the stale fill race: a read leaves the store, the key is written, and the old value reaches the cache
+// last. Versions resolve it here, as leases do at Facebook (Nishtala et al. 2013).
 
 import { type CachePlan, cachePlan } from '../../../../src/design/plan.ts'
 import { ln } from '../../../../src/kit/index.ts'
@@ -33,7 +34,7 @@ import { find } from '../call/tries.ts'
 import { answer, type ServiceMemory, serving } from './service.ts'
 import { nameOf } from './store.ts'
 
-/** A key that is being asked for, and who waits for the same answer. */
+/** A fetch in progress for one key: the request that started it, and the requests coalesced with it. */
 interface Fetch {
   readonly leader: number
   readonly waiting: number[]
@@ -42,18 +43,18 @@ interface Fetch {
 export interface CacheMemory extends ServiceMemory {
   entries: Entries
   fills: Record<string, Fetch>
-  /** Keys that were written here, and nowhere else yet. */
+  /** Write-back keys that have not been flushed to the store yet. */
   unsaved: number[]
-  /** An answer to a question from before that was not asked by this memory. */
+  /** The boot time. Replies to requests from before this time must not fill the cache. */
   sinceUs: number
-  // Running totals of reads: answered from here, or not.
+  // Running totals of reads.
   hits: number
   misses: number
-  /** With a configured hit rate: how many misses it is short of that rate. */
+  /** With a configured hit rate, the number of misses still needed to match that rate. */
   missesDue?: number
-  /** The latest value that was answered from here; null if it was never saved. */
+  /** The last value served from the cache, or null if that value had not been flushed. */
   told: { readonly key: number; readonly version: number } | null
-  /** The latest read that it could not answer. */
+  /** The last read that missed. */
   missed: { readonly n: number; readonly key: number; readonly why: Missing } | null
   receipts: Receipts
 }
@@ -132,7 +133,10 @@ function miss(memory: CacheMemory, at: number, key: number, why: Missing, ctx: L
   ask(memory, at, key, ctx)
 }
 
-/** Real misses count toward the configured rate, but a cold start must not buy a long run of hits afterwards. */
+/**
+ * Real misses count toward the configured rate. The credit is capped, so that a cold start is not followed by a long
+ * run of hits.
+ */
 function countMiss(memory: CacheMemory): void {
   memory.misses++
   if (memory.missesDue !== undefined) memory.missesDue = Math.max(-MAX_MISSES_AHEAD, memory.missesDue - 1)
@@ -163,8 +167,8 @@ function ask(memory: CacheMemory, at: number, key: number, ctx: LoadCtx): void {
 }
 
 /**
- * Each read refreshes early with a probability that grows as the end comes near, so that hardly ever two do (Vattani et al.
- * 2015). The longer it takes to get the value, the earlier that begins.
+ * Probabilistic early refresh (Vattani et al. 2015). The probability grows as the entry nears expiry, so two reads
+ * rarely refresh at once. Values that are slow to fetch are refreshed earlier.
  */
 function refreshesEarly(
   { asOfUs, tookUs, isUnsaved }: Entry,
@@ -181,7 +185,7 @@ function refresh(memory: CacheMemory, at: number, key: number, ctx: LoadCtx): vo
   ask(memory, at, key, ctx)
 }
 
-/** A request that went on to others is over, and with it those that waited for the same. */
+/** Completes a request that was forwarded to the origin, and all requests coalesced with it. */
 function over(memory: CacheMemory, at: number, ctx: LoadCtx): void {
   const job = memory.jobs.list[at]!
   const { key, writes = false } = job.about ?? {}
@@ -194,7 +198,7 @@ function over(memory: CacheMemory, at: number, ctx: LoadCtx): void {
   const fill = memory.fills[nameOf(key)]
   if (fill?.leader !== at) return
   delete memory.fills[nameOf(key)]
-  // Whoever came after a write must not get what was there before it.
+  // A read that arrived after a write must not get the value from before that write.
   const isOld = found !== null && found.version < floorOf(memory.entries, key) && checksVersions(ctx)
   for (const one of fill.waiting) {
     if (why === '' && isOld) lookUp(memory, one, ctx)
@@ -214,7 +218,7 @@ function keepResponse(memory: CacheMemory, at: number, key: number, ctx: LoadCtx
   fill(memory, key, entry, ctx)
 }
 
-// What answers teach, whether somebody still waits for them or not.
+// Updating the cache from origin replies, whether or not a request is still waiting for them.
 
 function learn(memory: CacheMemory, m: Answer, ctx: LoadCtx): void {
   const found = foundIn(m)
@@ -277,7 +281,10 @@ function forget(
   ctx.note('invalidates', key, version)
 }
 
-/** Without an answer nobody knows whether it was written: the old value may be wrong. What was not saved is saved again. */
+/**
+ * A failed write may still have been applied, so the cached value is dropped. A failed flush (`isOwn`) is scheduled
+ * again.
+ */
 function afterWrite(
   memory: CacheMemory,
   key: number,
@@ -291,7 +298,7 @@ function afterWrite(
   else if (entryOf(memory.entries, key)?.isUnsaved !== true) drop(memory.entries, key)
 }
 
-/** It is answered before any store has it: a crash of the cache loses it. */
+/** Write-back: the write is acknowledged before any store has it, so a crash of the cache loses it. */
 function writeHere(memory: CacheMemory, at: number, key: number, plan: CachePlan, ctx: LoadCtx): void {
   const version = Math.max(floorOf(memory.entries, key), entryOf(memory.entries, key)?.version ?? 0)
   const entry = { version, asOfUs: ctx.now(), tookUs: 0, isUnsaved: true }
@@ -309,7 +316,7 @@ function remember({ unsaved }: CacheMemory, key: number, ctx: LoadCtx): void {
   if (!unsaved.includes(key)) unsaved.push(key)
 }
 
-/** However often a key was written, it is saved once. */
+/** Flushes each dirty key once, however often it was written. */
 function save(memory: CacheMemory, ctx: LoadCtx): void {
   const keys = memory.unsaved
   memory.unsaved = []

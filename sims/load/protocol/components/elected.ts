@@ -24,7 +24,7 @@ const VALID_SHARE = 0.8
 export function elected<Memory extends ServiceMemory>(
   base: Process<Versions, Memory>,
 ): Process<Versions, Memory> {
-  /** A consumer starts or stops taking jobs when it learns of its new role. */
+  /** Applies a change of term. A queue consumer starts or stops taking jobs accordingly. */
   const update = (state: NodeState<Versions, Memory>, term: number, ctx: LoadCtx): void => {
     const lease = state.memory.lease!
     if (term === lease.term) return
@@ -62,7 +62,7 @@ export function elected<Memory extends ServiceMemory>(
   }
 }
 
-/** A job that reaches a standby is left to the queue, which delivers it again. */
+/** True if the message should be passed to the base process. A standby ignores jobs, and the queue redelivers them. */
 function admits(lease: Lease, from: NodeId, m: LoadMessage, ctx: LoadCtx): boolean {
   if (m.type === 'Probe') answerProbe(lease, from, ctx)
   else if (m.type === 'Ask' && lease.term === 0) turnAway(lease, from, m, ctx)
@@ -96,7 +96,10 @@ function renew(memory: ServiceMemory, ctx: LoadCtx): void {
   ctx.setTimer('renew', leaseUs / RENEWALS_PER_LEASE)
 }
 
-/** Returns its term from now on. The lease runs from when the renewal was sent. */
+/**
+ * Returns the node's term after this reply, or 0 if it is not the leader. The lease is timed from when the renewal was
+ * sent.
+ */
 function onLeaseAnswer(lease: Lease, { version }: Answer, ctx: LoadCtx): number {
   const { leaseUs, members } = boxPlan(ctx).election!
   const value = version!

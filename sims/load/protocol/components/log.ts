@@ -1,5 +1,5 @@
-// A log with partitions, as Kafka keeps one. Nothing is deleted: each group of consumers has a place in each partition, up to which it
-// has committed. Whoever gets a partition goes on from there.
+// A partitioned log, as in Kafka. Nothing is deleted. Each consumer group has a committed offset in each partition, and
+// a consumer that is assigned a partition resumes from that offset.
 
 import { type QueuePlan, queuePlan } from '../../../../src/design/plan.ts'
 import type { NodeId, NodeState } from '../../../../src/kit/index.ts'
@@ -16,20 +16,20 @@ import { idOf, queuesOf } from '../queue/ids.ts'
 import type { Join, Leave, Offsets } from '../queue/logMessages.ts'
 import { type Given, givenOf } from '../queue/messages.ts'
 
-/** What is kept of a group. */
+/** The durable state of a consumer group. */
 export interface Committed {
   readonly generation: number
-  /** By partition: the first record that it has not done. */
+  /** For each partition, the offset of the first record that the group has not processed. */
   readonly next: readonly number[]
 }
 
 export interface LogDisk {
   readonly jobs: readonly Stored[]
-  /** By the name of the box whose servers are its members. */
+  /** Keyed by the name of the component whose servers form the group. */
   readonly groups: Readonly<Record<string, Committed>>
 }
 
-/** Somebody has asked for the records of a partition from there on. */
+/** A consumer's pending fetch of a partition's records, starting at `offset`. */
 interface Want {
   readonly id: NodeId
   readonly part: number
@@ -37,11 +37,11 @@ interface Want {
 }
 
 export interface LogMemory {
-  /** By partition: places of its records among all. */
+  /** For each partition, the indexes of its records in `LogDisk.jobs`. */
   parts: number[][]
   groups: Group[]
   wants: Want[]
-  /** Records of which it is certain that no crash takes them back. */
+  /** The number of records that are synced to disk and so survive a crash. */
   safe: number
   calls: Call[]
   receipts: Receipts
@@ -51,9 +51,9 @@ export interface LogMemory {
 type State = NodeState<LogDisk, LogMemory>
 type LogCtx = Ctx<LogDisk>
 
-/** `max.poll.records` */
+/** Kafka's `max.poll.records`. */
 const MAX_RECORDS = 500
-/** A rebalance waits so long for members that are still busy: `max.poll.interval.ms`. */
+/** How long a rebalance waits for members that are still busy: Kafka's `max.poll.interval.ms`. */
 const REBALANCE_US = 300_000_000
 
 export const log: Process<LogDisk, LogMemory> = {
@@ -126,7 +126,7 @@ function put({ disk, memory }: State, from: NodeId, ask: Ask, ctx: LogCtx): void
   ctx.send(from, replyTo(ask, ''))
 }
 
-// The group.
+// Consumer groups.
 
 function onJoin(state: State, group: Group, from: NodeId, m: Join, ctx: LogCtx): void {
   commit(state, group, from, m.generation, m.done, ctx)
@@ -141,7 +141,7 @@ function onLeave(state: State, group: Group, from: NodeId, m: Leave, ctx: LogCtx
   leave(group, from, ctx.now(), REBALANCE_US)
 }
 
-/** Whoever is no member any more, or speaks of an earlier assignment, is not heard: others have its partitions. */
+/** Ignores commits from former members and from earlier generations, because their partitions have been reassigned. */
 function commit(
   { disk }: State,
   group: Group,
@@ -179,7 +179,10 @@ function want(memory: LogMemory, id: NodeId, from: Offsets): void {
   memory.wants = [...others, ...from.map(([part, offset]) => ({ id, part, offset }))]
 }
 
-/** After every event: members that are silent are left out, a rebalance ends when all are there, and records go to who wants them. */
+/**
+ * Runs after every event. Removes members whose session has expired, completes a rebalance once all members have
+ * joined, and serves pending fetches.
+ */
 function goOn(state: State, ctx: LogCtx): void {
   const plan = queuePlan(ctx)
   const nowUs = ctx.now()
@@ -225,7 +228,7 @@ function sendRecords({ disk, memory }: State, plan: QueuePlan, ctx: LogCtx): voi
   for (const { id, part, offset } of served) {
     const group = boxes.findIndex(({ to }) => to.includes(id))
     const places = memory.parts[part]!.slice(offset, offset + MAX_RECORDS)
-    // What a record is to one group is another job than what it is to the next.
+    // A record gets a different job id for each consumer group.
     const jobs: readonly Given[] = places.map((at) =>
       givenOf(disk.jobs[at]!, idOf(queues, ctx.id, at * boxes.length + group), 1, group),
     )

@@ -1,5 +1,6 @@
-// A job queue as SQS is one. A job is on disk before whoever put it is told so. It is given to somebody who has room, stays invisible
-// to all others for a while, and is deleted when its work is done.
+// A job queue modeled on SQS. A job is on disk before the producer gets an acknowledgment. It is delivered to a
+// consumer with spare capacity, stays invisible to other consumers for the visibility timeout, and is deleted once it
+// has been processed.
 
 import { type QueuePlan, queuePlan } from '../../../../src/design/plan.ts'
 import type { NodeId, NodeState } from '../../../../src/kit/index.ts'
@@ -24,26 +25,26 @@ import { cellsFrom, emptyDisk, type QueueDisk, tagJob } from '../queue/disk.ts'
 import { idOf, queuePlaceOf, queuesOf } from '../queue/ids.ts'
 import { type Extend, givenOf, type JobDone, POLL_US, type Take } from '../queue/messages.ts'
 
-/** Somebody who takes jobs, and how many more there is room for. */
+/** A consumer of the queue. `room` is the number of additional jobs that it can accept. */
 export interface Taker {
   readonly id: NodeId
-  /** Where it is counted: the call and the server in it. */
+  /** `call` and `server` locate this consumer's counters in `QueueMemory.calls`. */
   readonly call: number
   readonly server: number
   round: number
   room: number
-  /** When it last asked. */
+  /** The time of the consumer's last poll. */
   askedUs: number
 }
 
 export interface QueueMemory {
   cells: Cells
   takers: Taker[]
-  /** Whose turn it was. */
+  /** The index of the consumer that received the last job, for round robin. */
   turn: number
-  /** The jobs on disk of which it is certain that no crash takes them back. */
+  /** The number of jobs that are synced to disk and so survive a crash. */
   safe: number
-  /** What went to whom, counted as calls are. */
+  /** Delivery counts per consumer, in the same form as call counters. */
   calls: Call[]
   receipts: Receipts
   readonly bootUs: number
@@ -52,9 +53,8 @@ export interface QueueMemory {
 type State = NodeState<QueueDisk, QueueMemory>
 type QueueCtx = Ctx<QueueDisk>
 
-/** No more jobs than these are taken at once. */
 const MAX_IN_FLIGHT = 120_000
-/** Whoever has not asked again by then is gone. */
+/** A consumer that has not polled for this long is considered gone. */
 const ASKED_FOR_US = 1.5 * POLL_US
 
 export const queue: Process<QueueDisk, QueueMemory> = {
@@ -130,7 +130,7 @@ function isOnDisk({ jobs }: QueueDisk, m: JobDone | Extend, ctx: QueueCtx): bool
   return stored !== undefined && jobEpoch(stored) === jobEpoch(m)
 }
 
-/** It counts whoever says it, even if somebody else has the job by now. */
+/** Deletes the job, even if it has since been redelivered to another consumer. */
 function onDone({ disk, memory }: State, from: NodeId, job: number, ctx: QueueCtx): void {
   const at = queuePlaceOf(queuesOf(ctx), job)
   const { n } = disk.jobs[at]!
@@ -144,7 +144,7 @@ function onExtend({ cells }: QueueMemory, job: number, ctx: QueueCtx): void {
   extend(cells, queuePlaceOf(queuesOf(ctx), job), ctx.now() + queuePlan(ctx).visibleUs)
 }
 
-/** Whoever had these jobs has not finished them in time. */
+/** Makes jobs visible again after their visibility timeout has expired. */
 function showAgain({ disk, memory }: State, ctx: QueueCtx): void {
   const { cells, takers, calls } = memory
   const nowUs = ctx.now()
@@ -155,7 +155,7 @@ function showAgain({ disk, memory }: State, ctx: QueueCtx): void {
   }
 }
 
-/** As long as there are jobs, and somebody has room for them. */
+/** Delivers visible jobs as long as a consumer has room for them. */
 function give(state: State, ctx: QueueCtx): void {
   const { cells, takers } = state.memory
   for (let cell = nextVisible(cells); cell !== null; cell = nextVisible(cells)) {
@@ -172,7 +172,7 @@ function give(state: State, ctx: QueueCtx): void {
   else ctx.setTimer('visible', Math.max(0, dueUs - ctx.now()))
 }
 
-/** They take turns; -1 if nobody has room. */
+/** The index of the next consumer in round-robin order, or -1 if none has room. */
 function nextTaker(memory: QueueMemory, nowUs: number): number {
   const { takers, turn } = memory
   for (let i = 1; i <= takers.length; i++) {

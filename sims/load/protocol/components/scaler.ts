@@ -1,5 +1,6 @@
-// An autoscaler as that of Kubernetes. Every so often it measures how busy its servers are, works out how many there should be, and
-// starts or stops some. How many it wants is on disk; what it wished for lately is not.
+// An autoscaler modeled on that of Kubernetes. It periodically measures the utilization of its servers, computes the
+// desired count, and starts or stops servers. The desired count is on disk, but the recent recommendations are only in
+// memory.
 
 import { type ScalerPlan, scalerPlan } from '../../../../src/design/plan.ts'
 import type { NodeState } from '../../../../src/kit/index.ts'
@@ -8,11 +9,13 @@ import type { Measurement } from '../scaler/messages.ts'
 import { type Measured, nextCount, type Wish, wishFor } from '../scaler/wish.ts'
 
 export interface ScalerDisk {
-  /** So many servers should be on; 0 before it has ever decided. */
+  /** The number of servers that should be running, or 0 before the first scaling decision. */
   readonly servers: number
 }
 
-/** How busy a server was up to some moment, and how busy it has been since the measurement before. */
+/**
+ * A server's cumulative busy time at `atUs`, and its utilization since the previous sample (null for the first sample).
+ */
 interface Sample {
   readonly atUs: number
   readonly busyUs: number
@@ -21,12 +24,12 @@ interface Sample {
 
 export interface ScalerMemory {
   servers: number
-  /** What it wished for within the window, the latest last. */
+  /** The recommendations within the stabilization window, oldest first. */
   wishes: Wish[]
   round: number
-  /** By server: the latest measurement. */
+  /** The latest sample of each server. */
   samples: (Sample | null)[]
-  /** By server: it has answered in this round. */
+  /** For each server, whether it has replied in this round. */
   heard: boolean[]
   isDeciding: boolean
   calls: never[]
@@ -35,7 +38,7 @@ export interface ScalerMemory {
 type State = NodeState<ScalerDisk, ScalerMemory>
 type ScalerCtx = Ctx<ScalerDisk>
 
-/** Then it decides without those who have not answered. */
+/** After this long, the autoscaler decides without the servers that have not replied. */
 const PATIENCE_US = 1_000_000
 
 export const scaler: Process<ScalerDisk, ScalerMemory> = {
@@ -49,7 +52,7 @@ export const scaler: Process<ScalerDisk, ScalerMemory> = {
     ctx.setTimer('look', lookUs)
     return {
       servers,
-      // What there is counts as wished for, so that a restart takes nothing away at once.
+      // Treat the current count as a recommendation, so that a restart does not cause an immediate scale-down.
       wishes: [wish(ctx.now(), servers)],
       round: 0,
       samples: to.map(() => null),
@@ -89,7 +92,10 @@ function look(memory: ScalerMemory, ctx: ScalerCtx): void {
   ctx.setTimer('decide', Math.min(PATIENCE_US, lookUs / 2))
 }
 
-/** A server that has just started, or started again, has nothing to compare with yet. */
+/**
+ * Builds a sample, or returns null if the server is off. `busy` is null after a start or restart, because there is no
+ * earlier sample to compare with.
+ */
 function sampled(before: Sample | null, { isOn, busyUs, atUs, workers }: Measurement): Sample | null {
   if (!isOn) return null
   const isFirst = before === null || busyUs < before.busyUs || atUs <= before.atUs
@@ -126,7 +132,7 @@ function measuredIn({ servers, samples, heard }: ScalerMemory): Measured {
   return { busy, missing, starting: servers - busy.length - missing }
 }
 
-/** Every time, for somebody may not have heard it. */
+/** Sends Start or Stop to every server after every decision, because earlier messages may have been lost. */
 function tellAll(servers: number, { to }: ScalerPlan, ctx: ScalerCtx): void {
   to.forEach((id, i) => {
     ctx.send(id, { type: i < servers ? 'Start' : 'Stop' })

@@ -1,7 +1,6 @@
-// A box that serves requests. A request passes the limiter, waits in the queue, keeps a worker busy, and then asks whom it needs;
-// the answer goes back when they have answered. A balancer is such a box without work of its own.
-//
-// door: limiter.ts, the queue here. work: work.ts. call: call.ts.
+// A component that serves requests. A request passes the rate limiter, waits in the queue, occupies a worker, and then
+// calls its dependencies. The reply is sent when those calls have completed. A load balancer is such a component with
+// no work of its own.
 
 import { merged } from '../../../../src/design/mergeRecords.ts'
 import { type BoxPlan, boxPlan } from '../../../../src/design/plan.ts'
@@ -22,7 +21,7 @@ import { adaptCalls, callsOf, type LoadCtx, type Versions } from '../call/known.
 import type { Asker } from '../call/transmit.ts'
 import { noTries } from '../call/tries.ts'
 
-/** A request, or a check, before its turn comes. */
+/** A request or health check that is waiting to be served. */
 export interface Waiting<M = Ask | Check> {
   readonly ask: M
   readonly from: NodeId
@@ -30,18 +29,18 @@ export interface Waiting<M = Ask | Check> {
 }
 
 export interface ServiceMemory extends Asker {
-  /** Left out where it is always on. */
+  /** Absent for a server that is always on. */
   power?: 'off' | 'starting' | 'on' | 'stopping'
-  /** Left out unless its component elects a leader. */
+  /** Absent unless the component elects a leader. */
   lease?: Lease
   limits: Limits
-  /** Let in, but made to wait until then. */
+  /** Requests that were admitted but are delayed until `atUs`. */
   delayed: { readonly atUs: number; readonly waiting: Waiting<Ask> }[]
   queue: Fifo<Waiting>
   workers: Workers
-  /** Checks in the queue: they are no requests. */
+  /** The number of health checks in the queue. They do not count as requests. */
   checks: number
-  // Running totals of requests: how many came, and what became of them.
+  // Running totals of requests: arrivals, and each outcome.
   came: number
   served: number
   refused: number
@@ -49,18 +48,18 @@ export interface ServiceMemory extends Asker {
   expired: number
 }
 
-/** Requests that are inside: they wait, are worked on, or wait for others. */
+/** The number of requests in the server: delayed, queued, being processed or waiting for calls. */
 export function insideOf({ delayed, queue, checks, jobs }: ServiceMemory): number {
   return delayed.length + lengthOf(queue) - checks + inside(jobs)
 }
 
-/** What a kind of box does with a request, where it is no plain service. */
+/** Hooks through which a kind of component customizes request handling. */
 export interface Kind<Memory> {
-  /** It has been worked on. */
+  /** Called when the server's own work on the request is finished. */
   readonly begin: Done<Memory>
-  /** Its calls are over. */
+  /** Called when the request's downstream calls have completed. */
   readonly done: Done<Memory>
-  /** The request was refused, or failed before any work began. */
+  /** Called when the request was rejected, or failed before any work began. */
   readonly rejected?: (memory: Memory, waiting: Waiting<Ask>, ctx: LoadCtx) => void
 }
 
@@ -69,7 +68,9 @@ const SERVICE: Kind<ServiceMemory> = {
   done: answer,
 }
 
-/** A box that serves. What it remembers besides is up to its kind. */
+/**
+ * Defines the process of a component that serves requests. `besides` creates the additional memory fields of its kind.
+ */
 export function serving<Memory extends ServiceMemory>(
   name: string,
   kind: Kind<Memory>,
@@ -127,7 +128,7 @@ export function serving<Memory extends ServiceMemory>(
 export const service = serving('service', SERVICE, () => ({}))
 export const balancer = serving('balancer', SERVICE, () => ({}))
 
-// The door.
+// Admission.
 
 function onAsk<Memory extends ServiceMemory>(
   memory: Memory,
@@ -147,7 +148,7 @@ function onAsk<Memory extends ServiceMemory>(
   ctx.setTimer('delay', memory.delayed[0]!.atUs - ctx.now())
 }
 
-/** Its own limiter decides, unless somebody counts for it and its like. */
+/** Applies the server's local rate limiter. Admits the request if the limit is counted in a shared store instead. */
 function decide({ limits }: ServiceMemory, { ask, from }: Waiting<Ask>, ctx: LoadCtx): Decision {
   const plan = boxPlan(ctx)
   if (plan.limit === 0) return 0
@@ -164,7 +165,7 @@ function enterDelayed<Memory extends ServiceMemory>(memory: Memory, kind: Kind<M
   if (delayed.length > 0) ctx.setTimer('delay', delayed[0]!.atUs - ctx.now())
 }
 
-/** It waits for its turn, if there is a place. */
+/** Queues the request, or rejects it if the queue is full. */
 function enter<Memory extends ServiceMemory>(
   memory: Memory,
   waiting: Waiting<Ask>,
@@ -202,13 +203,13 @@ function enqueue<Memory extends ServiceMemory>(
   if (waiting.ask.type === 'Check') memory.checks++
 }
 
-/** Somebody is free, and there is room for one more inside. */
+/** True if a worker is free and the thread limit allows another request. */
 function hasRoom({ workers, jobs }: ServiceMemory, ctx: LoadCtx): boolean {
   const { workers: count, threads, hangs } = boxPlan(ctx)
   return !hangs && (count === 0 || workers.idle.length > 0) && (threads === 0 || inside(jobs) < threads)
 }
 
-/** After every event: whoever can be served is. */
+/** Runs after every event and serves as many queued requests as capacity allows. */
 function serveWaiting<Memory extends ServiceMemory>(memory: Memory, kind: Kind<Memory>, ctx: LoadCtx): void {
   const { queue } = memory
   while (lengthOf(queue) > 0 && hasRoom(memory, ctx)) {
@@ -258,7 +259,7 @@ function onWorked<Memory extends ServiceMemory>(
   kind.begin(memory, release(memory.workers, worker, boxPlan(ctx).workers, ctx.now()), ctx)
 }
 
-/** All is done, or something that was needed failed. */
+/** Completes a request, successful or failed: counts its outcome and replies to the caller. */
 export function answer(memory: ServiceMemory, at: number, ctx: LoadCtx): void {
   const job = memory.jobs.list[at]!
   const { from, why } = job

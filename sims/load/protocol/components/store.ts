@@ -1,5 +1,5 @@
-// A service whose work reads and writes keys. Each write gives its key the next version. It is on disk before anybody hears of it,
-// so that no crash takes back what was acknowledged.
+// A service that reads and writes keys. Each write increments its key's version. A write is synced to disk before the
+// reply is sent, so a crash cannot lose an acknowledged write.
 
 import { boxPlan } from '../../../../src/design/plan.ts'
 import { isWrite } from '../../parts/about.ts'
@@ -14,12 +14,12 @@ import type { LoadCtx } from '../call/known.ts'
 import { answer, type ServiceMemory, serving } from './service.ts'
 
 export interface StoreMemory extends ServiceMemory {
-  /** What is on disk, or about to be. */
+  /** The contents of the disk, including writes that are not synced yet. */
   versions: Record<string, number>
-  /** How many writes there were since it started, and the latest. */
+  /** The number of writes since boot. `written` is the latest one. */
   writes: number
   written: { readonly key: number; readonly version: number } | null
-  /** How many jobs took effect since it started, and the latest. */
+  /** The number of jobs that took effect since boot. `effect` is the latest one. */
   effects: number
   effect: number
   effectEpoch: number
@@ -40,12 +40,15 @@ export const store = serving<StoreMemory>(
   }),
 )
 
-/** No key of a record looks like a number. */
+/** The record field for a key. The prefix keeps field names from being numeric. */
 export function nameOf(key: number): string {
   return `k${key}`
 }
 
-/** A store can keep the counters of a shared rate limit. True if the request was for one. */
+/**
+ * A store can hold the counters of a shared rate limit. Counts the request against its limit, and returns false if it
+ * is not a rate limit request.
+ */
 export function countRequest({ limits }: ServiceMemory, job: Job, ctx: LoadCtx): boolean {
   const counted = job.about === null ? null : countedIn(job.about)
   if (counted === null || job.why !== '') return false
@@ -90,7 +93,7 @@ function write(memory: StoreMemory, key: number, ctx: LoadCtx): number {
   memory.writes++
   memory.written = { key, version }
   ctx.note('writes', key, version)
-  // The answer leaves when the disk has it.
+  // The reply is sent only after the disk has synced.
   save(memory.versions, name, version, ctx)
   return version
 }
@@ -140,7 +143,10 @@ function recordKey({ versions }: StoreMemory, { n, size, about }: Job, ctx: Load
   return true
 }
 
-/** The store keeps the number of each job beside what it writes for it, 32 in a field. False if it skips this one. */
+/**
+ * Records the job's id along with its write, as one bit in a field of 32. Returns false if the job is a duplicate and
+ * must be skipped.
+ */
 function recordJob(memory: StoreMemory, { n, about }: Job, job: number, ctx: LoadCtx): boolean {
   const name = markField(job, jobEpoch(about))
   const before = memory.versions[name] ?? 0

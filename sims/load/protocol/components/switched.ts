@@ -1,5 +1,5 @@
-// A server that an autoscaler can start and stop. Starting takes time. Whoever asks it hears when it is ready, and before it stops; then
-// it still has a while to finish what it has begun.
+// A server that an autoscaler can start and stop. Starting takes time. The server notifies its callers when it is ready
+// and before it stops, and then has a grace period to finish its requests.
 
 import { boxPlan } from '../../../../src/design/plan.ts'
 import type { NodeId } from '../../../../src/kit/index.ts'
@@ -10,10 +10,10 @@ import type { Process } from '../../system.ts'
 import type { LoadCtx, Versions } from '../call/known.ts'
 import type { ServiceMemory } from './service.ts'
 
-/** As Kubernetes waits for a pod to end: `terminationGracePeriodSeconds`. */
+/** Kubernetes's `terminationGracePeriodSeconds`. */
 const GRACE_US = 30_000_000
 
-/** The same kind of box. One that no scaler looks after is always on. */
+/** Adds starting and stopping to a process. A server without an autoscaler is always on. */
 export function switched<Memory extends ServiceMemory>(
   base: Process<Versions, Memory>,
 ): Process<Versions, Memory> {
@@ -38,7 +38,10 @@ export function switched<Memory extends ServiceMemory>(
   }
 }
 
-/** True if the message was about being on or off, or if nobody is there to hear it. */
+/**
+ * Handles autoscaler messages, and rejects or drops all others while the server is off or starting. Returns false if
+ * the base process should handle the message.
+ */
 function isSwitching(memory: ServiceMemory, from: NodeId, m: LoadMessage, ctx: LoadCtx): boolean {
   if (m.type === 'Measure') tellLoad(memory, from, m.round, ctx)
   else if (m.type === 'Start') start(memory, ctx)
@@ -90,7 +93,7 @@ function goOver(memory: ServiceMemory, ctx: LoadCtx): void {
   announce(memory, ctx)
 }
 
-/** It may be said more than once: some who ask may not have heard it. */
+/** Tells all callers whether the server is on. It may be sent repeatedly, because a caller may have missed it. */
 function announce({ power }: ServiceMemory, ctx: LoadCtx): void {
   for (const asker of boxPlan(ctx).scaled!.askers) ctx.send(asker, { type: 'Ready', isOn: power === 'on' })
 }

@@ -1,6 +1,6 @@
-// The load. Open: requests come whether earlier ones were answered or not, as they do from many people who know nothing of each
-// other. Closed: so many people each wait for their answer, think, and ask again. What counts is the answer in time, from
-// the moment at which it was wanted.
+// The load generator. In an open loop, requests arrive whether or not earlier ones have completed, as they do from many
+// independent users. In a closed loop, a fixed number of users each wait for a reply, think, and send the next request.
+// A request succeeds only if its reply arrives in time, and latency is measured from when the request was created.
 
 import { usersPlan } from '../../../../src/design/plan.ts'
 import { ln, type NodeState, S } from '../../../../src/kit/index.ts'
@@ -17,22 +17,22 @@ import { noTries } from '../call/tries.ts'
 import { BROKEN } from '../queue/messages.ts'
 
 export interface UsersMemory extends Asker {
-  /** Number of the latest request. */
+  /** The sequence number of the latest request. */
   n: number
-  /** The rate that the next arrival was drawn for, and when it is. */
+  /** The rate at which the next arrival was drawn. `nextUs` is the time of that arrival. */
   rate: number
   nextUs: number
-  /** People who think, where there is a fixed number of them. */
+  /** Closed-loop users in their think time, ordered by when it ends. */
   thinking: Entry[]
-  /** By job: a closed-loop user waits for it, and sends another request afterwards. */
+  /** For each job slot, whether a closed-loop user waits for that job and sends another request afterwards. */
   isClosedLoop: boolean[]
-  // Running totals: requests, how they ended, and how long people waited, those included who gave up.
+  // Running totals: requests, their outcomes and their latencies, including those of failed requests.
   wanted: number
   inTime: number
   failed: number
   waitedUs: number
   latencies: number[]
-  /** The latest request that is kept in the history: one every so often, to be looked at. */
+  /** The latest request sampled for the client history. At most one is sampled every `KEEP_EVERY_US`. */
   kept: { job: number; operation: number; sinceUs: number }
   receipts: Receipts<UserReceipt>
 }
@@ -41,7 +41,10 @@ type State = NodeState<Versions, UsersMemory>
 
 const TWO_32 = 4294967296
 const KEEP_EVERY_US = 250_000
-/** After a request that took no time, such as one an open breaker rejects. Zero think time would stop the clock. */
+/**
+ * The minimum think time after a request that took no time, such as one that an open breaker rejects. Without it,
+ * simulated time could stop advancing.
+ */
 const MIN_THINK_US = 1_000
 
 export const users: Process<Versions, UsersMemory> = {
@@ -89,7 +92,10 @@ export const users: Process<Versions, UsersMemory> = {
   onPlan: adapt,
 }
 
-/** The next arrival is only moved: no change of anything shifts the dice by which people come. */
+/**
+ * Applies changed options. The pending arrival is rescaled, not redrawn, so that the random stream of arrivals does not
+ * shift.
+ */
 function adapt({ memory }: State, ctx: LoadCtx): void {
   adaptCalls(memory.calls, ctx)
   const { rate } = usersPlan(ctx)
@@ -143,7 +149,7 @@ function want(memory: UsersMemory, ctx: LoadCtx, options: RequestOptions = {}): 
   goOn(memory, at, ctx, tell)
 }
 
-/** The user has an answer, or gives up. */
+/** Records the outcome of a request that succeeded or finally failed. */
 function tell(memory: UsersMemory, at: number, ctx: LoadCtx): void {
   const { n, why, atUs } = memory.jobs.list[at]!
   const waitedUs = ctx.now() - atUs

@@ -1,5 +1,6 @@
-// A service that takes jobs from queues besides being asked, or instead of it. It says for how many it has room, works on a job as on
-// any request, and tells the queue when it is done. From a log it takes as a member of its group: see consumer.ts.
+// A service that consumes jobs from queues, in addition to or instead of serving requests. It tells the queue how many
+// jobs it can accept, processes each like a request, and acknowledges it when done. It consumes a log as a member of a
+// consumer group.
 
 import { workerPlan } from '../../../../src/design/plan.ts'
 import type { NodeId, NodeState } from '../../../../src/kit/index.ts'
@@ -23,12 +24,12 @@ import {
 import { BROKEN, type Given, POLL_US } from '../queue/messages.ts'
 import { answer, type ServiceMemory, serving, type Waiting } from './service.ts'
 
-/** A queue that it takes from. */
+/** A queue that the worker consumes. */
 export interface Source {
   readonly box: string
   readonly queue: NodeId
   round: number
-  /** Jobs that it has asked for and not been given. */
+  /** The number of jobs requested and not yet received. */
   asked: number
 }
 
@@ -104,7 +105,7 @@ function keepExtending(ctx: LoadCtx): void {
     if (extendUs > 0) ctx.setTimer(`extend ${box}`, extendUs)
 }
 
-/** Asks for as many jobs as there is room for, and begins with the records that it has. */
+/** Requests as many jobs as there is room for, and starts processing log records that are already fetched. */
 function takeMore(state: State, ctx: LoadCtx): void {
   const { memory } = state
   const free = freeOf(memory, ctx)
@@ -144,7 +145,7 @@ function freeOf(memory: WorkerMemory, ctx: LoadCtx): number {
   return free - lengthOf(queue)
 }
 
-/** Whatever it asked for before and was not given may be lost. */
+/** Resets outstanding fetches so that they are sent again, because they may have been lost. */
 function askAnew({ sources, consumers }: WorkerMemory, ctx: LoadCtx): void {
   for (const consumer of consumers) consumer.asked = []
   for (const source of sources) if (source.asked > 0) Object.assign(source, { asked: 0, round: ctx.now() })
@@ -158,7 +159,7 @@ function onGiven({ sources }: WorkerMemory, from: NodeId, given: Given, ctx: Loa
     ctx.send(from, stamp({ type: 'Done', n: given.n, job: given.job }, 0, jobEpoch(given)))
 }
 
-/** From here on it is a request like others, but one for which nobody waits. */
+/** Converts a delivered job into an ordinary request, with no deadline and no waiting caller. */
 function asRequest(given: Given): LoadMessage {
   return Object.assign({}, given, { type: 'Ask', c: 0, leftUs: 0 } as const)
 }
@@ -169,7 +170,10 @@ function begin(memory: WorkerMemory, at: number, ctx: LoadCtx): void {
   goOn(memory, at, ctx, finish)
 }
 
-/** A queue is told only of what was done: everything else it gives to somebody again. In a partition all others wait for it. */
+/**
+ * Acknowledges only successful jobs, so the queue redelivers failed ones. In a log, a failed record blocks the rest of
+ * its partition.
+ */
 function finish(memory: WorkerMemory, at: number, ctx: LoadCtx): void {
   const { from, n, size, about, why } = memory.jobs.list[at]!
   const consumer = memory.consumers.find(({ log }) => log === from)

@@ -1,47 +1,51 @@
-// Jobs of a queue that are not over, by the rules of SQS. Whoever takes a job has it alone for the visibility timeout; if it is not
-// deleted by then, anybody may take it again. A job that was taken too often is set aside as a dead letter.
+// The unfinished jobs of a queue, following the rules of SQS. A delivered job is hidden from other consumers for the
+// visibility timeout, and becomes visible again unless it is deleted by then. A job that was delivered too often is
+// dead-lettered.
 
 import { emptyFifo, type Fifo, lengthOf, push, takeOldest } from '../../parts/fifo.ts'
 
-/** A job that is waiting or taken. Frozen: a change puts another in its place. */
+/** A job that is waiting or in flight. Cells are frozen, so a change replaces the cell. */
 export interface Cell {
-  /** Its place among all jobs that the queue ever had. */
+  /** The job's index among all jobs that the queue has ever held. */
   readonly at: number
   readonly receives: number
-  /** Until then it belongs to whoever took it last; 0 while anybody may take it. */
+  /** The time at which the visibility timeout expires, or 0 while the job is visible. */
   readonly dueUs: number
-  /** Who took it last; -1 for nobody. */
+  /** The index of the consumer that last received the job, or -1 for none. */
   readonly by: number
 }
 
 export interface Cells {
-  /** By place, from `first` on; null for those that are over. */
+  /** Cells by job index, starting at `first`. Null for finished jobs. */
   list: (Cell | null)[]
   first: number
-  /** So many at the beginning of the list are over. */
+  /** The number of leading entries in `list` that are finished. */
   over: number
-  /** Those that anybody may take, and those that are taken, in the order in which that ends. Some are out of date. */
+  /**
+   * The visible jobs, and the in-flight jobs in order of expiry. Both queues may contain outdated cells, which are
+   * skipped.
+   */
   visible: Fifo<Cell>
   taken: Fifo<Cell>
   waiting: number
   inFlight: number
 }
 
-/** From here on, what is over is cut off as soon as it is the larger part. */
+/** The finished prefix is dropped once it has this many entries and is at least half of the list. */
 const MIN_CUT = 64
 
 export function noCells(): Cells {
   return { list: [], first: 0, over: 0, visible: emptyFifo(), taken: emptyFifo(), waiting: 0, inFlight: 0 }
 }
 
-/** The next job of the queue; after a restart, one that had been taken so often before. */
+/** Appends a visible job. After a restart, `receives` is the number of times that it was delivered before. */
 export function addCell(cells: Cells, receives = 0): void {
   const cell = { at: cells.first + cells.list.length, receives, dueUs: 0, by: -1 }
   cells.list.push(null)
   show(cells, cell)
 }
 
-/** After a restart: this one was over before. */
+/** After a restart, skips the index of a job that was already finished. */
 export function skipCell(cells: Cells): void {
   cells.list.push(null)
   forget(cells)
@@ -51,7 +55,7 @@ export function cellAt({ list, first }: Cells, at: number): Cell | null {
   return list[at - first] ?? null
 }
 
-/** The next that anybody may take; null when there is none. It stays in its place. */
+/** The next visible job, without removing it, or null if there is none. */
 export function nextVisible(cells: Cells): Cell | null {
   const { visible } = cells
   while (lengthOf(visible) > 0) {
@@ -62,14 +66,14 @@ export function nextVisible(cells: Cells): Cell | null {
   return null
 }
 
-/** Somebody takes the next one until `dueUs`. */
+/** Delivers the next visible job to consumer `by` and hides it until `dueUs`. */
 export function take(cells: Cells, dueUs: number, by: number): Cell {
   const { at, receives } = takeOldest(cells.visible)
   cells.waiting--
   return hide(cells, { at, receives: receives + 1, dueUs, by })
 }
 
-/** Whoever has it may keep it until then. False if nobody has it any more. */
+/** Extends a job's visibility timeout to `dueUs`. Returns false if the job is not in flight. */
 export function extend(cells: Cells, at: number, dueUs: number): boolean {
   const cell = cellAt(cells, at)
   if (cell === null || cell.dueUs === 0) return false
@@ -78,7 +82,7 @@ export function extend(cells: Cells, at: number, dueUs: number): boolean {
   return true
 }
 
-/** It is over, whoever has it now. False if it was over before. */
+/** Removes a job, whether it is visible or in flight. Returns false if it was already removed. */
 export function remove(cells: Cells, at: number): boolean {
   const cell = cellAt(cells, at)
   if (cell === null) return false
@@ -89,7 +93,9 @@ export function remove(cells: Cells, at: number): boolean {
   return true
 }
 
-/** The next whose time is over becomes visible again; null when there is none. */
+/**
+ * Makes the next job whose visibility timeout has expired visible again and returns it. Returns null if there is none.
+ */
 export function expireNext(cells: Cells, nowUs: number): Cell | null {
   const dueUs = nextDueUs(cells)
   if (dueUs === null || dueUs > nowUs) return null
@@ -120,7 +126,9 @@ function show(cells: Cells, cell: Cell): void {
   cells.list[cell.at - cells.first] = cell
 }
 
-/** The timeout is mostly the same for all, so it mostly belongs at the end. */
+/**
+ * Inserts the job into the in-flight queue by expiry. Most jobs have the same timeout, so the search starts at the end.
+ */
 function hide(cells: Cells, cell: Cell): Cell {
   const { taken } = cells
   push(taken, cell)

@@ -1,5 +1,5 @@
-// A member of a consumer group. It works on the records of its partitions in order, notes every so often how far it is, and gives
-// partitions back when a rebalance wants that: not before the record that it is at is done.
+// A member of a consumer group. It processes the records of each partition in order and commits its offsets
+// periodically. In a rebalance it gives up partitions, but only after it has finished their current records.
 
 import { type TakePlan, workerPlan } from '../../../../src/design/plan.ts'
 import type { NodeId } from '../../../../src/kit/index.ts'
@@ -9,17 +9,17 @@ import type { LoadCtx } from '../call/known.ts'
 import type { Assign, Offsets, Records } from './logMessages.ts'
 import { type Given, POLL_US } from './messages.ts'
 
-/** A partition that is its own. */
+/** A partition assigned to this consumer. */
 export interface Lane {
   readonly part: number
-  /** The first record that is not done, and the first that it has not got. */
+  /** The offset of the first unprocessed record. `end` is the offset of the first record not yet fetched. */
   next: number
   end: number
   records: Given[]
-  /** The record that is worked on. */
+  /** The record being processed, or null. */
   at: Given | null
   sinceUs: number
-  /** A record has failed: it is tried again then, and all others wait behind it. */
+  /** The time at which a failed record is retried. Later records wait behind it. */
   againUs: number
   isRevoked: boolean
 }
@@ -28,12 +28,12 @@ export interface Consumer {
   readonly box: string
   readonly log: NodeId
   generation: number
-  /** It has to join, for the first time or again. */
+  /** True if the consumer must join or rejoin the group. */
   mustJoin: boolean
   lanes: Lane[]
-  /** Partitions whose next records it has asked for. */
+  /** The partitions with an outstanding fetch. */
   asked: number[]
-  /** It has done something since it last committed. */
+  /** True if records have been processed since the last commit. */
   isAhead: boolean
 }
 
@@ -41,7 +41,7 @@ export interface Consumer {
 export interface Consuming {
   /** One per log. */
   consumers: Consumer[]
-  /** Since when several partitions have been competing for the worker; null while it keeps up. */
+  /** The time since which several partitions have been competing for the worker, or null while it keeps up. */
   backlogSinceUs: number | null
 }
 
@@ -50,7 +50,7 @@ const HEARTBEAT_US = 3_000_000
 /** How late a heartbeat may be on a healthy network. */
 const HEARTBEAT_SLACK_US = 100_000
 const MAX_GREEDY_US = 5_000_000
-/** Whoever is busy with a record for longer does not poll in time, and loses its partitions. */
+/** A consumer that spends longer than this on one record misses its poll deadline and loses its partitions. */
 const LONGEST_POLL_US = 300_000_000
 
 function takePlan(box: string, ctx: LoadCtx): TakePlan {
@@ -84,7 +84,7 @@ export function consumersOf(ctx: LoadCtx): Consumer[] {
 const isBusy = ({ at }: Lane): boolean => at !== null
 const donePart = ({ part, next }: Lane) => [part, next] as const
 
-/** After every event: joins, leaves and asks for records, as far as that is due. A server that is stopped leaves its group. */
+/** Runs after every event and joins, leaves or fetches as needed. A stopped server leaves its group. */
 export function goOnConsuming(consumer: Consumer, isOn: boolean, ctx: LoadCtx): void {
   if (!isOn) revokeAll(consumer)
   if (consumer.lanes.some((lane) => lane.isRevoked && isBusy(lane))) return
@@ -128,7 +128,7 @@ export function onConsumerMessage(consumer: Consumer, m: LoadMessage, ctx: LoadC
   else if (m.type === 'Records') onRecords(consumer, m, ctx)
 }
 
-/** What it keeps goes on; what it must give back ends with the record that it is at, and then it joins once more. */
+/** Retained partitions continue. Revoked partitions stop after their current record, and then the consumer rejoins. */
 function onAssign(consumer: Consumer, { generation, parts }: Assign): void {
   if (generation < consumer.generation) return
   const mine = new Set(parts.map(([part]) => part))
@@ -190,7 +190,10 @@ function isReady({ at, records, isRevoked, againUs }: Lane, nowUs: number): bool
   return at === null && records.length > 0 && !isRevoked && nowUs >= againUs
 }
 
-/** Its partition goes on with the next record, or waits for this one to be tried again. */
+/**
+ * Finishes a record. On success its partition advances, and on failure the partition waits for the record to be
+ * retried.
+ */
 export function endRecord(consumer: Consumer, job: number, isDone: boolean, nowUs: number): void {
   const lane = consumer.lanes.find(({ at }) => at?.job === job)
   if (lane === undefined) return
@@ -205,7 +208,7 @@ export function endRecord(consumer: Consumer, job: number, isDone: boolean, nowU
   }
 }
 
-/** True if the timer was one of its own. */
+/** Handles commit and heartbeat timers. Returns false for any other timer. */
 export function onConsumerTimer(
   consumers: readonly Consumer[],
   timer: Timer,

@@ -1,4 +1,4 @@
-// What a queue keeps on disk: lists that only grow, so that putting a job and deleting it cost the same however many there are.
+// A queue's disk state. The lists are append-only, so adding and deleting a job take constant time.
 
 import type { QueuePlan } from '../../../../src/design/plan.ts'
 import type { Stamped } from '../../parts/epochs.ts'
@@ -7,7 +7,7 @@ import type { About } from '../../parts/messages.ts'
 import { addCell, type Cells, noCells, skipCell } from './cells.ts'
 
 export interface Stored extends Stamped {
-  /** Number of the user's request. */
+  /** The number of the user's request. */
   readonly n: number
   readonly size: number
   readonly atUs: number
@@ -15,7 +15,7 @@ export interface Stored extends Stamped {
   readonly lineage?: number
 }
 
-/** The nth of the jobs that one request adds. */
+/** Tags the nth job of a request with its lineage, if the queue tags jobs. */
 export function tagJob(job: Stored, nth: number, { box, tagsJobs }: QueuePlan): Stored {
   if (!tagsJobs) return job
   const lineage = (mix((job.about?.tags?.lineage ?? 0) ^ hashOf(box)) + nth) >>> 0
@@ -23,9 +23,9 @@ export function tagJob(job: Stored, nth: number, { box, tagsJobs }: QueuePlan): 
 }
 
 export interface QueueDisk {
-  /** Every job that was ever put, in order. The other lists name their places here. */
+  /** Every job ever enqueued, in order. The other lists hold indexes into this one. */
   readonly jobs: readonly Stored[]
-  /** One entry each time that a job is given to somebody. */
+  /** One entry per delivery. */
   readonly taken: readonly number[]
   readonly done: readonly number[]
   readonly dead: readonly number[]
@@ -35,7 +35,7 @@ export function emptyDisk(): QueueDisk {
   return { jobs: [], taken: [], done: [], dead: [] }
 }
 
-/** After a restart nobody knows who has which job: all that are not over may be taken again. */
+/** Rebuilds the in-memory state after a restart. In-flight state is lost, so all unfinished jobs become visible. */
 export function cellsFrom({ jobs, taken, done, dead }: QueueDisk): Cells {
   const cells = noCells()
   const receives = jobs.map(() => 0)

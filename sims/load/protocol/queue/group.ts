@@ -1,35 +1,38 @@
-// A consumer group, by the rules of Kafka. Each partition belongs to one member. Whoever comes, leaves or falls silent starts a
-// rebalance: all members join again, and when they have, partitions are assigned. Eager, they give all partitions back before; with
-// cooperative rebalancing only those that move.
+// A consumer group, following the rules of Kafka. Each partition belongs to one member. A member that joins, leaves or
+// times out triggers a rebalance: all members rejoin, and then partitions are assigned. In an eager rebalance members
+// first give up all their partitions, and in a cooperative one only those that move.
 
 import type { NodeId } from '../../../../src/kit/index.ts'
 
 export interface Member {
   readonly id: NodeId
   heardUs: number
-  /** It takes part in the rebalance that is under way. */
+  /** True if the member has joined the rebalance in progress. */
   hasJoined: boolean
-  /** Partitions that it has not given back. */
+  /** The partitions that the member still holds. */
   owned: readonly number[]
 }
 
 export interface Group {
   readonly box: string
-  /** Counts rebalances: whoever speaks of an earlier one is not heard. */
+  /** Incremented by each rebalance. Commits from earlier generations are ignored. */
   generation: number
   members: Member[]
-  /** The rebalance waits until then for members that have not joined; 0 when none is under way. */
+  /** The deadline for members to join the current rebalance, or 0 if none is in progress. */
   untilUs: number
 }
 
-/** The first members of a group are given time to come together: `group.initial.rebalance.delay.ms`. */
+/** How long a new group waits for more members: Kafka's `group.initial.rebalance.delay.ms`. */
 export const FIRST_DELAY_US = 3_000_000
 
 export function freshGroup(box: string, generation: number): Group {
   return { box, generation, members: [], untilUs: 0 }
 }
 
-/** Somebody joins, for the first time or again, with the partitions that it keeps. `longestUs`: others may take so long. */
+/**
+ * Handles a join or rejoin. `owned` lists the partitions that the member retains, and `longestUs` is how long to wait
+ * for the other members.
+ */
 export function join(
   group: Group,
   id: NodeId,
@@ -43,7 +46,9 @@ export function join(
   if (group.untilUs === 0) group.untilUs = nowUs + (isFirst ? FIRST_DELAY_US : longestUs)
 }
 
-/** A heartbeat. True if the member must join again: it is unknown, or a rebalance waits for it. */
+/**
+ * Records a heartbeat. Returns true if the member must rejoin, because it is unknown or a rebalance is waiting for it.
+ */
 export function beat(group: Group, id: NodeId, generation: number, nowUs: number): boolean {
   const member = group.members.find((one) => one.id === id)
   if (member === undefined) return true
@@ -62,13 +67,16 @@ export function silent({ members }: Group, nowUs: number, sessionUs: number): re
   return members.filter(({ heardUs }) => nowUs - heardUs >= sessionUs).map(({ id }) => id)
 }
 
-/** Everybody is there, or has been waited for long enough. The first members always wait for others. */
+/**
+ * True if the rebalance can end: all members have joined, or the deadline has passed. A new group always waits for the
+ * deadline.
+ */
 export function isComplete({ generation, members, untilUs }: Group, nowUs: number): boolean {
   if (untilUs === 0) return false
   return nowUs >= untilUs || (generation > 0 && members.every(({ hasJoined }) => hasJoined))
 }
 
-/** Ends the rebalance. Gives the partitions of each member; whoever has not joined is no member any more. */
+/** Ends the rebalance and returns each member's partitions. Members that did not join are removed. */
 export function assign(group: Group, partitions: number): readonly (readonly number[])[] {
   group.members = group.members.filter(({ hasJoined }) => hasJoined)
   group.generation++
@@ -81,7 +89,10 @@ export function assign(group: Group, partitions: number): readonly (readonly num
   return shares
 }
 
-/** As evenly as can be. A member keeps what it has, up to its share; what it has too much is free only once it has given it back. */
+/**
+ * Spreads partitions as evenly as possible. A member keeps its partitions up to its share. Its surplus is reassigned
+ * only after it has given those partitions up.
+ */
 function sharesOf(members: readonly Member[], partitions: number): readonly (readonly number[])[] {
   const order = [...members.keys()].sort(
     (a, b) => members[b]!.owned.length - members[a]!.owned.length || a - b,

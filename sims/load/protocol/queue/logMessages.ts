@@ -1,30 +1,30 @@
-// What a log with partitions and its consumers say to each other, named as the requests of Kafka are.
+// The messages between a partitioned log and its consumers, named after Kafka's requests.
 
 import type { Given } from './messages.ts'
 
-/** By partition: a place in it. */
+/** An offset for each listed partition. */
 export type Offsets = readonly (readonly [part: number, offset: number])[]
 
-/** "Let me take part", or "I still do": in a rebalance every member says so again. */
+/** A request to join the group. In a rebalance, every member sends it again. */
 export interface Join {
   readonly type: 'Join'
   readonly generation: number
-  /** Partitions that it does not give back. */
+  /** The partitions that the member retains. */
   readonly keeps: readonly number[]
   readonly done: Offsets
 }
 
-/** The rebalance is over: these partitions are yours, from there on. */
+/** Ends a rebalance: the member's partitions, and the offsets to resume from. */
 export interface Assign {
   readonly type: 'Assign'
   readonly generation: number
   readonly parts: Offsets
 }
 
-/** The answer to a heartbeat during a rebalance, or to that of a stranger. */
+/** The reply to a heartbeat during a rebalance, or to one from an unknown member. */
 export interface Rejoin {
   readonly type: 'Rejoin'
-  /** It may keep its partitions meanwhile. */
+  /** True if the member may keep its partitions during the rebalance. */
   readonly keeps: boolean
 }
 

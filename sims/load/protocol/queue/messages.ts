@@ -1,31 +1,31 @@
-// What a queue and those who take from it say to each other. Putting a job is a request like any other.
+// The messages between a queue and its consumers. Enqueuing a job is an ordinary request.
 
 import type { Stamped } from '../../parts/epochs.ts'
 import { mix } from '../../parts/hash.ts'
 import type { About } from '../../parts/messages.ts'
 import type { Stored } from './disk.ts'
 
-/** "I have room for so many more jobs." */
+/** A poll: the consumer has room for `more` additional jobs. */
 export interface Take {
   readonly type: 'Take'
-  /** When it last began to count: a later round takes the place of all that was asked for before. */
+  /** The time at which the consumer last reset its polls. A later round replaces all earlier polls. */
   readonly round: number
   readonly more: number
 }
 
-/** A job for somebody who has room. */
+/** A job delivered to a consumer. */
 export interface Given extends About {
   readonly type: 'Job'
-  /** Number of the user's request that it came from. */
+  /** The number of the user's request that created the job. */
   readonly n: number
-  /** Its own number, unlike that of any job of any queue. */
+  /** The job id, unique across all queues. */
   readonly job: number
-  /** How often it has been given, this time included. */
+  /** The number of deliveries, including this one. */
   readonly try: number
   readonly size: number
 }
 
-/** A job as it goes to who does it. */
+/** Builds the delivery message for a stored job. */
 export function givenOf(
   { n, size, about, lineage, $meta }: Stored,
   job: number,
@@ -46,7 +46,7 @@ export function givenOf(
   }
 }
 
-/** "I am still at it, so give it to nobody else." */
+/** Extends the visibility timeout of a job that is still being processed. */
 export interface Extend extends Stamped {
   readonly type: 'Extend'
   readonly n: number
@@ -61,12 +61,12 @@ export interface JobDone extends Stamped {
 }
 
 /**
- * A question for jobs holds for so long, and is then asked again. With SQS that can be 20 s; a shorter time finds out sooner that a
- * queue has restarted, and a queue that somebody is gone.
+ * The long-poll duration, after which a consumer polls again. SQS allows 20 s. With a shorter time, a consumer notices
+ * a restarted queue sooner, and a queue notices a lost consumer sooner.
  */
 export const POLL_US = 1_000_000
 
 export type QueueMessage = Take | Given | Extend | JobDone
 
-/** Instead of a size: no worker can do this job, however often it tries. */
+/** A special `size` that marks a poison message, which fails on every attempt. */
 export const BROKEN = -1

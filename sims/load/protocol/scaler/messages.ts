@@ -1,6 +1,6 @@
-// What an autoscaler, its servers and those who ask them say to each other.
+// The messages between an autoscaler, its servers and their callers.
 
-/** "How busy are you?" It is answered by the machine, not by whoever works on it: it waits for nobody. */
+/** A request for a server's utilization. The server replies at once, without queueing it or using a worker. */
 export interface Measure {
   readonly type: 'Measure'
   readonly round: number
@@ -10,7 +10,7 @@ export interface Measurement {
   readonly type: 'Measured'
   readonly round: number
   readonly isOn: boolean
-  /** Time that workers were busy, all together, up to now by the clock of the server. */
+  /** The total busy time of all workers up to `atUs`, on the server's clock. */
   readonly busyUs: number
   readonly atUs: number
   readonly workers: number
@@ -24,7 +24,7 @@ export interface Stop {
   readonly type: 'Stop'
 }
 
-/** From a server to all who ask it: whether it serves from now on. */
+/** Tells a server's callers whether it is now accepting requests. */
 export interface Ready {
   readonly type: 'Ready'
   readonly isOn: boolean

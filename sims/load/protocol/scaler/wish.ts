@@ -1,13 +1,13 @@
-// How many servers there should be, by the exact rules of the Kubernetes autoscaler: from how busy the servers are, then from what was
-// wished for lately, and never more than so many new ones at a time.
+// Computes the desired server count by the exact rules of the Kubernetes autoscaler: a recommendation from utilization,
+// then the stabilization window, then a limit on the scale-up rate.
 
-/** What is known of the servers that should be on. */
+/** The measurements of the servers that should be on. */
 export interface Measured {
-  /** How busy each one is that serves, from 0 to 1. */
+  /** The utilization of each ready server, from 0 to 1. */
   readonly busy: readonly number[]
-  /** Those that are starting. */
+  /** The number of servers that are starting. */
   readonly starting: number
-  /** Those that did not say how busy they are. */
+  /** The number of servers that did not report their utilization. */
   readonly missing: number
 }
 
@@ -22,10 +22,13 @@ export interface Bounds {
 }
 
 const TOLERANCE = 0.1
-/** At most so many more at a time, or twice as many. */
+/** One step adds at most this many servers, or doubles the count if that is more. */
 const MAX_MORE = 4
 
-/** ceil(now × metric / target). Whoever is unknown counts so that less is changed. */
+/**
+ * The recommended server count: ceil(now × metric / target). Servers without a measurement are counted conservatively,
+ * so that they reduce the change.
+ */
 export function wishFor(now: number, measured: Measured, target: number): number {
   const { busy, starting, missing } = measured
   if (busy.length === 0) return now
@@ -40,7 +43,7 @@ export function wishFor(now: number, measured: Measured, target: number): number
   return wish > now === isUp ? wish : now
 }
 
-/** In whole percent, as it is measured there. */
+/** The ratio of mean utilization to the target, both in whole percent as in Kubernetes. */
 function ratioOf(busy: readonly number[], target: number): number {
   const sum = busy.reduce((total, one) => total + one, 0)
   return Math.floor((sum * 100) / busy.length + 1e-6) / Math.round(target * 100)
@@ -58,7 +61,7 @@ function zeros(count: number): number[] {
   return new Array<number>(count).fill(0)
 }
 
-/** Up at once; down only to the highest wish of the window. */
+/** Scales up immediately, but down only to the highest recommendation in the stabilization window. */
 export function nextCount(now: number, wish: number, lately: readonly Wish[], { min, max }: Bounds): number {
   const highest = lately.reduce((most, { servers }) => Math.max(most, servers), wish)
   const steady = wish > now ? wish : Math.min(now, highest)

@@ -1,4 +1,4 @@
-// Two ways to arrange the same work, under the same faults.
+// Lessons that compare two architectures for the same work, under the same faults.
 
 import type { Scenario } from '../../system.ts'
 import { leaderVsBalancer } from './leaderVsBalancer.ts'

@@ -1,5 +1,6 @@
-// The same three servers, first all active and then with an elected leader. The lease is as long as three health checks, so
-// both notice the crash after about the same time, and differ in how many requests it affects.
+// Lesson: the same three servers, first all active and then with an elected leader. The lease lasts as long as three
+// health checks, so both designs detect the crash after about the same time. They differ in how many requests it
+// affects.
 
 import { boxPlan } from '../../../../src/design/plan.ts'
 import { count, crash, MS, percent, S, share, withFields } from '../../../../src/kit/index.ts'
@@ -23,7 +24,7 @@ function enableElection(name: string, ids: readonly string[]) {
   return plan(name, 0, name, ids, node.plan!)
 }
 
-/** Of the servers that did any work in the seconds before the crash. */
+/** The utilization of each server that did any work in the seconds before the crash. */
 function utilizations(story: Story): number[] {
   return SERVERS.map((id) => doing(story, id, 1, CRASH - 1)?.busy ?? 0).filter((busy) => busy > 0)
 }

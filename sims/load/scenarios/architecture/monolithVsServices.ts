@@ -1,5 +1,6 @@
-// The same 20 ms of work in one process or in four. Every process has the same faults, at different times: it stalls for less
-// than 1% of the run, and is down for 1% of it. A request that needs all four meets four times as many.
+// Lesson: the same 20 ms of work in one process or in four. Every process has the same faults, at different times: it
+// stalls for less than 1% of the run, and is down for 1% of it. Requests that need all four processes are affected four
+// times as often.
 
 import { type Intervention, MS, percent, S, share, withFields } from '../../../../src/kit/index.ts'
 import { designNodes } from '../../design/compile.ts'
@@ -15,7 +16,7 @@ const END = 20
 const STALL_US = 120 * MS
 const DOWN_US = (END * S) / 100
 
-/** Between two requests, so that the seed does not decide which of them a fault hits. */
+/** Faults occur between two requests, so that the seed does not determine which request a fault hits. */
 const OFFSET_US = 10 * MS
 
 function faultsOf(node: string, position: number): Intervention[] {
@@ -40,12 +41,12 @@ function baseline(story: Story, node: string, atS: number) {
     : null
 }
 
-/** A fault of a node that takes no traffic is not worth a step. */
+/** The row of a fault, or null if the node gets no traffic, in which case the step is skipped. */
 function fault(story: Story, node: string, verb: string) {
   return serves(story, node) ? story.intervention(`${node} ${verb}`) : null
 }
 
-/** Is the p99 that of a request that was held up by a stall? */
+/** True if the p99 latency comes from a request that a stall delayed. */
 function hasSlowTail(story: Story): boolean {
   const { p50Us, p99Us } = traffic(story)
   return p50Us !== null && p99Us !== null && p99Us > 3 * p50Us

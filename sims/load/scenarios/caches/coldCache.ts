@@ -1,5 +1,5 @@
-// A system that has grown with its cache cannot do without it any more. When the cache restarts it is empty, the database is too slow to
-// fill it in time, and so it stays empty.
+// Lesson: traffic has grown so much that the system depends on its cache. After a restart the cache is empty, and the
+// overloaded database replies too late to fill it, so it stays empty.
 
 import { boxes } from '../../../../src/design/legacy/grammar1/nodes.ts'
 import { percent, S, share } from '../../../../src/kit/index.ts'
@@ -13,7 +13,7 @@ const GROWN = 15
 const CRASH = 25
 const END = 50
 
-/** Of the reads in the last seconds, the share that the cache answered itself. */
+/** The cache hit rate between `fromS` and `toS`, or null if there were no reads or the cache crashed. */
 function hitShare(story: Story, fromS: number, toS: number): number | null {
   const at = (second: number) => nodeAt(story, 'cache', story.at(second * S), 'cache').memory
   const [from, to] = [at(fromS), at(toS)]
@@ -25,7 +25,7 @@ function hitShare(story: Story, fromS: number, toS: number): number | null {
 const dbPerS = (story: Story, fromS: number, toS: number) =>
   Math.round((doing(story, 'db', fromS, toS)?.came ?? 0) / (toS - fromS))
 
-/** Everybody comes to the database, and hardly anybody gets an answer. */
+/** True if, at the end of the run, nearly all requests reach the database and almost none succeeds. */
 function isDown(story: Story): boolean {
   return fewAnswered(story, END - 8, END, 0.1) && dbPerS(story, END - 8, END) > 100
 }

@@ -1,4 +1,4 @@
-// Caches: what happens when they do not have what is asked for, or have what they should not.
+// Lessons on caches: misses, stale values and write policies.
 
 import type { Scenario } from '../../system.ts'
 import { coldCache } from './coldCache.ts'

@@ -1,5 +1,5 @@
-// A read is on its way back from the database when the value is changed. The cache forgets the old value, and then the read arrives
-// and brings it back.
+// Lesson: a key is written while a read's reply is in flight from the database. The cache invalidates the old value,
+// and then the late reply restores it.
 
 import { boxes } from '../../../../src/design/legacy/grammar1/nodes.ts'
 import { count, type Intervention, MS, promisesHold, tell } from '../../../../src/kit/index.ts'
@@ -13,7 +13,7 @@ const END = 800
 
 const ask = (id: string, atMs: number, node: string): Intervention => tell(id, atMs, node, { name: 'ask' })
 
-/** The last read is answered from the cache, with a value that the database no longer has. */
+/** The last read, if the cache served it a version that the database has replaced, or else null. */
 function staleRead(story: Story) {
   const written = story.last('writes')
   const read = story.last('hit', ({ atUs }) => atUs > AGAIN * MS)

@@ -1,4 +1,4 @@
-// A value that everybody reads expires. Until the first one has brought it back, all others ask for the same.
+// Lesson: a hot key expires, and until the first query returns, every other request sends the same query.
 
 import { boxes } from '../../../../src/design/legacy/grammar1/nodes.ts'
 import { count, S } from '../../../../src/kit/index.ts'
@@ -11,7 +11,10 @@ const END = 9
 /** Shortly before the first query returns. */
 const PEAK_AFTER_US = 450_000
 
-/** Reads that were answered from the cache in the second before the story opens, if the database had nothing to do then. */
+/**
+ * The number of cache hits in the second before the lesson opens. Null unless there were many and the database was
+ * idle.
+ */
 function hits(story: Story): number | null {
   const at = (second: number) => nodeAt(story, 'cache', story.at(second * S), 'cache').memory
   const count = (at(OPEN)?.hits ?? 0) - (at(OPEN - 1)?.hits ?? 0)
@@ -21,14 +24,14 @@ function hits(story: Story): number | null {
 const expiry = (story: Story): StoryNote<'miss'> | null =>
   story.first('miss', ({ fields }) => fields.cause === 'stale', OPEN * S)
 
-/** Requests at the database until the value was back. */
+/** The number of database queries caused by the expiry: the misses in the second after it. */
 function asked(story: Story): number {
   const first = expiry(story)
   if (first === null) return 0
   return story.count('miss', ({ atUs }) => atUs >= first.atUs && atUs < first.atUs + 1 * S)
 }
 
-/** All of them have come there, and nobody else. */
+/** True if the database received about as many requests as there were such misses. */
 const haveCome = (story: Story) => Math.abs((doing(story, 'db', OPEN, END)?.came ?? 0) - asked(story)) <= 3
 
 const refusal = (story: Story) => story.first('refused', ({ node }) => node === 'db', OPEN * S)

@@ -1,5 +1,5 @@
-// Write, read, crash the cache, read again: first with write-through, then with write-back. The variant does both rounds
-// with cache-aside, where api calls the database itself.
+// Lesson: write, read, crash the cache, read again, first with write-through and then with write-back. The variant runs
+// both rounds with cache-aside, where api calls the database itself.
 
 import { type CachePlan, cachePlan } from '../../../../src/design/plan.ts'
 import { count, crash, duration, MS, restart, S, tell, withFields } from '../../../../src/kit/index.ts'
@@ -25,7 +25,7 @@ const roundOf = (round: Round) => [
   tell(`reread ${round}`, timeMs(round, 'reread'), 'reader', { name: 'ask' }),
 ]
 
-/** The moment at which that request succeeded, with the state that it left behind. */
+/** The moment at which a round's request succeeded, with the resulting state, or null if it did not succeed. */
 function response(story: Story, round: Round, step: 'write' | 'read' | 'reread') {
   const sentRow = story.intervention(`${step} ${round}`)
   const operation = story.history.find(({ invokedRow }) => invokedRow === sentRow)
@@ -42,7 +42,7 @@ function response(story: Story, round: Round, step: 'write' | 'read' | 'reread')
   )
 }
 
-/** A write that was acknowledged under this policy. Only write-back does that before db has it. */
+/** The round's write, if it was acknowledged under this policy. Only write-back acknowledges it before db has it. */
 function acknowledged(story: Story, round: Round, policy: CachePlan['policy']) {
   const write = response(story, round, 'write')
   return write?.fields.policy === policy && (write.fields.stored === round) === (policy !== 'back')

@@ -1,4 +1,5 @@
-// The prompts about jobs, streams, money and places. Each has a graded challenge, whose starting design is its line.
+// Interview prompts about jobs, streams, payments and locations. Each has a graded challenge, and its `line` is that
+// challenge's starting design.
 
 import type { Prompt } from './prompt.ts'
 

@@ -1,4 +1,4 @@
-// Every prompt as a scenario: it opens with the smallest system, which people change as they like.
+// Turns every interview prompt into a scenario. It opens with a minimal design, which the user can change freely.
 
 import { boxes } from '../../../../src/design/legacy/grammar1/nodes.ts'
 import { nodesRunning, S, type ToldMoment, withFields } from '../../../../src/kit/index.ts'
@@ -57,7 +57,10 @@ function isWell(story: Story): boolean {
   return succeeded > 0 && succeeded >= NEARLY_ALL * (succeeded + failed)
 }
 
-/** null if a crash has reset the totals of a users node. */
+/**
+ * The final moment with the request totals, or null if the run is incomplete or a crash has reset the totals of a users
+ * node.
+ */
 function result(story: Story): ToldMoment | null {
   const { succeeded, failed } = totals(story)
   const isComplete =

@@ -1,5 +1,5 @@
-// Fan-out on write: a post is copied into the timeline of each follower. That is quick to read, and one post of somebody whom very many
-// follow keeps the posts of all others waiting.
+// Lesson: fan-out on write copies a post into each follower's timeline. Reads are fast, but one post from an account
+// with many followers delays all other posts.
 
 import { boxes } from '../../../../src/design/legacy/grammar1/nodes.ts'
 import { count, duration, promisesHold, type Row, S, type ToldMoment } from '../../../../src/kit/index.ts'
@@ -13,7 +13,7 @@ const POST = 10.25
 const END = 100
 const MANY = 1_000
 
-/** The last follower of a request has it after so many µs; null if that is not so before the end. */
+/** The row at which a post reached its last follower, and how long that took in µs. */
 interface Seen {
   readonly row: Row
   readonly us: number
@@ -27,7 +27,7 @@ function seenByAll(story: Story, n: number): Seen | null {
   return { row: last.row, us: last.atUs - puts[0]!.atUs }
 }
 
-/** The first post after the one with many followers. */
+/** The delivery of the first post after the celebrity's, or null if it does not complete before the end of the run. */
 function nextPost(story: Story): Seen | null {
   const next = queueDisk(story).jobs.find(({ atUs, about }) => atUs > POST * S && about?.jobs !== MANY)
   return next === undefined ? null : seenByAll(story, next.n)
@@ -37,7 +37,7 @@ function isLate(seen: Seen | null): seen is Seen {
   return seen !== null && seen.us > 10 * S
 }
 
-/** When nobody waits any more. */
+/** The moment at which the backlog has drained, or null if it never does. */
 function isOver(story: Story): ToldMoment | null {
   for (let second = 20; second < END; second += 5)
     if (waitingAt(story, second) === 0)

@@ -1,4 +1,5 @@
-// The same broken request goes into a log and into a job queue. Where order is kept, everything behind it waits.
+// Lesson: the same poison message goes into a log and into a job queue. The log preserves order, so everything behind
+// it in its partition is blocked.
 
 import { boxes } from '../../../../src/design/legacy/grammar1/nodes.ts'
 import { count, promisesHold, S } from '../../../../src/kit/index.ts'
@@ -11,7 +12,7 @@ const LINE = `shop(20/s) -> api(5ms) -> (log(4 partitions) + jobs(3s, aside afte
 const SENT = 10
 const END = 50
 
-/** By partition, how many records are not done at the end; the most first. */
+/** The consumer lag of each partition at the end of the run, largest first. */
 function behind(story: Story): readonly number[] {
   const { disk, memory } = nodeAt(story, 'log', story.at(END * S), 'log')
   const log = memory
@@ -22,7 +23,7 @@ function behind(story: Story): readonly number[] {
 const isStuck = (story: Story, least = 100) => (behind(story)[0] ?? 0) >= least
 const isAside = (story: Story) => queueDisk(story).dead.length === 1
 
-/** The broken job comes back, while the queue gets on with the others. */
+/** The first redelivery of the poison message, or null unless the queue has kept processing other jobs meanwhile. */
 function firstAgain(story: Story): StoryNote<'givenAgain'> | null {
   const note = story.first('givenAgain', undefined, SENT * S)
   const others = story.count('deleted', ({ atUs }) => atUs > SENT * S && atUs < (note?.atUs ?? 0))

@@ -1,5 +1,5 @@
-// An autoscaler helps against what comes slowly. It looks now and then, sees at most that everybody is busy, and servers take time to
-// start. Afterwards it keeps them for as long as its window.
+// Lesson: an autoscaler helps only with gradual changes in load. It measures periodically, utilization tops out at
+// 100%, and servers take time to start. After the spike it keeps them for its stabilization window.
 
 import { boxes } from '../../../../src/design/legacy/grammar1/nodes.ts'
 import { count, promisesHold, S, type ToldMoment, withFields } from '../../../../src/kit/index.ts'
@@ -14,7 +14,7 @@ const CROWD = 55
 const CALM = 280
 const END = 600
 
-/** Seconds from the crowd until less than one user a second gives up; null if that never comes. */
+/** The seconds from the spike until fewer than one request per second fails, or null if that never happens. */
 function downFor(story: Story): number | null {
   for (let second = CROWD; second + 15 < CALM; second += 15)
     if (givenUp(story, second, second + 15) < 15) return second - CROWD
@@ -25,7 +25,10 @@ function givenUp(story: Story, fromS: number, toS: number): number {
   return story.count('gaveUp', ({ atUs }) => atUs >= fromS * S && atUs < toS * S)
 }
 
-/** The servers that are on when the crowd comes, and what they can do a second; null if that is enough. */
+/**
+ * The moment of the spike, with the number of running servers and their capacity in req/s. Null if that capacity is
+ * sufficient.
+ */
 function crowd(story: Story): ToldMoment | null {
   const row = story.intervention('crowd')
   const memory = row === null ? null : nodeAt(story, 'api-scaler', row, 'scaler').memory
@@ -33,13 +36,13 @@ function crowd(story: Story): ToldMoment | null {
   return memory === null || perS >= 25 ? null : tells(row, 'users', [memory.servers, perS])
 }
 
-/** A second later: where the story opens there is nothing to be seen yet. */
+/** The moment for the prediction: one second after the spike, because its effect is not yet visible when it begins. */
 function asked(story: Story): ToldMoment | null {
   const moment = crowd(story)
   return moment === null ? null : { ...moment, row: story.at((CROWD + 1) * S) }
 }
 
-/** The first server that serves, while it is still not enough. */
+/** The first new server becoming ready, or null unless capacity is still too low at that time. */
 function firstStarted(story: Story): StoryNote | null {
   const note = story.first('started', undefined, CROWD * S)
   return note !== null && note.atUs < (CROWD + (downFor(story) ?? 0)) * S ? note : null

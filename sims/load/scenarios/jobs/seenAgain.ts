@@ -1,4 +1,5 @@
-// A queue cannot tell a slow worker from a dead one. When the visibility timeout is over it gives the job to the next.
+// Lesson: a queue cannot tell a slow worker from a dead one. When the visibility timeout expires, it redelivers the job
+// to another worker.
 
 import { boxes } from '../../../../src/design/legacy/grammar1/nodes.ts'
 import { count, promisesHold, S } from '../../../../src/kit/index.ts'

@@ -1,4 +1,4 @@
-// A limiter that counts by the clock begins anew each second. Whoever knows that comes just before and just after.
+// Lesson: a fixed window limiter resets every second, so a burst around the boundary gets twice the limit.
 
 import { boxes } from '../../../../src/design/legacy/grammar1/nodes.ts'
 import type { BoxPlan } from '../../../../src/design/plan.ts'
@@ -8,13 +8,16 @@ import type { Scenario, Story } from '../../system.ts'
 import { nodeAt, plan, planAt, tells } from '../measure.ts'
 
 const LINE = 'users(0/s, evenly) -> gate(at most 10/s, fixed window, 8 workers, 1ms)'
-/** Half an interval before the edge, so that ten come on each side of it. */
+/**
+ * The burst's start time, offset by half a request interval so that ten requests fall on each side of the window
+ * boundary.
+ */
 const FROM = 0.895
 const EDGE = 1
 const UNTIL = 1.1
 const END = 2
 
-/** Requests that the gateway has let in, and those that have come. */
+/** The numbers of requests that the gateway has admitted and received by that second. */
 function counted(story: Story, second: number): readonly [passed: number, came: number] {
   const memory = nodeAt(story, 'gate', story.at(second * S), 'service').memory
   return [memory?.limits.passed ?? 0, memory?.came ?? 0]

@@ -1,4 +1,5 @@
-// nginx does not refuse a burst that it allows: it lets it in one by one. Whoever does not know that looks for the time elsewhere.
+// Lesson: by default, nginx admits an allowed burst one request at a time, which adds latency that is easy to
+// misattribute.
 
 import { boxes } from '../../../../src/design/legacy/grammar1/nodes.ts'
 import { count, S } from '../../../../src/kit/index.ts'
@@ -9,13 +10,13 @@ import { meanLatency } from '../tradeoffRows.ts'
 const LINE =
   'users(0/s, evenly, 5s timeout) -> gate(at most 10/s, bursts of 20, leaky bucket, 8 workers, 1ms)'
 const FROM = 1
-/** Twenty requests, a millisecond apart. */
+/** Allows for twenty requests, one millisecond apart. */
 const UNTIL = 1.0205
 const END = 4
 
 const lastDelayed = (story: Story) => story.last('delayed', ({ node }) => node === 'gate')
 
-/** Nobody is at work there, and nobody waits for a worker. */
+/** True if at most one of the gateway's workers is busy and its queue is empty. */
 function isIdle(story: Story, { row }: StoryNote): boolean {
   const memory = nodeAt(story, 'gate', row, 'service').memory
   return memory !== null && memory.workers.busy <= 1 && memory.queue.items.length === 0

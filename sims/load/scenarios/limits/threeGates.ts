@@ -1,5 +1,5 @@
-// Three gateways that each count for themselves let in three times the limit. A counter for all of them keeps it, and is one more box
-// that can be down.
+// Lesson: three gateways with local counters admit three times the limit. A shared counter enforces the limit, but is
+// one more component that can fail.
 
 import { boxes } from '../../../../src/design/legacy/grammar1/nodes.ts'
 import { promisesHold, S } from '../../../../src/kit/index.ts'
@@ -12,12 +12,12 @@ const FROM = 3
 const END = 10
 const GATES = ['gate1', 'gate2', 'gate3'] as const
 
-/** Requests a second that come to the service behind the gateways. */
+/** The request rate at the service behind the gateways. */
 function perS(story: Story): number {
   return Math.round((doing(story, 'api', FROM, END)?.came ?? 0) / (END - FROM))
 }
 
-/** What each gateway lets in a second; null if they do not do alike. */
+/** The rate that each gateway admits, or null unless all of them admit about 50 req/s. */
 function perGate(story: Story): number | null {
   const each = GATES.map((gate) => Math.round((doing(story, gate, FROM, END)?.served ?? 0) / (END - FROM)))
   return each.every((one) => Math.abs(one - 50) <= 3) ? 50 : null

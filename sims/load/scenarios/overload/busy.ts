@@ -1,4 +1,4 @@
-// Waiting grows much faster than work: at 85 % a request waits nearly six times as long as it takes.
+// Lesson: queueing delay grows much faster than utilization. At 85%, a request waits nearly six times its service time.
 
 import { boxes } from '../../../../src/design/legacy/grammar1/nodes.ts'
 import type { BoxPlan, UsersPlan } from '../../../../src/design/plan.ts'

@@ -1,5 +1,5 @@
-// Health checks take a busy server for a dead one. Each server that is taken out leaves its work to the others, until they are
-// taken out as well.
+// Lesson: health checks mistake a busy server for a dead one. Each removed server shifts its load to the others, until
+// they are removed as well.
 
 import { boxes } from '../../../../src/design/legacy/grammar1/nodes.ts'
 import { count, percent, promisesHold, S } from '../../../../src/kit/index.ts'
@@ -13,15 +13,15 @@ const BURST = 5
 const OVER = 8
 const END = 20
 
-/** Long after the burst, that share of requests fails. */
+/** The error rate long after the spike. */
 const failed = (story: Story) => 1 - (answers(story, OVER + 5, END)?.share ?? 1)
 
-/** Servers are still taken out, and more than a fifth of all requests fail. */
+/** True if, long after the spike, servers are still being marked unhealthy and over a fifth of requests fail. */
 function isUnrest(story: Story): boolean {
   return failed(story) > 0.2 && story.first('takenOut', undefined, (OVER + 5) * S) !== null
 }
 
-/** The server that is taken out did get the checks: they wait in its queue. */
+/** Matches a server that is marked unhealthy while its health checks wait in its queue. */
 const hasItsChecks =
   (story: Story) =>
   ({ fields, row }: StoryNote<'takenOut'>) =>

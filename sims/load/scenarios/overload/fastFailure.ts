@@ -1,4 +1,4 @@
-// Whoever fails at once looks idle. A balancer that looks for idle servers sends it more and more.
+// Lesson: a server that fails fast looks idle, so a least-connections balancer sends it more traffic.
 
 import { boxes } from '../../../../src/design/legacy/grammar1/nodes.ts'
 import { percent, S, share } from '../../../../src/kit/index.ts'

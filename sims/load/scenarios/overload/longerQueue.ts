@@ -1,4 +1,4 @@
-// More places in the queue of a server that is overloaded: as many are refused, and everybody else waits.
+// Lesson: a longer queue at an overloaded server rejects nearly as many requests, and makes the rest wait longer.
 
 import { boxes } from '../../../../src/design/legacy/grammar1/nodes.ts'
 import { duration, percent, S, share } from '../../../../src/kit/index.ts'
@@ -11,7 +11,7 @@ const END = 45
 const FULL = LONGER + 12
 
 interface Queue {
-  /** Of all requests. */
+  /** The share of requests that were rejected. */
   readonly refused: number
   readonly meanUs: number
 }
@@ -20,13 +20,13 @@ function queue(story: Story, fromS: number, toS: number): Queue | null {
   const api = doing(story, 'api', fromS, toS)
   const users = answers(story, fromS, toS)
   if (api === null || users === null || users.inTime === 0) return null
-  // Whoever is refused is told so at once, and hardly counts. Nobody else may fail.
+  // The mean below assumes that every failure is an immediate rejection, which adds almost no latency.
   if (users.failed > api.refused + 10) return null
   return { refused: api.refused / api.came, meanUs: Math.round(users.meanUs / users.share) }
 }
 
 const short = (story: Story) => queue(story, 1, LONGER)
-/** When the longer queue has filled up. */
+/** The statistics after the longer queue has filled up. */
 const long = (story: Story) => queue(story, FULL, END)
 
 function isOnlySlower(story: Story): boolean {

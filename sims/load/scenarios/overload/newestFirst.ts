@@ -1,4 +1,5 @@
-// In order of arrival, an overloaded server works only for those who have given up. The other way round, most are answered.
+// Lesson: with FIFO, an overloaded server processes only requests that have already timed out. With LIFO, most requests
+// succeed.
 
 import { boxes } from '../../../../src/design/legacy/grammar1/nodes.ts'
 import { duration, percent, S } from '../../../../src/kit/index.ts'

@@ -1,4 +1,4 @@
-// Queues that are not shared: requests wait at one server while another is idle.
+// Lesson: with one queue per server, requests wait at one server while another is idle.
 
 import { boxes, idsOf } from '../../../../src/design/legacy/grammar1/nodes.ts'
 import { S } from '../../../../src/kit/index.ts'
@@ -12,7 +12,7 @@ const SERVERS = idsOf({ name: 'api', count: 8 })
 const SHARED = 9
 const END = 16
 
-/** A server with a queue while another has nothing to do, in one of these seconds. */
+/** The first sampled moment at which one server has a queue while another is idle, or null. */
 function unfair(story: Story) {
   for (let second = 3; second < SHARED; second++) {
     const row = story.at(second * S)
@@ -27,7 +27,7 @@ function unfair(story: Story) {
   return null
 }
 
-/** How long a request takes while each server has a queue, and afterwards. */
+/** The mean latency in µs with per-server queues, and after the switch to a shared queue. */
 function means(story: Story): readonly [own: number, shared: number] | null {
   const own = answers(story, 1, SHARED)
   const shared = answers(story, SHARED + 1, END)
@@ -133,7 +133,10 @@ export const oneLine: Scenario = {
   ],
 }
 
-/** Waiting in one queue, as a share of waiting in eight: what takes longer than the work of 20 ms. */
+/**
+ * The ratio of the wait in a shared queue to the wait in per-server queues. The wait is the latency minus the 20 ms
+ * service time.
+ */
 function wait(story: Story): number | null {
   const found = means(story)
   return found === null ? null : (found[1] - 20_000) / (found[0] - 20_000)

@@ -1,4 +1,4 @@
-// One slow server among ten. A balancer that takes turns gives it as much as the others, and its queue never ends.
+// Lesson: one slow server among ten. Round robin sends it as much traffic as the others, so its queue never drains.
 
 import { boxes } from '../../../../src/design/legacy/grammar1/nodes.ts'
 import type { BoxPlan } from '../../../../src/design/plan.ts'
@@ -13,7 +13,7 @@ const END = 14
 
 const failed = (story: Story) => 1 - (answers(story, SLOW + 2, END)?.share ?? 1)
 
-/** The part of all requests that the slow server gets. */
+/** The slow server's share of all requests. */
 function part(story: Story): number | null {
   const [api3, lb] = ['api3', 'lb'].map((id) => doing(story, id, SLOW + 2, END))
   return api3 == null || lb == null || lb.came === 0 ? null : api3.came / lb.came

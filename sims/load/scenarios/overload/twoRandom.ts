@@ -1,4 +1,4 @@
-// The power of two choices: a look at one more server brings nearly as much as a look at all.
+// Lesson: the power of two choices. Comparing two random servers gives most of the benefit of comparing all of them.
 
 import { boxes } from '../../../../src/design/legacy/grammar1/nodes.ts'
 import { S, share } from '../../../../src/kit/index.ts'
@@ -10,7 +10,7 @@ const LINE = 'users(400/s, 5s timeout) -> lb(random) -> api*10(1 worker, 20ms)'
 const TWO = 10
 const END = 18
 
-/** How long a request takes at a random server, and from then on. */
+/** The mean latency in µs with random routing, and after the policy changes. */
 function means(story: Story): readonly [random: number, then: number] | null {
   const random = answers(story, 2, TWO)
   const then = answers(story, TWO + 1, END)

@@ -1,4 +1,5 @@
-// Backoff and jitter spread retries over time. They do not make them fewer, so the same failure lasts as long.
+// Lesson: backoff and jitter spread retries over time but do not reduce their number, so the metastable failure
+// persists.
 
 import { boxes } from '../../../../src/design/legacy/grammar1/nodes.ts'
 import { promisesHold, S } from '../../../../src/kit/index.ts'

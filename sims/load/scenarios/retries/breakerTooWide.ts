@@ -1,5 +1,5 @@
-// A breaker judges all shards together. One that is down is a tenth of all failures: too few for a high threshold, and for a low
-// one reason enough to shut off the nine others.
+// Lesson: one circuit breaker covers all ten shards. A failed shard causes a 10% error rate, which a high threshold
+// ignores and a low one answers by cutting off the nine healthy shards.
 
 import { boxes } from '../../../../src/design/legacy/grammar1/nodes.ts'
 import type { BoxPlan } from '../../../../src/design/plan.ts'
@@ -15,7 +15,7 @@ const END = 14
 
 const isShut = (story: Story) => fewAnswered(story, END - 6, END, 0.5)
 
-/** The one that judges all shards together. */
+/** The first opening of the shared breaker after the fault. Null if each shard has its own breaker. */
 function opens(story: Story): StoryNote<'breaker'> | null {
   const note = story.first('breaker', ({ fields }) => fields.state === 'open', HANGS * S)
   const isEach = note !== null && planAt<BoxPlan>(story, 'api', note.row).calls.shard!.breakEach

@@ -1,4 +1,5 @@
-// A user who gives up is told to nobody. Everybody behind works on, and that keeps others waiting who then give up as well.
+// Lesson: without deadline propagation, downstream services do not learn that a client has timed out. They keep
+// processing its request, which delays other requests until those time out too.
 
 import { boxes } from '../../../../src/design/legacy/grammar1/nodes.ts'
 import type { UsersPlan } from '../../../../src/design/plan.ts'
@@ -12,7 +13,7 @@ const LINE =
 const FROM = 10
 const END = 20
 
-/** Work of the database, and what of it was of use to somebody. */
+/** The number of requests that the database served, and how many of them reached a user in time. */
 function work(story: Story): { readonly served: number; readonly useful: number } | null {
   const db = doing(story, 'db', FROM, END)
   const users = answers(story, FROM, END)
@@ -21,7 +22,7 @@ function work(story: Story): { readonly served: number; readonly useful: number 
 
 const isForNobody = (story: Story) => fewAnswered(story, FROM, END) && (work(story)?.served ?? 0) > 0
 
-/** The first user who leaves without having said for how long it would wait. */
+/** The first client timeout, or null if the client propagated its deadline. */
 function firstGivesUp(story: Story): StoryNote<'gaveUp'> | null {
   const note = story.first('gaveUp', ({ fields }) => fields.why === 'timeout')
   const isTold = note !== null && planAt<UsersPlan>(story, 'users', note.row).calls.api!.deadline

@@ -1,4 +1,4 @@
-// Something that nobody needs hangs, and takes everything down with it: all threads wait for it.
+// Lesson: an optional dependency hangs and takes its caller down, because all threads wait for it.
 
 import { boxes } from '../../../../src/design/legacy/grammar1/nodes.ts'
 import type { BoxPlan } from '../../../../src/design/plan.ts'
@@ -25,7 +25,7 @@ const END = 14
 
 const isDown = (story: Story) => fewAnswered(story, HANGS + 4, END, 0.6)
 
-/** The first second after the fault in which all threads wait for recommendations. */
+/** The first second after the fault at which the thread pool is exhausted, mostly by calls to recs. */
 function full(story: Story) {
   for (let second = HANGS + 1; second < END; second++) {
     const row = story.at(second * S)

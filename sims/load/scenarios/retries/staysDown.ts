@@ -1,5 +1,6 @@
-// The heart of it: a fault that is over, and a system that stays down. The example of the paper on metastable failures, at half
-// its size: 150 requests a second are possible, 140 come, a second try after a second, and ten seconds without the database.
+// Lesson: a metastable failure, in which the system stays down after the fault has ended. It is the example from
+// Bronson et al. 2021 at half the size: a capacity of 150 req/s, a load of 140 req/s, one retry after a second, and a
+// ten-second database outage.
 
 import { boxes } from '../../../../src/design/legacy/grammar1/nodes.ts'
 import { breaks, promisesHold, S } from '../../../../src/kit/index.ts'
@@ -12,7 +13,7 @@ const HANGS = 5
 const WELL = 15
 const END = 35
 
-/** In the last ten seconds, long after the fault, nobody has an answer. */
+/** True if no request succeeds in the last ten seconds, long after the fault, although db is serving requests. */
 const isDown = (story: Story) =>
   fewAnswered(story, END - 10, END, 0) && (doing(story, 'db', END - 10, END)?.served ?? 0) > 0
 

@@ -1,4 +1,4 @@
-// An outage leaves a backlog. It is worked off with what is to spare, and in a busy system that is little.
+// Lesson: an outage leaves a backlog. Only spare capacity drains it, and a busy system has little.
 
 import { boxes } from '../../../../src/design/legacy/grammar1/nodes.ts'
 import { count, duration, S } from '../../../../src/kit/index.ts'
@@ -11,7 +11,7 @@ const HANGS = 5
 const WELL = 15
 const END = 150
 
-/** The first stretch of five seconds in which most are answered again; null if there is none. */
+/** The start of the first five-second window in which most requests succeed again, or null if there is none. */
 function backAt(story: Story): number | null {
   for (let second = WELL; second + 5 <= END; second += 5)
     if ((answers(story, second, second + 5)?.share ?? 0) > 0.5) return second

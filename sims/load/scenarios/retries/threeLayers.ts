@@ -1,4 +1,5 @@
-// Retries multiply: each layer repeats all that the layers behind it do. One request is enough to see it.
+// Lesson: retries multiply, because each layer repeats all attempts of the layers behind it. One request is enough to
+// show this.
 
 import { boxes } from '../../../../src/design/legacy/grammar1/nodes.ts'
 import { count, duration, S } from '../../../../src/kit/index.ts'
@@ -9,7 +10,7 @@ import { degrade, nodeAt, plan, tells } from '../measure.ts'
 const LINE =
   'users(0/s, 10s timeout) -> web(1ms) -> orders(1ms, 4 tries) -> stock(1ms, 4 tries) -> db(1ms, 4 tries)'
 
-/** How often a box was asked in the whole run. */
+/** The number of requests that a server received in the whole run. */
 function asked(story: Story, box: string): number {
   const memory = story.nodes.filter(isServer).find(({ id }) => id === box)?.memory ?? null
   return memory?.came ?? 0
@@ -17,7 +18,7 @@ function asked(story: Story, box: string): number {
 
 const gaveUp = (story: Story) => story.first('gaveUp', ({ fields }) => fields.why === 'error')
 
-/** The first time that a box retries because it was told of an error, and not because it has waited too long. */
+/** The server's first retry that was caused by an error reply and not by a timeout. */
 function retries(story: Story, box: string): StoryNote<'again'> | null {
   return story.first(
     'again',
@@ -25,7 +26,7 @@ function retries(story: Story, box: string): StoryNote<'again'> | null {
   )
 }
 
-/** Then the one behind it has used all of its tries. */
+/** The first retry by orders, or null unless stock has used all four of its attempts by then. */
 function ordersRetry(story: Story): StoryNote<'again'> | null {
   const note = retries(story, 'orders')
   const db = note === null ? null : nodeAt(story, 'db', note.row, 'store').memory

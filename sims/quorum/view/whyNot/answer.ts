@@ -1,5 +1,5 @@
-// Why has a client no answer? Its node is down or away; or the node waits for others, and they are silent (§4.5, §4.6); or a
-// message was lost. And what the node will do about the silence, and when.
+// Explains why a client has no reply: its coordinator is down or unreachable, the coordinator is waiting for replicas
+// (§4.5, §4.6), or a message was lost. Also reports what the coordinator will do at its next timeout, and when.
 
 import {
   type Fact,
@@ -56,7 +56,7 @@ function isComing({ view }: Scene, { id }: Replica, client: string, memory: Clie
   return isOnTheWay(view, id, client, (message) => isIts(message, memory))
 }
 
-/** Between the client and the node it asked. */
+/** Explains a wait that is caused by the coordinator being down or by the link between it and the client. */
 function onTheWay(scene: Scene, coordinator: Replica, client: string, memory: ClientMemory): string {
   const { view } = scene
   const { id } = coordinator
@@ -69,7 +69,7 @@ function onTheWay(scene: Scene, coordinator: Replica, client: string, memory: Cl
   return `${client}’s request to ${id}, or the answer, was lost in the network`
 }
 
-/** The node that coordinates has not heard enough yet. */
+/** Explains a wait for the coordinator's quorum. */
 function waiting(scene: Scene, { id }: Replica, request: Request): { say: string; facts: readonly Fact[] } {
   const { view, replicas } = scene
   const { settings } = view

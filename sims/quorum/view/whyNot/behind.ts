@@ -1,5 +1,5 @@
-// Why has a copy not what another has? What was sent to it got lost, or it was down; and which of the four ways will bring
-// it: the write itself, a hint (§4.6), the next read (§5), or the next comparison of trees (§4.7).
+// Explains why a replica is stale (it was down, or the write was lost), and which mechanism will update it: the write
+// itself, a hint (§4.6), read repair (§5) or anti-entropy (§4.7).
 
 import { type Fact, haltOf, isOnTheWay, timerIn, type WhyNotQuestion } from '../../../../src/kit/index.ts'
 import type { Write } from '../../protocol/messages.ts'
@@ -70,7 +70,7 @@ function isComing({ view, replicas }: Scene, { id }: Replica, key: string): bool
   )
 }
 
-/** What will bring it. */
+/** Lists the mechanisms that could update the replica, and whether each is available. */
 function waysOf({ view, replicas }: Scene, { id }: Replica, key: string): readonly Fact[] {
   const { exchangeEveryUs, hints } = view.settings
   const keepers = replicas.filter(({ disk }) =>

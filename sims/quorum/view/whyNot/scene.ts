@@ -1,4 +1,4 @@
-// What every answer about the store starts from: its nodes with their states, and who keeps what.
+// Shared input for the "why not" explanations: the nodes with their state, and key placement.
 
 import { haltOf, isApart, type NodeId } from '../../../../src/kit/index.ts'
 import { preferenceList } from '../../protocol/ring.ts'
@@ -8,7 +8,7 @@ import type { PictureView } from '../../system.ts'
 export interface Replica {
   readonly id: NodeId
   readonly disk: Disk
-  /** null while it is down. */
+  /** Null while the node is down. */
   readonly memory: Memory | null
 }
 
@@ -24,7 +24,7 @@ export function sceneOf(view: PictureView): Scene {
   return { view, replicas }
 }
 
-/** The nodes that keep the key. */
+/** The key's home replicas. */
 export function homeIn({ view, replicas }: Scene, key: string): readonly NodeId[] {
   const { n } = view.settings
   return preferenceList(
@@ -34,7 +34,7 @@ export function homeIn({ view, replicas }: Scene, key: string): readonly NodeId[
   )
 }
 
-/** "has crashed", "is cut off from n1"; null if the two can talk. */
+/** Why `from` cannot reach `to`, such as "has crashed" or "is cut off from n1". Null if it can. */
 export function obstacle(view: PictureView, from: NodeId, to: NodeId): string | null {
   return haltOf(view, to) ?? (isApart(view, from, to) ? `is cut off from ${from}` : null)
 }

@@ -1,5 +1,5 @@
-// Why does a version not replace its sibling? Because its writer had not seen it (§4.4), and who could not see must not
-// overwrite.
+// Explains why a version does not replace its sibling: a write supersedes only the versions that its writer had seen
+// (§4.4).
 
 import type { Fact, WhyNotQuestion } from '../../../../src/kit/index.ts'
 import { covers, nameOf, textOf, type Version } from '../../protocol/versions.ts'

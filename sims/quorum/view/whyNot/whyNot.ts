@@ -1,4 +1,4 @@
-// What did not happen, answered from the rules of the paper and the state of one moment.
+// Explains why something has not happened, from the paper's rules and the current state.
 
 import type { WhyNotQuestion } from '../../../../src/kit/index.ts'
 import type { PictureView } from '../../system.ts'
@@ -7,7 +7,7 @@ import { behindQuestions } from './behind.ts'
 import { sceneOf } from './scene.ts'
 import { siblingQuestions } from './siblings.ts'
 
-/** What matters most first: clients that wait, then copies that differ, and conflicts. */
+/** Questions in order of importance: waiting clients, then conflicts, then stale replicas. */
 export function whyNot(view: PictureView): readonly WhyNotQuestion[] {
   const scene = sceneOf(view)
   return [...answerQuestions(scene), ...siblingQuestions(scene), ...behindQuestions(scene)]

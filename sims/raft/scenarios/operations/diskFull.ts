@@ -1,4 +1,5 @@
-// The disks of two followers fill up, one after the other. Clients notice only the second, and a snapshot makes room.
+// The disks of two followers fill up, one after the other. Writes stop only when the second is full, and resume after a
+// snapshot frees space.
 
 import { MS, nodeNamed, promisesHold, type ToldMoment, tell, write } from '../../../../src/kit/index.ts'
 import { lastLogIndex } from '../../protocol/log.ts'
@@ -21,7 +22,7 @@ const ROOM: Readonly<Record<string, number>> = { n2: 5, n3: 3 }
 
 const n3Full = (story: Story) => noted(story, 'n3', 'diskFull')
 
-/** A commit of the entry that n3 had no room for. */
+/** The commit of the entry that n3 had no room for, or null. */
 function commitWithoutN3(story: Story): StoryNote<'committed'> | null {
   const full = n3Full(story)
   if (full === null || !countsByTheBook(story)) return null
@@ -32,7 +33,7 @@ function commitWithoutN3(story: Story): StoryNote<'committed'> | null {
   )
 }
 
-/** n2 is full as well, and nothing is committed until the snapshot is due. */
+/** The note at which n2's disk also fills up, if nothing is then committed until the scheduled snapshot. */
 function bothFull(story: Story): StoryNote<'diskFull'> | null {
   return provided(
     noted(story, 'n2', 'diskFull'),

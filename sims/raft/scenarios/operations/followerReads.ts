@@ -1,4 +1,5 @@
-// A follower that missed a write is asked for its value, and returns the new one. Then four reads share two heartbeat rounds.
+// A client reads from a follower that missed a write, and still gets the new value. Then four reads share two heartbeat
+// rounds.
 
 import { cut, deaf, heal, MS, operation, promisesHold, read, write } from '../../../../src/kit/index.ts'
 import type { Scenario, Story, StoryNote } from '../../system.ts'
@@ -10,11 +11,11 @@ const OPENS_MS = 290
 const BURST_MS = 600
 const READERS = ['c1', 'c2', 'c3', 'c4']
 
-/** Of the single read, before the burst. */
+/** Returns the note only if it precedes the burst, so that it belongs to the single read. */
 const early = <Note extends StoryNote>(note: Note | null) =>
   provided(note, ({ atUs }) => atUs < BURST_MS * MS)
 
-/** n3 gets the read when its own copy is outdated. */
+/** The note at which n3 requests a read index while its own copy is stale. */
 function asksBehind(story: Story): StoryNote<'asksReadIndex'> | null {
   return provided(
     early(noted(story, 'n3', 'asksReadIndex')),
@@ -30,7 +31,7 @@ export function freshFromN3(story: Story): StoryNote | null {
 
 const batch = (story: Story) => story.first('readsBatched', ({ fields }) => fields.count > 1)
 
-/** The last of the five reads is answered, and followers have answered them all with x=2. */
+/** The completion of the last read, if followers served all five reads and each returned x=2. */
 function allAnswered(story: Story): StoryNote | null {
   const reads = story.history.filter(({ f }) => f === 'read')
   const areFresh = reads.length === 5 && reads.every(({ result }) => result === 2)

@@ -20,7 +20,7 @@ import { acknowledged, n1LeadsAt, noted, provided } from '../moments.ts'
 const OPENS_MS = 290
 const CRASH_MS = 850
 
-/** The first commit of the next leader to be elected, and the time until then. */
+/** The first commit of the next leader elected after `fromUs`, with the time elapsed since `fromUs`. */
 function pauseFrom(story: Story, fromUs: number): TimedMoment | null {
   const elected = story.first('elected', undefined, fromUs)
   const commit =
@@ -55,7 +55,9 @@ function isCrashTwiceAsLong(story: Story): boolean {
   return pauses !== undefined && pauses.elapsedUs > 2 * pauses.transferUs
 }
 
-/** The server is shut down while another one leads, whom the moment names. */
+/**
+ * The moment at which `server` is shut down, if another server is the leader then. The moment's `node` is that leader.
+ */
 export function stopsAsFollower(story: Story, intervention: string, server: string): ToldMoment | null {
   const row = story.intervention(intervention)
   if (row === null || leads(story.node(server, row - 1))) return null

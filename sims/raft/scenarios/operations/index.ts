@@ -1,4 +1,4 @@
-// The stories about running a cluster for years: snapshots, hand-over, reads at followers, changing members.
+// Lessons on operating a cluster: snapshots, leadership transfer, follower reads and membership changes.
 
 import type { Scenario } from '../../system.ts'
 import { diskFull } from './diskFull.ts'

@@ -1,4 +1,5 @@
-// A follower returns when the 500 entries that it missed are compacted. It gets their result in one message.
+// A follower restarts after the 500 entries that it missed have been compacted. It catches up from a snapshot in one
+// message.
 
 import {
   crash,
@@ -18,7 +19,7 @@ import { n1LeadsAt, noted, provided, valuesOf } from '../moments.ts'
 
 const OPENS_MS = 190
 const KEPT = 3
-/** With the empty entry of the new leader. */
+/** Includes the new leader's no-op entry. */
 const LAST_INDEX = KEPT + 500
 const history = Array.from({ length: LAST_INDEX - 1 }, (_, i) => entry(1, 'xyz'[i % 3]!, i + 1, i + 1))
 const diskOf = (id: string) => ({
@@ -32,7 +33,7 @@ const installed = (story: Story) =>
 const compacted = (story: Story) =>
   provided(noted(story, 'n1', 'compacted'), ({ fields }) => fields.count > KEPT)
 
-/** n3 stores the last entry that it missed. */
+/** The moment at which n3 stores the last entry that it missed, if it catches up without a snapshot. */
 function caughtUpByEntries(story: Story) {
   const last = story.first(
     'appended',

@@ -1,5 +1,6 @@
-// A write is on two of three disks, and one of them is lost. If that server votes again under its name, a majority can
-// elect a leader without the write. So it stays out, and is replaced under a new name.
+// A write is on two of three disks, and one of those disks is lost. If that server voted again under its old id, a
+// majority could elect a leader without the write. It therefore stays out of elections and is replaced by a server with
+// a new id.
 
 import {
   alone,
@@ -31,7 +32,7 @@ const OPENS_MS = 290
 const EMPTY_MS = 440
 const BACK_MS = 1_000
 
-/** x=1 is acknowledged before the disk is lost. */
+/** The acknowledgement of x=1, if it precedes the disk loss and only n1 and n2 have the write. */
 const onTwoDisks = (story: Story) =>
   provided(
     acknowledged(story, 1),
@@ -44,7 +45,7 @@ const onTwoDisks = (story: Story) =>
 const electedMeanwhile = (story: Story) =>
   story.first('elected', ({ atUs }) => atUs < BACK_MS * MS, EMPTY_MS * MS)
 
-/** n2 takes no notice of an election of n3, and nobody is elected without it. */
+/** The note at which n2 ignores n3's vote request, provided that no leader is elected before n1 restarts. */
 function staysOut(story: Story): StoryNote<'barred'> | null {
   const candidate = noted(story, 'n3', 'candidate', EMPTY_MS)
   if (candidate === null || electedMeanwhile(story) !== null) return null

@@ -1,4 +1,4 @@
-// Tasks on the runs of the stories about running a cluster.
+// Practice tasks based on the lessons about operating a cluster.
 
 import { broken, crash, MS, until } from '../../../../src/kit/index.ts'
 import { invariants } from '../../guarantees.ts'

@@ -1,5 +1,6 @@
-// The bug in single-server changes that Ongaro reported in 2015. Two leaders each change one server of the same four, and
-// their majorities no longer overlap. It needs exact timing: latency is fixed, and elections start when they are ordered.
+// The bug in single-server changes that Ongaro reported in 2015. Two leaders each make a single-server change to the
+// same four-server configuration, and their majorities no longer overlap. It needs exact timing, so latency is constant
+// and elections are triggered explicitly.
 
 import {
   by,
@@ -48,7 +49,10 @@ const waits = (story: Story) =>
     ({ fields }) => fields.why === 'noopUncommitted' && countsByTheBook(story),
   )
 
-/** n2 drops x=1 from its log, after its client got an OK or before. */
+/**
+ * The note at which n2 truncates x=1 from its log, provided that `isAcknowledged` matches whether the client had
+ * received an OK.
+ */
 function overwritten(story: Story, isAcknowledged: boolean): StoryNote<'truncated'> | null {
   return provided(
     noted(story, 'n2', 'truncated'),

@@ -1,4 +1,5 @@
-// A server is removed while it is cut off, so it never learns of it. When it is back, it asks for votes in ever higher terms.
+// A server is removed while it is partitioned, so it never learns of its removal. After the heal, it requests votes in
+// ever higher terms.
 
 import {
   alone,
@@ -27,7 +28,7 @@ function removal(story: Story): StoryNote | null {
   )
 }
 
-/** The partition heals, and the removed n4 is in a higher term than the leader n1. */
+/** The moment of the heal, if the removed n4 is then in a higher term than the leader n1. */
 function comesBack(story: Story): ToldMoment | null {
   const row = onLeader(story, 'heal', 'n1')
   if (row === null || removal(story) === null) return null

@@ -1,4 +1,5 @@
-// n4 is to replace n3, and n2 crashes between the two steps. Whether the cluster survives that depends on their order.
+// n4 replaces n3, and n2 crashes between the add and the remove. Whether the cluster stays available depends on the
+// order of those two steps.
 
 import { crash, MS, promisesHold, tell, write } from '../../../../src/kit/index.ts'
 import type { Scenario, Story, StoryNote } from '../../system.ts'
@@ -20,7 +21,7 @@ const CRASH_MS = 550
 const ADD = { name: 'add', server: 'n4' }
 const REMOVE = { name: 'remove', server: 'n3' }
 
-/** Two voters are left when n2 crashes, and nothing is committed after that. */
+/** Whether only two voters are left when n2 crashes, and nothing is committed after that. */
 function isStuck(story: Story): boolean {
   const removal = committedBy(story, (voters) => voters.join() === 'n1,n2')
   return (

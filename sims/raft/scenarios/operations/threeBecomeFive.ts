@@ -1,5 +1,5 @@
-// Two empty servers join a busy cluster, and an old one crashes meanwhile. As a learner, a newcomer counts for no majority
-// until it has the log; as a voter from the start, it is as good as a second crashed server.
+// Two empty servers join a busy cluster while an existing one crashes. A learner does not count toward a majority until
+// it has caught up. An empty server that is a voter from the start has the same effect as a second crash.
 
 import { crash, duration, MS, promisesHold, type Row, tell, withFields } from '../../../../src/kit/index.ts'
 import type { Scenario, Story, StoryNote } from '../../system.ts'
@@ -10,7 +10,7 @@ const OPENS_MS = 590
 const NOTICEABLE_US = 250 * MS
 const disk = diskWith(1, Array(160).fill(1))
 
-/** From the opening to the end of the run. */
+/** The longest time without a commit, from the lesson's opening to the end of the run. */
 function longestPauseUs(story: Story): number {
   const commits = story.notes.filter(({ code, atUs }) => code === 'committed' && atUs > OPENS_MS * MS)
   const times = [OPENS_MS * MS, ...commits.map(({ atUs }) => atUs), story.endUs]
@@ -20,7 +20,7 @@ function longestPauseUs(story: Story): number {
 const n4Learns = (story: Story) => configured(story, 'n1, n2, n3', 'n4')
 const n4Votes = (story: Story) => configured(story, 'n1, n2, n3, n4')
 
-/** n3 crashes while n4 is a learner. */
+/** The row at which n3 crashes, if n4 is a learner at that point. */
 function crashMeanwhile(story: Story): Row | null {
   return provided(
     story.intervention('crash'),

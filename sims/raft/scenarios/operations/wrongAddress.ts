@@ -1,4 +1,5 @@
-// A cluster of one adds a voter that nobody can reach. From then on every decision needs both, even the decision to undo it.
+// A single-server cluster adds an unreachable voter. From then on every commit needs both servers, including the one
+// that would undo the change.
 
 import { alone, cut, MS, promisesHold, tell, write } from '../../../../src/kit/index.ts'
 import type { Scenario, Story, StoryNote } from '../../system.ts'

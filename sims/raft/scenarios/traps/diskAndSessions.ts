@@ -1,4 +1,4 @@
-// Traps of a leader that writes to its disk in parallel, and of sessions that expire.
+// Implementation pitfalls with parallel disk writes on the leader and with session expiry.
 
 import { MS } from '../../../../src/kit/index.ts'
 import { topology } from '../cluster.ts'

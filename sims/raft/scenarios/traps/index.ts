@@ -1,4 +1,4 @@
-// A short run for each trap that has no story of its own.
+// A short scenario for each implementation pitfall (trap) that has no lesson of its own.
 
 import type { Scenario } from '../../system.ts'
 import { diskAndSessionTraps } from './diskAndSessions.ts'

@@ -1,4 +1,4 @@
-// Traps of membership change.
+// Implementation pitfalls in membership changes.
 
 import { MS } from '../../../../src/kit/index.ts'
 import { withSpares } from '../cluster.ts'
@@ -8,7 +8,7 @@ import { on, type Trap, upon } from './trap.ts'
 /** Two voters promote a learner, and the leader crashes as soon as that is committed. */
 const PROMOTION = {
   topology: withSpares(2, 1, 1),
-  // A cluster may be without a leader for twenty of the longest timeouts.
+  // A short timeout keeps the run short: the liveness check allows 20 maximum election timeouts without a leader.
   settings: { electionMaxUs: 200 * MS },
   schedule: [
     at(175, operate('learner', 'n3')),

@@ -1,5 +1,6 @@
-// What the runs of traps do, in milliseconds. Messages take 10 ms and syncs 1 ms, so times are the same in every seed: n1 is
-// elected at 161 and sends heartbeats at 211, 261 and so on. A write is stored after 21 ms, committed after 32, answered after 42.
+// Helpers for the schedules of trap scenarios; times are in ms. Messages take 10 ms and syncs 1 ms, so the timing is
+// the same with every seed: n1 is elected at 161 and sends heartbeats at 211, 261 and so on. A write is stored after 21
+// ms, committed after 32 and acknowledged after 42.
 
 import {
   between,
@@ -13,7 +14,7 @@ import {
 
 export const STEADY_NETWORK = { latencyMinUs: 10 * MS, latencyMaxUs: 10 * MS }
 
-/** Its id is what it does and when: "crash-300", "write-250". */
+/** Schedules a command. The intervention's id combines its name and time: "crash-300", "write-250". */
 export function at(atMs: number, command: Command): Intervention {
   const name = command.kind === 'tell' ? command.order.name : command.kind
   return { id: `${name}-${atMs}`, atUs: atMs * MS, do: command }
@@ -36,7 +37,7 @@ export function write(value: number, client: NodeId = 'c1', to: NodeId = 'n1'): 
   return tell(client, { name: 'write', key: 'x', value, to })
 }
 
-/** An operator asks n1. */
+/** A command that makes a client send an admin request to n1. */
 export function operate(name: string, server: NodeId, client: NodeId = 'c1'): Command {
   return tell(client, { name, server, to: 'n1' })
 }

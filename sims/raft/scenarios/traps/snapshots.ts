@@ -1,11 +1,11 @@
-// Traps of snapshots and log compaction.
+// Implementation pitfalls in snapshots and log compaction.
 
 import { MS } from '../../../../src/kit/index.ts'
 import { diskWith, topology } from '../cluster.ts'
 import { append, at, compact, crash, cut, cutOneWay, during, restart, timeout, write } from './schedule.ts'
 import { on, type Trap, upon } from './trap.ts'
 
-/** n3 misses the write at 250, so the heartbeat at 311 brings it a snapshot. */
+/** n3 misses the write at 250 ms, so n1 sends it a snapshot with the heartbeat at 311 ms. */
 const N3_LAGS = [...during(245, 305, cut(['n1'], ['n3'])), at(300, compact('n1'))]
 const SENDS_SNAPSHOT = on(
   'n1',

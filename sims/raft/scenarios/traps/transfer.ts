@@ -1,4 +1,4 @@
-// Traps of leadership transfer, and of reads just after one.
+// Implementation pitfalls in leadership transfer, and in reads just after one.
 
 import { topology } from '../cluster.ts'
 import { at, cut, cutOneWay, during, operate, read, write } from './schedule.ts'

@@ -1,5 +1,6 @@
-// Makes a short run from the data of a trap: a schedule under which one rule matters. The run follows the rule, and its contrast
-// throws the switch. Each sentence waits for an event, and is told only if the events of all before it have happened, in order.
+// Builds a short scenario from a trap: an implementation bug with a schedule that exposes it. The scenario runs correct
+// Raft, and its variant enables the bug. Each caption is tied to an event, and is shown only if the events of all
+// earlier captions have happened in order.
 
 import {
   breaks,
@@ -28,27 +29,27 @@ export interface Sentence {
 export interface Trap {
   readonly rule: RaftSystem['rule']
   readonly title: string
-  /** The rule, said at the end. */
+  /** The takeaway shown at the end. */
   readonly learnt: string
-  /** Three servers and a client when left out. */
+  /** Defaults to three servers and one client. */
   readonly topology?: readonly ScenarioNode[]
   readonly settings?: Settings
   readonly schedule: readonly (Intervention | readonly Intervention[])[]
-  /** Long enough for the guarantee to break: some allow seconds. */
+  /** Must be long enough for the violation to be detected. Some liveness checks allow several seconds. */
   readonly durationMs: number
-  /** What happens either way, */
+  /** Captions for the events that happen with or without the bug. */
   readonly before: readonly Sentence[]
-  /** then with the rule, */
+  /** The captions that follow in the correct run. */
   readonly right: readonly Sentence[]
-  /** or without it. */
+  /** The captions that follow in the run with the bug. */
   readonly wrong: readonly Sentence[]
   /** What the events of `right` prove. */
   readonly outcome: string
-  /** What the bug leads to: the title of the comparison. */
+  /** The consequence of the bug, used as the title of the comparison. */
   readonly conclusion: string
 }
 
-/** By guarantee. Latency is left out: that a bug is faster is no reason to choose it. */
+/** The comparison rows for each guarantee. Latency is omitted, because being faster is no reason to choose a bug. */
 const HARM_ROWS: Readonly<Record<string, readonly TradeoffRow[]>> = {
   noLostWrite: [lostWrites],
   freshReads: [staleReads],
@@ -70,7 +71,10 @@ const CONSEQUENCES: Readonly<Record<string, string>> = {
 }
 
 const OPENS_US = 240 * MS
-/** Its requests arrive at 150 ms: no timeout has expired before, and nobody waits any longer for an earlier leader. */
+/**
+ * n1's vote requests arrive at 150 ms, before any other election timeout can expire and just as the startup period of
+ * leader stickiness ends.
+ */
 const N1_STANDS = at(139, timeout('n1'))
 
 const LOG_NOTES: readonly NoteCode[] = [
@@ -86,7 +90,7 @@ const LOG_NOTES: readonly NoteCode[] = [
   'snapshotOld',
 ]
 
-/** Told at the next note of this node that has this code and these field values. */
+/** A caption shown at this node's next note with this code and these field values. */
 export function on<Code extends NoteCode>(
   node: NodeId,
   code: Code,
@@ -100,7 +104,7 @@ export function on<Code extends NoteCode>(
   return { find, say, ...(LOG_NOTES.includes(code) && { show: 'log' }) }
 }
 
-/** Told at an intervention of the schedule. */
+/** A caption shown at the intervention with this id. */
 export function upon(id: string, say: string): Sentence {
   const find: Sentence['find'] = (story, fromRow) => {
     const row = story.intervention(id)
@@ -178,7 +182,7 @@ function chain(
   }))
 }
 
-/** The moment of the last sentence, if all come true in this order. */
+/** The moment of the last caption if the events of all captions happen in order, otherwise null. */
 function lastOf(sentences: readonly Sentence[], story: Story): ToldMoment | null {
   let moment: ToldMoment | null = { row: story.at(OPENS_US) }
   for (const { find } of sentences) moment = moment && find(story, moment.row)

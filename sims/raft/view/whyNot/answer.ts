@@ -1,5 +1,5 @@
-// Why has a client no answer? §8: it asked a server that is down, away or no leader; or the leader waits, with a write
-// until it is committed, with a read until it knows that it still leads; or a message was lost. And when it asks again.
+// Explains why a client has no reply (§8), and when it will retry. Its server may be down, unreachable or not the
+// leader; the leader may be waiting to commit a write or to confirm its leadership for a read; or a message was lost.
 
 import {
   type Fact,
@@ -29,14 +29,14 @@ import {
   talliesOf,
 } from './scene.ts'
 
-/** The client's request as the cluster sees it. */
+/** A client's pending request. */
 interface Request {
   readonly client: string
   readonly memory: ClientMemory
   readonly isRead: boolean
 }
 
-/** What keeps the answer, and the rule that asks for it. */
+/** The reason for the missing reply, and the section of the paper that applies. */
 interface Finding {
   readonly text: string
   readonly rule: string | null
@@ -141,7 +141,7 @@ function numberOf(message: Message): number {
   return (message as unknown as ClientReply | ClientRequest | ClientQuery).sequenceNum
 }
 
-/** A write that the server has taken and not answered. */
+/** Explains a write that the server has appended but not yet replied to. Null if there is none. */
 function writeAt(scene: Scene, server: Server, { client, memory }: Request): Finding | null {
   const isMine = (each: { readonly clientId: string; readonly sequenceNum: number }) =>
     each.clientId === (memory.session ?? memory.clientId) && each.sequenceNum === memory.sequenceNum
@@ -171,7 +171,7 @@ function writeAt(scene: Scene, server: Server, { client, memory }: Request): Fin
   )
 }
 
-/** A read that the leader keeps until it knows that it still leads. */
+/** Explains a read that is waiting for the leader to confirm its leadership. Null if there is none. */
 function readAt(scene: Scene, server: Server, { client, memory }: Request): Finding | null {
   const read = server.memory?.reads.find(
     (each) => each.client === client && each.sequenceNum === memory.sequenceNum,
@@ -199,7 +199,7 @@ function readAt(scene: Scene, server: Server, { client, memory }: Request): Find
   )
 }
 
-/** A read that a follower keeps until it has a read index, and has applied that far. */
+/** Explains a follower read that is waiting to get a read index or to apply up to it. Null if there is none. */
 function readAtFollower(scene: Scene, { id, memory }: Server, request: Request): Finding | null {
   const read = memory?.followerReads.find(
     ({ client, sequenceNum }) => client === request.client && sequenceNum === request.memory.sequenceNum,

@@ -1,5 +1,5 @@
-// Why is an entry not committed? §5.3: a leader commits what it knows to be on a majority; §5.4.2: by counting, only
-// entries of its own term.
+// Explains why an entry is not committed. §5.3: a leader commits an entry once it knows that a majority stores it.
+// §5.4.2: it counts replicas only for entries of its own term.
 
 import {
   type Fact,
@@ -30,7 +30,7 @@ import {
   termOf,
 } from './scene.ts'
 
-/** Of a long list of open entries the oldest come first: the later ones wait for them. */
+/** Only this many uncommitted entries are explained, oldest first, because the later ones wait for them. */
 const MAX_OPEN = 6
 /** More servers than this are counted rather than named. */
 const MAX_NAMED = 5
@@ -105,7 +105,7 @@ function counted(scene: Scene, leader: Leader, index: number, term: number): Why
 interface Count {
   readonly index: number
   readonly term: number
-  /** Voters that have it, and those that the leader knows of. */
+  /** The voters that store the entry, and those that the leader knows to store it. */
   readonly stored: readonly Tally[]
   readonly heard: readonly Tally[]
 }
@@ -128,7 +128,7 @@ function verdict({ view }: Scene, leader: Leader, { index, term, stored, heard }
   return `Entry ${index} is on ${who}: a majority; ${id} counts again with the next answer`
 }
 
-/** By the leader's own books. */
+/** Whether the leader counts this server's copy, according to its matchIndex. */
 function isCounted({ id, memory }: Leader, server: Server, index: number): boolean {
   return server.id === id || (memory.matchIndex[server.id] ?? 0) >= index
 }
@@ -191,7 +191,7 @@ function carries(message: Message, index: number): boolean {
   return prevLogIndex < index && index <= prevLogIndex + entries.length
 }
 
-/** An entry that the leader does not have: it will have to go. */
+/** Explains the first entry in this server's log that the leader does not have, which will be overwritten. */
 function rivalEntry(scene: Scene, server: Server): readonly WhyNotQuestion[] {
   const { leader, committed } = scene
   if (leader === null || leader.id === server.id) return []

@@ -1,5 +1,5 @@
-// Why does a server not know that an entry is committed? Followers are told with the leader's next message (§5.3); a new
-// leader learns it with the first entry of its own term (§5.4.2, §8).
+// Explains why a server does not know that an entry is committed. A follower learns it from the leader's next message
+// (§5.3), and a new leader by committing an entry of its own term (§5.4.2, §8).
 
 import {
   type Fact,
@@ -34,7 +34,7 @@ export function heardQuestions(scene: Scene): readonly WhyNotQuestion[] {
   })
 }
 
-/** §8: it has every committed entry, but not the knowledge which those are. */
+/** §8: a new leader has every committed entry, but does not yet know which entries are committed. */
 function ofLeader(
   { leader, view, committed }: Scene,
   server: Server,

@@ -1,5 +1,5 @@
-// Why is a server not the leader, and why is there none? §5.2: a follower stands after a silence, a candidate needs the
-// votes of a majority; §5.4.1: nobody votes for a log older than its own.
+// Explains why a server is not the leader, or why there is no leader. §5.2: a follower campaigns after an election
+// timeout, and needs votes from a majority. §5.4.1: no server votes for a log that is less up-to-date than its own.
 
 import {
   type Fact,
@@ -65,7 +65,7 @@ function whoLeads({ leader }: Scene): readonly Fact[] {
   return leader === null ? [] : [{ holds: false, text: `${leader.id} leads term ${leader.disk.currentTerm}` }]
 }
 
-/** It still believes that it leads. */
+/** The explanation for a deposed leader that has not yet learned of the newer term. */
 function deposed(scene: Scene, { id, disk }: Up): Answer {
   const { leader, view } = scene
   if (leader === null) throw new Error('assertion failed: only another leader deposes one')
@@ -124,7 +124,7 @@ function follower(scene: Scene, up: Up): Answer {
   }
 }
 
-/** Does the one it follows still speak to it? */
+/** Facts on whether the follower still receives messages from its leader. */
 function leaderHeard({ view, leader }: Scene, { id, memory }: Up): readonly Fact[] {
   const heard = memory.leader
   if (heard === null) return []
@@ -142,7 +142,7 @@ function voteGiven({ id, disk }: Up): readonly Fact[] {
     : [{ holds: false, text: `It voted for ${votedFor} in term ${currentTerm}` }]
 }
 
-/** A leader that met a higher term. */
+/** A fact for the most recent leader, if it stepped down on seeing a higher term. */
 function termsLed({ view, servers }: Scene, { id, disk }: Up): readonly Fact[] {
   const leaders: Readonly<Record<string, string>> = view.truth.leaders
   const highest = Math.max(...servers.map((server) => server.disk.currentTerm))
@@ -162,7 +162,7 @@ function votesOf(scene: Scene, up: Up): Tally {
   return lacking(talliesOf(scene, up, (id) => up.memory.votes[id] === true))
 }
 
-/** Says which half is meant, where there are two. */
+/** A suffix that names the old or new voters in a joint configuration; empty otherwise. */
 function among({ age }: Tally): string {
   return age === '' ? '' : ` among the ${age}voters`
 }
@@ -193,7 +193,7 @@ function vote(scene: Scene, up: Up, voter: Server): Fact {
   return { holds: false, text: `${voter.id} has not answered: ${unanswered(scene, up, voter)}` }
 }
 
-/** In the order in which a voter checks (Figure 2, RequestVote). */
+/** The reason for a refused vote, tested in the same order as the voter does (Figure 2, RequestVote). */
 function refusal({ id, disk, memory }: Up, voter: Server): string {
   const { currentTerm, votedFor } = voter.disk
   if (currentTerm > disk.currentTerm) return `, and is already in term ${currentTerm}`
@@ -222,7 +222,7 @@ function unanswered(scene: Scene, { id, unsyncedWrites }: Up, voter: Server): st
   return `${id} asks again ${timerIn(view, id, 'retry') ?? 'later'}`
 }
 
-// Nobody.
+// No leader.
 
 export function noLeaderQuestions(scene: Scene): readonly WhyNotQuestion[] {
   if (scene.leader !== null) return []

@@ -1,5 +1,6 @@
-// Why is a membership change or a leadership transfer not done? Dissertation §4.1: one change at a time, and none before
-// the leader has committed in its term; §4.2.1: newcomers catch up first; §3.10: so does a successor.
+// Explains why a membership change or leadership transfer has not completed. Dissertation §4.1: only one change at a
+// time, and none before the leader has committed in its term. §4.2.1 and §3.10: new servers and transfer targets must
+// catch up first.
 
 import {
   type Fact,
@@ -43,7 +44,7 @@ function atLeader(scene: Scene, leader: Leader): readonly WhyNotQuestion[] {
   ].filter((question) => question !== false)
 }
 
-/** In the order in which the leader checks. */
+/** Explains a pending change, testing the conditions in the same order as the leader does. */
 function changeWaits(scene: Scene, leader: Leader): Answer {
   const { id, disk, memory } = leader
   const { change, transfer, configuration } = memory
@@ -123,7 +124,7 @@ function transferWaits(scene: Scene, leader: Leader, { target, isSent }: Transfe
   }
 }
 
-/** Requests that the leader is not working on. */
+/** Questions for admin requests that the leader is not working on. */
 function atClients(scene: Scene): readonly WhyNotQuestion[] {
   const { view, leader } = scene
   const served = [leader?.memory.change?.client, leader?.memory.transfer?.operator?.client]

@@ -1,5 +1,5 @@
-// What every answer of Raft starts from: the servers with their states, who leads, how many are needed, and what has
-// ever been committed.
+// Shared input for Raft's "why not" explanations: the servers with their state, the leader, quorum tallies and the
+// committed entries.
 
 import { haltOf, type NodeId } from '../../../../src/kit/index.ts'
 import type { Truth } from '../../observer/truth.ts'
@@ -19,12 +19,12 @@ import {
 export interface Server {
   readonly id: NodeId
   readonly disk: Disk
-  /** null while it is down. */
+  /** Null while the server is down. */
   readonly memory: Memory | null
   readonly configuration: Configuration
   readonly standing: Standing
   readonly isFull: boolean
-  /** The last entry that a crash would leave. */
+  /** The index of the last durable entry. */
   readonly syncedIndex: number
   readonly unsyncedWrites: number
 }
@@ -34,7 +34,7 @@ export type Leader = Server & { readonly memory: Memory }
 export interface Scene {
   readonly view: PictureView
   readonly servers: readonly Server[]
-  /** The one of the highest term; an older one may not know yet that it was deposed. */
+  /** The leader with the highest term. An older one may not know yet that it was deposed. */
   readonly leader: Leader | null
   /** Entries that some server ever committed. */
   readonly committed: Truth['committed']
@@ -71,12 +71,12 @@ function leaderOf(servers: readonly Server[]): Leader | null {
   )
 }
 
-/** What a snapshot covers is the committed entry. */
+/** The term of the server's entry at `index`. For a compacted entry, this is the term of the committed one. */
 export function termOf({ committed }: Pick<Scene, 'committed'>, { disk }: Server, index: number): number {
   return termAt(disk, index) ?? committed[index - 1]?.entry.term ?? 0
 }
 
-/** An entry is known by its index and its term. */
+/** Whether the server has the entry with this index and term. */
 export function hasEntry(
   scene: Pick<Scene, 'committed'>,
   server: Server,
@@ -90,7 +90,7 @@ export function serverOf({ servers }: Scene, id: NodeId): Server {
   return servers.find((server) => server.id === id)!
 }
 
-/** Why a server answers no other; null if it does. */
+/** Why a server does not respond to any other, or null if it does. */
 export function stoppedBy(scene: Scene, id: NodeId): string | null {
   return (
     haltOf(scene.view, id) ??
@@ -98,7 +98,7 @@ export function stoppedBy(scene: Scene, id: NodeId): string | null {
   )
 }
 
-/** Those of one half of a configuration of whom something is true. */
+/** The voters in one half of a configuration that satisfy a condition. `holds` is true if they are a majority. */
 export interface Tally extends Half {
   readonly ids: readonly NodeId[]
   readonly holds: boolean
@@ -106,7 +106,7 @@ export interface Tally extends Half {
   readonly of: string
 }
 
-/** By the configuration of this server. */
+/** Tallies the voters that satisfy `has`, for each half of this server's configuration. */
 export function talliesOf(
   { view, servers }: Scene,
   { configuration }: Server,
@@ -120,7 +120,7 @@ export function talliesOf(
   })
 }
 
-/** The half that lacks its majority; the first if none does. */
+/** The first tally that lacks a majority, or the first tally if all have one. */
 export function lacking(tallies: readonly Tally[]): Tally {
   return tallies.find(({ holds }) => !holds) ?? tallies[0]!
 }

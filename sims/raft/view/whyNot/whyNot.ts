@@ -1,4 +1,4 @@
-// What did not happen, answered from the rules of the paper and the state of one moment.
+// Explains why something has not happened, from the paper's rules and the current state.
 
 import type { WhyNotQuestion } from '../../../../src/kit/index.ts'
 import type { PictureView } from '../../system.ts'
@@ -9,7 +9,10 @@ import { noLeaderQuestions, notLeaderQuestions } from './leader.ts'
 import { operatorQuestions } from './operator.ts'
 import { sceneOf } from './scene.ts'
 
-/** What matters most first: no leader, then changes and clients that wait, entries, and who else might lead. */
+/**
+ * Questions in order of importance: no leader, pending changes, waiting clients, uncommitted entries, then servers that
+ * are not the leader.
+ */
 export function whyNot(view: PictureView): readonly WhyNotQuestion[] {
   const scene = sceneOf(view)
   return [

@@ -1,5 +1,5 @@
-// Why has a client no answer? It asked a replica that is down, away, cut off or not in charge; or its write waits for the
-// acknowledgements that the settings ask for, or its read for a replica to follow the log; or a message was lost.
+// Explains why a client has not received a reply: its replica is down, paused, partitioned or not the primary, its
+// write is waiting for acks, its read is waiting for the replica to catch up, or a message was lost.
 
 import {
   type Fact,
@@ -45,7 +45,7 @@ function factsOf({ view, chief }: Scene, client: string, { server }: ClientMemor
   ]
 }
 
-/** What keeps the answer, and the rule that asks for it. */
+/** The reason why the reply is delayed, and the citation for the rule behind it, if any. */
 function finding(scene: Scene, client: string, memory: ClientMemory): readonly [say: string, rule?: string] {
   const { view, replicas } = scene
   const { server, sequenceNum, clientId } = memory

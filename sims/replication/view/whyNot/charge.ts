@@ -1,5 +1,5 @@
-// Why is nobody in charge? The master is away, or it waits: for promises, for a lease to run out, for a person; or the one
-// it chose has not brought the others to its own log yet.
+// Explains why there is no primary: the master is down, or it is waiting for fence replies, a lease to expire or a
+// manual promotion, or the chosen replica has not yet copied its log to the others.
 
 import { type Fact, haltOf, isApart, listed, type WhyNotQuestion } from '../../../../src/kit/index.ts'
 import { explainBlockedFailover } from '../../diskLoss.ts'
@@ -33,7 +33,7 @@ function answerOf(scene: Scene): Answer {
   return changing(scene, base)
 }
 
-/** Announced, and not confirmed yet. */
+/** The configuration is announced but not yet active. */
 function notReady(scene: Scene, { members, epoch }: Configuration): Answer {
   const first = members[0]!
   return {
@@ -54,7 +54,7 @@ function reachFact({ view }: Scene, from: string, id: string): Fact {
     : { holds: true, text: `${id} can be reached from ${from}` }
 }
 
-/** Nothing is being changed: the master has not yet given up on the one it has. */
+/** No change is in progress, because the master has not yet timed out the current primary. */
 function silent(scene: Scene, base: Configuration | null): Answer {
   const { master, view } = scene
   if (base === null) return { say: 'The failover manager has only just started', facts: [], rule: null }
@@ -69,7 +69,7 @@ function silent(scene: Scene, base: Configuration | null): Answer {
   }
 }
 
-/** The fence is out. */
+/** A configuration change is in progress, and the fence has been sent. */
 function changing({ master, view, replicas }: Scene, base: Configuration | null): Answer {
   const { fenced } = master!.memory!.change!
   const members = base?.members ?? replicas.map(({ id }) => id)

@@ -1,5 +1,6 @@
-// Why is an entry not done, and why does a replica not show it? Done is what as many have as the settings ask for, or in a
-// chain what is at the tail. A replica shows what it has, what it knows to be done, and what its lag lets it.
+// Explains why an entry is not committed, or not yet visible on a replica. An entry commits once the configured number
+// of replicas have it or, in a chain, once it reaches the tail. A replica exposes an entry once it has it, knows that
+// it is committed, and its apply delay has passed.
 
 import { type Fact, haltOf, isApart, type WhyNotQuestion } from '../../../../src/kit/index.ts'
 import { configurationOf, membersAfter } from '../../protocol/state.ts'
@@ -24,7 +25,7 @@ export function doneQuestions(scene: Scene): readonly WhyNotQuestion[] {
   ]
 }
 
-/** What an entry in the log of a replica still waits for. */
+/** Explains what the entry at `index` of the replica's log is still waiting for. */
 export function stillNeeded(replica: LiveReplica, index: number): readonly [say: string, rule?: string] {
   const { id, memory } = replica
   const configuration = configurationOf(replica)
@@ -65,7 +66,7 @@ function copyFacts({ view, replicas }: Scene, chief: LiveReplica, index: number)
     })
 }
 
-/** Replicas that do not show what the one in charge takes for done. */
+/** One question for each replica that has not applied everything the primary has committed. */
 export function shownQuestions(scene: Scene): readonly WhyNotQuestion[] {
   const { replicas, chief } = scene
   if (chief === null) return []

@@ -1,4 +1,4 @@
-// What every answer starts from: the replicas, the one in charge, and the master with what it is about.
+// The shared input of the "why not?" explanations: the replicas, the current primary and the master's state.
 
 import type { MasterDisk, MasterMemory } from '../../protocol/master.ts'
 import { chiefOf, type LiveReplica, type Replica, replicasIn } from '../../replicas.ts'

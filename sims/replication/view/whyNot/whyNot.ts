@@ -1,4 +1,4 @@
-// What did not happen, answered from the rules and the state of one moment.
+// Explains why something has not happened, from the protocol's rules and the current state.
 
 import type { WhyNotQuestion } from '../../../../src/kit/index.ts'
 import type { PictureView } from '../../system.ts'
@@ -7,7 +7,7 @@ import { chargeQuestions } from './charge.ts'
 import { doneQuestions, shownQuestions } from './entries.ts'
 import { sceneOf } from './scene.ts'
 
-/** What matters most first: nobody in charge, then clients that wait, entries, and what replicas do not show. */
+/** The questions in order of importance: no primary, waiting clients, uncommitted entries, lagging replicas. */
 export function whyNot(view: PictureView): readonly WhyNotQuestion[] {
   const scene = sceneOf(view)
   return [

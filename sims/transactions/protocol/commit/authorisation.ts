@@ -1,4 +1,5 @@
-// What a participant makes of the provider's answer, or of its silence, while its vote waits for money to be held.
+// How a participant handles the payment provider's reply, or a timeout, while its vote waits for a payment
+// authorization.
 
 import type { NodeId } from '../../../../src/kit/index.ts'
 import { ask, lookUp, settle } from '../payment/hold.ts'
@@ -8,7 +9,9 @@ import { touch } from '../site/siteLog.ts'
 import type { SiteCtx, State } from '../state.ts'
 import { castVote, voteNo } from './participant.ts'
 
-/** No answer: before the vote nobody knows whether the money is held; after the end it is only asked for again. */
+/**
+ * Handles a provider timeout. For an authorization the outcome is now unknown; a capture or release is simply retried.
+ */
 export function onHoldDue(state: State, hold: Hold, ctx: SiteCtx): void {
   if (hold.wants !== 'hold') return ask(state, hold, ctx)
   const { unknownBy } = ctx.settings
@@ -26,7 +29,7 @@ export function onHoldTold(state: State, from: NodeId, m: Told, ctx: SiteCtx): v
   if (hold.wants !== 'hold') return settle(state, hold, ctx)
   if (m.standing === 'onHold') return onHeld(state, hold, ctx)
   if (m.standing !== 'none') return turnDown(state, hold, null, 'declined', ctx)
-  // It may still be on its way: only asking for it again, under the same key, can tell.
+  // The charge may still be in flight. Only a retry with the same idempotency key gives a definite result.
   if (ctx.broken.lookupIsFinal === true) return turnDown(state, hold, 'takesForNever', 'unheard', ctx)
   ask(state, hold, ctx)
 }
@@ -43,7 +46,7 @@ function onHeld(state: State, hold: Hold, ctx: SiteCtx): void {
   if (task?.phase === 'worked') castVote(state, task, ctx)
 }
 
-/** There is nothing to let go of, or so it is said. */
+/** Drops the authorization and votes no. No money is released, because none is believed to be held. */
 function turnDown(
   state: State,
   hold: Hold,

@@ -1,6 +1,6 @@
-// The coordinator of two-phase commit. It hands out the work, asks everybody to prepare, and decides: commit if all voted yes,
-// abort as soon as one did not. The decision is made when its record is on disk, and not a moment earlier. Then it tells
-// everybody, until all whose word it needs have acknowledged it, and only then may it forget.
+// The two-phase commit coordinator. It distributes the work, asks every participant to prepare, and decides: commit if
+// all vote yes, otherwise abort. The decision takes effect only once its record is on disk. The coordinator then
+// resends it until all required acks have arrived, and only then forgets the transaction.
 
 import type { NodeId } from '../../../../src/kit/index.ts'
 import type { Ack, Inquiry, Order, Part, Presumption, Vote, Worked } from '../messages.ts'
@@ -17,7 +17,7 @@ import { cancel, decideAbort, decideCommit } from './decision.ts'
 import { proposeAbort } from './replicated.ts'
 import { askSites, goAhead, preCommit } from './thirdPhase.ts'
 
-// The order, and the work.
+// Client requests and the work phase.
 
 export function onOrder(state: State, from: NodeId, m: Order, ctx: SiteCtx): void {
   const { memory } = state
@@ -43,8 +43,9 @@ export function onOrder(state: State, from: NodeId, m: Order, ctx: SiteCtx): voi
 }
 
 /**
- * Paxos Commit keeps no decision here, so a coordinator that starts again could not know that it was asked for this before. It puts
- * the name down before anybody hears of it, and finds out what became of it (Helland 2007; no part of the protocol).
+ * Paxos Commit logs no decision on the coordinator, so after a restart it could not recognize a retried request. It
+ * therefore logs the transaction before contacting any participant, and looks up the outcome on recovery (Helland 2007;
+ * not part of the protocol).
  */
 function noteBeginning(state: State, transaction: Transaction, ctx: SiteCtx): void {
   const sites = transaction.parts.map(({ site }) => site)
@@ -100,7 +101,7 @@ export function onVote(state: State, from: NodeId, m: Vote, ctx: SiteCtx): void 
 
 // Phase two.
 
-/** The decision is on disk. */
+/** Called once the decision is on disk. Starts sending it to the participants. */
 export function onLogged(state: State, tx: string, ctx: SiteCtx): void {
   const transaction = state.memory.deals[tx]
   if (transaction === undefined || transaction.phase !== 'decides') return
@@ -119,7 +120,10 @@ export function onAck(state: State, from: NodeId, { tx, outcome }: Ack, ctx: Sit
   if (left === 0) forget(state, transaction, ctx)
 }
 
-/** It waited long enough: for work, for votes, for room on the line, or for acknowledgements. */
+/**
+ * Handles the transaction's timer: a timeout while waiting for work, votes or acks, or the end of the gap between two
+ * sends.
+ */
 export function onTransactionDue(state: State, transaction: Transaction, ctx: SiteCtx): void {
   transaction.dueUs = -1
   if (transaction.phase === 'works') return cancel(state, transaction, 'tooSlow', ctx)
@@ -136,7 +140,10 @@ export function onTransactionDue(state: State, transaction: Transaction, ctx: Si
   tellNext(state, transaction, ctx)
 }
 
-/** What it remembers, or else what is presumed. While it has not decided it says nothing. */
+/**
+ * Replies to a participant's inquiry with the known outcome, or with the presumed one if there is no record. Sends
+ * nothing while undecided.
+ */
 export function onInquiry(state: State, from: NodeId, m: Inquiry, ctx: SiteCtx): void {
   const { tx, council } = m
   const transaction = state.memory.deals[tx]

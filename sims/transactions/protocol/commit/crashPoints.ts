@@ -1,5 +1,5 @@
-// The moments at which two-phase commit can be hurt, in one table: scenarios and tests are made from it. Times are from the
-// moment a client asks, in a world where a message takes 10 ms, a forced write 1 ms, and each send of the outcome 4 ms.
+// The crash points of two-phase commit, from which scenarios and tests are generated. Times are measured from the
+// client's request, with 10 ms per message, 1 ms per forced write and 4 ms per send of the outcome.
 
 import type { Settings } from '../../../../src/kit/index.ts'
 import { MS } from '../../../../src/kit/index.ts'
@@ -7,14 +7,14 @@ import type { Outcome } from '../state.ts'
 
 export interface CrashPoint {
   readonly id: string
-  /** "after its yes" */
+  /** For example, "after yes". */
   readonly title: string
-  /** The participant that dies is the second. */
+  /** The node that crashes. 'participant' means the second participant. */
   readonly who: 'coordinator' | 'participant'
   readonly afterUs: number
-  /** How the transaction ends, under presumed abort, when the dead one comes back. */
+  /** The outcome under presumed abort, once the crashed node has restarted. */
   readonly outcome: Outcome
-  /** Who stands in doubt while it is away: the one that died, the others, or all. */
+  /** Which participants are in doubt while the node is down. */
   readonly inDoubt: 'nobody' | 'itself' | 'others' | 'all'
 }
 

@@ -1,5 +1,5 @@
-// How the coordinator of two-phase commit decides: commit if all voted yes, abort as soon as one did not. The decision is made
-// when its record is on disk, and not a moment earlier.
+// How the two-phase commit coordinator decides: commit if all voted yes, abort as soon as one did not. The decision
+// takes effect only once its record is on disk.
 
 import { isPaxosCommit, isReplicated } from '../phases/protocol.ts'
 import { recordOf, settle } from '../phases/transaction.ts'
@@ -8,7 +8,7 @@ import { log, post } from '../site/siteLog.ts'
 import type { SiteCtx, State, Transaction } from '../state.ts'
 import { confirmAbort, proposeCommit } from './replicated.ts'
 
-/** All voted yes. It is decided when it is on disk. */
+/** Decides to commit after all votes are in. The decision takes effect once it is on disk. */
 export function decideCommit(state: State, transaction: Transaction, ctx: SiteCtx): void {
   const sites = transaction.parts.map(({ site }) => site).filter((site) => transaction.votes[site] === 'yes')
   transaction.tell = sites
@@ -27,7 +27,7 @@ export function decideCommit(state: State, transaction: Transaction, ctx: SiteCt
   post(state, ctx.id, { type: 'Logged', tx: transaction.tx }, ctx)
 }
 
-/** Nobody is told anything in the second phase: there is none. */
+/** Finishes a read-only transaction, which needs no second phase. */
 function onlyRead(state: State, transaction: Transaction, ctx: SiteCtx): void {
   ctx.note('onlyRead', transaction.tx)
   if (transaction.presumption === 'commit' && !isReplicated(ctx))
@@ -37,9 +37,11 @@ function onlyRead(state: State, transaction: Transaction, ctx: SiteCtx): void {
   delete state.memory.deals[transaction.tx]
 }
 
-/** Who voted no knows; who has not been heard may have voted yes. */
+/**
+ * Decides to abort. Notifies the participants that voted yes and those not yet heard from, which may have voted yes.
+ */
 export function decideAbort(state: State, transaction: Transaction, why: string, ctx: SiteCtx): void {
-  // Here it is one that only reads, and nobody has promised anything.
+  // Under Paxos Commit, only a read-only transaction gets here, so no participant is prepared.
   if (isPaxosCommit(ctx)) return cancel(state, transaction, why, ctx)
   const { parts, votes } = transaction
   const sites = parts.map(({ site }) => site).filter((site) => (votes[site] ?? 'yes') === 'yes')
@@ -55,7 +57,7 @@ export function decideAbort(state: State, transaction: Transaction, why: string,
   post(state, ctx.id, { type: 'Logged', tx: transaction.tx }, ctx)
 }
 
-/** Nobody has promised anything: those who have worked may drop it. */
+/** Aborts before any participant is prepared, and tells the participants to discard their work. */
 export function cancel(state: State, transaction: Transaction, why: string, ctx: SiteCtx): void {
   ctx.note('cancels', transaction.tx, why)
   for (const { site } of transaction.parts) post(state, site, { type: 'Cancel', tx: transaction.tx }, ctx)

@@ -1,6 +1,6 @@
-// The participant of two-phase commit: a resource manager with rows, locks and a log. It does its work under locks, and when
-// it is asked, votes. Before it has voted it may give up whenever it likes. A yes is a promise: from then on it keeps its
-// locks until it learns what was decided, whatever happens, also to itself. That is being in doubt.
+// The two-phase commit participant: a resource manager with rows, locks and a log. It does its work under locks and
+// votes when asked to prepare. Before voting, it may abort at any time. After voting yes it is in doubt: it must hold
+// its locks until it learns the decision, even across its own crash.
 
 import type { NodeId } from '../../../../src/kit/index.ts'
 import type { Abort, Cancel, Commit, Prepare, Vote, Work } from '../messages.ts'
@@ -17,7 +17,7 @@ import type { SiteCtx, State, Task } from '../state.ts'
 import { sendProbes } from './probes.ts'
 import { leadAfterUs } from './threePhase.ts'
 
-// The work.
+// The work phase.
 
 export function onWork(state: State, from: NodeId, m: Work, ctx: SiteCtx): void {
   const { memory } = state
@@ -64,14 +64,17 @@ export function onWork(state: State, from: NodeId, m: Work, ctx: SiteCtx): void 
   }
 }
 
-/** Somebody let go of a row: if it has all its locks now, it goes on. */
+/** Resumes a waiting task after a lock was released, if the task now holds all its locks. */
 export function goOn(state: State, task: Task, ctx: SiteCtx): void {
   const { tx, ops, phase } = task
   if (phase === 'waits' && missingOf(state.memory.locks, tx, keysOf(ops)) === undefined)
     finishWork(state, task, ctx)
 }
 
-/** All locks are there, or none are wanted yet: reads, and works out what the rows are to become. Nothing of it shows yet. */
+/**
+ * Performs the reads and computes the new row values without applying them. Called once all locks are held, or
+ * immediately under optimistic concurrency control.
+ */
 function finishWork(state: State, task: Task, ctx: SiteCtx): void {
   const read = task.ops.filter(({ kind }) => kind === 'read')
   task.effects = effectsOf(state, task.ops, task.tx, 1)
@@ -82,7 +85,7 @@ function finishWork(state: State, task: Task, ctx: SiteCtx): void {
   ctx.note(task.versions === undefined ? 'worked' : 'workedFreely', task.tx, keysOf(task.ops).length)
   if (task.isLast) return castVote(state, task, ctx)
   sayWorked(state, task, ctx)
-  // Two-phase locking: a lock is let go only when no more will be taken anywhere.
+  // Breaks two-phase locking, which releases a lock only once no more will be acquired at any site.
   if (ctx.broken.readLocksEarly === true) letGo(state, task.tx, task.ops, ctx, 'shared')
 }
 
@@ -132,7 +135,7 @@ export function voteNo(state: State, task: Task, why: string, ctx: SiteCtx): voi
   vote(state, task.coordinator, task.tx, 'no', why, ctx)
 }
 
-/** It can keep the promise only if the disk remembers it. */
+/** Prepares and votes yes. The prepare record must be on disk before the vote is sent. */
 function promise(state: State, task: Task, ctx: SiteCtx): void {
   lockValidated(state, task, ctx)
   task.phase = 'prepared'
@@ -146,7 +149,10 @@ function promise(state: State, task: Task, ctx: SiteCtx): void {
   if (ctx.broken.letsGoAtVote === true) letGo(state, task.tx, task.ops, ctx)
 }
 
-/** It has no such work: it lost it in a crash, gave up, or never got it. */
+/**
+ * Votes no because the work is not done here: it was lost in a crash, timed out, never arrived or is still waiting for
+ * locks.
+ */
 function refuse(state: State, from: NodeId, { tx, presumption, isReader }: Prepare, ctx: SiteCtx): void {
   const { memory } = state
   const task = memory.tasks[tx]
@@ -156,7 +162,7 @@ function refuse(state: State, from: NodeId, { tx, presumption, isReader }: Prepa
   vote(state, from, tx, 'no', 'unknownHere', ctx)
 }
 
-/** To the coordinator; under Paxos Commit to the acceptors. */
+/** Sends a yes or read-only vote to the coordinator or, under Paxos Commit, to the acceptors. */
 function assent(state: State, task: Task, choice: 'yes' | 'read', ctx: SiteCtx): void {
   const { tx, coordinator, council } = task
   if (council === undefined) vote(state, coordinator, tx, choice, '', ctx)
@@ -197,13 +203,16 @@ export function onAbort(state: State, from: NodeId, m: Abort, ctx: SiteCtx): voi
   if (m.presumption !== 'abort') acknowledge(state, whoTold(task, from), m.tx, ctx)
 }
 
-/** A peer may have told it; under Paxos Commit another leader. */
+/**
+ * The node to send the ack to: the coordinator, even if a peer relayed the outcome. Under Paxos Commit, the leader that
+ * sent the outcome.
+ */
 function whoTold(task: Task | undefined, from: NodeId): NodeId {
   if (task?.council?.acceptors.includes(from)) return from
   return task?.coordinator ?? from
 }
 
-/** It leaves when the record that it speaks of is on disk. */
+/** The ack is sent once the record that it confirms is on disk. */
 function acknowledge(state: State, to: NodeId, tx: string, ctx: SiteCtx): void {
   post(state, to, { type: 'Ack', tx }, ctx)
 }

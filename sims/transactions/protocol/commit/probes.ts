@@ -1,12 +1,14 @@
-// Deadlocks, found by probes that follow who waits for whom. A transaction that must wait at a site sends a probe after each
-// one that it waits for, to the coordinator of that one, which knows at which sites it may wait itself. There the probe goes
-// on, after those whom that one waits for. If it comes back to the transaction that sent it, they wait in a circle, and it
-// will never end by itself. Whoever began to wait last in that circle gives way: the probe carries its name, and whichever
-// probe goes round names the same one. It has not voted, so it may be aborted whatever has become of the circle meanwhile.
+// Distributed deadlock detection by edge chasing. When a transaction must wait at a site, the site sends a probe to
+// each blocker's coordinator, which forwards it to the sites where the blocker may itself be waiting. Those sites
+// forward it to the next blockers. A probe that returns to its initiator has found a cycle. The victim is the
+// transaction that began waiting last. Probes carry its name, so every probe around a cycle picks the same victim. The
+// victim has not voted, so aborting it is safe even if the cycle has since dissolved.
 //
-// The last to enter a circle finds all its other waits standing, for nobody overtakes in a queue: so it is enough to send
-// probes when a wait begins, and to pass each on once. A probe may get lost; then the lock's timeout ends it.
-// After Chandy, Misra and Haas 1983, with the coordinator in the place of the controller that knows where its process waits.
+// Lock queues are FIFO, so when the last transaction joins a cycle, all its other edges already exist. It is therefore
+// enough to send probes when a wait begins and to forward each one once. If a probe is lost, the lock timeout ends the
+// deadlock.
+//
+// Based on Chandy, Misra and Haas 1983, with the coordinator as the controller that knows where its process waits.
 
 import type { NodeId } from '../../../../src/kit/index.ts'
 import type { GiveWay, Probe } from '../messages.ts'
@@ -16,12 +18,12 @@ import { keysOf } from '../site/rows.ts'
 import { post } from '../site/siteLog.ts'
 import type { SiteCtx, State, Task, Transaction } from '../state.ts'
 
-/** One that waits, where, and since when. */
+/** A waiting transaction, the site where it waits, and when the wait began. */
 type Wait = Pick<Probe, 'last' | 'lastAt' | 'lastUs'>
 
 // At the sites.
 
-/** Its wait begins here. */
+/** Sends a probe for each blocker when a task starts waiting at this site. */
 export function sendProbes(state: State, task: Task, ctx: SiteCtx): void {
   if (ctx.settings.deadlocks !== 'detected') return
   const wait = waitOf(task, ctx)
@@ -37,12 +39,15 @@ function waitOf({ tx, sinceUs }: Task, ctx: SiteCtx): Wait {
   return { last: tx, lastAt: ctx.id, lastUs: sinceUs }
 }
 
-/** Those that it waits for here; a step of a saga waits for nobody elsewhere, and is none of them. */
+/** The tasks that block this one at this site. Saga steps are excluded, because they never wait at another site. */
 function blockers({ memory }: State, { tx, ops }: Task): readonly Task[] {
   return blockersOf(memory.locks, tx, keysOf(ops)).flatMap((other) => memory.tasks[other] ?? [])
 }
 
-/** The transaction that it follows may wait here too. Each probe is passed on once, however often it comes by. */
+/**
+ * Forwards a probe to the blockers of its transaction, if that transaction is waiting here. Each initiator's probe is
+ * forwarded only once.
+ */
 function follow(state: State, from: NodeId, m: Probe, ctx: SiteCtx): void {
   const task = state.memory.tasks[m.tx]
   if (task?.phase !== 'waits') return ctx.note('probeEnds', from, m.initiator, m.tx)
@@ -56,13 +61,13 @@ function follow(state: State, from: NodeId, m: Probe, ctx: SiteCtx): void {
   }
 }
 
-/** Who began to wait last. Clocks of sites may differ, but each wait has one time, so that all probes agree. */
+/** The wait that began later. Site clocks may differ, but each wait has a single timestamp, so all probes agree. */
 function laterOf({ last, lastAt, lastUs }: Wait, other: Wait): Wait {
   const isLater = other.lastUs > lastUs || (other.lastUs === lastUs && other.last > last)
   return isLater ? other : { last, lastAt, lastUs }
 }
 
-/** It is the victim, if it still waits: it has promised nothing yet. */
+/** Aborts the deadlock victim if it is still waiting, in which case it has not voted. */
 export function onGiveWay(state: State, from: NodeId, { tx }: GiveWay, ctx: SiteCtx): void {
   const task = state.memory.tasks[tx]
   if (task?.phase !== 'waits') return ctx.note('notMine', from, tx, 'order to give way')
@@ -83,13 +88,16 @@ export function onProbe(state: State, from: NodeId, m: Probe, ctx: SiteCtx): voi
   for (const site of sites) post(state, site, { ...m, asks: 'site' }, ctx)
 }
 
-/** Where its work is not done: there it may wait. */
+/** The sites where the transaction's work is unfinished, and where it may therefore be waiting. */
 function sitesAtWork({ parts, worked }: Transaction, ctx: SiteCtx): readonly NodeId[] {
   const left = parts.map(({ site }) => site).filter((site) => worked[site] === undefined)
   return ctx.settings.workOrder === 'inOrder' ? left.slice(0, 1) : left
 }
 
-/** A circle, if the wait that it set out from is not over. */
+/**
+ * Handles a probe that has returned to its initiator. There is a deadlock if the wait that started the probe has not
+ * ended.
+ */
 function comeBack(state: State, from: NodeId, m: Probe, { worked }: Transaction, ctx: SiteCtx): void {
   if (worked[m.at] !== undefined) return ctx.note('probeEnds', from, m.initiator, m.tx)
   ctx.note('findsCircle', m.initiator, m.last, m.lastAt)

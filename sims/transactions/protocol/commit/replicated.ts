@@ -1,7 +1,8 @@
-// A coordinator whose decisions are on a Raft cluster instead of its own log. A decision is a cell that can be set once, by
-// compare-and-set: the transaction that is committed, or "abort". The coordinator proposes the commit; anybody else who is
-// asked what became of it proposes an abort. Whichever the cluster takes first is so, and all coordinators are told the same.
-// So one that dies blocks nobody: another one finishes in its place. The Raft servers are those of sims/raft, as they are.
+// A coordinator that stores its decisions in a Raft cluster instead of its own log. Each decision is a write-once cell,
+// set by compare-and-set to the committed transaction's id or to "abort". The transaction's coordinator proposes
+// commit; any other coordinator that gets an inquiry proposes abort. The first proposal wins, and all coordinators see
+// the same result. A coordinator crash therefore blocks no participant, because another coordinator can finish the
+// transaction. The cluster runs the Raft sim's servers unchanged.
 
 import type { NodeId } from '../../../../src/kit/index.ts'
 import type { ClientReply } from '../../raft.ts'
@@ -14,10 +15,12 @@ import { touch, watch } from '../site/siteLog.ts'
 import type { Outcome, Proposal, SiteCtx, State, Transaction } from '../state.ts'
 
 const ABORT = 'abort'
-/** Proposals of one life of a coordinator; those of the next are numbered from above. */
+/** The range of proposal numbers for one incarnation of a coordinator. Each restart moves to the next range. */
 const MAX_PROPOSALS = 1_000_000
 
-/** The cell of a request: attempts at it share the cell, so that one of them commits at most. */
+/**
+ * The key of a transaction's decision cell. All attempts at a request share one cell, so at most one of them commits.
+ */
 function cellOf(tx: string): string {
   return tx.split(/[@+]/)[0]!
 }
@@ -27,7 +30,10 @@ export function proposeCommit(state: State, tx: string, ctx: SiteCtx): void {
   propose(state, { tx, purpose: 'commit', expect: null, value: tx, inquirer: null, presumption: ABORT }, ctx)
 }
 
-/** It is not known here. It never will be a commit, or it is one already. Who asks again waits for the same answer. */
+/**
+ * Handles an inquiry about an unknown transaction by proposing abort, which fails if the transaction has already
+ * committed. A repeated inquiry waits for the same proposal.
+ */
 export function proposeAbort(state: State, from: NodeId, { tx, presumption }: Inquiry, ctx: SiteCtx): void {
   const underWay = Object.values(state.memory.proposals)
   if (underWay.some((proposal) => proposal.tx === tx && proposal.inquirer === from))
@@ -88,7 +94,7 @@ function send(state: State, proposal: Proposal, ctx: SiteCtx): void {
   ctx.send(server, request)
 }
 
-/** No answer: the next server, with the same number. */
+/** After a timeout, retries the proposal at the next server with the same sequence number. */
 export function onProposalDue(state: State, proposal: Proposal, ctx: SiteCtx): void {
   const servers = ctx.group('server')
   proposal.server = servers[(servers.indexOf(proposal.server) + 1) % servers.length]!
@@ -115,13 +121,13 @@ function onRedirect(
   ctx: SiteCtx,
 ): void {
   ctx.note('redirected', from, leaderHint ?? 'nobody')
-  // Without a hint there is an election on: it is tried again a little later.
+  // No hint means that an election is in progress. The resend timer retries later.
   if (from !== proposal.server || leaderHint === null || leaderHint === from) return
   proposal.server = leaderHint
   send(state, proposal, ctx)
 }
 
-/** The cell was set by this proposal, or had been set before. */
+/** Acts on the result of a compare-and-set. `isTaken` is true if it succeeded. */
 function actOn(state: State, proposal: Proposal, isTaken: boolean, ctx: SiteCtx): void {
   const { tx, purpose } = proposal
   if (purpose === 'commit' && isTaken) return onDecided(state, tx, 'commit', 'commit', ctx)
@@ -134,7 +140,7 @@ function actOn(state: State, proposal: Proposal, isTaken: boolean, ctx: SiteCtx)
   tellInquirer(state, proposal, purpose === 'isMine' && isTaken ? 'commit' : ABORT, ctx)
 }
 
-/** Reading through the log: a cas that changes nothing says whether the cell holds this. */
+/** Reads the cell through the Raft log: a no-op compare-and-set succeeds only if the cell holds `value`. */
 function look(
   state: State,
   proposal: Proposal,
@@ -152,8 +158,8 @@ function tellInquirer(state: State, proposal: Proposal, outcome: Outcome, ctx: S
 }
 
 /**
- * The cluster has decided. Another attempt at the same request may have been committed instead of this one; what this one read
- * it has read under its locks, so that is what the client is told.
+ * Applies the cluster's decision. If another attempt at the same request committed instead, the client still gets a
+ * commit with this attempt's reads, which are valid because they were made under locks.
  */
 function onDecided(state: State, tx: string, outcome: Outcome, forClient: Outcome, ctx: SiteCtx): void {
   const transaction = state.memory.deals[tx]

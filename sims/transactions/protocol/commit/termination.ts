@@ -1,6 +1,6 @@
-// Losing patience, and what a participant may do then. Before its vote it gives up alone. After a yes it can only ask: the
-// coordinator, or, in cooperative termination, the others that voted (Bernstein, Hadzilacos and Goodman, section 7.4). If all
-// whom it reaches are in doubt as well, it goes on waiting: no protocol can do better.
+// Participant timeouts and termination. Before voting, a participant may abort unilaterally. After voting yes, it can
+// only ask the coordinator or, in cooperative termination, the other participants (Bernstein, Hadzilacos and Goodman,
+// section 7.4). If every node it reaches is also in doubt, it keeps waiting: no protocol can do better.
 
 import type { NodeId } from '../../../../src/kit/index.ts'
 import type { Inquiry, TransactionMessage, Unsure } from '../messages.ts'
@@ -40,12 +40,15 @@ function onDoubt(state: State, task: Task, ctx: SiteCtx): void {
   const coordinator = coordinatorToAsk(task, ctx)
   ctx.note('inquires', task.tx, cooperative ? 'everybody' : coordinator)
   ask(state, task, coordinator, 'coordinator', ctx)
-  // Its vote may have been lost, and acceptors that were spared before may have it now.
+  // Resend the vote to all acceptors: it may have been lost, and at first it went to only some of them.
   if (task.council !== undefined) proposeOwn(state, task.tx, task.council, 'yes', task.council.acceptors, ctx)
   if (cooperative) for (const peer of task.writers) if (peer !== ctx.id) ask(state, task, peer, 'peer', ctx)
 }
 
-/** Its own; where what is decided can be found out by others, they will do as well, one after the other. */
+/**
+ * The coordinator to send the next inquiry to. Rotates over all coordinators or acceptors if any of them can determine
+ * the outcome.
+ */
 function coordinatorToAsk(task: Task, ctx: SiteCtx): NodeId {
   const all = ctx.group('coordinator')
   task.asked++
@@ -66,7 +69,10 @@ function ask(
   post(state, to, council === undefined ? inquiry : { ...inquiry, council }, ctx)
 }
 
-/** A peer asks. Who has not voted yet can end the doubt of all, by never voting yes. */
+/**
+ * Handles a peer's inquiry. A participant that has not voted yet aborts, which resolves the transaction for all of
+ * them.
+ */
 export function onPeerInquiry(state: State, from: NodeId, m: Inquiry, ctx: SiteCtx): void {
   const { memory } = state
   const { tx, presumption } = m
@@ -84,7 +90,10 @@ export function onPeerInquiry(state: State, from: NodeId, m: Inquiry, ctx: SiteC
   tellOutcome(state, from, m, known ?? 'abort', ctx)
 }
 
-/** In three-phase commit it matters whether one was down meanwhile: then it will not finish alone. */
+/**
+ * The reply of a participant that is also in doubt. In three-phase commit, a restarted participant says so, because it
+ * will not finish the transaction on its own.
+ */
 function unsure({ tx, isRecovered }: Task, ctx: SiteCtx): TransactionMessage {
   if (isRecovered && isThreePhase(ctx)) return { type: 'StateTell', tx, standing: 'recovered' }
   return { type: 'Unsure', tx }

@@ -1,5 +1,5 @@
-// The coordinator's part of three-phase commit: the phase between the votes and the decision and, after a crash, finding out
-// how others have finished meanwhile.
+// The coordinator's part of three-phase commit: the pre-commit phase and, after a crash, learning how the participants
+// finished the transaction.
 
 import type { NodeId } from '../../../../src/kit/index.ts'
 import type { PreAck } from '../messages.ts'
@@ -29,13 +29,19 @@ export function onPreAck(state: State, from: NodeId, { tx }: PreAck, ctx: SiteCt
   if (left === 0) goAhead(state, transaction, ctx)
 }
 
-/** Whoever has not answered is down, if nodes only crash: it will learn of the commit when it is back. */
+/**
+ * Commits after the pre-commit phase. Under the crash-only model, a participant that has not acked is down and will
+ * learn of the commit when it restarts.
+ */
 export function goAhead(state: State, transaction: Transaction, ctx: SiteCtx): void {
   transaction.acks = {}
   decideCommit(state, transaction, ctx)
 }
 
-/** It was down, and others have finished without it. */
+/**
+ * Adopts the outcome that the participants reached while the coordinator was down. Returns false if it was not waiting
+ * for one.
+ */
 export function onLearned(state: State, from: NodeId, tx: string, outcome: Outcome, ctx: SiteCtx): boolean {
   const transaction = state.memory.deals[tx]
   if (transaction?.phase !== 'asks') return false
@@ -44,7 +50,7 @@ export function onLearned(state: State, from: NodeId, tx: string, outcome: Outco
   return true
 }
 
-/** What it did not decide itself, and tells all who may still be in doubt. */
+/** Logs an outcome determined during recovery, then sends it to all participants that may still be in doubt. */
 function conclude(state: State, transaction: Transaction, outcome: Outcome, ctx: SiteCtx): void {
   transaction.phase = 'decides'
   transaction.dueUs = -1
@@ -54,8 +60,8 @@ function conclude(state: State, transaction: Transaction, outcome: Outcome, ctx:
 }
 
 /**
- * A site is in doubt, and was down like this one. When all of them were, nobody is left who may have finished meanwhile, and
- * none of them ever will alone: so nobody has committed, and nobody need. Skeen 1981, on total failure.
+ * Handles a report that a participant is in doubt and has also restarted. If all of them have, none can have committed
+ * or will finish on its own, so the coordinator aborts. See Skeen 1981 on total failure.
  */
 export function onRecovered(state: State, from: NodeId, tx: string, ctx: SiteCtx): boolean {
   const transaction = state.memory.deals[tx]

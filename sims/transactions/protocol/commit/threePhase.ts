@@ -1,8 +1,8 @@
-// Three-phase commit: between the votes and the commit everybody is told that it will be a commit. So nobody commits while
-// another may still be uncertain, and those who are left when the coordinator dies can finish: if one of them knows that it
-// will be a commit, it is one; if all are uncertain, nobody has committed, and they abort. That is right as long as nodes only
-// crash and no message is late. If the network splits, both sides may be left, and each finish in its own way.
-// After Skeen 1981; Bernstein, Hadzilacos and Goodman, section 7.5, with their termination rules TR1 to TR4.
+// The participant's part of three-phase commit. A pre-commit phase between the votes and the commit ensures that no
+// participant commits while another is uncertain. The survivors of a coordinator crash can therefore finish: they
+// commit if any of them has the pre-commit, and abort if all are uncertain. This is correct only if nodes fail by
+// crashing and no message is late. In a partition, the two sides may reach different outcomes.
+// Based on Skeen 1981, and on termination rules TR1 to TR4 of Bernstein, Hadzilacos and Goodman, section 7.5.
 
 import type { NodeId } from '../../../../src/kit/index.ts'
 import type { PreCommit, Standing, StateAsk, StateTell } from '../messages.ts'
@@ -11,13 +11,16 @@ import { abortUnknown, conclude, recordOf } from '../phases/task.ts'
 import { log, post, watch } from '../site/siteLog.ts'
 import type { Outcome, SiteCtx, State, Task } from '../state.ts'
 
-/** A message there and one back, and what both wait for. */
+/** An upper bound on one round trip, including a disk sync at each end. */
 function roundUs(ctx: SiteCtx): number {
   const { latencyMinUs, latencyMaxUs, diskSyncUs } = ctx.settings
   return 2 * (Math.max(latencyMinUs, latencyMaxUs) + ctx.farthestUs) + 2 * diskSyncUs + 1_000
 }
 
-/** Later ones wait longer, so that the first that is left takes the lead alone. */
+/**
+ * How long a participant waits before starting termination. The wait grows with its position among the writers, so that
+ * only the first survivor takes over.
+ */
 export function leadAfterUs({ writers }: Task, ctx: SiteCtx): number {
   return ctx.settings.inquireUs + 4 * writers.indexOf(ctx.id) * roundUs(ctx)
 }
@@ -33,7 +36,10 @@ export function onPreCommit(state: State, from: NodeId, { tx }: PreCommit, ctx: 
 
 // Termination.
 
-/** The coordinator is silent: whoever is first asks how all the others stand. */
+/**
+ * Runs one round of termination after the coordinator has timed out. The first round collects the peers' states, and
+ * later rounds decide.
+ */
 export function onSilence(state: State, task: Task, ctx: SiteCtx): void {
   task.dueUs = watch(state, 'tasks', task.tx, ctx.now() + roundUs(ctx), ctx)
   if (task.standings === null) {
@@ -48,7 +54,7 @@ export function onSilence(state: State, task: Task, ctx: SiteCtx): void {
   if (!task.isPre && !heard.includes('pre')) return finish(state, task, 'abort', ctx)
   const uncertain = others(task, ctx).filter((peer) => task.standings?.[peer] === 'uncertain')
   if (uncertain.length === 0) return finish(state, task, 'commit', ctx)
-  // TR4: nobody commits before all who are left know that it will be a commit.
+  // TR4: no participant commits until all survivors have the pre-commit.
   task.isPre = true
   for (const peer of uncertain) {
     task.standings[peer] = 'pre'
@@ -74,7 +80,10 @@ export function onStateAsk(state: State, from: NodeId, { tx }: StateAsk, ctx: Si
   post(state, from, { type: 'StateTell', tx, standing }, ctx)
 }
 
-/** Who has not voted never will. Who was down meanwhile does not know what others know, and has no say. */
+/**
+ * The state to report to a terminating peer. A participant that has not voted aborts now. Returns null after a restart,
+ * because the participant may have missed messages and must not influence the outcome.
+ */
 function standingOf(state: State, from: NodeId, tx: string, ctx: SiteCtx): Standing | null {
   const { tasks, decided } = state.memory
   const task = tasks[tx]

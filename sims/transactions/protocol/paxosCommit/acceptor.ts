@@ -1,5 +1,5 @@
-// An acceptor of Paxos Commit. It keeps the votes of a transaction, takes part in no ballot lower than the highest that it
-// promised itself to, and says nothing that is not on its disk. It keeps all instances of a transaction in one record.
+// The Paxos Commit acceptor. It stores a transaction's votes, rejects ballots below the highest that it has promised,
+// and replies only with state that is on disk. All instances of a transaction share one record.
 
 import type { NodeId } from '../../../../src/kit/index.ts'
 import type { Accepted, AcceptorGroup, Claim, Kept, Propose } from '../messages.ts'
@@ -27,7 +27,10 @@ export function onPropose(state: State, from: NodeId, m: Propose, ctx: SiteCtx):
   keepAll(state, acceptance, m.ballot, [from], ctx)
 }
 
-/** A participant need not hear of it: whoever leads the higher ballot will tell it how it ended. */
+/**
+ * Rejects a low ballot. Participants (ballot 0) get no rejection, because the leader of the higher ballot will send
+ * them the outcome.
+ */
 function refuse(
   state: State,
   from: NodeId,
@@ -39,7 +42,10 @@ function refuse(
   if (m.ballot > 0) post(state, from, { type: 'Outbid', tx: m.tx, ballot: promised }, ctx)
 }
 
-/** The ballot of the participants: their votes are kept in memory until all are there, and then forced together. */
+/**
+ * Handles a participant's vote in ballot 0. Votes are held in memory until all have arrived, then forced to the log
+ * together.
+ */
 function onVoteProposed(state: State, from: NodeId, vote: Kept, acceptance: Acceptance, ctx: SiteCtx): void {
   const { tx, council, kept, whole } = acceptance
   if (whole >= 0) {
@@ -57,7 +63,7 @@ function onVoteProposed(state: State, from: NodeId, vote: Kept, acceptance: Acce
   onEarlyVote(state, tx, vote, ctx)
 }
 
-/** The leader; in faster Paxos Commit the participants themselves, except those who are done. */
+/** The recipients of phase 2b: the leader or, in faster Paxos Commit, the participants that voted yes. */
 function whoListens({ council, kept }: Acceptance, ctx: SiteCtx): readonly NodeId[] {
   if (!ctx.settings.faster) return council.acceptors.slice(0, 1)
   return council.members.filter((site) => kept[site]?.vote === 'yes')
@@ -88,7 +94,9 @@ function tell(state: State, acceptance: Acceptance, to: NodeId, ctx: SiteCtx): v
   post(state, to, message, ctx)
 }
 
-/** Phase 1a, and 1b. Votes that came and were not on disk yet are forced with the promise: they count. */
+/**
+ * Handles phase 1a and replies with 1b. Votes held only in memory are forced with the promise and count as accepted.
+ */
 export function onClaim(state: State, from: NodeId, m: Claim, ctx: SiteCtx): void {
   const acceptance = acceptanceOf(state, m.tx, m.council)
   touch(state, m.tx)
@@ -119,7 +127,7 @@ function recordOf(acceptance: Acceptance, kind: AcceptorRecord['kind']): Accepto
   }
 }
 
-/** After a crash: the latest record of a transaction says it all. */
+/** Rebuilds the acceptor's state after a crash. A transaction's latest record holds all of it. */
 export function acceptanceFrom({ tx, council, ballot, kept, kind }: AcceptorRecord): Acceptance {
   const bySite = Object.fromEntries(kept.map((one) => [one.site, one]))
   return { tx, council, promised: ballot, kept: bySite, whole: kind === 'accepted' ? ballot : -1, after: 0 }

@@ -1,25 +1,27 @@
-// Paxos Commit: two-phase commit that no single crash can block. After Gray and Lamport 2006, "Consensus on transaction commit".
+// Paxos Commit: two-phase commit that no single crash can block. Based on Gray and Lamport 2006, "Consensus on
+// transaction commit".
 //
-// In two-phase commit the votes come together at one coordinator, and if it dies nobody else knows them. Here each vote is
-// settled by consensus. Every participant has an instance of Paxos of its own, for the one question: is it prepared, or not?
-// Of 2F+1 acceptors any F may die, for what a majority has accepted can always be found out.
+// In two-phase commit, only the coordinator knows the votes, so they are unavailable if it crashes. Here each vote is
+// decided by consensus: every participant has its own Paxos instance, which decides whether it is prepared. Any F of
+// the 2F+1 acceptors may fail, because a value accepted by a majority can always be recovered.
 //
-// In an ordinary instance a leader proposes, in two phases. Here the participant itself leads ballot 0 of its instance, which
-// needs no first phase, for nobody can have proposed before. So its vote is a phase 2a message, and goes straight to the
-// acceptors. An acceptor keeps the votes in memory until it has all of the transaction; then it forces them to its log in one
-// record, and sends the leader one phase 2b message for all instances. The leader is the coordinator that the client asked. When
-// a majority has accepted a yes in every instance it is a commit. The leader need not write that down: it can be found out.
+// Each participant leads ballot 0 of its own instance. That ballot needs no phase 1, because there can be no earlier
+// proposal, so the vote is a phase 2a message sent directly to the acceptors. An acceptor holds the votes in memory
+// until it has all of them, forces them to its log in one record, and sends the leader one phase 2b message for all
+// instances. The leader is the coordinator that received the client's request. The transaction commits once a majority
+// has accepted yes in every instance. The leader need not force this outcome to its log, because it can be recovered.
 //
-// In that case F+1 acceptors are enough, and only they are sent to. The others take part when an answer is missing.
+// In the normal case F+1 acceptors are enough, so votes go only to them. The others take part if a reply is missing.
+// If the leader times out or crashes, a coordinator starts a higher ballot for all instances at once. It asks the
+// acceptors to promise to reject lower ballots and to report what they have accepted (phases 1a and 1b). Once a
+// majority has replied, it proposes in each instance the vote accepted in the highest ballot, or no if there is none,
+// since that participant may never have voted (phases 2a and 2b). Any two majorities overlap, so a chosen value is
+// preserved.
 //
-// If the leader loses patience, or dies, another coordinator leads a higher ballot of all instances at once. It asks the
-// acceptors to promise that they take part in no lower one, and what they have accepted (phases 1a and 1b). When a majority
-// has answered it proposes, in each instance, what was accepted in the highest ballot, and a no where nothing was: that
-// participant may never have voted (phases 2a and 2b). Any two majorities have an acceptor in common, so what was chosen stays.
-//
-// A participant proposes in ballot 0 only a yes, and only when its promise is on disk, so it never proposes two things there.
-// It need not propose a no: once that is on its own log nobody can ever choose a yes in its instance, and the leader, when told,
-// aborts at once. (A reader leaves nothing on its log. Its no is chosen in a higher ballot, in case it had voted before.)
+// In ballot 0 a participant proposes only yes, and only after its prepare record is on disk, so it never proposes two
+// different values. It need not propose no: once the abort is in its own log, yes can never be chosen in its instance,
+// and the leader aborts as soon as it is notified. (A read-only participant logs nothing. Its no is chosen in a higher
+// ballot, in case it voted earlier.)
 
 import { majoritySize, type NodeId } from '../../../../src/kit/index.ts'
 import type { AcceptorGroup, Part } from '../messages.ts'
@@ -27,13 +29,16 @@ import { isPaxosCommit } from '../phases/protocol.ts'
 import { writersOf } from '../phases/transaction.ts'
 import type { Lead, SiteCtx } from '../state.ts'
 
-/** Who votes and who keeps the votes; undefined where the protocol is another, or where all only read and may leave. */
+/**
+ * The voters and acceptors of a transaction. undefined under other protocols, and for a read-only transaction when the
+ * read-only optimization is on.
+ */
 export function acceptorGroupFor(parts: readonly Part[], ctx: SiteCtx): AcceptorGroup | undefined {
   if (!isPaxosCommit(ctx) || (ctx.settings.readOnly && writersOf(parts).length === 0)) return undefined
   return { members: parts.map(({ site }) => site), acceptors: acceptorsFor(ctx) }
 }
 
-/** 2F+1 of them, an odd number, beginning with the one that is asked. */
+/** Picks an odd number of acceptors, at most 2F+1, starting with this node. */
 function acceptorsFor(ctx: SiteCtx): readonly NodeId[] {
   const { place, survives } = ctx.settings
   const all = ctx.group(place === 'beside' ? 'participant' : 'coordinator')
@@ -46,12 +51,15 @@ export function majorityOf({ acceptors }: AcceptorGroup): number {
   return majoritySize(acceptors.length)
 }
 
-/** A majority, to which votes are sent first. */
+/** The majority to which votes are sent first. */
 export function firstAcceptors(council: AcceptorGroup): readonly NodeId[] {
   return council.acceptors.slice(0, majorityOf(council))
 }
 
-/** Each acceptor has ballots of its own, so that no two lead the same. */
+/**
+ * A ballot above `highest` for this leader. Each acceptor owns a disjoint set of ballot numbers, so no two lead the
+ * same ballot.
+ */
 export function ballotAbove(highest: number, leader: NodeId, { acceptors }: AcceptorGroup): number {
   const round = Math.floor(highest / acceptors.length) + 1
   return round * acceptors.length + acceptors.indexOf(leader)

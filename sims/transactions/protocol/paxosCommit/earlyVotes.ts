@@ -1,11 +1,11 @@
-// A coordinator of Paxos Commit is an acceptor as well: so it hears votes before anybody tells it that they were accepted.
+// A Paxos Commit coordinator is also an acceptor, so it sees votes before they are reported as accepted.
 
 import type { AcceptorGroup, Kept } from '../messages.ts'
 import { isLastVoter } from '../phases/transaction.ts'
 import { prepare } from '../phases/twoPhases.ts'
 import type { Lead, SiteCtx, State, Transaction } from '../state.ts'
 
-/** Under Paxos Commit, and not decided yet. */
+/** A Paxos Commit transaction that is not decided yet. */
 export type Open = Transaction & { readonly council: AcceptorGroup; lead: Lead }
 
 export function openTransaction({ memory }: State, tx: string): Open | null {
@@ -15,7 +15,10 @@ export function openTransaction({ memory }: State, tx: string): Open | null {
   return transaction as Open
 }
 
-/** It is an acceptor, so it hears votes. That of the last to work, which was not asked, says that the others can be. */
+/**
+ * Records a vote that the coordinator received as an acceptor. The last site's unsolicited vote shows that the work is
+ * done, so the others can be asked to prepare.
+ */
 export function onEarlyVote(state: State, tx: string, { site, vote }: Kept, ctx: SiteCtx): void {
   const transaction = openTransaction(state, tx)
   if (transaction === null) return

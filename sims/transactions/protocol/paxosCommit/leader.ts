@@ -1,7 +1,8 @@
-// The leader of Paxos Commit. The coordinator that was asked leads while nothing goes wrong: it hears from the acceptors what
-// they have accepted. If it loses patience, if it was down, or if a participant in doubt asks another coordinator, a ballot is
-// led: what may have been chosen is found out, and chosen again; where nothing was, a no is. One that is outbid gives way,
-// unless it owes a client an answer; and it waits longer each time, so that two do not outbid each other for ever.
+// The Paxos Commit leader. Normally the coordinator that received the request leads, and learns from the acceptors what
+// they accepted. A higher ballot starts if it times out or restarts, or if a participant in doubt asks another
+// coordinator. That ballot re-proposes any vote that may have been chosen, and proposes no for the rest. A leader that
+// is preempted by a higher ballot steps down, unless it owes a client a reply. It then backs off, so that two leaders
+// do not preempt each other forever.
 
 import { type NodeId, proposalToAdopt } from '../../../../src/kit/index.ts'
 import type { Accepted, AcceptorGroup, Inquiry, Kept, Outbid, Promised, Settled, Vote } from '../messages.ts'
@@ -16,7 +17,10 @@ import { type Open, openTransaction } from './earlyVotes.ts'
 
 // Ballot 0, which the participants lead.
 
-/** A no comes without an acceptor. Whoever wrote something has it on its log, and will never say yes. */
+/**
+ * Handles a no vote, which bypasses the acceptors. A writer's no is in its log and final, so the leader aborts
+ * immediately. A reader's no must be chosen in a higher ballot.
+ */
 export function onRefusal(
   state: State,
   transaction: Transaction,
@@ -35,7 +39,7 @@ export function onRefusal(
   decide(state, open, 'abort', why, ctx)
 }
 
-/** Phase 2b. A majority in one ballot is enough, whatever the ballot. */
+/** Handles phase 2b. A value is chosen once a majority has accepted it in the same ballot, whichever ballot that is. */
 export function onAccepted(state: State, from: NodeId, m: Accepted, ctx: SiteCtx): void {
   const transaction = openTransaction(state, m.tx)
   if (transaction === null) return
@@ -51,7 +55,10 @@ export function onAccepted(state: State, from: NodeId, m: Accepted, ctx: SiteCtx
   decide(state, transaction, outcome, outcome === 'commit' ? '' : 'noVote', ctx)
 }
 
-/** In faster Paxos Commit participants learn a commit first, and tell the leader. */
+/**
+ * In faster Paxos Commit, participants learn of a commit first and the leader learns it from their ack. Returns false
+ * if the transaction is not open.
+ */
 export function learnsByAck(state: State, transaction: Transaction, from: NodeId, ctx: SiteCtx): boolean {
   const open = openTransaction(state, transaction.tx)
   if (open === null) return false
@@ -63,7 +70,10 @@ export function learnsByAck(state: State, transaction: Transaction, from: NodeId
 
 // Higher ballots, which coordinators lead.
 
-/** Somebody in doubt asks. Whoever knows says it; whoever leads goes on; anybody else takes over. */
+/**
+ * Handles an inquiry from a participant in doubt. Replies with the outcome if known, does nothing if already leading,
+ * and otherwise takes over.
+ */
 export function onDoubt(state: State, from: NodeId, m: Inquiry, council: AcceptorGroup, ctx: SiteCtx): void {
   const { memory } = state
   const { tx } = m
@@ -86,8 +96,8 @@ function takeOver(state: State, from: NodeId, tx: string, council: AcceptorGroup
 }
 
 /**
- * Phase 1a. Its own promise comes first, and nothing leaves before that is on disk: so no ballot is led twice, although it may
- * crash in between.
+ * Starts phase 1a. The leader's own promise is on disk before any message is sent, so it never reuses a ballot after a
+ * crash.
  */
 export function claim(state: State, transaction: Transaction, ctx: SiteCtx): void {
   const { tx, council, lead } = transaction as Open
@@ -114,7 +124,7 @@ export function claim(state: State, transaction: Transaction, ctx: SiteCtx): voi
 
 const GROWTH = [1, 2, 4]
 
-/** Each place has a time of its own, and it grows. */
+/** The ballot timeout. It backs off with each try and differs for each acceptor position, to avoid dueling leaders. */
 function patienceUs(tries: number, { acceptors }: AcceptorGroup, ctx: SiteCtx): number {
   const base = ctx.settings.resendUs * GROWTH[Math.min(tries, GROWTH.length - 1)]!
   return base + Math.floor((base * acceptors.indexOf(ctx.id)) / acceptors.length)
@@ -132,7 +142,7 @@ export function onPromised(state: State, from: NodeId, m: Promised, ctx: SiteCtx
   if (left <= 0) propose(state, transaction, ctx)
 }
 
-/** Phase 2a: in each instance what was accepted in the highest ballot, and a no where nothing was. */
+/** Phase 2a: proposes in each instance the vote accepted in the highest ballot, or no if there is none. */
 function propose(state: State, transaction: Open, ctx: SiteCtx): void {
   const { tx, council, lead } = transaction
   const { ballot } = lead
@@ -149,7 +159,10 @@ function propose(state: State, transaction: Open, ctx: SiteCtx): void {
     post(state, acceptor, { type: 'Propose', tx, ballot, council, kept }, ctx)
 }
 
-/** Another leads a higher ballot. Whoever only helped out leaves it to that one; participants will ask again if it dies. */
+/**
+ * Handles preemption by a higher ballot. A leader that only took over steps down; participants will inquire again if
+ * the new leader crashes.
+ */
 export function onOutbid(state: State, from: NodeId, { tx, ballot }: Outbid, ctx: SiteCtx): void {
   const transaction = openTransaction(state, tx)
   if (transaction === null || ballot <= transaction.lead.ballot)
@@ -165,9 +178,9 @@ function isOwn({ council }: Open, ctx: SiteCtx): boolean {
   return council.acceptors[0] === ctx.id
 }
 
-// The end.
+// The outcome.
 
-/** It was found out by another one, which tells the participants as well. */
+/** Adopts an outcome determined by another leader, which also notifies the participants. */
 export function onSettled(state: State, from: NodeId, { tx, outcome }: Settled, ctx: SiteCtx): void {
   const transaction = openTransaction(state, tx)
   if (transaction === null) return ctx.note('notMine', from, tx, 'outcome')
@@ -175,7 +188,7 @@ export function onSettled(state: State, from: NodeId, { tx, outcome }: Settled, 
   decide(state, transaction, outcome, outcome === 'commit' ? '' : 'noVote', ctx)
 }
 
-/** It is so already. Nothing is forced: whoever forgets it can find it out again. */
+/** Acts on an outcome that is already determined. The record is not forced, because the outcome can be recovered. */
 function decide(state: State, transaction: Open, outcome: Outcome, why: string, ctx: SiteCtx): void {
   const { tx, council, votes, lead } = transaction
   touch(state, tx)

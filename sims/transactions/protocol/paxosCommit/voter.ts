@@ -1,5 +1,5 @@
-// A participant of Paxos Commit: it proposes its own vote in ballot 0 of its own instance and, where acceptors tell everybody
-// (faster Paxos Commit), sees for itself that a majority has accepted a yes of all.
+// The Paxos Commit participant. It proposes its vote in ballot 0 of its own instance. In faster Paxos Commit it also
+// receives phase 2b directly, and commits once a majority has accepted every yes.
 
 import type { NodeId } from '../../../../src/kit/index.ts'
 import type { Accepted, AcceptorGroup, Choice } from '../messages.ts'
@@ -8,7 +8,7 @@ import { log, post } from '../site/siteLog.ts'
 import type { SiteCtx, State } from '../state.ts'
 import { majorityOf } from './acceptorGroup.ts'
 
-/** Only what its disk will hold it to. */
+/** Proposes this site's vote in ballot 0. A yes must be backed by a forced prepare record. */
 export function proposeOwn(
   state: State,
   tx: string,
@@ -21,7 +21,10 @@ export function proposeOwn(
   for (const acceptor of to) post(state, acceptor, { type: 'Propose', tx, ballot: 0, council, kept }, ctx)
 }
 
-/** Nobody decides for it: what a majority has accepted is so. The leader learns it from the acknowledgement. */
+/**
+ * Faster Paxos Commit: commits once a majority of acceptors has accepted all votes. The leader learns the outcome from
+ * the ack.
+ */
 export function onAcceptedHere(state: State, from: NodeId, { tx, ballot }: Accepted, ctx: SiteCtx): void {
   const task = state.memory.tasks[tx]
   if (task?.phase !== 'prepared' || ballot > 0 || !ctx.settings.faster) return

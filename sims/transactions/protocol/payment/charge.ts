@@ -1,9 +1,9 @@
-// The step that charges a card, where cards are kept by a provider outside. The site first puts on its log that it is about to
-// charge, then asks, under a key that stays the same, and then waits. No answer is not a no: the charge may have been made, may
-// be on its way, or be lost. The outcome is unknown, and stays so until the provider has said how the key stands: the site asks
-// for the same charge again, or asks what became of it. An undo that comes meanwhile is a refund, which the provider keeps even
-// if the charge has not come yet. No row is locked while the provider is asked.
-// After Helland 2007; Stripe, "Designing robust and predictable APIs with idempotency".
+// The saga step that charges a card through an external provider. The site logs its intent, sends the charge with a
+// fixed idempotency key, and waits. A timeout is not a failure: the charge may have succeeded, be in flight or be lost.
+// The outcome stays unknown until the provider reports the key's status, so the site retries the charge or looks it up.
+// A compensation during this time is sent as a refund, which the provider records even if the charge has not arrived
+// yet. No row is locked while the site waits for the provider.
+// Based on Helland 2007; Stripe, "Designing robust and predictable APIs with idempotency".
 
 import type { NodeId } from '../../../../src/kit/index.ts'
 import type { Event, Op, Undo } from '../messages.ts'
@@ -13,7 +13,7 @@ import { opsOf, stepName, undoName } from '../site/step.ts'
 import type { PendingStep, SiteCtx, State } from '../state.ts'
 import type { Payment, PaymentRecord } from './paymentState.ts'
 
-/** What is to be taken from a card outside; null if nothing is. */
+/** The card and amount to charge through the provider, or null if the operations include no charge. */
 export function chargeIn(ops: readonly Op[]): Pick<Payment, 'card' | 'amount'> | null {
   const op = ops.find(({ isCharged }) => isCharged === true)
   return op === undefined ? null : { card: op.key, amount: -op.add }
@@ -23,7 +23,7 @@ function paymentFor(ops: readonly Op[], wants: Payment['wants']): Payment {
   return { ...chargeIn(ops)!, wants, asks: 0, isUnknown: false, isSettled: false }
 }
 
-/** Its rows are free while it is away. */
+/** Releases the step's row locks and sends the charge or refund to the provider. */
 export function goToProvider(
   state: State,
   pendingStep: PendingStep,
@@ -40,7 +40,7 @@ export function goToProvider(
   if (!isEarly) ask(state, pendingStep, ctx)
 }
 
-/** It is to be undone while nobody here knows whether it was done: it is given back either way. */
+/** Compensates a charge whose outcome is unknown, by requesting a refund either way. */
 export function refundUnknown(state: State, from: NodeId, message: Undo | Event, ctx: SiteCtx): void {
   const id = undoName(stepName(message.tx, message.step))
   const pendingStep: PendingStep = {
@@ -63,7 +63,7 @@ function keyOf({ message }: PendingStep, { asks }: Payment, ctx: SiteCtx): strin
   return ctx.broken.newKeyEachTry === true && asks > 1 ? `${name}#${asks}` : name
 }
 
-/** Again is the same charge: the key stays. */
+/** Sends the charge or refund. Retries use the same idempotency key. */
 export function ask(state: State, pendingStep: PendingStep, ctx: SiteCtx): void {
   const payment = pendingStep.payment!
   const { card, amount, wants } = payment
@@ -75,7 +75,7 @@ export function ask(state: State, pendingStep: PendingStep, ctx: SiteCtx): void 
   send(state, pendingStep, message, ctx)
 }
 
-/** What became of the charge? */
+/** Asks the provider for the status of the charge. */
 export function lookUp(state: State, pendingStep: PendingStep, ctx: SiteCtx): void {
   const key = keyOf(pendingStep, pendingStep.payment!, ctx)
   ctx.note('asksProvider', key)
@@ -94,12 +94,15 @@ function send(
 
 type ChargeRecord = Extract<PaymentRecord, { kind: 'charging' }>
 
-/** All that it takes to go on after a crash. */
+/** The intent record, with everything needed to resume the step after a crash. */
 function recordOf({ id, from, message }: PendingStep): ChargeRecord {
   return { role: 'payment', kind: 'charging', tx: message.tx, isForced: true, name: id, from, message }
 }
 
-/** It had put down that it would charge, and not what came of it: the charge may have been made. */
+/**
+ * Rebuilds a pending step from an intent record that has no result. The charge may have been made, so its outcome is
+ * unknown.
+ */
 export function recovered({ name, from, message }: ChargeRecord, nowUs: number): PendingStep {
   const payment = { ...paymentFor(opsOf(message), 'charge'), isUnknown: true }
   return { id: name, from, message, phase: 'pays', values: [], sinceUs: nowUs, dueUs: nowUs, payment }

@@ -1,14 +1,17 @@
-// A provider cannot vote, and asks nobody before it acts. Two-phase commit makes do with what card companies offer: before a site
-// votes, the provider holds the money; on a commit the site has it captured, and on an abort let go. The site answers for that:
-// it puts down that it will have money held, says yes only when it is, and after the end asks until the provider has
-// done its part. While the hold is unknown, the site has not voted, and its rows stay locked.
+// Payment authorization under two-phase commit. A provider cannot vote, so the site uses authorize and capture: the
+// provider holds the money before the site votes, and the site captures it on commit or voids it on abort. The site
+// logs its intent first, votes yes only once the hold is confirmed, and retries the capture or void until it succeeds.
+// While the hold's outcome is unknown, the site has not voted and its rows stay locked.
 
 import { log, touch, watch } from '../site/siteLog.ts'
 import type { Outcome, SiteCtx, State, Task } from '../state.ts'
 import { chargeIn } from './charge.ts'
 import type { Hold, PaymentRecord } from './paymentState.ts'
 
-/** Has the money been held, if any is to be? If it is not known yet, this asks for it, and the vote has to wait. */
+/**
+ * Whether the task's payment, if any, is authorized. The first call requests the hold and returns false, so the vote
+ * must wait.
+ */
 export function isAuthorised(state: State, task: Task, ctx: SiteCtx): boolean {
   const charge = ctx.group('provider').length > 0 ? chargeIn(task.ops) : null
   if (charge === null) return true
@@ -49,7 +52,7 @@ export function ask(state: State, hold: Hold, ctx: SiteCtx): void {
 
 const NOTE_OF = { hold: 'holds', capture: 'captures', void: 'voids' } as const
 
-/** What became of it? */
+/** Asks the provider for the status of the hold. */
 export function lookUp(state: State, hold: Hold, ctx: SiteCtx): void {
   ctx.note('asksProvider', hold.key)
   send(state, hold, { type: 'Lookup', key: hold.key }, ctx)
@@ -61,13 +64,13 @@ function send(state: State, hold: Hold, message: Parameters<SiteCtx['send']>[1],
   ctx.send(ctx.group('provider')[0]!, message)
 }
 
-/** The provider has done its part. That need not be remembered at once: it can be asked for again. */
+/** Marks the hold as settled. The record is not forced, because the provider call can safely be repeated. */
 export function settle(state: State, { tx, card, amount }: Hold, ctx: SiteCtx): void {
   delete state.memory.holds[tx]
   log(state, { role: 'payment', kind: 'settled', tx, isForced: false, name: tx, card, amount }, ctx)
 }
 
-/** It is over here: what was held is taken, or let go. */
+/** Captures the hold if the transaction committed, and voids it otherwise. */
 export function closeHold(state: State, tx: string, outcome: Outcome | undefined, ctx: SiteCtx): void {
   const hold = state.memory.holds[tx]
   if (hold === undefined) return
@@ -75,7 +78,7 @@ export function closeHold(state: State, tx: string, outcome: Outcome | undefined
   ask(state, hold, ctx)
 }
 
-// After a crash.
+// Crash recovery.
 
 export function recoveredHold({ tx, card, amount }: HoldRecord): Hold {
   return { tx, key: tx, card, amount, wants: 'hold', asks: 0, isHeld: true, isUnknown: false, dueUs: -1 }
@@ -83,7 +86,10 @@ export function recoveredHold({ tx, card, amount }: HoldRecord): Hold {
 
 export type HoldRecord = Extract<PaymentRecord, { kind: 'holding' | 'settled' }>
 
-/** What it said yes to waits for the outcome. What has committed is taken, and of all else nothing is known: it is let go. */
+/**
+ * Resumes a hold after a restart. It waits if the transaction is in doubt, is captured if it committed, and is voided
+ * otherwise.
+ */
 export function resumeHold(
   hold: Hold,
   isInDoubt: boolean,

@@ -1,4 +1,4 @@
-// What a site keeps of money outside: what it puts down before it asks a provider, and what it waits for.
+// A site's payment state: the records that it logs before calling the provider, and the calls in progress.
 
 import type { NodeId } from '../../../../src/kit/index.ts'
 import type { Event, Step, Undo } from '../messages.ts'
@@ -8,26 +8,26 @@ export type PaymentRecord = {
   readonly role: 'payment'
   readonly tx: string
   readonly isForced: boolean
-  /** Of the step, or of the transaction. */
+  /** The name of the saga step or of the transaction. */
   readonly name: string
 } & (
   | { readonly kind: 'charging'; readonly from: NodeId; readonly message: Step | Undo | Event }
   | { readonly kind: 'holding' | 'settled'; readonly card: string; readonly amount: number }
 )
 
-/** What a step wants of a provider. */
+/** A saga step's pending call to the provider. */
 export interface Payment {
   readonly card: string
   readonly amount: number
   readonly wants: 'charge' | 'refund'
   asks: number
-  /** Nobody answered: it may have been done or not. */
+  /** The call timed out, so it may or may not have taken effect. */
   isUnknown: boolean
-  /** The money has moved; the books have not yet. */
+  /** The provider has moved the money, but the site's rows are not updated yet. */
   isSettled: boolean
 }
 
-/** Money that a provider holds for a transaction, or is to hold, or is to do something about. */
+/** A transaction's payment authorization, from the request until it is captured or voided. */
 export interface Hold {
   readonly tx: string
   key: string
@@ -36,7 +36,7 @@ export interface Hold {
   wants: 'hold' | 'capture' | 'void'
   asks: number
   isHeld: boolean
-  /** Nobody answered: it may be held or not. */
+  /** The request timed out, so the money may or may not be held. */
   isUnknown: boolean
   dueUs: number
 }

@@ -1,12 +1,12 @@
-// A payment provider: a company of its own, with its own books on its own disk. It takes money from cards and gives it back,
-// each under a key that whoever asks has made up; it knows nothing of orders and takes part in no protocol. The same key twice
-// is one charge. All it can say to others may be lost on the way, and then only it knows what it did.
+// The payment provider: an external company with its own ledger on its own disk. It charges and refunds cards under
+// idempotency keys chosen by the caller, so a repeated key is a single charge. It knows nothing about orders and takes
+// part in no commit protocol. Any of its replies may be lost, leaving the caller unsure of the result.
 
 import type { NodeId, NodeState } from '../../../../src/kit/index.ts'
 import type { Ctx, Process } from '../../system.ts'
 import type { Capture, Charge, Lookup, Refund, Standing, Told } from './providerMessages.ts'
 
-/** A line of its books. */
+/** An entry in the provider's ledger. */
 export interface ProviderRecord {
   readonly key: string
   readonly card: string
@@ -20,16 +20,16 @@ export interface ProviderDisk {
 
 interface Card {
   paid: number
-  /** Neither paid yet nor to be spent. */
+  /** Authorized but not captured yet. */
   held: number
 }
 
 export interface ProviderMemory {
-  /** By key, as the latest line has it. */
+  /** The latest ledger entry for each idempotency key. */
   charges: Record<string, ProviderRecord>
-  /** By card: what every line of the books has moved. */
+  /** By card: the totals of all ledger entries. */
   cards: Record<string, Card>
-  /** Of the latest event, for the observer; empty if nothing changed. */
+  /** For the observer: the key that the latest event changed, or empty if none. */
   touched: string
 }
 
@@ -75,7 +75,7 @@ function onCharge(state: State, from: NodeId, { key, card, amount, isHold }: Cha
 
 const NOTE_OF = { declined: 'declines', onHold: 'keepsReady', captured: 'takes' } as const
 
-/** Only what is held can be taken so. */
+/** Captures a charge. Has no effect unless the charge is on hold. */
 function onCapture(state: State, from: NodeId, { key }: Capture, ctx: ProviderCtx): void {
   const known = state.memory.charges[key]
   if (known?.standing === 'onHold') {
@@ -85,7 +85,7 @@ function onCapture(state: State, from: NodeId, { key }: Capture, ctx: ProviderCt
   tell(from, key, 'capture', state.memory.charges[key]?.standing ?? 'none', ctx)
 }
 
-/** Whatever has become of the charge, when this is answered it takes nothing any more. */
+/** Refunds a captured charge, voids a hold, or cancels a charge that has not arrived yet. */
 function onRefund(state: State, from: NodeId, { key }: Refund, ctx: ProviderCtx): void {
   const known = state.memory.charges[key]
   if (known?.standing === 'captured') {
@@ -107,7 +107,7 @@ function onLookup({ memory }: State, from: NodeId, { key }: Lookup, ctx: Provide
   tell(from, key, 'lookup', standing, ctx)
 }
 
-/** Nobody is told before it is on disk: what is sent next waits for that. */
+/** Appends a ledger entry. Messages sent afterwards wait until it is on disk. */
 function enter({ memory }: State, record: ProviderRecord, ctx: ProviderCtx): void {
   move(memory, record)
   memory.touched = record.key
@@ -125,7 +125,7 @@ function tell(
   ctx.send(to, { type: 'Told', key, asked, standing })
 }
 
-/** Each line moves money, whatever its key: that a key comes twice is for whoever reads it to notice. */
+/** Applies a ledger entry to the card totals. It does not deduplicate: callers must check for a repeated key. */
 function move({ charges, cards }: ProviderMemory, record: ProviderRecord): void {
   const { key, card, amount, standing } = record
   cards[card] ??= { paid: 0, held: 0 }
@@ -137,12 +137,12 @@ function move({ charges, cards }: ProviderMemory, record: ProviderRecord): void 
   if (standing === 'refunded') cards[card].paid -= amount
 }
 
-/** What a card has not paid yet, and cannot spend either. */
+/** The amount on hold on a card: authorized but not captured. */
 export function heldOn({ cards }: ProviderMemory, card: string): number {
   return cards[card]?.held ?? 0
 }
 
-/** What a card has paid, all in all. */
+/** The net amount charged to a card. */
 export function takenFrom({ cards }: ProviderMemory, card: string): number {
   return cards[card]?.paid ?? 0
 }

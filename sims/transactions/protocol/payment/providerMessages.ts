@@ -1,42 +1,46 @@
-// What a site and a payment provider say to each other. The provider knows keys, cards and amounts, and nothing of orders.
+// Messages between a site and the payment provider. The provider knows idempotency keys, cards and amounts, but not
+// orders.
 
-/** What became of a key. What is held is the shop's to take or to let go. A refund that came before its charge cancels it: it will never be carried out. */
+/**
+ * The status of an idempotency key. 'onHold' awaits the shop's capture or void. 'cancelled' means that a refund arrived
+ * before its charge, so the charge will never be made.
+ */
 export type Standing = 'onHold' | 'captured' | 'refunded' | 'voided' | 'declined' | 'cancelled'
 
-/** "Take this much from this card." The same key again is the same charge. */
+/** Charges a card. A repeated key refers to the same charge. */
 export interface Charge {
   readonly type: 'Charge'
   readonly key: string
   readonly card: string
   readonly amount: number
-  /** Only keep it ready: it is to be captured later, or let go. */
+  /** Only authorize the amount, to be captured or voided later. */
   readonly isHold?: true
 }
 
-/** "Take what this key holds." */
+/** Captures the amount on hold under this key. */
 export interface Capture {
   readonly type: 'Capture'
   readonly key: string
 }
 
-/** "Give back what this key took, let go of what it holds, or never take it." */
+/** Refunds the key's charge, voids its hold, or cancels it if it has not arrived yet. */
 export interface Refund {
   readonly type: 'Refund'
   readonly key: string
 }
 
-/** "What became of this key?" */
+/** Requests the status of a key. */
 export interface Lookup {
   readonly type: 'Lookup'
   readonly key: string
 }
 
-/** How a key stands, to whoever asked. */
+/** The provider's reply to any request: the current status of the key. */
 export interface Told {
   readonly type: 'Told'
   readonly key: string
   readonly asked: 'charge' | 'capture' | 'refund' | 'lookup'
-  /** `none`: nothing has come under this key yet. */
+  /** 'none' means that the provider has received nothing under this key. */
   readonly standing: Standing | 'none'
 }
 

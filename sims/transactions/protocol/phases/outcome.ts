@@ -1,4 +1,4 @@
-// How a transaction ended, in one message, whoever sends it: its coordinator, a leader that took over, or another participant.
+// Sends a transaction's outcome. Used by coordinators, leaders that took over, and peer participants.
 
 import type { NodeId } from '../../../../src/kit/index.ts'
 import { post } from '../site/siteLog.ts'

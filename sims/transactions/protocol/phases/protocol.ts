@@ -1,4 +1,4 @@
-// Which protocol brings transactions to their end in this run, and where its decisions are kept.
+// Predicates for which commit protocol the run uses and where its decisions are stored.
 
 import type { SiteCtx } from '../state.ts'
 

@@ -1,5 +1,5 @@
-// How a participant's part of a transaction ends, whoever brings the news: its rows change or do not, its locks go, and the log
-// remembers it.
+// Ending a participant's part of a transaction, for every protocol: applying or discarding its writes, releasing its
+// locks and logging the outcome.
 
 import type { NodeId } from '../../../../src/kit/index.ts'
 import type { Presumption } from '../messages.ts'
@@ -11,23 +11,23 @@ import type { Outcome, ParticipantRecord, SiteCtx, State, Task } from '../state.
 import { isThreePhase } from './protocol.ts'
 import { readsToKeep } from './validation.ts'
 
-/** The end of it here: rows change or do not, and the locks go. */
+/** Finishes the task: applies its writes if it committed, and releases its locks. */
 export function conclude(state: State, task: Task, outcome: Outcome, ctx: SiteCtx): void {
   state.memory.decided[task.tx] = outcome
   if (outcome === 'commit') apply(state, task.tx, task.effects)
   drop(state, task, ctx)
 }
 
-/** It must remember that it will not vote yes, or that it need not keep its promise; unless that is presumed anyway. */
+/** Aborts the task at this site. If it has writes, logs an abort record, which is forced unless abort is presumed. */
 export function abortHere(state: State, task: Task, ctx: SiteCtx): void {
   const hasWritten = task.ops.some(({ kind }) => kind === 'add')
-  // In three-phase commit nothing is presumed: a promise that only reads rest on needs its end as well.
+  // Three-phase commit presumes nothing, so a prepared read-only task needs an abort record too.
   if (hasWritten || (task.phase === 'prepared' && isThreePhase(ctx)))
     log(state, recordOf(task, 'abort', task.presumption !== 'abort'), ctx)
   conclude(state, task, 'abort', ctx)
 }
 
-/** It will never vote yes to this one, and must remember that. */
+/** Logs an abort for a transaction that is not prepared here, so that this site never votes yes on it. */
 export function abortUnknown(
   state: State,
   tx: string,
@@ -48,7 +48,7 @@ export function drop(state: State, { tx, ops }: Task, ctx: SiteCtx): void {
   closeHold(state, tx, state.memory.decided[tx], ctx)
 }
 
-/** Copies: what is on a log shares nothing with what may still change. */
+/** Builds a log record from copies, so that it shares no mutable state with the task. */
 export function recordOf(task: Task, kind: ParticipantRecord['kind'], isForced: boolean): ParticipantRecord {
   const { tx, presumption, coordinator, council } = task
   const effects = task.effects.map(({ key, value }) => ({ key, value }))

@@ -1,11 +1,11 @@
-// A transaction at its coordinator, as all commit protocols keep it: how it begins, who takes part, and what is put on the log.
+// The coordinator's transaction state, shared by all commit protocols: creation, participants and log records.
 
 import type { NodeId } from '../../../../src/kit/index.ts'
 import type { Part } from '../messages.ts'
 import { copyOfAcceptorGroup } from '../requests.ts'
 import type { CoordinatorRecord, Outcome, SiteCtx, State, Transaction } from '../state.ts'
 
-/** Of which nothing has been done yet. In one piece, for every transaction begins with it. */
+/** A new transaction in the work phase. Written as one object literal because it runs for every transaction. */
 export function freshTransaction(
   {
     tx,
@@ -41,8 +41,8 @@ export function writersOf(parts: readonly Part[]): readonly NodeId[] {
 }
 
 /**
- * The last site of work in order may vote with its work, unasked. Not where a commit is presumed: there it must be on disk
- * first that there is something to vote on.
+ * Whether `site` votes as soon as its work is done, without a Prepare. Only the last site of sequential work may, and
+ * not under presumed commit, where the begin record must be on disk first.
  */
 export function isLastVoter({ presumption, parts }: Transaction, site: NodeId, ctx: SiteCtx): boolean {
   const { workOrder, lastVotes } = ctx.settings

@@ -1,6 +1,6 @@
-// The two phases of a coordinator, as all commit protocols have them: in the first it asks everybody to prepare, in the second
-// it tells everybody what was decided, until all whose word it needs have acknowledged it. Only then may it forget. How it is
-// decided between the two is what the protocols differ in.
+// The coordinator's two phases, shared by all commit protocols. Phase one asks every participant to prepare. Phase two
+// resends the decision until all required acks have arrived, and only then forgets the transaction. The protocols
+// differ in how they reach the decision in between.
 
 import type { NodeId } from '../../../../src/kit/index.ts'
 import { answer } from '../site/repeats.ts'
@@ -13,11 +13,12 @@ import { isOptimistic, readersLeave } from './validation.ts'
 
 // Phase one.
 
-/** Where a commit is presumed, that it began must be on disk before anybody is asked. */
+/** Asks the participants to prepare. Under presumed commit and three-phase commit, a begin record is forced first. */
 export function prepare(state: State, transaction: Transaction, ctx: SiteCtx): void {
   const { tx, presumption, parts } = transaction
   const writers = writersOf(parts)
-  // In three-phase commit sites may be asked how it ended: not those that left at the vote.
+  // In three-phase commit, a recovering coordinator asks the logged sites for the outcome, so omit readers that leave
+  // at the vote.
   const isLeft = isThreePhase(ctx) && readersLeave(writers, isOptimistic(ctx), ctx)
   const sites = isLeft ? writers : parts.map(({ site }) => site)
   transaction.phase = 'votes'
@@ -43,7 +44,7 @@ export function reply(state: State, transaction: Transaction, ctx: SiteCtx): voi
   if (transaction.client !== null) answer(state, transaction.client, transaction.request, ctx)
 }
 
-/** To all at once, or one after the other where sending takes time. */
+/** Sends the outcome to all queued sites at once, or to the next one if `sendGapUs` is set. */
 export function tellNext(state: State, transaction: Transaction, ctx: SiteCtx): void {
   const { sendGapUs, resendUs } = ctx.settings
   for (const site of transaction.queue.splice(0, sendGapUs === 0 ? transaction.queue.length : 1))
@@ -58,9 +59,12 @@ function tell(state: State, transaction: Transaction, site: NodeId, ctx: SiteCtx
   tellOutcome(state, site, transaction, transaction.outcome, ctx)
 }
 
-/** A commit is remembered until all have it, except where who asks is told commit anyway; and so it is with aborts. */
+/**
+ * Whether the coordinator must retain the outcome until all sites have acked. It need not if the outcome is the
+ * presumed one.
+ */
 function needsAcks({ presumption, outcome }: Transaction, ctx: SiteCtx): boolean {
-  // The cluster never forgets.
+  // The Raft cluster stores decisions permanently.
   if (isReplicated(ctx)) return false
   return presumption === 'nothing' || presumption !== outcome
 }
@@ -71,7 +75,7 @@ function isForgettable(transaction: Transaction, ctx: SiteCtx): boolean {
   return isAcknowledged(transaction)
 }
 
-/** Whoever asks from now on is told what is presumed. */
+/** Discards the transaction. Later inquiries get the presumed outcome. */
 export function forget(state: State, transaction: Transaction, ctx: SiteCtx): void {
   ctx.note('forgets', transaction.tx, transaction.outcome)
   if (needsAcks(transaction, ctx)) log(state, recordOf(transaction, 'end', false, []), ctx)

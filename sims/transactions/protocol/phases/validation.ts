@@ -1,8 +1,8 @@
-// Optimistic concurrency: a participant does its part without locks, and remembers which version of each row it saw. When it
-// is asked to vote it looks again. If each row is as it was and nobody has it locked, it locks them all and may say yes; if
-// not, somebody else was quicker, and it says no. From the yes on the locks stay as they do anywhere, so all rows that a
-// transaction saw are locked, and as they were seen, at the moment when the last of its sites says yes.
-// After Kung and Robinson 1981 (backward validation), with locks from the vote on as Härder 1984 has it.
+// Optimistic concurrency control. A participant works without locks and records the version of each row that it reads.
+// At prepare it validates: if every row is unchanged and has no conflicting lock, it locks them all and may vote yes;
+// otherwise it votes no. The locks are then held as usual, so when the last site votes yes, all rows that the
+// transaction read are locked and unchanged.
+// Based on Kung and Robinson 1981 (backward validation), with locks from the vote on as in Härder 1984.
 
 import type { NodeId } from '../../../../src/kit/index.ts'
 import type { Op } from '../messages.ts'
@@ -14,7 +14,10 @@ export function isOptimistic(ctx: Pick<SiteCtx, 'settings'>): boolean {
   return ctx.settings.concurrency === 'validation'
 }
 
-/** By row: who wrote what stands there now. No transaction writes a row twice, so that names a version. */
+/**
+ * By row: the transaction that wrote its current value. No transaction writes a row twice, so this identifies a
+ * version.
+ */
 export function versionsOf({ rows }: Memory, ops: readonly Op[]): Readonly<Record<string, string>> {
   return Object.fromEntries(keysOf(ops).map((key) => [key, rows[key]?.by ?? '']))
 }
@@ -22,11 +25,11 @@ export function versionsOf({ rows }: Memory, ops: readonly Op[]): Readonly<Recor
 export interface Conflict {
   readonly why: 'changed' | 'locked'
   readonly key: string
-  /** Who was quicker. */
+  /** The transaction that changed or locked the row. */
   readonly by: string
 }
 
-/** What keeps a transaction that took no locks from a yes; null if nothing does, or if it has its locks. */
+/** The conflict that fails an optimistic task's validation. null if there is none or if the task uses locking. */
 export function conflictOf({ memory }: State, { ops, versions }: Task, ctx: SiteCtx): Conflict | null {
   if (versions === undefined) return null
   const { rows, locks } = memory
@@ -38,7 +41,7 @@ export function conflictOf({ memory }: State, { ops, versions }: Task, ctx: Site
   return null
 }
 
-/** Nothing stands against it: nobody may change what it saw until it ends. */
+/** Locks the rows of a task that passed validation, until the transaction ends. */
 export function lockValidated({ memory }: State, { tx, ops, versions }: Task, ctx: SiteCtx): void {
   if (versions === undefined) return
   for (const key of keysOf(ops))
@@ -47,19 +50,22 @@ export function lockValidated({ memory }: State, { tx, ops, versions }: Task, ct
 }
 
 /**
- * Whoever only read may leave at its vote if it had locks while everybody worked, or if nobody writes: then all that was read
- * stood at one moment, the end of the work. Else two that each read what the other writes could both pass (write skew).
+ * Whether a read-only participant may leave at its vote. This is safe if it held locks during the work or if no site
+ * writes, because all reads were then valid at one instant. Otherwise two transactions that each read what the other
+ * writes could both pass (write skew).
  */
 export function mayLeaveAtVote({ effects, writers, versions }: Task, ctx: SiteCtx): boolean {
   return effects.length === 0 && readersLeave(writers, versions !== undefined, ctx)
 }
 
-/** Have those that only read nothing to do with how it ends? */
+/**
+ * Whether read-only participants leave at the vote and skip phase two. `isFree` means that they worked without locks.
+ */
 export function readersLeave(writers: readonly NodeId[], isFree: boolean, ctx: SiteCtx): boolean {
   return ctx.settings.readOnly && (!isFree || writers.length === 0)
 }
 
-/** Rows that were only read and must be locked again after a crash; undefined where reads were locked from the start. */
+/** The read-only rows that an optimistic task must lock again after a crash. undefined for a task that uses locking. */
 export function readsToKeep({ ops, versions }: Task): readonly string[] | undefined {
   return versions === undefined ? undefined : keysOf(ops).filter((key) => modeOf(ops, key) === 'shared')
 }

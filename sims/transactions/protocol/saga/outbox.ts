@@ -1,5 +1,6 @@
-// Sagas without a conductor: each site knows from an event what to do, and what event follows. The event stands in the same
-// log record as the change that it tells of, so that there is never one without the other; it is sent until it is taken up.
+// Choreographed sagas, with a transactional outbox. Each event tells a site what to do and determines the next event.
+// That event is stored in the same log record as the change, so neither exists without the other, and it is resent
+// until acknowledged.
 
 import type { NodeId } from '../../../../src/kit/index.ts'
 import type { Event, Got, Order, Seen } from '../messages.ts'
@@ -8,7 +9,7 @@ import { answer, isRepeated } from '../site/repeats.ts'
 import { log, post, touch, watch } from '../site/siteLog.ts'
 import type { Outgoing, SagaRecord, SiteCtx, State } from '../state.ts'
 
-/** What follows a step, done or refused, and what follows its compensation. */
+/** The event that follows a completed step, a rejected step or a compensation. */
 export function eventAfter(
   m: Event,
   kind: 'done' | 'refused' | 'undone',
@@ -27,7 +28,7 @@ export function outName({ tx, kind, step }: Pick<Event, 'tx' | 'kind' | 'step'>)
   return `${tx} ${kind} ${step}`
 }
 
-/** It is as good as sent; when the disk has it, it will be. */
+/** Adds an event to the outbox. It is sent once its log record is on disk. */
 export function putOut({ memory }: State, event: Event): void {
   memory.outbox[outName(event)] = { to: event.parts[event.step]!.site, event, dueUs: -1 }
 }
@@ -37,7 +38,7 @@ export function sendOut(state: State, event: Event, ctx: SiteCtx): void {
   if (outgoing !== undefined) emit(state, outgoing, ctx)
 }
 
-/** Again, for it was not taken up. */
+/** Sends an outbox event, and schedules a resend in case it is not acknowledged. */
 export function emit(state: State, outgoing: Outgoing, ctx: SiteCtx): void {
   outgoing.dueUs = watch(state, 'outbox', outName(outgoing.event), ctx.now() + ctx.settings.resendUs, ctx)
   ctx.note('emits', outName(outgoing.event), outgoing.to)
@@ -56,7 +57,7 @@ export function onGot(state: State, from: NodeId, m: Got, ctx: SiteCtx): void {
   log(state, { role: 'step', kind: 'sent', tx: m.tx, isForced: false, name, effects: [], emits: null }, ctx)
 }
 
-// Where it begins and ends: the site of the first step.
+// The start and end of a saga, both at the site of its first step.
 
 export function onOrderHere(state: State, client: NodeId, m: Order, ctx: SiteCtx): void {
   const { memory } = state
@@ -91,12 +92,12 @@ export function onEnded(state: State, from: NodeId, m: Event, ctx: SiteCtx): voi
   ctx.note('endsSaga', tx, outcome)
   log(state, endRecord(m), ctx)
   touch(state, tx)
-  // Whoever told it may forget when this is on disk, and not before.
+  // Acknowledge only after the end record is on disk, because the sender then forgets the event.
   acceptEvent(state, from, m, ctx)
   answer(state, client, request, ctx)
 }
 
-/** Its steps are counted if they changed anything. */
+/** The saga's end record. `step` is the number of steps, or 0 if the saga wrote nothing. */
 function endRecord({ tx, request, outcome, why, parts, values }: Event): SagaRecord {
   const step = parts.some(({ ops }) => ops.some(({ kind }) => kind === 'add')) ? parts.length : 0
   const common = { role: 'saga', kind: 'ended', tx, isForced: true, request, parts: [], step } as const

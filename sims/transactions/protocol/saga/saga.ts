@@ -1,8 +1,8 @@
-// A saga that one node conducts: the steps one after the other, each for good; and if one fails, the compensations of those
-// before it, the last one first. The orchestrator's log says how far it has come, so that one that dies goes on where it
-// stopped. Between a step and its record it may die too: then the step is asked for again, and must not take effect twice.
-// After Garcia-Molina and Salem 1987, and Richardson, "Microservices Patterns", chapter 4: steps before the pivot can be undone,
-// steps after it only repeated.
+// The saga orchestrator. It runs the steps in order, each committing locally. If one fails, it compensates the earlier
+// ones in reverse order. It logs its progress and resumes after a crash. A crash between a step and its log record
+// repeats the step, so steps must be idempotent.
+// Based on Garcia-Molina and Salem 1987, and Richardson, "Microservices Patterns", chapter 4: steps before the pivot
+// can be compensated, and steps after it can only be retried.
 
 import type { NodeId } from '../../../../src/kit/index.ts'
 import type { TransactionSettings } from '../../settings.ts'
@@ -13,9 +13,9 @@ import { log, post, touch, watch } from '../site/siteLog.ts'
 import { resolved } from '../site/step.ts'
 import type { Outcome, Saga, SagaRecord, SiteCtx, State } from '../state.ts'
 
-/** Pauses between tries grow up to this many times the first. */
+/** The maximum backoff, as a multiple of the initial one. */
 const LONGEST_BACKOFF = 8
-/** The card is charged by the second step. */
+/** The index of the pivot step, which charges the card. */
 const PIVOT = 1
 
 export function onSagaOrder(state: State, from: NodeId, m: Order, ctx: SiteCtx): void {
@@ -44,7 +44,7 @@ export function onSagaOrder(state: State, from: NodeId, m: Order, ctx: SiteCtx):
   ask(state, saga, ctx)
 }
 
-/** What follows the pivot cannot refuse. */
+/** Removes the minimum-value checks from steps after the pivot, which must not be rejected. */
 function partsFor(parts: readonly Part[], ctx: SiteCtx): readonly Part[] {
   if (ctx.settings.pivot === 'none') return parts
   return parts.map((part, i) =>
@@ -56,7 +56,7 @@ function isReader({ parts }: Saga): boolean {
   return parts.every(({ ops }) => ops.every(({ kind }) => kind === 'read'))
 }
 
-/** The present step, or its compensation. It leaves when what was done before is on the log. */
+/** Sends the current step or its compensation. The message waits until earlier log records are on disk. */
 function ask(state: State, saga: Saga, ctx: SiteCtx): void {
   const { tx, step, direction, parts } = saga
   const { site, ops } = parts[step]!
@@ -103,20 +103,20 @@ function onDone(state: State, saga: Saga, m: Stepped, ctx: SiteCtx): void {
   ask(state, saga, ctx)
 }
 
-/** Not now, which is not never; but not for ever either. */
+/** Retries a step after a transient failure. Before the pivot, starts compensating once the retries are used up. */
 function tryLater(state: State, saga: Saga, ctx: SiteCtx): void {
   if (saga.attempts <= ctx.settings.stepRetries || isPastPivot(saga, ctx)) return pause(state, saga, ctx)
   turn(state, saga, saga.step, 'lockTimeout', ctx)
 }
 
-/** Tries the same again a little later. */
+/** Schedules a retry of the current step or compensation after a backoff. */
 function pause(state: State, saga: Saga, ctx: SiteCtx): void {
   const waitUs = backoffUs(saga.attempts, ctx.settings)
   ctx.note('triesLater', saga.tx, saga.step + 1, waitUs)
   saga.dueUs = watch(state, 'sagas', saga.tx, ctx.now() + waitUs, ctx)
 }
 
-/** Back from here: this step and all before it are undone, the last one first. */
+/** Starts compensating step `from` and all earlier steps, in reverse order. */
 function turn(state: State, saga: Saga, from: number, why: string, ctx: SiteCtx): void {
   saga.why = why
   saga.direction = 'back'
@@ -138,14 +138,17 @@ function onUndone(state: State, saga: Saga, m: Stepped, ctx: SiteCtx): void {
   ask(state, saga, ctx)
 }
 
-/** The rule is left out: the first one first. */
+/** Under the broken rule `undoesForward`, compensations run from the first step to the last. */
 function undoNextForward(state: State, saga: Saga, ctx: SiteCtx): void {
   saga.step++
   if (saga.step >= saga.parts.length) return end(state, saga, 'abort', ctx)
   ask(state, saga, ctx)
 }
 
-/** Nobody answered. A step that may have been done is undone with the others; a compensation is tried until it is done. */
+/**
+ * Handles a timeout by retrying. Once a step's retries are used up it is compensated too, since it may have run. A
+ * compensation is retried until it succeeds.
+ */
 export function onSagaDue(state: State, saga: Saga, ctx: SiteCtx): void {
   const { stepRetries } = ctx.settings
   if (saga.direction === 'forward' && saga.attempts > stepRetries && !isPastPivot(saga, ctx)) {
@@ -182,7 +185,7 @@ function record(
   const step = kind === 'ended' ? saga.parts.length : saga.step
   const parts = kind === 'begun' ? copyOf(saga.parts) : []
   const values = kind === 'did' ? copyOfSeen(saga.values) : []
-  // That a step was undone need not be remembered at once: it can be undone again.
+  // A compensation's record need not be forced, because the compensation can safely be repeated.
   const isForced = kind !== 'undid'
   log(state, { role: 'saga', kind, tx, isForced, request, parts, step, outcome, why, values }, ctx)
 }

@@ -1,4 +1,4 @@
-// What a step makes of the provider's answer, or of its silence.
+// How a saga step handles the payment provider's reply or a timeout.
 
 import type { NodeId } from '../../../../src/kit/index.ts'
 import { ask, lookUp } from '../payment/charge.ts'
@@ -8,7 +8,7 @@ import { stepName, undoName } from '../site/step.ts'
 import type { PendingStep, SiteCtx, State } from '../state.ts'
 import { book, conclude, refuse } from './steps.ts'
 
-/** No answer. A refund is simply asked for again; a charge is neither done nor failed. */
+/** Handles a provider timeout. A refund is simply retried; for a charge, the outcome is now unknown. */
 export function onSilence(state: State, pendingStep: PendingStep, ctx: SiteCtx): void {
   const payment = pendingStep.payment!
   if (payment.wants === 'refund') return ask(state, pendingStep, ctx)
@@ -45,19 +45,22 @@ export function onChargeTold(state: State, from: NodeId, m: Told, ctx: SiteCtx):
   ctx.note(isUnknown ? 'reconciles' : 'heardProvider', from, m.key, m.standing)
   if (wants === 'refund' || m.standing === 'captured') return settle(state, pendingStep, ctx)
   if (m.standing !== 'none') return turnDown(state, pendingStep, 'declined', ctx)
-  // It may still be on its way: only asking for it again, under the same key, can tell.
+  // The charge may still be in flight. Only a retry with the same idempotency key gives a definite result.
   if (ctx.broken.lookupIsFinal === true) return giveUp(state, pendingStep, 'takesForNever', ctx)
   ask(state, pendingStep, ctx)
 }
 
-/** Whose question it answers. */
+/** The step that is waiting for this provider reply, if any. */
 function pendingStepFor({ memory }: State, { key, asked }: Told): PendingStep | undefined {
   const name = key.split('#')[0]!
   const pendingStep = memory.errands[asked === 'refund' ? undoName(name) : name]
   return pendingStep?.phase === 'pays' ? pendingStep : undefined
 }
 
-/** The money has moved, and now the books follow. Of a charge that was never booked a refund leaves nothing to book. */
+/**
+ * Updates the site's rows after the provider has moved the money. A refund of a charge that was never booked changes no
+ * rows.
+ */
 function settle(state: State, pendingStep: PendingStep, ctx: SiteCtx): void {
   const { payment, message } = pendingStep
   Object.assign(payment!, { isUnknown: false, isSettled: true })

@@ -1,8 +1,8 @@
-// Sagas, at a site: a step is a transaction of its own. It takes its locks, changes its rows, and when that is on disk it is
-// done, for everybody to see; nothing waits for the other steps. A step and its compensation each take effect once, however
-// often they are asked for: the log says which were done. A compensation that comes before its step leaves a tombstone, so
-// that the step is refused when it comes at last.
-// After Garcia-Molina and Salem 1987; idempotence after Helland 2007.
+// Saga steps at a site. Each step is a local transaction: it takes its locks, changes its rows, and becomes visible
+// once it is on disk, without waiting for the other steps. The log records which steps and compensations have run, so
+// each takes effect once however often it is requested. A compensation that arrives before its step leaves a tombstone,
+// so that the late step is rejected.
+// Based on Garcia-Molina and Salem 1987; idempotence as in Helland 2007.
 
 import type { NodeId } from '../../../../src/kit/index.ts'
 import type { Event, Op, Seen, Step, Undo } from '../messages.ts'
@@ -28,7 +28,7 @@ export function onStep(state: State, from: NodeId, m: Step | Event, ctx: SiteCtx
   if (memory.errands[name] !== undefined) return ctx.note('stepAgain', from, name, 'underWay')
   if (known !== undefined && !(known === 'done' && ctx.broken.noStepKey === true)) {
     ctx.note('stepAgain', from, name, known)
-    // What it holds has not changed since.
+    // Reading again is safe: rows under this saga's semantic lock have not changed.
     return answerFor(state, from, m, known === 'done' ? '' : known, readIn(state, opsOf(m)), ctx)
   }
   begin(state, name, from, m, ctx)
@@ -55,7 +55,7 @@ function lock(state: State, pendingStep: PendingStep, ctx: SiteCtx): void {
   else ctx.note('stepWaits', id, missing, holderOf(memory.locks, missing))
 }
 
-/** Somebody let go of a row: if it has all its locks now, it goes on. */
+/** Resumes a waiting step after a lock was released, if the step now holds all its locks. */
 export function wake(state: State, pendingStep: PendingStep, ctx: SiteCtx): void {
   const { id, message, phase } = pendingStep
   if (phase === 'waits' && missingOf(state.memory.locks, id, keysOf(opsOf(message))) === undefined)
@@ -86,13 +86,16 @@ function change(state: State, pendingStep: PendingStep, effects: readonly Effect
   conclude(state, pendingStep, undo ? 'undone' : 'done', effects, ctx)
 }
 
-/** The provider has moved the money: nothing can be refused any more. */
+/** Reacquires the step's locks to record a payment that the provider has made. The step can no longer be rejected. */
 export function book(state: State, pendingStep: PendingStep, ctx: SiteCtx): void {
   pendingStep.phase = 'waits'
   lock(state, pendingStep, ctx)
 }
 
-/** Another saga means to change this row. It is asked again, or, where nobody would ask again, refused. */
+/**
+ * Handles a row under another saga's semantic lock. An orchestrator retries the step later; under choreography, the
+ * step is rejected.
+ */
 function yieldTo(state: State, pendingStep: PendingStep, ctx: SiteCtx): void {
   const { from, message } = pendingStep
   const ops = opsOf(message)
@@ -103,17 +106,18 @@ function yieldTo(state: State, pendingStep: PendingStep, ctx: SiteCtx): void {
   if (message.type !== 'Event') answerFor(state, from, message, 'held', [], ctx)
 }
 
-/** What follows a pivot cannot refuse: nothing limits its rows. */
+/** Whether the step fails at random. With a pivot, steps without minimum-value checks are retriable and never fail. */
 function refusesByChance(ops: readonly Op[], ctx: SiteCtx): boolean {
   const { stepFails } = ctx.settings
   const isRetriable = ctx.settings.pivot !== 'none' && ops.every(({ least }) => least === null)
   if (stepFails === 0 || isRetriable) return false
-  // The first numbers that two sites drew were not independent: only every second one was used.
+  // With version 1 of the random streams, the first draws of two sites are correlated, so every other draw is
+  // discarded.
   if (ctx.dice === 1) ctx.random('step fails')
   return ctx.random('step fails') < stepFails
 }
 
-/** The change, and the event that tells of it, in one record. When that is on disk, others may have the rows. */
+/** Logs the step's change and its follow-up event in one record. The locks are released once that is on disk. */
 export function conclude(
   state: State,
   pendingStep: PendingStep,
@@ -125,7 +129,7 @@ export function conclude(
   pendingStep.phase = 'writes'
   pendingStep.dueUs = -1
   touch(state, pendingStep.id)
-  // Nobody need remember what only read, if it is asked for again.
+  // An orchestrated read-only step needs no record, because it can safely be repeated.
   if (effects.length > 0 || kind !== 'done' || message.type === 'Event') {
     state.memory.steps[stepName(message.tx, message.step)] = kind
     log(state, recordOf(pendingStep, kind, effects, ctx), ctx)
@@ -146,7 +150,7 @@ function recordOf(
   return { role: 'step', kind, tx, isForced: true, name: stepName(tx, step), effects, emits }
 }
 
-/** It is on disk. */
+/** Called once the step's record is on disk. Releases the locks, replies, and sends any follow-up event. */
 export function onStepLogged(state: State, pendingStep: PendingStep, ctx: SiteCtx): void {
   const { from, message, values, why } = pendingStep
   const kind = state.memory.steps[stepName(message.tx, message.step)] ?? 'done'
@@ -162,8 +166,8 @@ function finish(state: State, { id, message }: PendingStep, ctx: SiteCtx): void 
 }
 
 /**
- * Nothing is changed. A refusal stands, also for a repetition that comes later; that a lock was not to be had is none, except
- * where nobody conducts: there the site before must hear of it for certain.
+ * Rejects a step without changing rows. The rejection is logged so that it also applies to retries. A lock timeout is
+ * transient and not logged, except under choreography, where the previous site must be notified reliably.
  */
 export function refuse(state: State, pendingStep: PendingStep, why: string, ctx: SiteCtx): void {
   const { from, message } = pendingStep
@@ -197,7 +201,7 @@ export function onUndo(state: State, from: NodeId, m: Undo | Event, ctx: SiteCtx
   else leaveTombstone(state, from, m, ctx)
 }
 
-/** The step has not come yet, and must not take effect when it does. */
+/** Records a compensation for a step that has not run, so that the step has no effect if it arrives later. */
 function leaveTombstone(state: State, from: NodeId, m: Undo | Event, ctx: SiteCtx): void {
   const name = stepName(m.tx, m.step)
   ctx.note('tombstone', name)
@@ -216,7 +220,7 @@ function leaveTombstone(state: State, from: NodeId, m: Undo | Event, ctx: SiteCt
   conclude(state, pendingStep, 'undone', [], ctx)
 }
 
-/** To whoever asked; an empty reason means that it is done. */
+/** Replies to the sender of a step or compensation. An empty `why` means success. */
 function answerFor(
   state: State,
   to: NodeId,

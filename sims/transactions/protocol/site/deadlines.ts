@@ -1,11 +1,10 @@
-// Who loses patience when. Thousands may wait at once: all their dates stand in one list, the soonest first, so that whoever is
-// next is found without asking everybody. A date that was put off, or whose owner is gone, stays in the list until its
-// time comes, or until such dates may be the most.
+// A site's deadlines. Thousands may be pending, so they are stored in one sorted list and the next is found without a
+// scan. Deletion is lazy: a postponed or orphaned deadline stays in the list until it expires or the list is compacted.
 
 import { firstWhere } from '../../../../src/kit/index.ts'
 import type { Memory } from '../state.ts'
 
-/** The parts of the memory in which something waits, by name, until its `dueUs`. */
+/** The maps in `Memory` whose entries have a `dueUs` deadline. */
 const WATCHED = ['tasks', 'deals', 'errands', 'holds', 'sagas', 'proposals', 'outbox'] as const
 export type Watched = (typeof WATCHED)[number]
 
@@ -16,13 +15,13 @@ export interface Appointment {
 }
 
 export interface Deadlines {
-  /** The soonest first. */
+  /** Sorted by time, earliest first. */
   appointments: Appointment[]
-  /** When there are so many, those that do not hold any more are thrown out. */
+  /** The list length at which stale entries are removed. */
   most: number
 }
 
-/** Fewer than this are never looked through. */
+/** Lists shorter than this are never compacted. */
 const FEW = 64
 
 export function freshDeadlines(): Deadlines {
@@ -38,7 +37,7 @@ export function appoint(memory: Memory, appointment: Appointment): void {
   else appointments.splice(place, 0, appointment)
 }
 
-/** What was found in the log has dates that are in no agenda yet. */
+/** Registers the deadlines of everything that was recovered from the log. */
 export function appointAll(memory: Memory): void {
   for (const of of WATCHED)
     for (const id of Object.keys(memory[of])) {
@@ -53,19 +52,19 @@ function tidy(memory: Memory): void {
   agenda.most = Math.max(FEW, 2 * agenda.appointments.length)
 }
 
-/** Is that still when it loses patience? */
+/** Whether the entry still matches its owner's current deadline. */
 function holds(memory: Memory, { of, id, atUs }: Appointment): boolean {
   return memory[of][id]?.dueUs === atUs
 }
 
-/** The first place with a later date. New dates are mostly the latest. */
+/** The index of the first deadline after `atUs`. New deadlines are usually the latest. */
 function placeAfter(appointments: readonly Appointment[], atUs: number): number {
   return firstWhere(appointments.length, (place) => appointments[place]!.atUs > atUs)
 }
 
 export type Due = Readonly<Record<Watched, readonly string[]>>
 
-/** Takes out all whose time has come. Some of them may have been put off, or be gone. */
+/** Removes and returns all expired entries. Some of them may be stale. */
 export function takeDue({ agenda }: Memory, nowUs: number): Due {
   const due: Record<Watched, string[]> = {
     tasks: [],
@@ -81,7 +80,10 @@ export function takeDue({ agenda }: Memory, nowUs: number): Due {
   return due
 }
 
-/** Those that are due indeed, in the order in which they came; also when its turn comes, for others act before it. */
+/**
+ * Yields the items that are still due, in insertion order. Each is checked just before it is yielded, because handling
+ * an earlier one may change it.
+ */
 export function* actual<T extends { readonly dueUs: number }>(
   all: Readonly<Record<string, T>>,
   due: readonly string[],
@@ -99,7 +101,7 @@ function inOrderOf(all: Readonly<Record<string, unknown>>, due: readonly string[
   return Object.keys(all).filter((id) => wanted.has(id))
 }
 
-/** When somebody loses patience next; null for never. */
+/** The time of the next deadline, or null if there is none. Drops stale entries before it. */
 export function nextUs(memory: Memory): number | null {
   const { appointments } = memory.agenda
   const first = appointments.findIndex((one) => holds(memory, one))

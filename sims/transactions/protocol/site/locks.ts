@@ -1,12 +1,12 @@
-// Locks on rows, with a queue each. Nobody overtakes: who waits for a row has everybody who came before it in front. All
-// locks that a transaction needs on one site are asked for at once, so there is no deadlock within a site.
+// Row locks, with a FIFO queue per row. A transaction requests all its locks at a site at once, so deadlocks cannot
+// occur within a site.
 
 export type Mode = 'shared' | 'exclusive'
 
 export interface Lock {
   readonly tx: string
   readonly mode: Mode
-  /** When it was granted, or asked for, on the site's clock. */
+  /** When the lock was granted or, while queued, requested, on the site's clock. */
   readonly sinceUs: number
 }
 
@@ -15,22 +15,22 @@ export interface RowLocks {
   queue: Lock[]
 }
 
-/** By row; rows that nobody holds or waits for have no entry. */
+/** By row. Rows with no holders and no waiters have no entry. */
 export type LockTable = Record<string, RowLocks>
 
-/** All holders of a row have it in the same mode. */
+/** Whether `mode` is compatible with the current holders. They all share one mode, so checking the first is enough. */
 function isFree({ holders }: RowLocks, mode: Mode): boolean {
   const [holder] = holders
   return holder === undefined || (mode === 'shared' && holder.mode === 'shared')
 }
 
-/** Would a lock be granted at once? */
+/** Whether a lock request would be granted immediately. */
 export function isOpen(table: LockTable, key: string, mode: Mode): boolean {
   const row = table[key]
   return row === undefined || (row.queue.length === 0 && isFree(row, mode))
 }
 
-/** True if it is granted at once. */
+/** Grants or queues the lock. Returns true if it was granted immediately. */
 export function acquire(table: LockTable, key: string, lock: Lock): boolean {
   const row = table[key]
   if (row === undefined) {
@@ -43,8 +43,8 @@ export function acquire(table: LockTable, key: string, lock: Lock): boolean {
 }
 
 /**
- * Gives these rows back, those that it holds and those that it waits for, or only what it reads; says who got something by it,
- * the row first that was locked first.
+ * Releases the transaction's held and queued locks on these rows, or only those in mode `only`. Returns the
+ * transactions that were granted a lock as a result, ordered by when each row was first locked.
  */
 export function release(
   table: LockTable,
@@ -66,7 +66,10 @@ export function release(
   return granted.sort((a, b) => order.indexOf(a.key) - order.indexOf(b.key)).flatMap(({ lucky }) => lucky)
 }
 
-/** A transaction asks for a row once: it holds it or waits for it, and not both. */
+/**
+ * Removes the transaction's lock from a list and returns whether there was one. A transaction has at most one lock per
+ * row, held or queued.
+ */
 function takeOut(locks: Lock[], tx: string, only: Mode | undefined): boolean {
   const place = locks.findIndex((lock) => lock.tx === tx)
   if (place < 0 || (only !== undefined && locks[place]!.mode !== only)) return false
@@ -85,17 +88,20 @@ function grantNext(row: RowLocks, nowUs: number): readonly string[] {
   return granted
 }
 
-/** The first of these rows that it has asked for and does not hold yet. Whoever got one last stands last. */
+/**
+ * The first of these rows that the transaction does not hold yet. Holders are searched from the end, where the latest
+ * grants are.
+ */
 export function missingOf(table: LockTable, tx: string, keys: readonly string[]): string | undefined {
   return keys.find((key) => table[key]?.holders.findLast((lock) => lock.tx === tx) === undefined)
 }
 
-/** The name of one that has it. */
+/** The id of one transaction that holds the row, for display. */
 export function holderOf(table: LockTable, key: string): string {
   return table[key]?.holders[0]?.tx ?? 'nobody'
 }
 
-/** Those whom it waits for on these rows: whoever has one, or stands in front, unless both only read. */
+/** The transactions that block `tx` on these rows: holders and earlier waiters with a conflicting mode. */
 export function blockersOf(table: LockTable, tx: string, keys: readonly string[]): readonly string[] {
   const found = keys.flatMap((key) => {
     const row = table[key]
@@ -105,7 +111,7 @@ export function blockersOf(table: LockTable, tx: string, keys: readonly string[]
   return [...new Set(found)]
 }
 
-/** Whom the one at this place of the queue waits for. */
+/** The locks that block the waiter at this queue position. */
 function inFrontOf({ holders, queue }: RowLocks, place: number): readonly Lock[] {
   const { mode } = queue[place]!
   return [...holders, ...queue.slice(0, place)].filter(
@@ -113,7 +119,7 @@ function inFrontOf({ holders, queue }: RowLocks, place: number): readonly Lock[]
   )
 }
 
-/** Who waits for whom here: the waiter, whom it waits for, and the row. */
+/** The site's wait-for edges: `tx` waits for `on` because of row `key`. */
 export function waitsIn(
   table: LockTable,
 ): readonly { readonly tx: string; readonly on: string; readonly key: string }[] {

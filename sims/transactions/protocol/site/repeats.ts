@@ -1,14 +1,14 @@
-// A request that comes again under the same name, and three ways to know it. With an idempotency key the name is put down
-// before anything is done, and with it what came of it: who asks again is told that. Whoever looks for the name first and puts it
-// down when all is done lets two at once through, for neither finds the other. A unique constraint lets nobody through twice,
-// but all it can say to the second is that the name is taken. After Helland 2007.
+// Three ways to deduplicate a retried request. An idempotency key is stored before the work begins, and later with its
+// result, which a retry receives. Checking first and storing the key at the end lets two concurrent attempts both run.
+// A unique constraint prevents the second attempt, but can report only that the id already exists. Based on Helland
+// 2007.
 
 import type { NodeId } from '../../../../src/kit/index.ts'
 import type { Order } from '../messages.ts'
 import type { SiteCtx, State } from '../state.ts'
 import { post } from './siteLog.ts'
 
-/** Has this been asked before, so that nothing is to begin? Whoever asks is answered, if there is an answer. */
+/** Whether the request is a duplicate and must not be started. Replies to the client if a reply is available. */
 export function isRepeated(state: State, from: NodeId, { request }: Order, ctx: SiteCtx): boolean {
   const known = state.memory.requests[request]
   if (known === undefined || ctx.broken.noRequestKey === true) return false
@@ -28,7 +28,7 @@ export function isRepeated(state: State, from: NodeId, { request }: Order, ctx: 
   return true
 }
 
-/** Once there is an outcome, and it is not still on its way to the disk. */
+/** Sends the client the request's outcome, unless there is none yet or it is not on disk yet. */
 export function answer(state: State, client: NodeId, request: string, ctx: SiteCtx): void {
   const { tx, outcome, why, values } = state.memory.requests[request]!
   const transaction = state.memory.deals[tx]
@@ -36,7 +36,10 @@ export function answer(state: State, client: NodeId, request: string, ctx: SiteC
   post(state, client, { type: 'Answer', request, outcome, why, values }, ctx)
 }
 
-/** The name of the request; if this coordinator has started before, or had to begin it again, one that was never used. */
+/**
+ * An unused transaction id for the request: the request id, with a suffix after a coordinator restart or for a repeated
+ * attempt.
+ */
 export function freshName({ disk, memory }: State, request: string): string {
   const base = disk.epoch === 1 ? request : `${request}@${disk.epoch}`
   const known = memory.requests[request]

@@ -1,5 +1,5 @@
-// What participants of a transaction and steps of a saga do alike with rows: which locks they need, whether what they do may be
-// done, and letting go.
+// Row operations shared by transaction participants and saga steps: required locks, constraint checks, applying writes
+// and releasing locks.
 
 import type { Op } from '../messages.ts'
 import type { Effect, Row, SiteCtx, State } from '../state.ts'
@@ -16,7 +16,7 @@ export function modeOf(ops: readonly Op[], key: string): 'shared' | 'exclusive' 
   return ops.some((op) => op.key === key && op.kind !== 'read') ? 'exclusive' : 'shared'
 }
 
-/** Rows as these changes leave them; `sign` −1 makes up for them. */
+/** The new row values after applying these operations. `sign` -1 computes their compensation. */
 export function effectsOf(
   state: State,
   ops: readonly Op[],
@@ -45,25 +45,25 @@ function effectOn(key: string, value: number, holder: string): Effect {
   return holder === '' ? { key, value } : { key, value, holder }
 }
 
-/** What a row says from now on. Frozen. */
+/** The frozen row that results from an effect. */
 export function rowOf({ value, holder }: Effect, by: string): Row {
   return Object.freeze(holder === undefined ? { value, by } : { value, by, holder })
 }
 
-/** A row that another saga holds; null if there is none. */
+/** The first row to be written that is under another saga's semantic lock, or null. */
 export function heldIn({ memory }: State, ops: readonly Op[], tx: string): string | null {
   const isHeld = ({ key, kind }: Op) => kind !== 'read' && (memory.rows[key]?.holder ?? tx) !== tx
   return ops.find(isHeld)?.key ?? null
 }
 
-/** A row that would fall below what it must keep. */
+/** The first row that would fall below its minimum, or null. */
 export function shortOf(ops: readonly Op[], effects: readonly Effect[]): string | null {
   const isOver = ({ key, value }: Effect) =>
     ops.some((op) => op.key === key && mayFallShort(op) && op.least !== null && value < op.least)
   return effects.find(isOver)?.key ?? null
 }
 
-/** What is taken must be there, and so must what is marked to be taken later. */
+/** Whether the operation is checked against the row's minimum. This applies to debits and reservations. */
 function mayFallShort({ kind, add }: Op): boolean {
   return kind === 'hold' || (kind === 'add' && add < 0)
 }
@@ -76,7 +76,7 @@ export function apply({ memory }: State, tx: string, effects: readonly Effect[])
   for (const effect of effects) memory.rows[effect.key] = rowOf(effect, tx)
 }
 
-/** Its locks go to whoever waits for them; they go on when this event is done with. */
+/** Releases the transaction's locks. Waiters that are granted one resume at the end of this event. */
 export function letGo(
   { memory }: State,
   tx: string,

@@ -1,12 +1,12 @@
-// What every handler of a site does alike: writing log records and forcing them, sending to others and to itself, and
-// losing patience. A message to oneself costs nothing, but it waits for the disk like all the rest.
+// Helpers for all of a site's handlers: appending and forcing log records, sending messages, and setting deadlines. A
+// message to the site itself has no network cost, but waits for pending disk syncs like any other.
 
 import type { NodeId } from '../../../../src/kit/index.ts'
 import type { TransactionMessage } from '../messages.ts'
 import type { LogRecord, SiteCtx, State } from '../state.ts'
 import { appoint, type Watched } from './deadlines.ts'
 
-/** Appends a record; a forced one is on its way to the disk when this returns, and what is sent next waits for it. */
+/** Appends a record. A forced record starts a disk sync, and messages sent afterwards wait for it. */
 export function log(state: State, record: LogRecord, ctx: SiteCtx): void {
   ctx.append('log', record)
   state.memory.writes++
@@ -15,7 +15,10 @@ export function log(state: State, record: LogRecord, ctx: SiteCtx): void {
   if (record.isForced) force(state, ctx)
 }
 
-/** One sync runs at a time; one more may wait, and covers everything written until it begins. */
+/**
+ * Requests a sync of all writes so far. One sync runs at a time, and at most one more is queued, which covers
+ * everything written before it starts.
+ */
 export function force({ memory }: State, ctx: SiteCtx): void {
   if (memory.asked === memory.writes) return
   memory.asked = memory.writes
@@ -28,14 +31,14 @@ export function onForced({ memory }: State): void {
   memory.pending = Math.max(0, memory.pending - 1)
 }
 
-/** To others, or to itself. */
+/** Sends a message, or queues it locally if it is addressed to this site. */
 export function post(state: State, to: NodeId, message: TransactionMessage, ctx: SiteCtx): void {
   const { memory } = state
   if (to !== ctx.id) return ctx.send(to, message)
   memory.own.push({ message, after: memory.syncs + memory.pending })
 }
 
-/** The next message to itself that need not wait any longer. */
+/** Takes the next local message whose preceding writes are on disk, or returns null. */
 export function nextOwn({ memory }: State): TransactionMessage | null {
   const next = memory.own[0]
   if (next === undefined || next.after > memory.syncs) return null
@@ -43,14 +46,14 @@ export function nextOwn({ memory }: State): TransactionMessage | null {
   return next.message
 }
 
-/** From now on it loses patience then, and at no other time. */
+/** Registers a deadline and returns it. The caller stores it as `dueUs`, which supersedes any earlier deadline. */
 export function watch(state: State, of: Watched, id: string, dueUs: number, ctx: SiteCtx): number {
   appoint(state.memory, { atUs: dueUs, of, id })
   wakeAt(state, dueUs, ctx)
   return dueUs
 }
 
-/** One timer serves all: it is set for whoever loses patience first. */
+/** Sets the site's single timer to `dueUs`, unless it is already set to fire by then. */
 export function wakeAt({ memory }: State, dueUs: number, ctx: SiteCtx): void {
   if (memory.tickUs >= 0 && dueUs >= memory.tickUs) return
   memory.tickUs = dueUs
@@ -58,7 +61,7 @@ export function wakeAt({ memory }: State, dueUs: number, ctx: SiteCtx): void {
 }
 
 export function touch({ memory }: State, tx: string): void {
-  // Mostly it is the only one, and a push would make room for many.
+  // There is usually only one entry, and a push onto an empty array would allocate room for many.
   if (memory.touched.length === 0) memory.touched = [tx]
   else if (!memory.touched.includes(tx)) memory.touched.push(tx)
 }

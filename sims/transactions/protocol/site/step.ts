@@ -1,4 +1,4 @@
-// A step of a saga as a site is asked for it, by an orchestrator or by an event: its name, and what it does to rows.
+// Helpers for saga step requests, from an orchestrator or an event: the step's name and its row operations.
 
 import type { Event, Op, Seen, Step, Undo } from '../messages.ts'
 
@@ -20,7 +20,7 @@ export function opsOf(m: Asked): readonly Op[] {
   return m.type === 'Event' ? resolved(m.parts[m.step]!.ops, m.values) : m.ops
 }
 
-/** What is set is set from what an earlier step read. */
+/** Fills in the `base` of each 'set' operation from the value that an earlier step read. */
 export function resolved(ops: readonly Op[], values: readonly Seen[]): readonly Op[] {
   return ops.map((op) => {
     const read = op.kind === 'set' ? values.findLast(({ key }) => key === op.key) : undefined

@@ -1,4 +1,4 @@
-// A topology as nodes that can run: each box becomes as many nodes as it has, with all its options.
+// Builds runnable nodes from a topology in grammar 1. Each component becomes one node per server, with all its options.
 
 import {
   type Box,
@@ -30,7 +30,7 @@ export type Built =
   | { readonly ok: true; readonly value: readonly ScenarioNode[] }
   | ({ readonly ok: false; readonly error: string } & Span)
 
-/** What is called so is so, unless it is said otherwise. */
+/** Names that imply a component's kind, unless a kind is given explicitly. */
 const NAMES: Readonly<Record<string, readonly string[]>> = {
   users: ['users', 'user', 'clients', 'client', 'people', 'visitors', 'app'],
   balancer: ['lb', 'balancer', 'proxy', 'ingress'],
@@ -43,7 +43,7 @@ const KEEPING: ReadonlySet<string> = new Set(['cache', 'store'])
 
 export const BOX_KINDS = Object.keys(DEFAULTS)
 
-/** Nodes of a text that is known to be right. */
+/** Builds the nodes of a built-in topology. Throws if the text is invalid. */
 export function boxes(text: string): readonly ScenarioNode[] {
   const built = nodesOf(text)
   if (!built.ok) throw new Error(`assertion failed: ${text}: ${built.error}`)
@@ -55,7 +55,7 @@ export function nodesOf(text: string): Built {
   return read.ok ? (distancesProblem(text, read.value.distances) ?? build(read.value)) : read
 }
 
-/** By name of the box. */
+/** The kind of each component, by name. */
 type Kinds = ReadonlyMap<string, string>
 
 interface Problem extends Span {
@@ -82,7 +82,10 @@ function build(topology: Topology): Built {
   return { ok: true, value }
 }
 
-/** A box in no region is near all others, and so are regions in a line that names no distance at all. */
+/**
+ * Finds calls between regions that have no stated distance. Components without a region are exempt, and so are
+ * topologies that state no distances at all.
+ */
 function unmeasuredWires({ boxes: all, mentions, distances }: Topology): readonly Problem[] {
   if (distances.length === 0) return []
   return mentions.flatMap(({ box, by, from, to }) => {
@@ -114,12 +117,12 @@ function scalingsOf(
   })
 }
 
-/** api*3 is api1, api2 and api3. */
+/** The node ids of a component: api*3 gives api1, api2 and api3. */
 export function idsOf({ name, count }: Pick<Box, 'name' | 'count'>): readonly string[] {
   return count === 1 ? [name] : Array.from({ length: count }, (_, i) => `${name}${i + 1}`)
 }
 
-/** A service behind a queue is a worker: it takes from it. */
+/** Determines each component's kind. A service behind a queue is a worker that consumes it. */
 function kindsOf(topology: Topology, problems: Problem[]): Kinds {
   const kinds = new Map(topology.boxes.map((box) => [box.name, kindOf(box, topology, problems)]))
   for (const { box, by, from, to } of topology.mentions) {
@@ -149,7 +152,7 @@ function kindOf({ name, kind, from, to }: Box, { mentions }: Topology, problems:
   const plain = name.toLowerCase().replace(/\d+$/, '')
   const named = Object.keys(NAMES).find((one) => NAMES[one]!.includes(plain))
   if (named !== undefined) return named
-  // Whoever asks and is asked by nobody brings the load.
+  // A component that makes calls but receives none is a source of load.
   const isAsked = mentions.some(({ box, by }) => box === name && by !== null)
   return !isAsked && mentions.some(({ by }) => by === name) ? 'users' : 'service'
 }
@@ -185,7 +188,7 @@ function planOf(
   const takes: Record<string, Json> = {}
   mentions.forEach((mention, i) => {
     const fields = (which: string) => fieldsOf(said[i]!.filter(({ spec }) => spec.about === which))
-    // Each of several stores, or caches, has keys of its own.
+    // Calls to stores and caches are routed by key, because each server holds its own keys.
     const choose = KEEPING.has(kinds.get(mention.box)!) ? 'key' : CALL_DEFAULTS.choose
     const ownsKeys = kinds.get(mention.box) === 'store' || isLog(optionsOf(mention.box))
     const wire = { ...CALL_DEFAULTS, choose, ownsKeys, ...asks, ...fields('asked') }
@@ -206,7 +209,7 @@ function planOf(
   return { box: box.name, ...plan, calls, ...(kind === 'worker' && { takes }) }
 }
 
-/** A queue with partitions. */
+/** A log is a queue with partitions. */
 function isLog(said: readonly Said[]): boolean {
   return said.some(({ spec }) => spec.key === 'partitions')
 }
@@ -215,14 +218,17 @@ function fieldsOf(said: readonly Said[]): Record<string, Json> {
   return Object.fromEntries(said.map(({ spec, value }) => [spec.key, value]))
 }
 
-/** What a box can do a second follows from its workers and their work, or the other way round. */
+/** Converts a stated capacity into a service time, or into a rate limit for a component without workers. */
 function withCapacity({ capacity, ...plan }: Record<string, Json>): Record<string, Json> {
   if (capacity === undefined) return plan
   if (plan.workers === 0) return { ...plan, limit: capacity }
   return { ...plan, workUs: Math.round((Number(plan.workers) * 1_000_000) / Number(capacity)) }
 }
 
-/** A box that asks itself by way of others would never answer. For what is behind a queue nobody waits. */
+/**
+ * Finds a cycle of synchronous calls, in which a request would never complete. Cycles through a queue are allowed,
+ * because producers do not wait for consumers.
+ */
 function circleIn({ mentions }: Topology, kinds: Kinds): Problem | null {
   const asked = (name: string) =>
     kinds.get(name) === 'queue' ? [] : mentions.filter(({ by }) => by === name).map(({ box }) => box)

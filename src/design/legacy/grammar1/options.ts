@@ -1,20 +1,23 @@
-// Everything that can be said of a box in brackets, in the words in which it is said. One list reads the text of a topology, writes
-// it, and tells people what they can say.
+// All component options of grammar 1, with their spellings. This one list is used to parse topologies, to format them,
+// and to document the options.
 
 import { type Json, MAX_NODES } from '../../../kit/index.ts'
 import type { CallPlan, QueuePlan, TakePlan, UsersPlan } from '../../plan.ts'
 import { type Phrase, phrase, readPhrase, writePhrase } from './phrase.ts'
 
-/** Whom an option concerns: the box itself by its kind, or an arrow: how it asks others, is asked, or takes jobs from a queue. */
+/**
+ * What an option applies to: the component itself (by kind), its outgoing calls (`asks`), calls to it (`asked`), or its
+ * consumption of a queue (`takes`).
+ */
 export type About = 'users' | 'cache' | 'box' | 'queue' | 'scaled' | 'asks' | 'asked' | 'takes'
 
 export interface OptionSpec {
   readonly about: About
   readonly phrase: Phrase
   readonly key: string
-  /** What the phrase sets where it has no number. */
+  /** The value that a phrase without a number sets. */
   readonly value: Json | null
-  /** What it must lie between. */
+  /** The allowed range of the value. */
   readonly min: number
   readonly max: number
   /** The description in docs/designs.md. */
@@ -31,7 +34,7 @@ function option(
   return { about, phrase: phrase(template), key, value, min, max, help }
 }
 
-/** Beyond this no run would get anywhere. */
+/** Higher rates take too long to simulate. */
 const MAX_RATE = 20_000
 const FROM_ONE = { min: 1, max: 10_000 }
 const MANY = { min: 1, max: 100_000 }
@@ -172,7 +175,10 @@ export const OPTIONS: readonly OptionSpec[] = [
   option('asked', 'a breaker each', 'breakEach', 'One circuit breaker per server', { value: true }),
 ]
 
-/** Options of all that can be meant where this kind of box is named: at the beginning, or behind an arrow from a kind `by`. */
+/**
+ * The options that are valid for a component of this kind. `by` is the kind of its caller, or null at the start of a
+ * line.
+ */
 export function optionsFor(kind: string, by: string | null): readonly OptionSpec[] {
   return OPTIONS.filter(({ about, key }) => {
     if (about === 'takes') return by === 'queue'
@@ -182,7 +188,7 @@ export function optionsFor(kind: string, by: string | null): readonly OptionSpec
     if (about === 'asks') return kind !== 'users'
     if (kind === 'users' || about === 'users') return kind === about
     if (about === 'cache') return kind === about
-    // Balancers and caches do no work: what they can do a second is what they let in.
+    // Balancers and caches have no workers, so their capacity is a rate limit.
     return (kind !== 'balancer' && kind !== 'cache') || !WORK.has(key)
   })
 }
@@ -194,7 +200,7 @@ export interface Said {
   readonly value: Json
 }
 
-/** null if no option is said like that; a sentence if its number will not do. */
+/** Parses one option. Returns null if no option matches, and an error message if the value is out of range. */
 export function readOption(text: string, specs: readonly OptionSpec[]): Said | string | null {
   for (const spec of specs) {
     const value = readPhrase(spec.phrase, text)
@@ -274,11 +280,11 @@ const QUEUE_DEFAULTS: Omit<QueuePlan, 'box' | 'calls'> = {
   isCooperative: false,
 }
 
-/** `auto.commit.interval.ms` */
+/** Kafka's default `auto.commit.interval.ms`. */
 export const COMMIT_US = 5_000_000
 
 export const TAKE_DEFAULTS: Omit<TakePlan, 'from'> = { extendUs: 0 }
-/** It passes requests on and keeps none waiting. */
+/** The defaults of a component that forwards requests without doing any work. */
 const IDLE = { ...BOX_DEFAULTS, workers: 0, workUs: 0, places: 1_000_000 }
 
 export const DEFAULTS: Readonly<Record<string, Readonly<Record<string, Json>>>> = {

@@ -1,5 +1,5 @@
-// Options as people write them: "4 workers", "20ms", "at most 100/s a user". A template such as "{count} workers" reads them and
-// writes them, so that both ways always agree.
+// Parses and formats option phrases such as "4 workers", "20ms" or "at most 100/s a user". One template, such as
+// "{count} workers", drives both directions, so that they always agree.
 
 const NUMBER = String.raw`(\d+(?:\.\d+)?)`
 
@@ -22,7 +22,7 @@ export interface Phrase {
 
 export function phrase(template: string): Phrase {
   const unit = (/\{(\w+)\}/.exec(template)?.[1] ?? null) as Unit | null
-  // One worker, four workers; one try, two tries.
+  // Accept singular and plural: "worker" or "workers", "try" or "tries".
   const words = template
     .replace(/(\w{2,})ies\b/g, '$1(?:ies|y)')
     .replace(/(\w{3,})s\b/g, '$1s?')
@@ -31,7 +31,10 @@ export function phrase(template: string): Phrase {
   return { template, unit, pattern: new RegExp(`^${pattern}$`, 'i') }
 }
 
-/** The number in it, times in µs and shares of 1; true where it has none; null if this is another phrase. */
+/**
+ * Parses text against a phrase. Returns its number (times in µs, shares from 0 to 1), true if the phrase has no number,
+ * or null if the text does not match.
+ */
 export function readPhrase({ unit, pattern }: Phrase, text: string): number | true | null {
   const match = pattern.exec(text.trim())
   if (match === null) return null

@@ -1,10 +1,10 @@
-// A box that scales: all of its servers are there from the start, but only the first ones are on. An autoscaler beside them starts and
-// stops the others.
+// Adds autoscaling to a component. All of its servers exist from the start, but only the first ones are on. An
+// autoscaler node starts and stops the others.
 
 import type { Json, ScenarioNode } from '../../../kit/index.ts'
 import type { CallPlan, ScaledPlan, ScalerPlan } from '../../plan.ts'
 
-/** What can be said of it: the options of its scaler, and how long a server takes to start. */
+/** The autoscaling options: those of the autoscaler, and the startup time of a server. */
 export type Scaling = Omit<ScalerPlan, 'box' | 'to'> & Pick<ScaledPlan, 'startUs'>
 
 export const SCALING_DEFAULTS: Scaling = {

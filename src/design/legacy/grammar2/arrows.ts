@@ -1,4 +1,4 @@
-// What counts as an arrow, drawn or spoken, and which components it connects.
+// Recognizes arrows, written as symbols ("->") or as words ("calls"), and records the components that they connect.
 
 import { ParseError } from '../../../kit/topology/grammar.ts'
 import { grouped } from '../../../kit/util/result.ts'
@@ -10,7 +10,9 @@ const LABELLED = String.raw`-+\s*${BRACKETS}\s*-+>|--(?![->])[^>\n;]+?--+>|-\.(?
 const PLAIN = String.raw`<?(?:[-=~—–]+|-\.+-)>+|[→⟶⇒➔➜➡↔⇄]\uFE0F?|<[-=]+|←|>+|--+`
 const VERBS =
   '(?:(?:talk|connect|write|send|publish|go|route|forward)(?:e?s)?(?: requests| traffic| them| it)?|falls? back) to|go(?:es)? through|reads? from|calls|in front of|(?:call|uses?|checks?|hits?|quer(?:y|ies))(?= (?:an?|the) )'
-/** These name the callee first, because a queue delivers to its consumer. */
+/**
+ * Verbs that reverse the arrow: the consumer is named first, but it is the callee, because the queue delivers to it.
+ */
 const CONSUMES = 'consumes? from|consumes|subscribes? to|pulls? from'
 const SPOKEN = String.raw`(?:,?\s(?:which|that|and)(?=\s)|,(?= then| which| that))?\s(?:${VERBS}|(?:which|that) (?:uses?|checks?|quer(?:y|ies)|hits?)|${CONSUMES}|then(?: to)?|to)(?=\s+[\p{L}\d"(])`
 export const ARROW = new RegExp(String.raw`(?:${LABELLED}|${PLAIN}|${SPOKEN})(?:\s*\|[^|\n]*\|)?`, 'gu')

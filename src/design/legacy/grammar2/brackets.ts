@@ -1,4 +1,4 @@
-// Interprets what stands in a component's brackets or on an arrow: options, placements, and words that name a kind.
+// Interprets the text in a component's brackets or on an arrow: options, placements and kind names.
 
 import {
   type Notice,
@@ -24,13 +24,13 @@ import { rephrase } from './phrases.ts'
 
 export interface Setting extends Match {
   readonly source: Fragment
-  /** For an option of calls, where the text says which calls it means. */
+  /** For a call option, the direction of the calls that it applies to, if the text states one. */
   readonly direction?: 'incoming' | 'outgoing'
 }
 
 export interface Site {
   readonly region: string
-  /** Null where the servers are to be spread. */
+  /** Number of servers in this region; null if the component's servers are spread over its regions automatically. */
   readonly count: number | null
   readonly role: 'primary' | 'replica' | null
 }
@@ -55,7 +55,7 @@ export function specFor(kind: Kind, key: string): OptionSpec {
   return specsByKind.get(kind)!.find((spec) => spec.key === key)!
 }
 
-/** Throws at the first option that this kind does not have. */
+/** Parses a component's bracket options. Throws at the first option that this kind does not support. */
 export function parseBracket(options: readonly Fragment[], name: string, kind: Kind): Bracket {
   const bracket: Bracket = { settings: [], sites: [], notices: [] }
   for (const source of options) {
@@ -75,7 +75,11 @@ export function parseBracket(options: readonly Fragment[], name: string, kind: K
   return bracket
 }
 
-/** "1500 rps during exams", "Tomcat 200 threads", "bcrypt 250ms". After a bare time, as in "80ms away", the words matter. */
+/**
+ * Parses an option with descriptive words before or after it, such as "1500 rps during exams", "Tomcat 200 threads" or
+ * "bcrypt 250ms", and warns that those words are ignored. Words after a bare time, as in "80ms away", change its
+ * meaning, so that form is rejected. Returns true on success.
+ */
 function parseWithRemark(
   text: string,
   source: Fragment,
@@ -123,7 +127,10 @@ const CHANGES_MEANING =
   /\b(?:no|not|never|per|each|total|reads?|writes?|min|max|avg|average|less|more|over|under|every|after|rtt|ping|network)\b/i
 const ALL_SPECS = [...new Set([...specsByKind.values()].flat())]
 
-/** "long polling", "images": words that are no option of any kind, and no misspelling of one. */
+/**
+ * True for descriptive text such as "long polling" or "images": words that are neither an option of any kind nor a
+ * misspelled option.
+ */
 export function isDescription(text: string): boolean {
   return (
     /^\p{L}[\p{L} /'’.!?-]+$/u.test(text) &&
@@ -155,7 +162,10 @@ const SPREAD = new RegExp(
   'i',
 )
 
-/** "in eu", "2 in us", "primary in eu", "us-east-1", "across 3 zones". */
+/**
+ * Parses a placement such as "in eu", "2 in us", "primary in eu", "us-east-1" or "across 3 zones". Returns true on
+ * success.
+ */
 function parsePlacement(text: string, source: Fragment, kind: Kind, bracket: Bracket): boolean {
   const spread = SPREAD.exec(text)
   const site = spread ?? SITE.exec(text)
@@ -231,7 +241,7 @@ function unknownOption(source: Fragment, name: string, kind: Kind): ParseError {
   const owners = KINDS.filter(
     (other) => matchOptions(rephrase(source.text, other.kind), optionsOfKind(other.kind)) !== null,
   )
-  // Many kinds share the options of servers, so those do not suggest one.
+  // Server options are shared by many kinds. Suggest another kind only if the option is specific to one or two.
   const owner = owners.length < 3 ? owners[0] : undefined
   if (owner !== undefined && !/^[\d.]+$/.test(text)) {
     const subject = owner.kind === 'users' ? 'users' : `a ${nounOf(owner.kind)}`
@@ -279,7 +289,10 @@ function exampleOf({ type, choices }: OptionSpec): Setting['value'] {
   return EXAMPLES[type] ?? choices.at(type === 'choice' ? 1 : 0)!.value
 }
 
-/** Of two values for one option the later wins, and an explicit one wins over an assumed one. */
+/**
+ * Merges settings into an options record. If an option is set twice, the later value wins, but an explicit value always
+ * overrides an assumed one.
+ */
 export function collectOptions(
   settings: readonly Setting[],
   name: string,

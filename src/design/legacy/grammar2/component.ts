@@ -60,7 +60,10 @@ export function buildComponent(subject: Subject, typed: Typed, graph: Graph, not
   return { name, kind, count: servers, placement: place(parts, servers), options }
 }
 
-/** A count beside exactly one region counts the servers there. Any other count is the total. */
+/**
+ * Collects the total and per-region server counts. A count mentioned with exactly one region applies to that region.
+ * Any other count is the total.
+ */
 function collectCounts(
   { name, mentions, sites: numbered }: Subject,
   { brackets }: Typed,
@@ -99,7 +102,10 @@ function collectCounts(
   return { count: total, sites: [...sites.values(), ...roles] }
 }
 
-/** "api (autoscaling)" names no maximum. An explicit minimum without one is an error of its own. */
+/**
+ * Assumes a maximum server count for a bare "api (autoscaling)". An explicit minimum without a maximum is reported as
+ * an error elsewhere.
+ */
 function assumeMaximum(parts: Parts, options: Parts['options']): void {
   if (!parts.settings.some(({ spec, isAssumed }) => spec.key === 'minServers' && isAssumed)) return
   parts.count = Number(options.minServers) + 9

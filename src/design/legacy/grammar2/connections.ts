@@ -13,12 +13,15 @@ import { type Fragment, slice, splitAtCommas } from './fragment.ts'
 import type { Typed } from './inferKind.ts'
 import { type Call, type Graph, hasExplicitKind, type Subject } from './subjects.ts'
 
-/** On an arrow: this call is made together with the caller's previous one. */
+/** Arrow label for a call that is made concurrently with the caller's previous call. */
 export const PARALLEL = 'parallel'
 
-/** These describe the callee, wherever they are written. */
+/** Option keys that always apply to calls to the component, wherever they are written. */
 const ABOUT_CALLEE = ['optional', 'share', 'operations', 'sharedLimit']
-/** In grammar 1 these spellings describe the calls to a component, and they still do. */
+/**
+ * Spellings that applied to a component's incoming calls in grammar version 1. They keep that meaning for
+ * compatibility.
+ */
 const GRAMMAR_1_SPELLING =
   /^(?:[\d.]+ ?\w+ timeout|\d+ tr(?:y|ies)|no jitter|tells no deadline|\d+ probes?|a breaker each|(?:backoff|budget|pool of|breaker at|breaker of|tries again after|hedge after) [\d.]+ ?[\wµ%]*)$/i
 
@@ -43,7 +46,7 @@ export function buildConnections(
   const brackets = [...types].flatMap(([subject, { kind, brackets: all }]) =>
     [...all].map(([mention, { settings }]) => ({ subject, kind, mention, settings })),
   )
-  // What the users' brackets say is only a default for their calls, so it comes first.
+  // Call options on users are only defaults for their calls, so apply them first and let others override them.
   for (const { subject, mention, settings } of brackets.sort(
     (a, b) => Number(b.kind === 'users') - Number(a.kind === 'users'),
   ))
@@ -150,8 +153,9 @@ function adviceFor(key: string): string {
 const FRONT: readonly Kind[] = ['users', 'balancer', 'limiter', 'cdn']
 
 /**
- * Retries on a balancer or on the first service configure its own calls. Further down they belong to the arrow
- * before them, or else to the one after. On a line of their own they could mean either side.
+ * Guesses whether a call option such as retries applies to a component's incoming or outgoing calls. On a balancer or
+ * the first service, it applies to outgoing calls. On a downstream service, it applies to the arrow before the mention,
+ * or else to the arrow after it. With no adjacent arrow it is ambiguous, and this function throws.
  */
 function guessDirection(
   subject: Subject,
@@ -173,12 +177,12 @@ function guessDirection(
   )
 }
 
-/** True if the label makes the call parallel. */
+/** Adds the options in an arrow's label to the call's settings. Returns true if the label makes the call parallel. */
 function parseLabel(call: Call, { types, settings, notices }: Builder): boolean {
   const { from, to, label, isStrict } = call
   const { kind } = types.get(from)!
   const specs = connectionOptions(kind)
-  // "2. query" numbers the arrow.
+  // Skip a leading step number, as in "2. query".
   const parts =
     label === null ? [] : splitAtCommas(slice(label, /^\d+(?:[.:] |$)/.exec(label.text)?.[0].length ?? 0))
   if (isQueueKind(kind) && call.policies.length > 0)
@@ -209,7 +213,10 @@ function parseLabel(call: Call, { types, settings, notices }: Builder): boolean 
 const BEHAVIOR =
   /(?:^|[^\p{L}\d])\d|fail|fall ?back|error|back ?up|stand ?by|passive|retr[yi]|time ?out|sticky|fan[ -]?out|broadcast|\b(?:all|each|only|if|when|cdc)\b/iu
 
-/** Most labels only describe their arrow. One that reads like a setting must not be dropped silently. */
+/**
+ * True if a label looks like a setting. Most labels are only descriptions, but one that looks like a setting must not
+ * be dropped silently.
+ */
 function claimsBehavior(label: string, from: Kind, to: Kind): boolean {
   return BEHAVIOR.test(label) || (/async|fire/i.test(label) && !isQueueKind(from) && !isQueueKind(to))
 }
@@ -223,8 +230,8 @@ function operationOf({ label, to }: Call): 'reads' | 'writes' | null {
 }
 
 /**
- * "read" and "write" in labels or names split the traffic only where a caller has one of each, and states no shares. A lone
- * "write" just describes its arrow.
+ * Infers a reads-only or writes-only setting from "read" or "write" in a label or component name. This applies only if
+ * the caller has both a read call and a write call and states no traffic shares. A lone "write" is just a description.
  */
 function impliedOperations(same: readonly Call[], { calls, types, settings, notices }: Builder): Setting[] {
   const [{ from, to, label, callee }] = same as [Call]

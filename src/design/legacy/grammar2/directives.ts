@@ -1,4 +1,5 @@
-// The statements that describe no component: a slice, or a latency between regions. Both syntaxes have them.
+// Parses directives: statements that set the slice factor or the latency between regions. Both plain text and Mermaid
+// support them.
 
 import { ParseError } from '../../../kit/topology/grammar.ts'
 import { isRegionName, parseDistance } from '../../../kit/topology/regionText.ts'
@@ -17,7 +18,7 @@ export function findRegionNames(text: string): string[] {
   return [...new Set(names.map(([name]) => name))]
 }
 
-/** True if the statement was a slice or a latency. */
+/** Parses a slice or latency directive into the draft. Returns false if the statement is neither. */
 export function parseDirective(statement: Fragment, draft: Draft, regions: readonly string[]): boolean {
   const { text, from, to } = statement
   const [, before, after] =

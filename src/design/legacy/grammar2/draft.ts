@@ -1,4 +1,5 @@
-// What the two syntaxes (plain text and Mermaid) produce: names and arrows with their positions, not yet interpreted.
+// The intermediate form produced by the plain text and Mermaid parsers: names and arrows with their source positions,
+// not yet interpreted.
 
 import type { Notice } from '../../../kit/topology/grammar.ts'
 import type { Distance, Span } from '../../../kit/topology/topology.ts'
@@ -11,10 +12,10 @@ export interface Mention extends Span {
   /** Mentions with the same key are one component. */
   readonly key: string
   readonly count: number | null
-  /** "3 servers", as opposed to "servers x3". */
+  /** True if the count precedes the name: "3 servers" as opposed to "servers x3". */
   readonly isCountFirst: boolean
   readonly options: readonly Fragment[]
-  /** After a colon. */
+  /** The kind written after a colon, as in "sessions:cache"; null if there is none. */
   readonly kind: Kind | null
   /** The kind that a Mermaid shape suggests. */
   readonly shape: Kind | null
@@ -24,10 +25,12 @@ export interface Mention extends Span {
 export interface Arrow {
   readonly caller: Mention
   readonly callee: Mention
-  /** Arrows to one group share a step. Later groups have higher ones. */
+  /**
+   * Position in the call order. Arrows to the same group of callees share a step, and later groups have higher steps.
+   */
   readonly step: number
   readonly label: Fragment | null
-  /** The label is in `-[…]->`, so it must consist of options. Other labels can be prose. */
+  /** True for a label written as `-[…]->`, which must consist of options. Other labels can be prose. */
   readonly isStrict: boolean
 }
 

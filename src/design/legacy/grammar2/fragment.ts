@@ -1,4 +1,4 @@
-// Pieces of the source text that remember their position, and splitting them outside brackets and quotes.
+// Source text fragments that track their position, and helpers that split them outside brackets and quotes.
 
 import { ParseError } from '../../../kit/topology/grammar.ts'
 import type { Span } from '../../../kit/topology/topology.ts'
@@ -9,7 +9,7 @@ export interface Fragment extends Span {
 
 const CLOSERS: Readonly<Record<string, string>> = { '(': ')', '[': ']', '{': '}', '"': '"', '“': '”' }
 const MAX_DEPTH = 8
-/** Stands for one character inside brackets or quotes. */
+/** Placeholder for each character inside brackets or quotes in masked text. */
 export const HIDDEN = '░'
 /** A pattern for one bracketed part of a masked text. */
 export const BRACKETS = `[([{]${HIDDEN}*[)\\]}]`
@@ -51,12 +51,15 @@ export function mask({ text, from, to }: Fragment): string {
 }
 
 export interface Split {
-  /** One more than there are separators. Parts can be empty. */
+  /** Always one more part than separators. Parts can be empty. */
   readonly parts: readonly Fragment[]
   readonly separators: readonly Fragment[]
 }
 
-/** `separator` needs the global flag. What its group `skip` matches separates nothing, and neither does the comma of "1,000". */
+/**
+ * Splits a fragment outside brackets and quotes. `separator` must have the global flag. A match of its `skip` group is
+ * not a separator, and neither is the comma in "1,000".
+ */
 export function split(fragment: Fragment, separator: RegExp): Split {
   const parts: Fragment[] = []
   const separators: Fragment[] = []
@@ -78,12 +81,12 @@ export function splitAtCommas(fragment: Fragment): Fragment[] {
   return split(fragment, /[,;]| (?=p9\d+ ?[=:])/g).parts.filter(({ text }) => text !== '')
 }
 
-/** Without its first and last character. */
+/** Returns the fragment without its first and last character, such as enclosing quotes. */
 export function inside(fragment: Fragment): Fragment {
   return slice(fragment, 1, fragment.text.length - 1)
 }
 
-/** Replaces what matches by spaces, so that every position stays. */
+/** Replaces each match with spaces, so that source positions are preserved. */
 export function blank(text: string, pattern: RegExp): string {
   return text.replace(pattern, (found) => found.replace(/[^\n]/g, ' '))
 }

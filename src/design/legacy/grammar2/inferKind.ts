@@ -23,9 +23,9 @@ export interface Typed {
   readonly brackets: ReadonlyMap<Mention, Bracket>
 }
 
-/** These are clients at the start of a chain, and services elsewhere. */
+/** Names that denote clients at the start of a chain, and services elsewhere. */
 const CLIENT_OR_SERVICE = /(?:^|-)(?:app|web|frontend)s?$/i
-/** Grammar 1 knew these names, so their options were never those of a service. */
+/** Names that had a fixed kind in grammar version 1, so service options never turn them into a service. */
 const GRAMMAR_1_NAME =
   /^(?:lb|balancer|proxy|ingress|queue|jobs|log|topic|inbox|cache|redis|memcached|cdn)\d*$/i
 const WORK_OPTION =
@@ -38,7 +38,10 @@ const KEYWORD =
 export const LEADERLESS_PRODUCT = /cassandra|scylla|dynamo|riak/i
 export const RAFT_PRODUCT = /etcd|zookeeper|consul|cockroach|tidb|tikv|yugabyte|spanner/i
 
-/** Redis in front of workers holds their jobs, and a "store" in front of a database is a service. Otherwise null. */
+/**
+ * Infers a kind from a component's callees: Redis in front of workers is a job queue, and a "store" in front of a
+ * database is a service. Returns null otherwise.
+ */
 function kindBeforeCallees(name: string, callees: readonly string[]): Kind | null {
   if (callees.length === 0) return null
   if (DATA_OR_SERVICE.test(name))
@@ -64,7 +67,9 @@ export function isKindImplied(
   return (kindOfName(name) ?? (isCalled ? 'service' : null)) === kind
 }
 
-/** The first kind that has all the options written for it. */
+/**
+ * Returns the first candidate kind that supports all the options written for the component. Throws if there is none.
+ */
 export function inferKind(subject: Subject, graph: Graph): Typed {
   const written = writtenKind(subject)
   const candidates = written === null ? guessKinds(subject, graph) : [written]
@@ -93,7 +98,10 @@ export function inferKind(subject: Subject, graph: Graph): Typed {
   throw failure
 }
 
-/** After a colon, or in brackets: "sessions (redis)". In "queue (redis)" the product only implements the role. */
+/**
+ * Returns the kind stated after a colon or in brackets, as in "sessions (redis)", or null. In "queue (redis)" the name
+ * gives the kind, so the product name is ignored.
+ */
 function writtenKind({ name, mentions }: Subject): Kind | null {
   const [first, ...others] = mentions.filter(({ kind }) => kind !== null)
   const conflict = others.find(({ kind }) => kind !== first!.kind)

@@ -1,5 +1,5 @@
-// People write a setting wherever it reads well: the users' rate on an arrow, or the purpose of an arrow in the callee's
-// brackets. This moves each one to where it takes effect.
+// Moves settings to the component or arrow that they affect. Users write them wherever they read well, such as the
+// request rate on an arrow, or an arrow's purpose in the callee's brackets.
 
 import { editsBetween } from '../../../kit/util/suggestions.ts'
 import { KINDS, type Kind, kindOfName } from '../../kinds.ts'
@@ -14,7 +14,9 @@ import type { Call, Graph, Subject } from './subjects.ts'
 
 const PURPOSE = /^(?:(?:for )?(?:reads?|writes?)|(?:on )?(?:a )?(?:cache )?miss|in parallel)$/i
 
-/** In `api -> replica (reads)` the word describes the arrow. */
+/**
+ * Moves a purpose word from the callee's brackets to the arrow's label, as with "reads" in `api -> replica (reads)`.
+ */
 export function takePurposes(
   mentions: readonly Mention[],
   arrows: readonly Arrow[],
@@ -41,7 +43,10 @@ export function takePurposes(
   }
 }
 
-/** After "a -> b: " come options of b, unless the text is the users' rate or just words. */
+/**
+ * True if the text after "a -> b: " labels the arrow, because it is the users' request rate or a plain description.
+ * Otherwise it lists options of b.
+ */
 export function describesArrow(text: string, isFromSource: boolean, callee: string): boolean {
   const isRate = matchOptions(text, optionsOfKind('users'))?.[0]?.spec.key === 'rate'
   if (isRate) return isFromSource && kindOfName(callee) !== 'limiter'
@@ -49,7 +54,10 @@ export function describesArrow(text: string, isFromSource: boolean, callee: stri
   return !isMisspelledKind && isDescription(text)
 }
 
-/** In `users -->|500 rps| lb -->|round robin| api -->|90% hits| cache` each label belongs to a component. */
+/**
+ * Moves arrow labels that are component options to their components, as in `users -->|500 rps| lb -->|round robin| api
+ * -->|90% hits| cache`.
+ */
 export function moveLabels(graph: Graph): Graph {
   for (const call of graph.calls) moveEntryRate(call, graph)
   const calls = graph.calls.map((call) => {
@@ -71,7 +79,10 @@ export function moveLabels(graph: Graph): Graph {
   return { ...graph, calls }
 }
 
-/** In `users -> lb (500 rps)` the rate is the load, unless the users have one. */
+/**
+ * Treats the rate in `users -> lb (500 rps)` as the users' request rate, unless the users have options or a count of
+ * their own.
+ */
 function moveEntryRate({ from, to, callee }: Call, { calls }: Graph): void {
   const rate = callee.options.find(({ text }) => isBareRate(text))
   const isEntry =

@@ -1,4 +1,4 @@
-// One component as people name it: "api*3(20ms)", "3 app servers", "orders:store", "postgres with 2 replicas".
+// Parses one mention of a component: "api*3(20ms)", "3 app servers", "orders:store", "postgres with 2 replicas".
 
 import { ParseError, parseSmallNumber, SMALL_NUMBER } from '../../../kit/topology/grammar.ts'
 import { isRegionName } from '../../../kit/topology/regionText.ts'
@@ -23,14 +23,20 @@ const COUNT_BEFORE = new RegExp(
   `^\\s*(?:(\\d[\\d,.]*[km]?(?: million)?)(?:\\s*[×*]\\s*|\\s*x\\s+|\\s+)|(${SMALL_NUMBER}|the)\\s+)(?=[\\p{L}"“'])`,
   'iu',
 )
-/** Where options begin without brackets. A number or version that ends the text is part of the name: "server 2". */
+/**
+ * Matches the start of options that follow a name without brackets. A trailing number or version is part of the name,
+ * as in "server 2".
+ */
 const TAIL =
   /:|@|,|\s(?:with|w\/|using|at|-|–|(?:send|make|generate|handle)s?(?= ~?\d))\s|\s(?=(?:in|across)\s|for (?:reads|writes)$|hits? (?:\w+ )?\d|~\d|\d(?!\d*[cgi]?\s*$)|[\w-]+\s*=)/i
 const REPLICA_ROLE = /^(?:read[ -])?(?:replica|standby|secondary|slave|follower)$/i
 
 const USERS_SPECS = [...optionsOfKind('users'), ...SHORTHANDS.filter(({ kinds }) => kinds.includes('users'))]
 
-/** In a Mermaid label (`isLabel`), any wording is a name. */
+/**
+ * Parses a component's name, count, kind and options. In a Mermaid label (`isLabel`), any wording is accepted as a
+ * name.
+ */
 export function parseMention(
   fragment: Fragment,
   region: string | null,
@@ -53,7 +59,7 @@ export function parseMention(
     matchOptions(rephraseMix(load.text), USERS_SPECS) !== null
   )
     return { ...base, name: 'users', key: 'users', options: [load, ...options] }
-  // "lb -> 60% api"
+  // A leading percentage is a traffic share, as in "lb -> 60% api".
   const [weight = ''] = /^[\d.]+% +(?:to )?(?=\p{L})/u.exec(head.text) ?? []
   if (weight !== '') options.unshift(slice(head, 0, weight.indexOf(' ')))
   const { rest, ...counted } = takeCount(slice(head, weight.length))
@@ -64,7 +70,7 @@ export function parseMention(
   const extra = after === null || kind !== null ? [] : splitAtCommas(after)
   const { words, modifiers } = takeModifiers(named)
   const all = [...modifiers, ...extra, ...options]
-  // "postgres (read replica)" is a second box beside "postgres", unlike "postgres with read replica".
+  // "postgres (read replica)" names a replica of "postgres", whereas "postgres with read replica" sets an option.
   const role = all.some(({ text }) => /primary|master|leader/i.test(text))
     ? undefined
     : (/with|w\//.test(tail?.[0] ?? '') ? options : all).find(({ text }) => REPLICA_ROLE.test(text))
@@ -79,7 +85,10 @@ export function parseMention(
   }
 }
 
-/** "eu api" and "api eu" are in eu, or in eu-west-1 if that is the only such region in the text. */
+/**
+ * Returns the region that is part of a component's name, or null. "eu api" and "api eu" are in eu, or in eu-west-1 if
+ * that is the only eu region in the text.
+ */
 function regionInName(name: string, regions: readonly string[]): string | null {
   const words = name.split(' ')
   const place = [words[0]!, words.at(-1)!].find(
@@ -100,7 +109,7 @@ const TRAILING_SPECS = [...KINDS.flatMap(({ kind }) => optionsOfKind(kind)), ...
 export function isTrailingOption({ text }: Fragment, previous: Fragment): boolean {
   if (mask(previous).includes(': ') && !text.includes(':')) return true
   if (/ with /.test(mask(previous)) && matchOptions(text, CALL_OPTIONS) !== null) return true
-  // "server 1, server 2"
+  // Items with the same first word are separate components: "server 1, server 2".
   if (text.split(' ')[0]!.toLowerCase() === previous.text.split(' ')[0]!.toLowerCase()) return false
   const isComponent =
     COUNTED_COMPONENT.test(text) || (/^\d+ servers$/i.test(text) && /^\d/.test(previous.text))
@@ -109,7 +118,7 @@ export function isTrailingOption({ text }: Fragment, previous: Fragment): boolea
   )
 }
 
-/** True for "a, round robin, 5s", as opposed to a list of components. */
+/** True if a comma-separated list contains an option, as in "a, round robin, 5s", rather than only components. */
 export function containsOption(list: Fragment): boolean {
   return splitAtCommas(list).some(
     ({ text }) =>
@@ -161,7 +170,9 @@ function takeCount(head: Fragment): { rest: Fragment; count: number | null; isCo
   return { rest, count, isCountFirst: after === null }
 }
 
-/** Null if what follows the colon is a list of options. */
+/**
+ * Parses the kind after a colon. Returns null if the text is a list of options, and throws if it is an unknown kind.
+ */
 function parseExplicitKind(after: Fragment): Kind | null {
   const kind = parseKind(after.text)
   const isOption = KINDS.some((spec) => matchOptions(after.text, optionsOfKind(spec.kind)) !== null)
@@ -180,7 +191,10 @@ function parseExplicitKind(after: Fragment): Kind | null {
   )
 }
 
-/** The options that can stand beside a name without brackets. Few can: "hash service" and "key store" are names. */
+/**
+ * The options that may appear next to a name without brackets, by kind. The list is short because phrases such as "hash
+ * service" and "key store" are names.
+ */
 const MODIFIERS: Partial<Record<Kind, readonly string[]>> = {
   service: ['minServers'],
   store: ['replication', 'replicas', 'shards'],
@@ -189,7 +203,7 @@ const MODIFIERS: Partial<Record<Kind, readonly string[]>> = {
   limiter: ['algorithm', 'perUser'],
 }
 
-/** "sharded postgres", "round robin lb" */
+/** Splits a leading or trailing option from a name, as in "sharded postgres" or "round robin lb". */
 function takeModifiers(named: Fragment): { words: Fragment; modifiers: Fragment[] } {
   const kind =
     kindOfName(named.text) ??

@@ -19,12 +19,17 @@ const OTHER_DIAGRAM =
 const FLAG_SHAPE = /(\w)>([^[\]\n>]*)\]/g
 const STYLING =
   /^ *(?:classDef|class|style|linkStyle|click|direction|accTitle|accDescr)\b.*|^ *```.*|%%.*|:::[\w-]+|<br\s*\/?>|\\n|<\/?[bi]>|\bfa:fa-[\w-]+/gm
-/** What a flowchart cannot say is kept in comments, which renderers skip. */
+/**
+ * Prefix of the Mermaid comments that carry directives, which flowchart syntax cannot express. Renderers ignore them.
+ */
 export const DIRECTIVE_PREFIX = '%% netsplit:'
 const ID = String.raw`[\p{L}\p{N}_]+(?:[-.][\p{L}\p{N}_]+)*`
 const NODE = new RegExp(String.raw`^(${ID})\s*([([{]${HIDDEN}*[)\]}])?$`, 'u')
 
-/** Also without its header, where an arrow leads to or from a labelled node: `A[Client] --> B[API]`. */
+/**
+ * True if the text is a Mermaid flowchart. The header is optional if an arrow connects a labelled node, as in
+ * `A[Client] --> B[API]`. Throws for other Mermaid diagram types.
+ */
 export function isMermaid(text: string): boolean {
   const [found, other] = OTHER_DIAGRAM.exec(text) ?? []
   if (found !== undefined)
@@ -146,7 +151,7 @@ function mentionOf({ id, shape, groups }: Node): Mention {
   return { ...mention, key: keyOf(mention.name), shape: shape?.text.startsWith('[(') ? 'store' : null }
 }
 
-/** Two nodes can have the same label. */
+/** Adds a numeric suffix if the name is taken, because two Mermaid nodes can have the same label. */
 function withUniqueName(mention: Mention, others: readonly Mention[]): Mention {
   let { name } = mention
   for (let n = 2; others.some(({ key }) => key === keyOf(name)); n++)
@@ -154,7 +159,10 @@ function withUniqueName(mention: Mention, others: readonly Mention[]): Mention {
   return { ...mention, name, key: keyOf(name) }
 }
 
-/** An arrow to a subgraph reaches the members that no other member calls; one from it starts at those that call none. */
+/**
+ * Resolves a subgraph at one end of an arrow to node ids. An incoming arrow goes to the members that no other member
+ * calls. An outgoing arrow starts at the members that call no other member.
+ */
 function endsOf(subgraph: string, end: 'left' | 'right', { nodes, links }: Chart): string[] {
   const members = [...nodes]
     .filter(([, { groups }]) => groups.some(({ id }) => id === subgraph))

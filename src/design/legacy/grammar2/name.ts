@@ -1,4 +1,4 @@
-// Turns the words that name a component into its name, and refuses a sentence or a list in that place.
+// Parses a component name, and rejects text that looks like a sentence or a list instead.
 
 import { ParseError } from '../../../kit/topology/grammar.ts'
 import { LONGEST_NAME, nameProblem } from '../../../kit/topology/topology.ts'
@@ -10,7 +10,7 @@ import { type Fragment, HIDDEN, mask, slice } from './fragment.ts'
 export const NAME = /^[\p{L}_][\p{L}\p{N}_]*(?:-[\p{L}\p{N}_]+)*$/u
 const VERB =
   /^(?:reads|writes|sends|uses|has|have|is|are|goes|hits|feeds|behind|via|from|into|through|which|that|each|every|or|not|no|without|by|on|for|per|if|plus|stores|connects?|queries|talks?)$/i
-/** At the end of a name these are nouns: "news feeds". */
+/** Verbs that count as nouns at the end of a name, as in "news feeds". */
 const NOUN = /^(?:feeds|reads|writes|hits|stores|queries|connect)$/i
 /** Products whose names would read like a sentence. */
 const PRODUCT_PHRASE = /^(?:azure|amazon|aws) \w+ for \w+$/i
@@ -69,7 +69,7 @@ function checkWords(fragment: Fragment, words: readonly string[]): void {
   throw new ParseError(`“${quoted(text)}” reads like a sentence. ${advice}`, fragment)
 }
 
-/** "API servers" can later be called "api". */
+/** Drops a generic last word, so that "API servers" can later be referred to as "api". */
 function shorten(name: string): string {
   const words = name.split('-')
   return GENERIC_WORD.test(words.at(-1)!) ? words.slice(0, -1).join('-') : name

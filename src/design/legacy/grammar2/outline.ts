@@ -1,36 +1,36 @@
-// Rewrites the layouts that people use around their statements: titles, goals, and options listed under a name. Every
-// character keeps its position, so that errors can point into the original text.
+// Normalizes the layout around statements: titles, goals, and options listed under a name. Character positions are
+// preserved, so that errors can point into the original text.
 
 import { type Notice, note, warning } from '../../../kit/topology/grammar.ts'
 import { quoted } from '../../../kit/util/result.ts'
 import { kindOfName, parseKind } from '../../kinds.ts'
 import { isDescription } from './brackets.ts'
 
-/** "Design: Instagram", "SLO: p99 < 300ms" */
+/** A remark line, such as "Design: Instagram" or "SLO: p99 < 300ms". */
 const REMARK =
   /^ *(?:design|title|problem|question|note|goals?|requirements?|sl[ao]s?|todo) *: (?!.*(?:[-=]>|→)).*/gim
-/** "Write path:" above a line with an arrow, or a section's title. */
+/** A section title, or a heading such as "Write path:" above a line with an arrow. */
 const HEADING =
   /^ *([\p{L} ]+): *(?=\n.*(?:[-=]>|→))|^ *(?:components|services|nodes|details|settings|assumptions): *$/gimu
-/** "audio: listeners -> cdn" */
+/** A label in front of a chain, such as "audio:" in "audio: listeners -> cdn". */
 const LEAD_IN = /^ *([\p{L} ]+): +(?=([\p{L} _-]+?)(?:[^\p{L}\n]*?|\([^\n)]*\) *)(?:[-=]+>|→))/gmu
 /** "api:" above indented lines of "key: value", as in YAML. */
 const OPTION_BLOCK = /: *\n +(?:- )?[\w -]+[:=][^\n>→]+(?:\n +(?:- )?[\w -]+[:=][^\n>→]+)*(?=\n|$)/g
-/** A cache reads its origin only on a miss anyway. */
+/** "on a miss" after a name. It is redundant, because a cache only reads its origin on a miss. */
 const ON_MISS = /([\p{L}\p{N})])(,? +(?:on|if) (?:a )?(?:cache )?miss)(?= *(?:[-=]+>|→|$))/gimu
 /** Indented lines that begin with an arrow. */
 const ARROW_LIST = /(?:\n +(?:-+>|→)[^\n]+){2,}/g
-/** "Speech to Text" */
+/** A capitalized name that contains "to", such as "Speech to Text". */
 const CONVERTER = /(\p{Lu}[\p{L}\d]*) to (?=\p{Lu})/gu
-/** Its arrows carry only that operation. */
+/** A prefix such as "reads:" or "write path:". The arrows that follow carry only that operation. */
 export const OPERATION_PATH = /^(read|write)(?:s| path| flow)?: /i
-/** "lb = nginx" */
+/** A definition, such as "lb = nginx". */
 const DEFINITION = /^( *[\p{L}][\p{L}\p{N}_-]* +)=(?= [^>→\n]*$)/gmu
-/** "spikes to 10k", "kill 2 api at 30s" */
+/** A timed event, such as "spikes to 10k" or "kill 2 api at 30s". */
 const EVENT =
   /(?:, *)?\b(?:(?:spik|ramp|surg)\w* (?:up )?to \d|(?:kill|crash)(?:e?s)? (?:\S+ ){1,3}(?:at|after) \d)[^\n,;)\]>→-]*/gi
 const DRAWN_ARROW = /[-=]>|→/
-/** "lb -> 80% -> api" */
+/** A traffic share written as a step of a chain: "lb -> 80% -> api". */
 const WEIGHT_BOX = /([-=]+>|→) *([\d.]+%) *(?:[-=]+>|→)/g
 
 export function flattenOutline(text: string, isRegion: (name: string) => boolean, notices: Notice[]): string {
@@ -63,18 +63,24 @@ function removeRemarks(text: string, isRegion: (name: string) => boolean, notice
     )
 }
 
-/** Beside drawn arrows, "to" between two unknown names is part of a name. */
+/**
+ * Hyphenates names such as "Speech to Text", so that "to" is not parsed as an arrow. Applies only to lines with
+ * symbolic arrows, and not after a known component name.
+ */
 function joinConverters(line: string): string {
   if (!DRAWN_ARROW.test(line)) return line
   return line.replace(CONVERTER, (all, word: string) => (kindOfName(word) ? all : `${word}-to-`))
 }
 
-/** "user - nginx - db". A single dash introduces options instead. */
+/** Turns the dashes in "user - nginx - db" into arrows. A single dash is left alone, because it introduces options. */
 function dashesToArrows(line: string): string {
   return line.split(' - ').length < 3 ? line : line.replaceAll(' - ', ' > ')
 }
 
-/** In "orders: service -> db" the word after the colon is a kind. */
+/**
+ * True if the text before a colon only labels the chain. False for "orders: service -> db", where the word after the
+ * colon is the kind of "orders".
+ */
 function isPathName(name: string, next: string): boolean {
   const kind = parseKind(next.trim())
   if (OPERATION_PATH.test(`${name}: `)) return false
@@ -82,7 +88,10 @@ function isPathName(name: string, next: string): boolean {
   return kind === null ? isDescription(next.trim()) : kind === 'users' && next.trim().toLowerCase() !== kind
 }
 
-/** Such lines continue a chain. But a database calls nothing, so with one in the middle they are branches of the line above. */
+/**
+ * Indented arrow lines normally continue one chain. If a database appears in the middle, marks them as branches of the
+ * line above instead, because a database makes no calls.
+ */
 function markBranches(list: string, notices: Notice[]): string {
   const lastNameOf = (line: string) =>
     /\p{L}[\p{L}\d _-]*?(?= *(?:[(x×*]\s*\d|\(|$))/u.exec(line.split(/[>→]/).at(-1)!)?.[0] ?? ''

@@ -1,5 +1,5 @@
-// Text in, design out. It reads grammar 2: plain text or a Mermaid flowchart. Whether the design can run is for the
-// load system to say.
+// Parses a design from plain text or a Mermaid flowchart (grammar version 2). The load system checks separately whether
+// the design can run.
 
 import { distanceBetween, LONGEST_DISTANCE_US } from '../../../kit/cluster/distances.ts'
 import { type Notice, note, ParseError, tryParse, warning } from '../../../kit/topology/grammar.ts'
@@ -74,7 +74,7 @@ function parse(text: string): ParsedDesign {
   }
 }
 
-/** "EU" and "eu" are one region. Its first spelling stays. */
+/** Merges region names that differ only in spelling, such as "EU" and "eu". The first spelling is used. */
 function unifyRegions(
   components: readonly Component[],
   distances: Draft['distances'],
@@ -102,7 +102,10 @@ function unifyRegions(
   }
 }
 
-/** Clients send idempotency keys, but the databases behind them check the keys. */
+/**
+ * Moves the idempotency key option from users to the databases that their requests reach, because the databases check
+ * the keys.
+ */
 function moveIdempotencyKeys(
   components: readonly Component[],
   connections: readonly Connection[],

@@ -47,14 +47,14 @@ export function rephrase(text: string, kind: Kind): string {
     })
 }
 
-/** Only a mean can be set, so a range stands for its middle. */
+/** Matches a range such as "10-20ms". Only a mean can be configured, so a range is replaced by its midpoint. */
 const RANGE = /^((?:latency|takes|hit(?: rat\w+)?)?[ :=~]*)([\d.]+) ?(?:-|–|to) ?([\d.]+) ?(m?s\b|%)/i
 
 function averageRange(_: string, word: string, low: string, high: string, unit: string): string {
   return `${word}${Number(((Number(low) + Number(high)) / 2).toFixed(6))}${unit}`
 }
 
-/** No TTL is this short, so "redis (2ms)" gives a latency. */
+/** On a cache, a bare time up to this limit is a latency, as in "redis (2ms)". No real TTL is this short. */
 const MAX_CACHE_LATENCY_US = 20_000
 
 function rephraseLatency(text: string, kind: Kind): string {
@@ -63,7 +63,10 @@ function rephraseLatency(text: string, kind: Kind): string {
   return isTime && (isRouterKind(kind) || time.value <= MAX_CACHE_LATENCY_US) ? `latency ${text}` : text
 }
 
-/** "100:1 read/write" and "read-heavy" as a share of writes. */
+/**
+ * Rewrites workload phrases as plain options. For example, "100:1 read/write" and "read-heavy" become a share of
+ * writes.
+ */
 export function rephraseMix(text: string): string {
   const [, first, second] = /(\d+) ?[:/] ?(\d+)/.exec(text) ?? []
   if (

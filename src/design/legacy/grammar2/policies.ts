@@ -1,4 +1,5 @@
-// Boxes that are drawn for a call policy, as in "api -> circuit breaker -> db", become options of the call.
+// Converts call policies that are written as components, as in "api -> circuit breaker -> db", into options of the
+// call.
 
 import { type Notice, note, ParseError } from '../../../kit/topology/grammar.ts'
 import { CALL_OPTIONS } from '../../options/calls.ts'
@@ -10,7 +11,7 @@ interface Policy {
   readonly pattern: RegExp
   readonly key: string
   readonly word: string
-  /** For a policy that has no default value. */
+  /** An example value for error messages. Set only if the policy has no default and so requires a value. */
   readonly example?: string
 }
 
@@ -33,13 +34,16 @@ export function findPolicy(name: string): Policy | undefined {
   return POLICIES.find(({ pattern }) => pattern.test(name))
 }
 
-/** The calls, with those into and out of the box joined. */
+/**
+ * Removes a policy pseudo-component from the calls: each call into it is joined with the calls out of it, and gets the
+ * policy's options.
+ */
 export function foldPolicy(box: Subject, calls: readonly Call[], notices: Notice[]): Call[] {
   const { name, mentions } = box
   const policy = findPolicy(name)!
   const incoming = calls.filter(({ to }) => to === box)
   const outgoing = calls.filter(({ from }) => from === box)
-  // In "a -> retry -> b; c -> retry -> d" each chain has a box of its own.
+  // In "a -> retry -> b; c -> retry -> d" each chain has its own instance of the policy.
   const isChained =
     incoming.every(({ callee }) => outgoing.some(({ caller }) => caller === callee)) &&
     outgoing.every(({ caller }) => incoming.some(({ callee }) => caller === callee))
@@ -80,7 +84,10 @@ export function foldPolicy(box: Subject, calls: readonly Call[], notices: Notice
   })
 }
 
-/** A bare value belongs to the policy itself: "3 retries", "timeout (200ms)". */
+/**
+ * Returns the call options that a policy's mentions specify. A bare value sets the policy itself, as in "3 retries" or
+ * "timeout (200ms)".
+ */
 function listOptions({ key, word, example }: Policy, mentions: Subject['mentions']): Fragment[] {
   const sets = (text: string) => matchOptions(text, CALL_OPTIONS)?.some(({ spec }) => spec.key === key)
   const options = mentions

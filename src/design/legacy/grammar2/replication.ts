@@ -12,7 +12,10 @@ import { type Graph, hasExplicitKind, isReplicaName, REPLICA_SET, type Subject }
 
 const MULTI_AZ = /\bmulti[ -](?:az|zone|availability zone)/i
 
-/** What the boxes drawn as replicas, and the arrows to them, say about their database. */
+/**
+ * Collects the database settings implied by the components written as its replicas, and by the labels on the arrows to
+ * them.
+ */
 export function describeReplicas(subject: Subject, graph: Graph): Bracket {
   const all: Bracket = { settings: [], sites: [], notices: [] }
   for (const { name, mentions } of subject.replicas) {
@@ -73,7 +76,7 @@ export function resolveDatabase(parts: Parts, subject: Subject): void {
   const { primary, copies } = takeOptions(options, 'primary', 'copies')
   const counted = settings.filter(({ spec, isAssumed }) => spec.key === 'replicas' && !isAssumed)
   const replicas = counted.reduce((sum, { value }) => sum + Number(value), 0)
-  // One database in two places is replicated, unless it has a number of shards.
+  // A database placed in several regions is replicated, unless it has a shard count.
   const isInSeveral =
     sites.length > 1 &&
     parts.count === null &&
@@ -161,7 +164,10 @@ function resolveShards(parts: Parts, hasReplicas: boolean): void {
   parts.count = Number(options.shards)
 }
 
-/** "db x3 (raft)" has three nodes. Where the group has a size of its own, the count means shards, as it does without replication. */
+/**
+ * Resolves the size of a replication group. "db x3 (raft)" has three nodes. If other options already give the group
+ * size, the count is the number of shards, as it is without replication.
+ */
 function resolveGroup(parts: Parts, replicas: number, copies: number | undefined, hasLeader: boolean): void {
   const { name, mention, options, sites, count } = parts
   const mode = modeOf(options)

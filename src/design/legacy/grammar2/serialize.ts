@@ -1,4 +1,4 @@
-// A design as text and as a Mermaid flowchart. Parsing either gives the same design back.
+// Serializes a design as plain text or as a Mermaid flowchart. Both forms parse back to the same design.
 
 import { groupSizeOf } from '../../database.ts'
 import {
@@ -21,7 +21,8 @@ import { DIRECTIVE_PREFIX } from './mermaid.ts'
 /** One chain of calls per line. A component is declared where it first appears. */
 export function serializeDesign(design: Design): string {
   const { components } = design
-  // The order of the components is the order of the nodes. Where the chains would change it, some are declared ahead.
+  // Component order determines node order. If the chains would reorder the components, declare enough of them up front
+  // to preserve the order.
   for (let count = 0; ; ) {
     const ahead = components.slice(0, count)
     const declared = ahead.map(({ name }) => name)
@@ -94,7 +95,7 @@ function declare({ name, kind, count, placement, options }: Component, { connect
   const callees = connections.filter(({ from }) => from === name).map(({ to }) => to)
   const isCountImplied =
     count === 1 || (kind === 'store' && ('shards' in options || groupSizeOf(options) !== null))
-  // Without its kind, "etcd x3" is a Raft group.
+  // Without an explicit kind, "etcd x3" would be parsed as a Raft group.
   const impliesReplication =
     count > 1 &&
     [RAFT_PRODUCT, LEADERLESS_PRODUCT].some((product) => product.test(name)) &&

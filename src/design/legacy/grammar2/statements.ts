@@ -25,7 +25,7 @@ import { containsOption, isTrailingOption, parseMention } from './mention.ts'
 import { keyOf, toName } from './name.ts'
 import { flattenOutline, OPERATION_PATH } from './outline.ts'
 
-/** `|-> cache`, `└── db` */
+/** The marker that starts a tree branch, as in `|-> cache` or `└── db`. */
 const BRANCH = /^(?:[|+\\`][-=]+>?|[├└][─-]*[>▶→]?)/
 const ON_MISS = /^(?:on |if )?(?:a )?(?:cache )?miss:? *(?:[-=]+>|→)/i
 const SEPARATOR = /[,+&|]|\s\/\s|\sand\s/g
@@ -41,11 +41,11 @@ interface Context {
   readonly region: string | null
   /** Every name in the text that can be a region. */
   readonly regions: readonly string[]
-  /** The chains that were written after a region's name, so that an arrow can lead to the region. */
+  /** By region name, the ends of the chain written after "region:", so that an arrow can point to the region. */
   readonly regionEnds: Map<string, Ends>
 }
 
-/** The components at which arrows into a part end, and those from which arrows out of it start. */
+/** The endpoints of a parsed part: incoming arrows attach to `entries`, and outgoing arrows start at `exits`. */
 interface Ends {
   readonly entries: readonly Mention[]
   readonly exits: readonly Mention[]
@@ -121,7 +121,10 @@ function parseStatement(statement: Fragment, context: Context): Ends {
   return arrows === 1 ? parseLabelledArrow(statement, context) : parseChain(statement, context)
 }
 
-/** More about a component that is already named: "api timeout: 2s", "The api has 4 instances". True if it was that. */
+/**
+ * Parses a statement that adds options to a known component, such as "api timeout: 2s" or "The api has 4 instances".
+ * Returns false for any other statement.
+ */
 function parseAddition(statement: Fragment, { draft, region }: Context): boolean {
   const words = [...mask(statement).matchAll(/[\p{L}\p{N}_-]+(?= +[\p{L}\d])/gu)]
   for (const { index, 0: word } of words.reverse()) {
@@ -144,7 +147,7 @@ function parseAddition(statement: Fragment, { draft, region }: Context): boolean
   return false
 }
 
-/** `api -> db : writes`, as in PlantUML. */
+/** Parses a statement with one arrow and an optional PlantUML-style label: `api -> db : writes`. */
 function parseLabelledArrow(statement: Fragment, context: Context): Ends {
   const at = mask(statement).lastIndexOf(': ')
   const label = slice(statement, at + 1)
@@ -173,7 +176,7 @@ const REGION_ITEM = new RegExp(
   'iuy',
 )
 
-/** `eu[api + db] -40ms- us[api]`. Null if the statement is something else. */
+/** Parses a list of regions, such as `eu[api + db] -40ms- us[api]`. Returns null for any other statement. */
 function parseRegionList(statement: Fragment, context: Context): Ends | null {
   const masked = mask(statement)
   const items: RegExpExecArray[] = []
@@ -208,7 +211,9 @@ function parseRegionList(statement: Fragment, context: Context): Ends | null {
   return merge(ends)
 }
 
-/** `api[x3]` and `cache[ttl=60s]` are components with options. */
+/**
+ * True if `name[…]` is a region and its contents. `api[x3]` and `cache[ttl=60s]` are components with options instead.
+ */
 function isRegionBlock(name: string, body: Fragment, isAlone: boolean): boolean {
   const { text } = body
   if (isRegionName(name))
@@ -260,7 +265,10 @@ function parseChain(chain: Fragment, context: Context): Ends {
   return { entries, exits: [...exits, ...previous] }
 }
 
-/** In "users 2k rps, peak 10k" the comma continues a list of options. */
+/**
+ * Splits a list into components. An item that is an option stays with the previous component, as in "users 2k rps, peak
+ * 10k".
+ */
 function splitItems(part: Fragment): Fragment[] {
   const items: Fragment[] = []
   for (const item of split(part, SEPARATOR).parts.filter(({ text }) => text !== '')) {
@@ -304,7 +312,10 @@ function checkDistinct(part: Fragment, mentions: readonly Mention[], count: numb
     )
 }
 
-/** In "api -> db, kafka -> worker" the arrow may or may not start at db too. */
+/**
+ * Rejects a mid-chain list of mixed kinds as ambiguous: in "api -> db, kafka -> worker" the second arrow may or may not
+ * also start at db.
+ */
 function checkUniform(part: Fragment, items: readonly Fragment[], ends: readonly Ends[]): void {
   const kinds = merge(ends).exits.map(({ name, kind }) => kind ?? kindOfName(name) ?? 'service')
   if (items.length < 2 || new Set(kinds).size < 2) return
@@ -345,7 +356,7 @@ function parseGroup(group: Fragment, context: Context): Ends {
   return areChains ? merge(parts.map((part) => parseChain(part, context))) : parseBlock(group, context)
 }
 
-/** "api 3" is the third api only where there is a first one. */
+/** Rejects "api 3" as ambiguous between a name and a count, unless a sibling such as "api 1" came before it. */
 function checkNumbered({ name, count }: Mention, item: Fragment, { mentions }: Draft): void {
   const [, stem, number] = /^([^\d"“']+?)\s+(\d+)\s*(?:\(|$)/.exec(item.text) ?? []
   if (
@@ -356,7 +367,7 @@ function checkNumbered({ name, count }: Mention, item: Fragment, { mentions }: D
   )
     return
   if (mentions.some(({ key }) => key.startsWith(`${keyOf(toName(stem))}-`))) return
-  // A count would merge it with the component that has the bare name.
+  // If a component with the bare name exists, suggest a numbered name, because a count would merge the two.
   const isSecond = mentions.some((other) => [other.key, keyOf(other.name)].includes(keyOf(toName(stem))))
   const fixed = isSecond
     ? item.text.replace(/^.+?\s+(\d+)/, `${toName(stem)}$1`)

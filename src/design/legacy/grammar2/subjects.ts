@@ -1,5 +1,5 @@
-// Merges the mentions of each component, and folds boxes that are really parts of another one: the replicas and
-// shards of a database, and the numbered servers of a component.
+// Builds the component graph. Merges the mentions of each component, and folds in items that are really parts of
+// another component: database replicas and shards, and numbered servers.
 
 import { ParseError } from '../../../kit/topology/grammar.ts'
 import { MAX_NODES } from '../../../kit/topology/topology.ts'
@@ -13,16 +13,19 @@ import { findPolicy, foldPolicy } from './policies.ts'
 export interface Subject {
   readonly name: string
   readonly mentions: Mention[]
-  /** Boxes that were drawn as its replicas. */
+  /** Components in the text that are replicas of this one. */
   readonly replicas: Subject[]
-  /** From its numbered servers. */
+  /** Placements derived from its numbered servers, such as `eu[api1 + api2]`. */
   readonly sites: Site[]
 }
 
 export interface Call extends Arrow {
   readonly from: Subject
   readonly to: Subject
-  /** The options of the boxes, such as a circuit breaker, that were drawn on its way. */
+  /**
+   * Options from policies, such as a circuit breaker, that were written as components between the caller and the
+   * callee.
+   */
   readonly policies: readonly Fragment[]
 }
 
@@ -38,7 +41,8 @@ export interface Graph {
 export function buildGraph({ mentions, arrows, notices }: Draft): Graph {
   const byKey = new Map<string, Subject>()
   const keys = new Set(mentions.map(({ key }) => key))
-  // "order service" is "order-service", and "API servers" is "api" or "api-servers".
+  // "order service" is the same component as "order-service". "API servers" is the same as "api-servers" if that
+  // exists, otherwise as "api".
   const fullKey = ({ key, name }: Mention) => (keys.has(name.toLowerCase()) ? name.toLowerCase() : key)
   const shardsOf = (mention: Mention) =>
     new Set(mentions.filter((other) => shardStem(other) === shardStem(mention)).map(({ key }) => key)).size
@@ -83,7 +87,9 @@ export function buildGraph({ mentions, arrows, notices }: Draft): Graph {
   return foldReplicas(foldServers(subjects, rest), rest)
 }
 
-/** A line of its own such as "traffic: 20k rps" describes the design's one source of requests. */
+/**
+ * Merges a standalone line such as "traffic: 20k rps" into the design's request source, if there is exactly one source.
+ */
 function foldWorkload(subjects: readonly Subject[], calls: readonly Call[]): Subject[] {
   const isCaller = (subject: Subject) => calls.some(({ from }) => from === subject)
   const uncalled = subjects.filter((subject) => !calls.some(({ to }) => to === subject))
@@ -128,7 +134,10 @@ function foldDeadLetters(subjects: readonly Subject[], calls: readonly Call[]): 
 
 export const NUMBERED_SHARD = /^(.*)shard(?:-?\d+|-[a-z])$/i
 
-/** "shard 1" and "shard 2" are one database. */
+/**
+ * Returns the prefix that groups numbered shards, such as "shard 1" and "shard 2", into one database; null if the
+ * mention is not a shard.
+ */
 function shardStem({ name, kind }: Mention): string | null {
   return kind === null ? (NUMBERED_SHARD.exec(name)?.[1]?.toLowerCase() ?? null) : null
 }
@@ -137,7 +146,10 @@ export function hasExplicitKind({ mentions }: Subject): boolean {
   return mentions.some(({ kind }) => kind !== null)
 }
 
-/** `eu[api1 + api2]; lb -> api*4` places two servers of api. */
+/**
+ * Folds numbered servers into their component's placement. For example, `eu[api1 + api2]; lb -> api*4` places two
+ * servers of api in eu.
+ */
 function foldServers(subjects: readonly Subject[], calls: readonly Call[]): Subject[] {
   const isLoose = (subject: Subject) => !calls.some(({ from, to }) => from === subject || to === subject)
   const folded = subjects.flatMap((owner) => {
@@ -166,7 +178,7 @@ function foldServers(subjects: readonly Subject[], calls: readonly Call[]): Subj
   return subjects.filter((subject) => !folded.includes(subject))
 }
 
-/** A whole replicated database, as opposed to one of its replicas. */
+/** Matches the name of a whole replicated database, as opposed to one of its replicas. */
 export const REPLICA_SET = /repl(?:ica)?[-_]?set/i
 
 export function isReplicaName(name: string): boolean {
@@ -185,7 +197,10 @@ function isDatabase({ name, mentions }: Subject): boolean {
   return (written ?? implied) === 'store'
 }
 
-/** "pg-east -> pg-west (async replication)", or the same words on the arrow. */
+/**
+ * True if another database replicates to this one: "pg-east -> pg-west (async replication)", or the same words as the
+ * arrow's label.
+ */
 function isReplicatedTo(subject: Subject, calls: readonly Call[]): boolean {
   const says = (words: Fragment | null) => /replicat(?:ion|es)/i.test(words?.text ?? '')
   return (
@@ -234,7 +249,10 @@ function foldReplicas(subjects: readonly Subject[], calls: readonly Call[]): Gra
   }
 }
 
-/** Null if the box is no database replica: "api replicas", or replicas behind a balancer. */
+/**
+ * Finds the database that a replica belongs to. Returns null if it is not a database replica, such as "api replicas" or
+ * replicas behind a balancer. Throws if there are several candidates.
+ */
 function findPrimary(
   replica: Subject,
   databases: readonly Subject[],

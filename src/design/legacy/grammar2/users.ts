@@ -10,7 +10,7 @@ import { formatOption } from '../../options/match.ts'
 import { specFor } from './brackets.ts'
 import { type Parts, takeOptions } from './parts.ts'
 
-/** The estimator's defaults. */
+/** The same defaults as in the load estimator. */
 const REQUESTS_PER_DAY = 10
 const PEAK_FACTOR = 2
 
@@ -29,7 +29,8 @@ export function resolveUsers(parts: Parts): void {
     'users',
     'rate' in options || dailyUsers !== undefined ? 'distinctUsers' : 'concurrentUsers',
   )
-  // So many cannot be simulated one by one, and an interview counts them per day.
+  // A user count above the option's maximum cannot be simulated individually. Treat it as daily active users, as is
+  // usual in interviews.
   const isDaily = people !== undefined && people > spec.max
   resolveRate(parts, dailyUsers ?? (isDaily ? people : undefined), peakFactor)
   if (people === undefined || isDaily) return

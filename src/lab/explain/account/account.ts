@@ -1,5 +1,5 @@
-// Builds the account of a run. One builder serves a whole session: it keeps what it has found, so a call costs only what
-// is new since the last one.
+// Builds the account ("What happened") of a run. One builder serves a whole session and caches its findings, so each
+// call only processes what is new.
 
 import { LONGEST_US } from '../../../document/schema.ts'
 import { firstWhere } from '../../../engine/firstWhere.ts'
@@ -45,7 +45,7 @@ export class AccountBuilder {
   private run: AccountedRun
   private spec: WorldSpec
   private actions: readonly Action[]
-  // By the id of an action:
+  // Caches, keyed by action id.
   private readonly texts = new Map<string, string>()
   private readonly verdicts = new Map<string, Verdict>()
 
@@ -58,7 +58,7 @@ export class AccountBuilder {
     this.starts.checkpoints = run.timeline.marks
   }
 
-  /** Goes on with this run, which must have the same start as the previous one. */
+  /** Switches to this run, which must have the same initial state as the previous one. */
   follow(run: AccountedRun): void {
     const { spec, marks } = run.timeline
     if (spec !== this.spec || run.plannedIds.size !== this.run.plannedIds.size) {
@@ -137,14 +137,17 @@ export class AccountBuilder {
   }
 }
 
-/** An action stands at its last intervention, and the first may have had consequences by then. */
+/**
+ * Moves a consequence to `row` if it is earlier. An action is placed at its last intervention, but its first
+ * intervention may already have had consequences.
+ */
 function notBefore(line: Consequence, row: number): Consequence {
   if (line.row >= row) return line
   const { until, ...rest } = line
   return { ...rest, row, ...(until !== undefined && until.row > row && { until }) }
 }
 
-/** A condition is in the present tense while it lasts. */
+/** Resolves the `[present|past]` alternatives in a line. A condition uses the present tense while it lasts. */
 function setTense(line: Consequence, spec: WorldSpec, isPresent: boolean): Consequence {
   const text = line.text.replace(/\[([a-z ]+)\|([a-z ]+)\]/g, isPresent ? '$1' : '$2')
   if (text === line.text) return line

@@ -17,7 +17,7 @@ export interface ActionContext {
   readonly nodes: WorldSpec['nodes']
   /** The processes that are not clients. */
   readonly servers: readonly string[]
-  /** Just before the action, by node. */
+  /** Each node's role just before the action, by node id. */
   readonly roles: ReadonlyMap<string, string>
 }
 
@@ -49,7 +49,10 @@ export function describeAction(action: Action, context: ActionContext): string {
   return `${doer === 'you' ? 'You' : `The ${doer}`} ${listed(named)}${client !== null && context.words.namesClient ? ` as ${client}` : ''}`
 }
 
-/** Commands that do the same to several nodes share one phrase. */
+/**
+ * Describes one command of an action. Commands that do the same thing to several nodes produce the same phrase, which
+ * names all those nodes.
+ */
 function describeAmong(command: Command, all: readonly Command[], context: ActionContext): string {
   if (command.kind === 'tell') return describeTell(command, context)
   if (command.kind === 'align') {
@@ -62,7 +65,7 @@ function describeAmong(command: Command, all: readonly Command[], context: Actio
   const shapeOf = (each: Command) => JSON.stringify({ ...each, node: '' })
   const nodes = all.flatMap((each) => ('node' in each && shapeOf(each) === shapeOf(command) ? each.node : []))
   const target = nameNodes(nodes, context)
-  // A role needs a closing comma where the sentence goes on.
+  // "the leader, n1" needs a closing comma if the sentence continues.
   const inner = nodes.length === 1 && target !== command.node ? `${target},` : target
   if (command.kind === 'crash' && command.loseDisk === true)
     return `crashed ${inner} and wiped ${nodes.length === 1 ? 'its disk' : 'their disks'}`
@@ -91,7 +94,7 @@ function describeCommand(command: Command, context: ActionContext): string {
   if (healed?.kind === 'hold') return 'released the held messages'
   if (healed?.kind === 'degrade') return `restored ${healed.node} to normal`
   const text = toPast(command, context.names).replace(/(\S+)→(\S+)/, 'from $1 to $2')
-  // The title of a choice may be a whole clause, and end in a warning.
+  // Quote the title of a choice, which can be a whole clause, and drop any trailing warning in parentheses.
   const isChoice = command.kind === 'set' && typeof command.value === 'string'
   return isChoice ? text.replace(/” to (.*?)(?: \([^)]*\))?$/, '” to “$1”') : text
 }

@@ -17,13 +17,16 @@ export interface Action {
   readonly isPlanned: boolean
   /** A client request. It is part of the workload, so it is never blamed for a harm. */
   readonly isRequest: boolean
-  /** It starts the traffic of a sandbox. It counts as a request, and is not listed. */
+  /** The action starts a sandbox's workload. It counts as a request and is not listed. */
   readonly isSetup: boolean
-  /** It is done to a client, so it may move that client's later requests. */
+  /** The action targets a client, so it may shift the timing of that client's later requests. */
   readonly isOnClient: boolean
-  /** Ids of the faults that it ends. */
+  /** Ids of the faults that the action ends. */
   readonly ends: readonly string[]
-  /** When its last fault ends: Infinity if none does, `atUs` if it starts none. */
+  /**
+   * The time at which the action's last fault ends: Infinity if a fault never ends, and `atUs` if the action starts no
+   * fault.
+   */
   readonly untilUs: number
 }
 
@@ -85,7 +88,7 @@ function isSameAction(last: Action, next: Action, { after = 0 }: Intervention): 
   return isSameMoment && isSameDoer && !last.isRequest && !next.isRequest
 }
 
-/** It only ends faults. */
+/** True if the action only ends faults. */
 export function isRepair({ interventions }: Action): boolean {
   return interventions.every(({ do: { kind } }) => kind === 'heal' || kind === 'restart' || kind === 'resume')
 }
@@ -94,7 +97,7 @@ export function isEndedBy({ interventions }: Action, { ends }: Action): boolean 
   return interventions.some(({ id }) => ends.includes(id))
 }
 
-/** It causes things at random moments for as long as it is in force. */
+/** True if the action starts a fault with random effects, such as message loss. */
 export function isRandomFault({ interventions }: Action): boolean {
   return interventions.some((each) => ['loss', 'latency', 'reorder', 'duplicate'].includes(each.do.kind))
 }

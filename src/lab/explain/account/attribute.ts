@@ -1,5 +1,5 @@
-// Leads a chain of causes to the action that is to blame. The trace knows only which event triggered which; that a
-// timeout or a full queue is due to a fault shows only when the run is repeated without it.
+// Extends a causal chain to the action responsible for it. The trace records only which event triggered which. That a
+// fault caused a timeout or a full queue can be shown only by rerunning without the fault.
 
 import { type CausalRun, chainOf } from '../../run/timeline/causes.ts'
 import { type Action, isRepair } from './actions.ts'
@@ -7,14 +7,14 @@ import type { Blame } from './blame.ts'
 import { type Finding, requestHarmOf } from './findings.ts'
 import { noteTopic, TICK_US } from './replay.ts'
 
-/** Only so many events at the head of a chain are tested by a rerun of their own. */
+/** At most this many events at the head of a chain are tested with a rerun. */
 const MAX_TESTED = 3
 /** A missing message is looked for among this many events. */
 const MAX_SCANNED = 20_000
-/** A waiting request is among the latest so many findings of its topic. */
+/** A waiting request is looked for among this many of the latest findings of its topic. */
 const MAX_WAITING = 30
 
-/** Rows from the event back to its root. `blame` must have reached the event. */
+/** Returns the rows from an event back to its root cause. `blame` must already have processed the event. */
 export function explainEvent(run: CausalRun, blame: Blame, row: number): readonly number[] {
   const chain = chainOf(run, row)
   const found = findBlamed(run, blame, chain)
@@ -43,7 +43,10 @@ function findBlamed(run: CausalRun, blame: Blame, chain: readonly number[]) {
   return null
 }
 
-/** The cause of what the account found in this event, in the wait of its request, or in the queue of a node that it is about. */
+/**
+ * Returns the action blamed for a finding about this event, its request's wait, or the queue of a node it involves.
+ * Null if there is none.
+ */
 function blameFinding({ trace }: CausalRun, blame: Blame, row: number): Action | null {
   const atUs = trace.atUs(row)
   const node = trace.nodeIds[trace.node(row)]
@@ -91,7 +94,10 @@ function blameNotes({ trace }: CausalRun, blame: Blame, row: number): Action | n
   return null
 }
 
-/** The chain as far as it comes after the action, then the message that the action kept from arriving, then the action. */
+/**
+ * Connects a chain to an action. Returns the part of the chain after the action, then the message that the action
+ * dropped (if any), then the action itself.
+ */
 function linkTo(run: CausalRun, chain: readonly number[], action: Action): readonly number[] {
   const { trace } = run
   const ids = action.interventions.map(({ id }) => id)
@@ -115,7 +121,10 @@ function linkTo(run: CausalRun, chain: readonly number[], action: Action): reado
   return [...after, rows[0]!]
 }
 
-/** The latest message to or from the waiting node that one of these faults destroyed. One to it counts first. */
+/**
+ * Returns the row of the latest message to or from the waiting node that one of these faults dropped, or null. Incoming
+ * messages take priority.
+ */
 function findMissingMessage(
   { trace }: CausalRun,
   wait: number,

@@ -1,5 +1,5 @@
-// Keeps the findings of the real run, each with the action that caused it. It goes on where it stopped, and after an edit
-// of the run it forgets only what the edit can change.
+// Attributes each finding of the actual run to the action that caused it. The analysis is incremental: it resumes where
+// it stopped, and after an edit of the run it discards only the results that the edit can affect.
 
 import { firstWhere } from '../../../engine/firstWhere.ts'
 import type { World } from '../../../engine/world.ts'
@@ -11,19 +11,22 @@ import { Replay, SECOND_US, secondBefore, TICK_US } from './replay.ts'
 import type { System } from './requestWatch.ts'
 import type { Subject } from './reruns.ts'
 
-/** Actions of the last one to two such periods are suspects, and older faults that are in force. Each costs a rerun. */
+/**
+ * Candidate causes (suspects) are the actions from the last one to two windows of this length, plus older faults that
+ * are still active. Each suspect costs a rerun.
+ */
 const MEMORY_US = 10 * SECOND_US
 const MAX_RECENT_SUSPECTS = 12
 const MAX_OLDER_SUSPECTS = 6
-/** What happened this long before an action shows what happens anyway. */
+/** The period before an action that is used as the baseline for what happens without it. */
 const BASELINE_US = 30 * SECOND_US
-/** Requests that fail while a cluster starts say nothing about later. Wrong answers do. */
+/** Request failures during this startup period are excluded from the baseline. Wrong replies are not excluded. */
 const STARTUP_US = 1_500_000
-/** A random fault is expected to cause more of what it has caused this often. */
+/** Once random faults have caused a kind of finding this many times, those findings count toward the base rate. */
 const MIN_RANDOM_EVENTS = 3
 
 interface Suspects {
-  /** Those from `startUs` on, and those before it. */
+  /** `recent` holds the suspects from `startUs` on, and `older` those before it. */
   readonly recent: readonly Action[]
   readonly older: readonly Action[]
   readonly startUs: number
@@ -32,20 +35,23 @@ interface Suspects {
 export class Blame {
   readonly log = new FindingLog()
   readonly oracle: Oracle
-  /** By the id of an action, then by topic. */
+  /** The findings that each action caused, by action id and then by topic. */
   readonly effects = new Map<string, Map<string, Series>>()
   private readonly system: System
   private subject: Subject
-  /** Without the client requests. */
+  /** All actions except client requests. */
   private suspects: readonly Action[] = []
-  /** Harms are looked for often around these. They include requests where a lost write is told under its request. */
+  /**
+   * The actions around which harms are audited frequently. Includes client requests if the system reports a lost write
+   * under its request.
+   */
   private watched: readonly Action[] = []
   private replay: Replay | null = null
   private replayFromUs = 0
   private judgedUs = -1
   /** By topic, for each of its findings so far: the id of the action that caused it. */
   private readonly causes = new Map<string, (string | null)[]>()
-  /** By action and topic. They depend only on what came before the action. */
+  /** Cached base rates, by action and topic. A base rate depends only on events before the action. */
   private readonly baseRates = new Map<string, number>()
 
   constructor(system: System, subject: Subject) {
@@ -59,12 +65,16 @@ export class Blame {
     return this.subject.spec
   }
 
-  /** The same start with other interventions. Returns the moment after which verdicts may have changed. */
+  /**
+   * Switches to a run with the same initial state but possibly different interventions. Returns the time after which
+   * verdicts may have changed.
+   */
   setSubject(subject: Subject): number {
     const { spec } = this.subject
     const changeUs =
       spec === subject.spec ? null : firstChangeUs(spec.interventions, subject.spec.interventions)
-    // Reruns keep the client requests, and look ahead.
+    // Reruns retain the client requests and look ahead, so verdicts from up to `TOLERANCE_US` before the change are
+    // stale too.
     const staleUs = changeUs === null ? Number.POSITIVE_INFINITY : changeUs - TOLERANCE_US - 1
     const before = this.watched
     this.subject = subject
@@ -75,7 +85,10 @@ export class Blame {
     return staleUs
   }
 
-  /** Replays until `us`, and on until `aheadUs` as long as that takes fewer than `maxRows` events. Returns how far. */
+  /**
+   * Replays until `us`, and continues toward `aheadUs` while that takes fewer than `maxRows` further events. Returns
+   * the time reached.
+   */
   advanceTo(us: number, aheadUs = us, maxRows = 0): number {
     const { spec, starts } = this.subject
     const fromUs = this.replayFromUs
@@ -101,13 +114,13 @@ export class Blame {
     return untilUs
   }
 
-  /** The cause of the nth finding of a topic; null if it has none or has not been judged. */
+  /** Returns the cause of a topic's finding at `index`; null if it has no cause or has not been analyzed yet. */
   causeOf(topic: string, index: number): Action | null {
     const id = this.causes.get(topic)?.[index]
     return this.suspects.find((action) => action.id === id) ?? null
   }
 
-  /** The cause of something that is not a finding, such as any note. */
+  /** Finds the cause of an event that is not a finding, such as an arbitrary note. */
   findCause(about: Pick<Question, 'topic' | 'seenUs' | 'detail' | 'countSince'>, row: number): Action | null {
     const { recent, older, startUs } = this.suspectsAt(row, about.seenUs)
     const question = { ...about, startUs, isStuck: false, baseRate: () => 0, wasHarmful: () => false }
@@ -165,7 +178,7 @@ export class Blame {
       this.oracle.findCause(question, recent) ??
       (question.harmed ? null : this.continuedCause(question, series, index)) ??
       this.oracle.findCause(question, older)
-    // A request that a fault held up may fail only when the fault ends.
+    // A request delayed by a fault may only fail once the fault ends. Blame the fault then, not its repair.
     const isHeldUp =
       cause !== null &&
       isRepair(cause) &&
@@ -173,7 +186,10 @@ export class Blame {
     return (isHeldUp && this.suspects.findLast((each) => isEndedBy(each, cause))) || cause
   }
 
-  /** What an old action started is still its effect while it goes on. This keeps a long outage cheap. */
+  /**
+   * Attributes a finding to the same old action as the topic's previous finding, if it follows soon enough. This avoids
+   * reruns throughout a long outage.
+   */
   private continuedCause({ topic, seenUs, startUs }: Question, series: Series, index: number): Action | null {
     const cause = this.causeOf(topic, index - 1)
     if (cause === null || cause.atUs >= startUs) return null
@@ -231,7 +247,7 @@ export class Blame {
   }
 }
 
-/** Every second around an action or while a fault is in force, otherwise rarely. */
+/** Audits run every second around an action and while a fault is active, and otherwise once per `SUSPECT_WINDOW_US`. */
 function isAuditDue(actions: readonly Action[], us: number): boolean {
   const isNear = ({ atUs, untilUs }: Action) => secondBefore(atUs) <= us && us <= untilUs + 2 * MEMORY_US
   return us % MEMORY_US === 0 || actions.some(isNear)

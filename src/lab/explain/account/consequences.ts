@@ -7,12 +7,12 @@ import { type Finding, type RequestHarm, requestHarmOf, type Series } from './fi
 import type { Consequence } from './picture.ts'
 
 const MAX_CONSEQUENCES = 5
-/** Harms leave room for what the system did. */
+/** Harms are capped to leave room for lines about the system's response. */
 const MAX_HARMS = 3
-/** Subjects are collected from this many findings. */
+/** The maximum number of findings from which a line's subjects are collected. */
 const MAX_SUBJECTS = 50
 
-/** Lines are listed up to `lastRow`, but sum up only what happened until `playheadRow`. */
+/** Lines are listed up to `lastRow`, but their counts include only events up to `playheadRow`. */
 export interface Horizon {
   readonly playheadRow: number
   readonly lastRow: number
@@ -98,7 +98,10 @@ function describeRepeats(series: Series, horizon: Horizon): readonly Ranked[] {
   ]
 }
 
-/** One line that gets worse as the playhead moves: no replies, then late requests, then failed ones. */
+/**
+ * Merges all request harms into one line, which escalates as the playhead advances: no replies, then late requests,
+ * then failed requests.
+ */
 function describeRequests(all: readonly Series[], { playheadRow }: Horizon): readonly Ranked[] {
   if (all.length === 0) return []
   const first = all.map(({ items }) => items[0]!).reduce((a, b) => (b.row < a.row ? b : a))
@@ -119,7 +122,7 @@ function describeRequests(all: readonly Series[], { playheadRow }: Horizon): rea
   ]
 }
 
-/** A request that was late and then failed counts as failed only. */
+/** Counts the requests that were late and then failed, so that they can be reported as failed only. */
 function countFailedLate(errors: readonly Series[], slow: readonly Series[], row: number): number {
   const waitsOf = (list: readonly Series[]) =>
     list
@@ -140,7 +143,7 @@ function until(first: Finding, { row, atUs }: Finding): Pick<Consequence, 'until
   return row === first.row ? {} : { until: { row, atUs } }
 }
 
-/** n2 before n10. */
+/** Orders node names naturally: n2 before n10. */
 function byName(a: string, b: string): number {
   return a.length - b.length || (a < b ? -1 : 1)
 }

@@ -1,4 +1,4 @@
-// The words of a system that has none of its own: its landmarks, told by the sentences of their notes.
+// Default account text for a system that defines none: its landmark events, described by their note templates.
 
 import type { AccountWords } from '../../../kit/account/words.ts'
 import type { Scalar } from '../../../kit/engineTypes.ts'

@@ -1,4 +1,4 @@
-// What a replay finds in a run, before anything is blamed for it.
+// Findings: the notable events and conditions that a replay logs, before they are attributed to an action.
 
 import { firstWhere } from '../../../engine/firstWhere.ts'
 import type { AccountEvent } from '../../../kit/account/words.ts'
@@ -9,15 +9,21 @@ import type { Consequence } from './picture.ts'
 export interface Finding extends EventRef, AccountEvent {
   readonly topic: string
   readonly tone: Consequence['tone']
-  /** When it was seen. A condition is seen at a tick, which may be later than the latest event. */
+  /**
+   * The time at which the finding was detected. A condition is detected at a tick, which may be later than the latest
+   * event.
+   */
   readonly seenUs: number
   readonly count: number
-  /** The client of a request, or where a condition makes requests wait. */
+  /** For a request, its client. For a condition, the node at which requests are waiting. */
   readonly node?: string | undefined
-  /** For a request: shared by its findings. `endRow` is set when it ends. */
+  /**
+   * For a request, the rows that it spans. All findings of the request share this object, and `endRow` is set when the
+   * request ends.
+   */
   readonly wait?: Wait
   readonly isCondition?: boolean
-  /** The wording of a harm for any count. `text` is the wording for this finding alone, or empty. */
+  /** Formats the harm for a given count. `text` describes this finding alone, and may be empty. */
   readonly counted?: (count: number) => string
   readonly explanation?: string | undefined
   /** The request that a harm is about, if the system can tell. */
@@ -38,13 +44,16 @@ export interface Wait {
 
 export type RequestHarm = 'errors' | 'slow' | 'stalls'
 
-/** Harms to availability, named as in the outcome. Their topics may end in a client: "errors c1". */
+/**
+ * Returns the kind of availability harm in a finding's topic, or null for other topics. The kinds are named as in the
+ * outcome, and a topic may end in a client id: "errors c1".
+ */
 export function requestHarmOf({ topic }: Pick<Finding, 'topic'>): RequestHarm | null {
   const [kind] = topic.split(' ')
   return kind === 'errors' || kind === 'slow' || kind === 'stalls' ? kind : null
 }
 
-/** Counts things over time. They are added in time order. */
+/** A time series with prefix sums of its counts. Items must be added in time order. */
 export class Series<Item extends { readonly seenUs: number; readonly count: number } = Finding> {
   readonly items: Item[] = []
   private readonly totals: number[] = [0]
@@ -59,7 +68,7 @@ export class Series<Item extends { readonly seenUs: number; readonly count: numb
     return this.totals[length]!
   }
 
-  /** Both ends are included. */
+  /** Sums the counts in a time range, including both ends. */
   countBetween(fromUs: number, untilUs: number): number {
     return this.total(this.lengthAt(untilUs)) - this.total(this.lengthAt(fromUs - 1))
   }
@@ -84,7 +93,7 @@ export interface Tick extends EventRef {
   readonly count: 1
   readonly stuck: readonly string[]
   readonly safe: string | null
-  /** A request has been waiting so long that it may yet fail. */
+  /** True if a request has been pending for so long that it may still fail. */
   readonly isWaiting: boolean
 }
 
@@ -95,18 +104,18 @@ export interface Success {
   readonly latencyUs: number
 }
 
-/** An intervention, when it took place. */
+/** An intervention as it occurred in the replay. */
 export interface Occurrence extends EventRef {
-  /** Just before it, by node. */
+  /** Each node's role just before the intervention, by node id. */
   readonly roles: ReadonlyMap<string, string>
-  /** For an order: why its node did not take it up at once. */
+  /** For an order, the reason why its node did not start it immediately; otherwise null. */
   readonly obstacle: 'down' | 'paused' | 'unsupported' | 'busy' | null
 }
 
-/** An operation that a client may have started on an order, rather than by its workload. */
+/** An operation that may have been started by an explicit order rather than by the client's automatic workload. */
 export interface OrderedOperation extends EventRef {
   readonly operation: Operation
-  /** The row at which the operation that it was queued behind started; null if the client was idle. */
+  /** The start row of the operation that this one was queued behind; null if the client was idle. */
   readonly previousRow: number | null
   lines: Consequence[]
 }
@@ -116,12 +125,12 @@ export class FindingLog {
   readonly topics = new Map<string, Series>()
   readonly ticks = new Series<Tick>()
   readonly successes = new Series<Success>()
-  /** By the id of the intervention. */
+  /** Keyed by intervention id. */
   readonly occurrences = new Map<string, Occurrence>()
-  /** By the id of the operation. */
+  /** Keyed by operation id. */
   readonly ordered = new Map<number, OrderedOperation>()
 
-  /** By the id of the operation, for the requests that have a finding. */
+  /** Keyed by operation id. Holds only the requests that have a finding. */
   readonly waits = new Map<number, Wait>()
 
   add(finding: Finding): void {

@@ -1,5 +1,5 @@
-// Turns the harms that only a system can count, such as lost writes and stale reads, into dated findings. It compares
-// the system's outcome with that of the previous audit.
+// Converts harms that only the system can count, such as lost writes and stale reads, into timestamped findings. Each
+// audit compares the system's outcome with that of the previous audit.
 
 import type { World } from '../../../engine/world.ts'
 import type { Operation } from '../../../kit/engineTypes.ts'
@@ -69,7 +69,10 @@ export class HarmAudit {
     return [...common, ...own, ...slow]
   }
 
-  /** Incidents without a known event are dated by the latest known one, or by the audit. */
+  /**
+   * Logs a harm's `added` new incidents. Incidents without a known event get the time of the latest known one, or of
+   * the audit.
+   */
   private report(harm: Harm, added: number, nowUs: number): void {
     const { topic, counted, first, events = [], explanation } = harm
     const isComplete = events.length === harm.count

@@ -1,6 +1,6 @@
-// Finds the action that caused something, by rerunning without it. The actions are taken back one by one, latest first,
-// until the thing no longer happens. So of joint causes the last is blamed (the crash that loses the majority), of
-// redundant ones the first, and none for what happens anyway.
+// Finds the action that caused a finding by rerunning without it. Actions are removed one by one, latest first, until
+// the finding no longer occurs. So among joint causes the last is blamed (the crash that loses the majority), among
+// redundant causes the first, and no action is blamed for something that happens regardless.
 
 import { type Action, isEndedBy, isRandomFault, isRepair } from './actions.ts'
 import { type FindingLog, isSameRequest, type Request } from './findings.ts'
@@ -8,26 +8,31 @@ import { SECOND_US } from './replay.ts'
 import type { System } from './requestWatch.ts'
 import { type Detail, Reruns, type Subject } from './reruns.ts'
 
-/** Any change shifts latencies, so the same thing may happen this much earlier or later in the rerun. */
+/** Any change shifts latencies, so the same event may occur this much earlier or later in a rerun. */
 export const TOLERANCE_US = 3 * SECOND_US
-/** Two more reruns with other random numbers, where the system was in trouble before the action. */
+/**
+ * Salts for two extra reruns with different random numbers, used if the system was already unhealthy before the action.
+ */
 const SALTS = ['first', 'second']
 
 export interface Question {
   readonly topic: string
   readonly seenUs: number
   readonly detail: Detail
-  /** Actions before this moment are too old to be taken back. Their faults are healed here instead. */
+  /** Actions before this time are too old to remove from a rerun. Their faults are healed at this time instead. */
   readonly startUs: number
-  /** It is a harm to a request while the system is stuck. Then whatever got it stuck is the cause. */
+  /**
+   * True if the finding is a harm to a request while the system is stuck. The action that got the system stuck is then
+   * the cause.
+   */
   readonly isStuck: boolean
-  /** If set, the question is whether this very request is harmed in the rerun, and rates do not matter. */
+  /** If set, the test is whether this specific request is harmed in the rerun, and rates are ignored. */
   readonly harmed?: Request | undefined
-  /** How often it happened in the real run from then until `seenUs`. */
+  /** Returns how often the finding occurred in the actual run from `fromUs` until `seenUs`. */
   readonly countSince: (fromUs: number) => number
-  /** How often it happened per µs before that action, by chance. */
+  /** Returns the background rate of the finding before the action, per µs. */
   readonly baseRate: (action: Action) => number
-  /** Clients were being harmed before that action. */
+  /** Returns true if clients were already being harmed before the action. */
   readonly wasHarmful: (action: Action) => boolean
 }
 
@@ -39,7 +44,7 @@ export class Oracle {
 
   constructor(system: System) {
     this.reruns = new Reruns(system)
-    // Under load, reruns are costly, and one short rerun has enough requests to tell a rate.
+    // Under load, reruns are costly, and one short rerun has enough requests to estimate a rate.
     this.aheadUs = system.isSampled ? SECOND_US : TOLERANCE_US
     this.salts = system.isSampled ? [] : SALTS
   }
@@ -49,7 +54,10 @@ export class Oracle {
     this.reruns.setSubject(subject)
   }
 
-  /** `suspects` are in time order. Every action after a suspect is taken back with it. */
+  /**
+   * Returns the action that caused the finding, or null. `suspects` must be in time order. Removing a suspect from a
+   * rerun also removes the actions after it.
+   */
   findCause(question: Question, suspects: readonly Action[]): Action | null {
     let excused: readonly Action[] = []
     let isChancy = false
@@ -57,7 +65,7 @@ export class Oracle {
       if (excused.includes(suspect)) continue
       if (!isRepair(suspect) && this.isBlocking(question, suspect, excused)) return suspect
       if (this.happensWithout(question, suspect, excused)) continue
-      // A repair causes nothing that would have happened without its fault as well.
+      // Do not blame a repair for something that also happens when both the repair and its fault are removed.
       const repaired = isRepair(suspect) ? suspects.filter((each) => isEndedBy(each, suspect)) : []
       if (repaired.length > 0 && this.happensWithout(question, suspect, [...excused, ...repaired])) {
         excused = [...excused, ...repaired]
@@ -70,7 +78,7 @@ export class Oracle {
     return null
   }
 
-  /** The run as it would have gone without this action and the later ones. */
+  /** Returns the findings of a rerun without this action and the later ones. */
   logWithout(suspect: Action, untilUs: number): FindingLog {
     return this.reruns.run({ suspect, excused: [], startUs: 0, salt: null, detail: 'events' }, untilUs)
   }
@@ -106,12 +114,15 @@ export class Oracle {
     )
   }
 
-  /** A system that is in trouble is sensitive to timing: that one rerun was spared may be luck. */
+  /**
+   * Repeats the rerun with other random numbers. An unhealthy system is sensitive to timing, so a single rerun may have
+   * avoided the finding by luck.
+   */
   private happensByChance(question: Question, suspect: Action, excused: readonly Action[]): boolean {
     return this.salts.some((salt) => this.isExpected(question, suspect, excused, salt))
   }
 
-  /** The rate at which it happens in the rerun accounts for how often it happened lately. */
+  /** True if the finding's rate in the rerun explains its recent count in the actual run. */
   private isExpected(
     question: Question,
     suspect: Action,
@@ -120,7 +131,8 @@ export class Oracle {
   ): boolean {
     const { seenUs } = question
     const recentUs = Math.max(suspect.atUs, seenUs - TOLERANCE_US)
-    // What comes at random may come at any time. What another fault causes comes at its own time.
+    // Random events can occur at any time, so count over the whole period. Effects of another fault occur at a specific
+    // time, so count only the recent window.
     const faults = this.faultsBefore(suspect)
     const isRandom = faults.length === 0 || faults.some(isRandomFault)
     const fromUs = isRandom ? Math.max(suspect.atUs, question.startUs) : recentUs
@@ -148,12 +160,12 @@ export class Oracle {
   }
 }
 
-/** The count to expect in a share of the time. Something that happened at all is expected once. */
+/** Scales a count to a share of its period. A nonzero count scales to at least 1. */
 function scale(count: number, share: number): number {
   return count === 0 ? 0 : Math.max(1, count * share)
 }
 
-/** Within three standard deviations of the expected count, if the events come at random. */
+/** True if `actual` is at most three standard deviations above `expected`, assuming Poisson arrivals. */
 function isCovered(actual: number, expected: number): boolean {
   return expected > 0 && actual <= expected + 3 * Math.sqrt(expected) + 0.5
 }

@@ -5,7 +5,7 @@ import type { CommandKind } from '../../../engine/intervention.ts'
 export interface Account {
   /** In time order. */
   readonly actions: readonly ActionAccount[]
-  /** In a drill that failed: the moment that shows why. */
+  /** For a failed drill, the moment that shows why it failed. */
   readonly miss?: Consequence
 }
 
@@ -20,31 +20,31 @@ export interface AccountLine {
 export interface ActionAccount extends AccountLine {
   /** The id of the action's first intervention. */
   readonly id: string
-  /** All of its interventions: those injected at one moment are one action. */
+  /** The ids of all the action's interventions. Interventions injected at the same moment form one action. */
   readonly ids?: readonly string[]
-  /** The faults that it ended, by their ids. */
+  /** The ids of the faults that the action ended. */
   readonly ends?: readonly string[]
   readonly kind: CommandKind
-  /** The scenario did it, not the user. */
+  /** True if the scenario performed the action, false if the user did. */
   readonly isPlanned: boolean
   /** In time order. */
   readonly consequences: readonly Consequence[]
 }
 
 export interface Consequence extends AccountLine {
-  /** `safe`: nothing was harmed, and why. `stuck`: what the system is waiting for. */
+  /** A `safe` line explains why nothing was harmed. A `stuck` line says what the system is waiting for. */
   readonly tone: 'event' | 'harm' | 'safe' | 'stuck'
   /** What the line is about: a kind of harm of the outcome, or one of the system's own topics. */
   readonly topic?: string
-  /** It describes a state. The event in its row only marks the moment, so "Why?" has nothing to say about it. */
+  /** True if the line describes a state, not an event. Its row only marks the moment, so "Why?" cannot explain it. */
   readonly isState?: boolean
-  /** For a line that sums up several events until the playhead: the last of them. */
+  /** For a line that summarizes several events up to the playhead, the last of those events. */
   readonly until?: { readonly row: number; readonly atUs: number }
   /** What allowed a harm: "Async replication does not protect against this." */
   readonly explanation?: string
 }
 
-/** Without the lines that lie ahead of this row. */
+/** Returns the account without the lines after `row`. */
 export function withoutFuture({ actions }: Account, row: number): Account {
   const isPast = (line: AccountLine) => line.row <= row
   return {

@@ -1,5 +1,5 @@
-// Replays a run from a checkpoint in a world of its own, and logs what is worth telling. The real run and the runs
-// without an action are read by the same code, so that they can be compared.
+// Replays a run from a checkpoint in a separate world and logs its findings. The actual run and the reruns without an
+// action go through the same code, so that their logs are comparable.
 
 import type { Snapshot } from '../../../engine/snapshot.ts'
 import { isRunTooLarge } from '../../../engine/stateSize.ts'
@@ -19,7 +19,7 @@ export const SECOND_US = 1_000_000
 export const TICK_US = 250_000
 /** A request that has waited this long may yet fail, so it is too early to say that nothing was harmed. */
 const LONG_WAIT_US = 500_000
-/** The notes by which clients say that they do not start an order at once. */
+/** The note codes with which a client reports that it did not start an order immediately. */
 const ORDER_NOTES: Readonly<Record<string, Occurrence['obstacle']>> = {
   orderUnknown: 'unsupported',
   queued: 'busy',
@@ -29,9 +29,9 @@ export interface ReplayPlan {
   readonly spec: WorldSpec
   /** The state to start from, at or before `fromUs`; null for the start of the run. */
   readonly start: Snapshot | null
-  /** A whole second. Findings start after it, or with the first event if it is 0. */
+  /** Must be a whole second. Findings are logged after this time, or from the first event if it is 0. */
   readonly fromUs: number
-  /** At which whole seconds the outcome is audited; null for none, because audits are costly. */
+  /** Selects the whole seconds at which the outcome is audited. Null disables audits, which are costly. */
   readonly isAuditDue: ((us: number) => boolean) | null
   /** Logs every note under the topic `noteTopic(code)`. */
   readonly logsEveryNote?: boolean
@@ -71,7 +71,7 @@ class NoteCollector extends Trace {
 
 export class Replay {
   readonly log: FindingLog
-  /** Everything up to here is in the log; -1 before the first event. */
+  /** The log is complete up to this time; -1 before the first event. */
   untilUs: number
   private readonly system: System
   private readonly plan: ReplayPlan
@@ -106,7 +106,8 @@ export class Replay {
         afterSecond?.(this.world, this.untilUs)
       }
     } catch (error) {
-      // An overload that the user ended in time may outgrow the limits in a rerun. What it showed until then counts.
+      // An overload that the user ended in time can exceed the size limits in a rerun. Stop replaying, but retain the
+      // findings so far.
       if (!isRunTooLarge(error)) throw error
       this.maxRows = 0
     }
@@ -129,7 +130,10 @@ export class Replay {
     this.untilUs = us
   }
 
-  /** The next event may be the intervention, which is described by the roles before it. */
+  /**
+   * Runs one event that may be an intervention. The nodes' roles are captured first, because an intervention is
+   * described by the roles before it.
+   */
   private stepNearIntervention(): void {
     const { world } = this
     const next = world.nextIntervention
@@ -181,7 +185,7 @@ export class Replay {
     const { world, log } = this
     const place = { row: world.row, atUs: world.nowUs, seenUs, count: 1 } as const
     const hasBooted = seenUs > 0
-    // An idle world's clock stands at its latest event.
+    // An idle world's clock stays at its latest event, so override `nowUs` with the tick time.
     const view: AccountView = Object.create(world, { nowUs: { value: seenUs } })
     const conditions = (hasBooted && this.system.words.conditions?.(view)) || []
     for (const condition of conditions)

@@ -1,4 +1,4 @@
-// Pairs each client request among the actions with the operation that it started, and tells how that ended.
+// Matches each client request action to the operation that it started, and describes the result.
 
 import type { AccountWords } from '../../../kit/account/words.ts'
 import type { Order } from '../../../kit/engineTypes.ts'
@@ -7,10 +7,10 @@ import type { Blame } from './blame.ts'
 import { type FindingLog, isSameRequest, type OrderedOperation } from './findings.ts'
 import type { Consequence } from './picture.ts'
 
-/** A shorter wait in the client's queue is not news. */
+/** Shorter waits in the client's queue are not reported. */
 const QUEUED_US = 300_000
 
-/** By the id of the action. */
+/** Returns the consequence lines of each request, by action id. */
 export function listRequestLines(
   actions: readonly Action[],
   blame: Blame,
@@ -63,7 +63,10 @@ function hasKeyOf(order: Order, { operation: { key } }: OrderedOperation): boole
   return (order.key ?? key) === key
 }
 
-/** The operations that a client starts from this row on, until it is idle. A paused client starts them later. */
+/**
+ * Returns the operations that a client starts back to back from `row` until it is idle. For a paused client, the first
+ * may start at a later row.
+ */
 function listBurst(log: FindingLog, client: string, row: number, isPaused: boolean): OrderedOperation[] {
   const burst: OrderedOperation[] = []
   for (const each of log.ordered.values()) {
@@ -75,7 +78,7 @@ function listBurst(log: FindingLog, client: string, row: number, isPaused: boole
   return burst
 }
 
-/** A write that is lost without any fault, such as to a concurrent one, has no other action to stand under. */
+/** Reports a lost write under its own request if no fault caused the loss, as when a concurrent write overwrites it. */
 function findLoss(blame: Blame, { operation, lines }: OrderedOperation): readonly Consequence[] {
   const losses = blame.log.topics.get('lostWrites')?.items ?? []
   const index = losses.findIndex(({ harmed }) => isSameRequest(harmed, operation))
@@ -84,7 +87,10 @@ function findLoss(blame: Blame, { operation, lines }: OrderedOperation): readonl
   return [{ text: 'The write was lost', topic, tone, row, atUs, ...(explanation && { explanation }) }]
 }
 
-/** A crash empties the client's queue. */
+/**
+ * Returns the row of the client's next crash after `afterRow`, or Infinity. A crash discards the client's queued
+ * requests.
+ */
 function findCrashRow(actions: readonly Action[], log: FindingLog, client: string, afterRow: number): number {
   for (const { interventions } of actions)
     for (const { id, do: command } of interventions) {

@@ -1,4 +1,4 @@
-// Follows the operations of a replay: which fail, which are late, and how those that a user ordered end.
+// Tracks the operations in a replay: which fail, which are late, and how user-ordered operations end.
 
 import type { World } from '../../../engine/world.ts'
 import type { AccountWords } from '../../../kit/account/words.ts'
@@ -18,7 +18,7 @@ interface Pending {
 export interface System {
   readonly sim: Sim
   readonly words: AccountWords
-  /** Its history holds only some of the requests, so harms are not counted from it. */
+  /** True if the system's history holds only a sample of the requests. Harms are then not counted from the history. */
   readonly isSampled: boolean
 }
 
@@ -71,7 +71,7 @@ export class RequestWatch {
     this.pending.push({ operation, isLate: false })
   }
 
-  /** Returns whether the operation is over. */
+  /** Logs any new findings for a pending operation. Returns true if the operation has ended. */
   private check(pending: Pending): boolean {
     const { operation } = pending
     const { row, nowUs: atUs } = this.world
@@ -105,7 +105,7 @@ export class RequestWatch {
     this.report('stalls', this.pending[0]!.operation)
   }
 
-  /** For how long a request has been waiting while no client got an answer. */
+  /** Returns how long a request has been pending while no client received a reply. */
   private silenceUs(): number {
     return Math.min(this.longestWaitUs(), this.world.nowUs - this.answeredUs)
   }
@@ -123,7 +123,7 @@ export class RequestWatch {
     const { row, nowUs: atUs } = this.world
     if (!this.log.waits.has(id)) this.log.waits.set(id, { startRow: invokedRow })
     const place = { row, atUs, seenUs: atUs, node: client, wait: this.log.waits.get(id)! }
-    // Two faults may each fail the requests of another client.
+    // Use one topic per client, because different faults may fail the requests of different clients.
     const topic = kind === 'stalls' ? kind : `${kind} ${client}`
     this.log.add({ topic, tone: 'harm', text: '', count: 1, ...place })
   }

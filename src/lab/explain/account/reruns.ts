@@ -1,5 +1,5 @@
-// Runs without some of the actions. A rerun without the latest actions stays the same when the user adds another, so they
-// are kept, and each goes on where it stopped.
+// A cache of reruns that omit some actions. A rerun without the latest actions stays valid when the user adds another
+// action, so reruns are retained and resume where they stopped.
 
 import type { Intervention } from '../../../engine/intervention.ts'
 import { type Action, isEndedBy, isRepair } from './actions.ts'
@@ -10,10 +10,10 @@ import type { StartPoints } from './startPoints.ts'
 
 const MAX_KEPT = 64
 
-/** What a rerun has to log. */
+/** The level of detail that a rerun must log. */
 export type Detail = 'events' | 'outcome' | 'notes'
 
-/** The run that is explained. */
+/** The actual run that is being explained. */
 export interface Subject {
   readonly spec: ReplayPlan['spec']
   readonly starts: StartPoints
@@ -21,13 +21,13 @@ export interface Subject {
 }
 
 export interface Variant {
-  /** It is taken back, with every later action except client requests and the repairs of earlier faults. */
+  /** The action to remove. All later actions are removed too, except client requests and repairs of earlier faults. */
   readonly suspect: Action
-  /** Earlier actions that are taken back too. */
+  /** Earlier actions that are also removed. */
   readonly excused: readonly Action[]
-  /** The rerun starts no earlier: older actions stay, and their faults are healed here. */
+  /** The earliest start of the rerun. Older actions are not removed; their faults are healed at this time instead. */
   readonly startUs: number
-  /** From the suspect on, other random numbers are drawn. */
+  /** If not null, the rerun uses different random numbers from the suspect on. */
   readonly salt: string | null
   readonly detail: Detail
 }
@@ -35,9 +35,12 @@ export interface Variant {
 export class Reruns {
   private readonly system: System
   private subject: Subject | null = null
-  /** By their interventions, so that they outlive an edit of the run. The least recently used comes first. */
+  /**
+   * Keyed by the rerun's interventions, so that entries survive an edit of the run. The least recently used entry comes
+   * first.
+   */
   private readonly replays = new Map<string, Replay>()
-  /** Their keys by a name that is cheap to make, for the current subject. */
+  /** Maps a cheaply computed variant name to its key in `replays`. Valid only for the current subject. */
   private readonly keys = new Map<string, string>()
 
   constructor(system: System) {
@@ -62,7 +65,7 @@ export class Reruns {
     return replay.log
   }
 
-  /** Returns the key of the replay. */
+  /** Creates the replay for a variant unless it is cached, and returns its key. */
   private prepare(variant: Variant, healUs: number): string {
     const { detail, startUs } = variant
     const plan = planRerun(this.subject!, variant, healUs)
@@ -88,7 +91,8 @@ function planRerun(
   const earlier = actions
     .slice(0, index)
     .filter((each) => each.untilUs >= suspect.atUs && !excused.includes(each))
-  // Without its repair, a brief earlier fault would become a lasting one, and be blamed for what the suspect did.
+  // Retain the repairs of earlier faults. Otherwise a brief fault would become permanent and be blamed for the
+  // suspect's effects.
   const stays = (action: Action) =>
     action.isRequest ||
     (action !== suspect && isRepair(action) && earlier.some((each) => isEndedBy(each, action)))

@@ -1,5 +1,5 @@
-// Where replays start. A timeline's checkpoints grow sparse in a long run, so the replay of the real run leaves
-// snapshots of its latest seconds, which is where the user acts.
+// Snapshots from which replays can start. A timeline's checkpoints become sparse in a long run, so the replay of the
+// actual run also saves snapshots of its latest seconds, where the user usually acts.
 
 import type { Snapshot } from '../../../engine/snapshot.ts'
 import type { World } from '../../../engine/world.ts'
@@ -13,7 +13,7 @@ export class StartPoints {
   checkpoints: readonly Checkpoint[] = []
   private recent: { readonly us: number; readonly snapshot: Snapshot }[] = []
 
-  /** The world has run everything up to `us`. */
+  /** Saves a snapshot, unless the state is too large. `world` must have run all events up to `us`. */
   keep(world: World, us: number): void {
     if (world.stateSize.mutableBytes > MAX_MUTABLE_BYTES) return
     this.recent = [...this.recent.slice(1 - MAX_SNAPSHOTS), { us, snapshot: world.snapshot() }]
@@ -23,7 +23,9 @@ export class StartPoints {
     this.recent = this.recent.filter((each) => each.us <= us)
   }
 
-  /** The latest state of the real run in which nothing after `us` has happened; null for its start. */
+  /**
+   * Returns the latest snapshot of the actual run that contains no event after `us`; null to start from the beginning.
+   */
   find(us: number): Snapshot | null {
     const own = this.recent.findLast((each) => each.us <= us)?.snapshot
     const shared = this.checkpoints.findLast((each) => each.rows > 0 && each.us < us)?.snapshot

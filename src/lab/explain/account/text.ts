@@ -1,4 +1,4 @@
-// The account as lines of a terminal, and as the steps of a lesson or story.
+// Formats the account as terminal output, or as the steps of a lesson or story.
 
 import { milliseconds } from '../../../kit/system/words.ts'
 import type { Account, AccountLine, Consequence } from './picture.ts'
@@ -14,7 +14,10 @@ export function formatAccount({ actions }: Account): readonly string[] {
   ])
 }
 
-/** Fixed captions cannot count along, so a line that sums up several events stands at the last of them. */
+/**
+ * Converts lines to steps, merging those at the same row. A step's caption is static, so a line that summarizes several
+ * events is placed at the last of them.
+ */
 export function listSteps(lines: readonly (AccountLine & Partial<Consequence>)[]): readonly AccountLine[] {
   const steps = new Map<number, AccountLine>()
   for (const line of lines) {

@@ -1,4 +1,4 @@
-// The closing line of an action that harmed nobody: why the system went on, or that it was stuck already.
+// The closing line for an action that caused no harm: why the system kept working, or that it was already stuck.
 
 import type { WorldSpec } from '../../../engine/world.ts'
 import { percentile } from '../../../kit/metrics/metric.ts'
@@ -9,22 +9,22 @@ import { type Finding, type FindingLog, requestHarmOf, type Tick } from './findi
 import type { Consequence } from './picture.ts'
 import { SECOND_US } from './replay.ts'
 
-/** An action gets this long to show harm, and longer while a request is waiting. */
+/** How long to wait for an action to cause harm. The wait extends to `MAX_SETTLE_US` while a request is pending. */
 const SETTLE_US = 1_500_000
 const MAX_SETTLE_US = 8 * SECOND_US
-/** Latency is news if it changes by this factor and by this much. */
+/** A latency change is reported only if it reaches both this factor and `MIN_LATENCY_CHANGE_US`. */
 const LATENCY_FACTOR = 2
 const MIN_LATENCY_CHANGE_US = 10_000
 
 export interface Verdict {
   readonly line: Consequence
-  /** The next action came before this one had settled. */
+  /** True if the next action occurred before this one had settled. */
   readonly isEarly: boolean
-  /** It depends on the run until here. */
+  /** The verdict depends on the run up to this time. */
   readonly knownUs: number
 }
 
-/** Null while it is too early to tell. `next` is the following action that is not a request. */
+/** Returns the verdict on an action, or null if there is none yet. `next` is the next action that is not a request. */
 export function findVerdict(
   blame: Blame,
   action: Action,
@@ -67,7 +67,7 @@ function isFailing(log: FindingLog, { seenUs }: Tick): boolean {
   return log.countAll(({ topic }) => requestHarmOf({ topic }) === 'errors', seenUs - SECOND_US, seenUs) > 0
 }
 
-/** Trouble that the action did not cause, and did not end either. */
+/** Describes an ongoing problem that the action neither caused nor fixed; null if there is none. */
 function describeTrouble(
   { log }: Blame,
   action: Action,
@@ -94,12 +94,12 @@ function describeSafety(blame: Blame, action: Action, tick: Tick): string {
   return hasTraffic ? `No request failed${because}` : (reason ?? 'No client was affected')
 }
 
-/** A reason that held before the action says nothing about it. */
+/** Returns the reason why the system is safe, or null if the same reason already held before the action. */
 function findReason(log: FindingLog, { atUs }: Action, { safe }: Tick): string | null {
   return safe === log.tickAt(atUs - 1)?.safe ? null : safe
 }
 
-/** Requests succeed now, and would not without the action. */
+/** True if requests succeed now but would not without the action. */
 function hasRestoredService({ log, oracle }: Blame, action: Action, tick: Tick): boolean {
   const { seenUs } = tick
   const isHealthy = (each: FindingLog) => {
@@ -112,7 +112,9 @@ function hasRestoredService({ log, oracle }: Blame, action: Action, tick: Tick):
   return !tick.isWaiting && !isFailing(log, tick) && !isHealthy(oracle.logWithout(action, seenUs))
 }
 
-/** Compares the requests since the action with those of the run without it. */
+/**
+ * Describes the change in p50 latency since the action, compared with a rerun without it; null if the change is small.
+ */
 function describeLatency({ log, oracle }: Blame, action: Action, { seenUs }: Tick): string | null {
   const medianUs = ({ successes }: FindingLog) => {
     const started = successes
@@ -136,7 +138,7 @@ function describeLatency({ log, oracle }: Blame, action: Action, { seenUs }: Tic
     : `p50 latency fell ${change}`
 }
 
-/** Leaves the names of nodes, and acronyms, as they are. */
+/** Lowercases the first word, unless it is a node name or an acronym. */
 export function lowerFirst(text: string, { nodes }: WorldSpec): string {
   return text.replace(/^[A-Z][a-z]*\b/, (word) =>
     nodes.some(({ id }) => id === word) ? word : word.toLowerCase(),

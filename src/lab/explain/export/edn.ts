@@ -1,4 +1,5 @@
-// The client history in EDN, one operation map a line, as Jepsen writes `history.edn` and Knossos and Elle read it.
+// Exports the client history as EDN with one operation map per line, in the format of Jepsen's `history.edn`, which
+// Knossos and Elle read.
 
 import { MODELS } from '../../../check/models/models.ts'
 import type { Json } from '../../../kit/engineTypes.ts'

@@ -1,5 +1,5 @@
-// The client history for Elle, as transactions of one operation each; a cas that took place has read and then written. What
-// keys held at first was written by a transaction before all others. Elle judges registers or lists, not both at once.
+// Exports the client history for Elle, with one transaction per operation. A cas becomes a read followed by a write. An
+// initial transaction writes the keys' initial values. Elle checks either registers or lists, not both at once.
 
 import type { Json } from '../../../kit/engineTypes.ts'
 import type { Recorded } from '../../run/recording/recorded.ts'
@@ -9,7 +9,7 @@ import { type JepsenOp, jepsenOps, judgedByKey, spacing } from './operations.ts'
 const LISTS = { model: 'list-append', operations: ['read', 'append'] }
 const REGISTERS = { model: 'rw-register', operations: ['read', 'write', 'cas'] }
 
-/** `[:r "x" 5]` */
+/** One Elle micro-operation, such as `[:r "x" 5]`. */
 type Step = readonly [name: 'r' | 'w' | 'append', key: string, value: Json]
 
 export function* elleLines(run: Recorded): Generator<string> {

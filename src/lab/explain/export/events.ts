@@ -1,4 +1,4 @@
-// The trace as JSON Lines: one object an event, codes for programs and a sentence for people.
+// Exports the trace as JSON Lines: one object per event, with machine-readable codes and a human-readable sentence.
 
 import type { Trace } from '../../../engine/trace.ts'
 import type { Recorded } from '../../run/recording/recorded.ts'
@@ -19,9 +19,9 @@ function eventOf(narrated: Narrated, row: number) {
     row,
     atUs,
     kind,
-    /** Null where the event is about no single node. */
+    /** Null if the event does not belong to a single node. */
     node: node === '' ? null : node,
-    /** Row of the event that caused it; null for the start and for a person. */
+    /** The row of the event that caused this one; null for a boot or an intervention. */
     cause,
     /** Type of the message, name of the timer, id of the intervention, or why a message was lost. */
     label: trace.label(row) || null,
@@ -38,7 +38,7 @@ function messageOf({ sim, trace }: Narrated, id: number) {
   return { id, from, to, line: sim.describe(message), sentRow, sentUs, fate, reason, fault }
 }
 
-/** A note of the observer belongs to no node. */
+/** Returns a row's notes. The observer's notes have a null `node`. */
 function notesOf(trace: Trace, row: number) {
   return trace.notes(row).map(({ node, code, params }) => ({ node: node === '' ? null : node, code, params }))
 }

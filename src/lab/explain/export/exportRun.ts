@@ -1,4 +1,4 @@
-// A run as the text of a file, in any of the formats, and the name of the file.
+// Exports a run in any supported format, as a file name and the file's text.
 
 import { writeFile } from '../../../document/links/link.ts'
 import type { Recorded } from '../../run/recording/recorded.ts'
@@ -30,7 +30,7 @@ export function exportRun(run: Recorded, format: Format): ExportedFile {
   return { name: `${baseName(run)}${ending}`, text: text(run) }
 }
 
-/** A run with a rule left out says so wherever it goes. */
+/** Returns the file name without its extension. It ends in "-unsafe" if the run disables a rule. */
 function baseName({ document, interventions }: Recorded): string {
   const isUnsafe =
     document.broken.length > 0 ||

@@ -1,11 +1,12 @@
-// The formats a run can be saved in, by the names that people and scripts use. No writer is loaded for knowing them.
+// The names of the export formats. They are defined apart from the writers, so that listing the formats does not load
+// any writer.
 
 import { quoted, type Result } from '../../../kit/util/result.ts'
 
 export const FORMATS = ['run', 'jsonl', 'edn', 'history', 'knossos', 'elle', 'shiviz'] as const
 export type Format = (typeof FORMATS)[number]
 
-/** On the page's list: "Save as". */
+/** The labels in the page's "Save as" list. */
 export const FORMAT_TITLES: Readonly<Record<Format, string>> = {
   run: 'Run file',
   jsonl: 'Events (JSON Lines)',

@@ -1,4 +1,4 @@
-// The client history as JSON Lines: the operations of the EDN file with the same names and values.
+// Exports the client history as JSON Lines, with the same fields and values as the EDN export.
 
 import type { Recorded } from '../../run/recording/recorded.ts'
 import { jepsenOps } from './operations.ts'

@@ -1,13 +1,13 @@
-// The client history for Knossos, which judges one register. The keys stand one after the other, each begun by writing what
-// it held at first: a store is linearizable if and only if each of its keys is. Values name their key, so that what was left
-// open on one key can never explain what was read on the next.
+// Exports the client history for Knossos, which checks a single register. The keys' histories are concatenated, each
+// starting with a write of its initial value. This is valid because a store is linearizable if and only if each key is.
+// Values are tagged with their key, so that an unfinished operation on one key cannot explain a read of the next.
 
 import type { Json } from '../../../kit/engineTypes.ts'
 import type { Recorded } from '../../run/recording/recorded.ts'
 import { edn } from './edn.ts'
 import { type JepsenOp, jepsenOps, judgedByKey, spacing } from './operations.ts'
 
-/** A removal writes nothing into the place. */
+/** Maps operation names to those of Knossos. A delete is a write of nil. */
 const NAMES: Readonly<Record<string, string>> = { read: 'read', write: 'write', cas: 'cas', delete: 'write' }
 
 export function* knossosLines(run: Recorded): Generator<string> {
@@ -32,7 +32,7 @@ function lineOf(op: Pick<JepsenOp, 'type' | 'f' | 'value'>, process: number, ind
   return `{:type :${op.type}, :f :${NAMES[op.f]}, :value ${edn(tupleOf(op))}, :process ${process}, :index ${index}}`
 }
 
-/** What a read was told is known only at its end. */
+/** Returns an operation's value, tagged with its key. A read has a value only in its successful completion. */
 function tupleOf({ type, f, value: [key, value] }: Pick<JepsenOp, 'type' | 'f' | 'value'>): Json {
   if (f === 'read') return type === 'ok' ? [key, value] : null
   return f === 'cas' ? (value as readonly Json[]).map((each) => [key, each]) : [key, value]

@@ -1,7 +1,7 @@
-// The history as Jepsen and the checkers around it read it: an invocation and a completion for every operation, in
-// real-time order. A process does one thing at a time, and after an operation whose outcome is not known it never
-// does another; so a client whose operation stays open goes on under another process number, as Jepsen's workers do.
-// Values are tuples of key and value, as for independent keys. What others need not know stands in fields of its own.
+// Converts the history to Jepsen's format: an invocation and a completion for every operation, in real-time order. A
+// process runs one operation at a time, and is never reused after an operation with an unknown outcome. The client then
+// continues under a new process number, as Jepsen's workers do. Values are [key, value] tuples, as for Jepsen's
+// independent keys. Netsplit-specific data goes in extra fields, which other tools can ignore.
 
 import { scenarioOf } from '../../../document/document.ts'
 import type { Json, NodeId, Operation } from '../../../kit/engineTypes.ts'
@@ -13,16 +13,18 @@ export interface JepsenOp {
   readonly type: 'invoke' | 'ok' | 'fail' | 'info'
   readonly f: string
   readonly value: readonly [key: string, value: Json]
-  /** What was told, where the value is what was asked: the list after an append, whether a cas found what it expected. */
+  /**
+   * The result of an operation whose `value` holds its argument: the list after an append, or whether a cas matched.
+   */
   readonly answer?: Json
   readonly process: number
   /** Nanoseconds since the start. */
   readonly time: number
   readonly index: number
   readonly client: NodeId
-  /** With the first operation on a key: what it held before, if it held anything. */
+  /** The key's initial value, if it has one. Set only on the first operation on that key. */
   readonly initial?: Json
-  /** Not for those who judge reads and writes of one value. */
+  /** Marks an operation that register checkers must skip. */
   readonly judged?: false
 }
 
@@ -53,7 +55,10 @@ function beginningFor({ narrated: { sim }, document }: Recorded): Beginning {
 
 const BEFORE = 'before'
 
-/** What clients of before have left unsettled stands first, and never ends. */
+/**
+ * Converts the unresolved operations from before the run into pending operations that precede the history and never
+ * complete.
+ */
 function earlier({ unsettled }: Beginning): readonly Operation[] {
   return unsettled.map((change, i) => ({
     ...change,
@@ -86,7 +91,7 @@ function common({ id, f, client }: Operation, processes: Processes, index: numbe
   return { f, process: processes.of(id), index, client }
 }
 
-/** A compare-and-set that found another value did nothing, which is what `fail` says. */
+/** Returns the Jepsen completion type. A compare-and-set that did not match had no effect, so it is a `fail`. */
 function typeOf({ f, outcome, result }: Operation): 'ok' | 'fail' | 'info' {
   if (outcome === 'ok') return f === 'cas' && result === false ? 'fail' : 'ok'
   return outcome === 'fail' ? 'fail' : 'info'
@@ -96,23 +101,29 @@ function asked({ key, value }: Operation): JepsenOp['value'] {
   return [key, value]
 }
 
-/** What was asked without a value has its answer for one. */
+/**
+ * Returns the value of a successful completion: the operation's argument, or its result if it has no argument, as for a
+ * read.
+ */
 function answered({ key, value, result }: Operation): JepsenOp['value'] {
   return [key, value ?? result]
 }
 
-/** What did not end well has nothing to tell. */
+/** Returns the `answer` field. Only a successful operation with both an argument and a result has one. */
 function answerOf({ value, outcome, result }: Operation): { readonly answer?: Json } {
   return outcome === 'ok' && value !== null && result !== null ? { answer: result } : {}
 }
 
-/** In the order of the topology, and last who is not in it. */
+/**
+ * Returns the clients in the history in topology order, followed by the pseudo-client for operations from before the
+ * run.
+ */
 function clientsOf(history: readonly Operation[], nodeIds: readonly NodeId[]): readonly NodeId[] {
   const asking = new Set(history.map(({ client }) => client))
   return [...nodeIds, BEFORE].filter((id) => asking.has(id))
 }
 
-/** What checkers that know of it go by, and others pass over. */
+/** Computes the Netsplit-specific fields `initial` and `judged`, which other checkers ignore. */
 class Remarks {
   private readonly beginning: Beginning
   private readonly meant: ReadonlySet<number>
@@ -137,7 +148,7 @@ class Remarks {
   }
 }
 
-/** Which process number does what: of n clients the first has 0, n, 2n and so on. */
+/** Assigns Jepsen process numbers to operations. With n clients, the first uses 0, n, 2n and so on. */
 class Processes {
   private readonly clients: readonly NodeId[]
   private readonly byOperation = new Map<number, number>()
@@ -163,7 +174,7 @@ class Processes {
   }
 }
 
-/** What checkers are meant for, key by key in the order in which they were first asked for. */
+/** Groups the operations to be checked by key, in order of each key's first appearance. */
 export function judgedByKey(ops: readonly JepsenOp[]): ReadonlyMap<string, readonly JepsenOp[]> {
   const byKey = new Map<string, JepsenOp[]>()
   for (const op of ops) {
@@ -176,7 +187,7 @@ export function judgedByKey(ops: readonly JepsenOp[]): ReadonlyMap<string, reado
   return byKey
 }
 
-/** More than any process number, and one more that is free. */
+/** Returns a process count that covers every number in use plus one spare, which is the count minus 1. */
 export function spacing(ops: readonly JepsenOp[]): number {
   return ops.reduce((most, { process }) => Math.max(most, process), -1) + 2
 }

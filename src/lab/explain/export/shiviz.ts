@@ -1,14 +1,13 @@
-// The trace as a ShiViz log. ShiViz is shown what a real system could have logged: what each node did, when it sent
-// and when it received, each with the node's vector clock. Messages are drawn from the clocks alone, so one that was
-// lost has no end. The first two lines of the file tell ShiViz how to read it: its own default expression, and that
-// there is one execution.
+// Exports the trace as a ShiViz log. It contains what a real system could have logged: each node's events, sends and
+// receives, with its vector clock. ShiViz infers messages from the clocks alone, so a lost message has no arrow. The
+// first two lines configure ShiViz: its default parser expression, and an empty delimiter for a single execution.
 
 import type { NodeId } from '../../../engine/process.ts'
 import type { Recorded } from '../../run/recording/recorded.ts'
 import { type Narrated, narrate, reasonLost } from '../../run/words/narrate.ts'
 
 const PARSER = String.raw`(?<event>.*)\n(?<host>\S*) (?<clock>{.*})`
-/** Who does what is about no single node: cuts, heals, changed settings. */
+/** The pseudo-host for events that belong to no single node: cuts, heals and setting changes. */
 const WORLD = 'world'
 
 export function* shivizLines({ narrated }: Recorded): Generator<string> {
@@ -24,7 +23,7 @@ export function* shivizLines({ narrated }: Recorded): Generator<string> {
   }
 }
 
-/** A message lost on the way is no event of any node. */
+/** Logs the event at `row` on its node. Message losses are skipped, because no node observes them. */
 function* ownEvent(narrated: Narrated, row: number, clocks: VectorClocks): Generator<string> {
   const { sim, trace } = narrated
   const { kind, node, text, atUs } = narrate(narrated, row)
@@ -39,7 +38,7 @@ function* ownEvent(narrated: Narrated, row: number, clocks: VectorClocks): Gener
   yield* entry(atUs, what, host, clocks.receive(host, nameOf(ref)))
 }
 
-/** What the network doubles was sent once. */
+/** Logs the sending of a message. A message that the network duplicates is logged only once. */
 function* sendEvent(narrated: Narrated, id: number, clocks: VectorClocks): Generator<string> {
   const sent = narrated.trace.messageAt(id)
   const name = nameOf(sent.ref)
@@ -49,7 +48,9 @@ function* sendEvent(narrated: Narrated, id: number, clocks: VectorClocks): Gener
   yield* entry(sent.sentUs, what, sent.from, clocks.send(sent.from, name))
 }
 
-/** Two lines. Time comes first, so that no event can look like a host with its clock. */
+/**
+ * Formats one event as two lines. The first begins with the time, so that it cannot be parsed as a host with its clock.
+ */
 function* entry(atUs: number, what: string, host: NodeId, clock: string): Generator<string> {
   yield `${(atUs / 1000).toFixed(3)} ms ${what.replace(/\s+/g, ' ')}`
   yield `${host} ${clock}`
@@ -59,7 +60,7 @@ function nameOf({ from, to, nth }: { from: NodeId; to: NodeId; nth: number }): s
   return `${from}→${to} ${nth}`
 }
 
-/** A vector clock for each host, which a crash does not set back: it counts events, and they have happened. */
+/** One vector clock per host. A crash does not reset it, because it counts all of the host's past events. */
 class VectorClocks {
   private readonly hosts: readonly NodeId[]
   private readonly now: readonly number[][]
@@ -94,7 +95,7 @@ class VectorClocks {
     return this.tick(host)
   }
 
-  /** Hosts that have not been heard of are left out. */
+  /** Serializes a host's clock as JSON, omitting zero entries. */
   private written(index: number): string {
     const entries = this.now[index]!.map((count, at) => [this.hosts[at]!, count] as const)
     return JSON.stringify(Object.fromEntries(entries.filter(([, count]) => count > 0)))

@@ -1,6 +1,5 @@
-// The impact of a fault: every message, timer, write and operation that it touched, each with the event at
-// which that is seen. An operation is touched when a message that served it was, or when a node that was at work on
-// it crashed.
+// Lists the impact of a fault: every message, timer, write and operation it affected, each with the row that shows the
+// effect. An operation is affected if one of its messages was, or if a node crashed while processing it.
 
 import type { Command } from '../../../kit/engineTypes.ts'
 import type { Sim } from '../../../kit/system/sim.ts'
@@ -14,24 +13,24 @@ import type { ImpactGroup, ImpactLine, ImpactPicture } from './picture.ts'
 import { Serving } from './serving.ts'
 import { type Touched, touchedBy } from './touched.ts'
 
-/** Of each kind so many are listed. */
+/** Maximum number of lines listed per group. */
 const MAX_LINES = 200
 
 interface Opened {
   readonly run: KnownRun
   readonly command: Command
-  /** The fault's own event. */
+  /** The trace row of the fault itself. */
   readonly row: number
   readonly touched: Touched
 }
 
-/** null for what is no fault, and for one that has not happened yet. */
+/** Returns the impact of intervention `id`, or null if it is not a fault or has not happened yet. */
 export function impactOf(timeline: Timeline, run: KnownRun, id: string): ImpactPicture | null {
   const command = run.narrated.interventionOf(id)?.intervention.do
   const row = run.chronicle.interventionRows.get(id)
   if (command === undefined || row === undefined || row >= run.rows || !isFault(command)) return null
   const opened: Opened = { run, command, row, touched: touchedBy(timeline, id, row, run) }
-  // What a client felt comes first, and the many messages last.
+  // Client-visible effects are listed first, and the long list of messages last.
   const groups = [operations(opened), writes(opened), timers(opened), messages(opened)]
   return {
     id,
@@ -117,7 +116,7 @@ function operations({ run, command, row, touched }: Opened): ImpactGroup {
   return { title, count, lines, rest: count - lines.length }
 }
 
-/** Where a touched message is seen: its end, or while it flies its beginning. */
+/** The row that shows an affected message: its delivery or loss, or its send while it is still in flight. */
 function seenAt({ narrated: { trace }, rows }: KnownRun, id: number): number {
   const end = trace.endRow(id)
   return end < 0 || end >= rows ? trace.sentRow(id) : end

@@ -1,4 +1,4 @@
-// Which interventions have an impact: those that take from a run what it would have had.
+// Decides which interventions count as faults for the impact list.
 
 import { PERSISTENT } from '../../../engine/intervention.ts'
 import type { Command } from '../../../kit/engineTypes.ts'

@@ -1,12 +1,12 @@
-// What a fault affected in this run, thing by thing, ready for the page.
+// Display data for the list of everything that a fault affected.
 
-/** One thing that was touched, and the event at which that is seen. */
+/** One affected item, and the event that shows the effect. */
 export interface ImpactLine {
   readonly row: number
   readonly atUs: number
   /** "n1→n2 AppendEntries term=3 …", "the heartbeat timer of n1", "c1: x=7". */
   readonly text: string
-  /** "n1 is down", "ran out at 520 ms". */
+  /** The effect on the item: "n1 is down", "expired at 520 ms". */
   readonly how: string
 }
 
@@ -14,9 +14,9 @@ export interface ImpactGroup {
   /** "5 messages lost" */
   readonly title: string
   readonly count: number
-  /** The first of them. */
+  /** The first affected items, up to a limit. */
   readonly lines: readonly ImpactLine[]
-  /** So many lines more. */
+  /** Number of lines omitted from `lines`. */
   readonly rest: number
 }
 
@@ -26,6 +26,6 @@ export interface ImpactPicture {
   readonly title: string
   readonly row: number
   readonly atUs: number
-  /** None: it changed nothing in this run. */
+  /** Empty if the fault affected nothing in this run. */
   readonly groups: readonly ImpactGroup[]
 }

@@ -1,13 +1,13 @@
-// Which operation of a client a message served. Messages carry no mark of it, so it is read off the run: a message
-// between a client and a server serves what that client has asked for; one between servers serves the operation that
-// it goes back to, while that is open.
+// Attributes messages to client operations. Messages carry no operation id, so it is inferred from the trace. A
+// client-server message belongs to an open operation of that client. A server-server message belongs to the operation
+// that caused it, as long as that operation is open.
 
 import { firstWhere } from '../../../engine/firstWhere.ts'
 import type { Operation } from '../../../engine/observer.ts'
 import type { Trace } from '../../../engine/trace.ts'
 import type { Origins } from '../../run/timeline/origins.ts'
 
-/** A client with more open operations at once than this is taken to have asked for one of the latest. */
+/** Only this many of a client's most recent operations are searched for an open one. */
 const MAX_LOOKED_BACK = 30
 
 export class Serving {
@@ -29,7 +29,7 @@ export class Serving {
     }
   }
 
-  /** Number of the operation that a message served; null if none. */
+  /** Returns the id of the operation that a message belongs to, or null if there is none. */
   ofMessage(id: number): number | null {
     const { trace, isServer } = this
     const sentRow = trace.sentRow(id)
@@ -41,7 +41,7 @@ export class Serving {
     return name === undefined ? null : this.openOf(name, sentRow)
   }
 
-  /** The latest that the client had asked for and not been told. */
+  /** Returns the id of the client's most recent operation that is still open at `row`, or null. */
   private openOf(client: string, row: number): number | null {
     const own = this.byClient.get(client) ?? []
     const latest = askedUpTo(own, row)
@@ -54,7 +54,10 @@ export class Serving {
     return operation !== null && isOpenAt(this.history[operation]!, row) ? operation : null
   }
 
-  /** Operations a node was at work on at an event: its own, and those it had got a message for. */
+  /**
+   * Returns the open operations that a node is processing at `row`: those it invoked, and those for which it has
+   * received a message.
+   */
   atWork(node: number, row: number): readonly number[] {
     const { trace, history } = this
     const open = new Set(history.filter((each) => isOpenAt(each, row)).map(({ id }) => id))
@@ -71,12 +74,12 @@ export class Serving {
   }
 }
 
-/** How many of these were asked up to an event: they stand in the order of asking. */
+/** Counts the operations invoked at or before `row`. `operations` must be in invocation order. */
 function askedUpTo(operations: readonly Operation[], row: number): number {
   return firstWhere(operations.length, (id) => operations[id]!.invokedRow > row)
 }
 
-/** Asked before this event, and not answered before it. */
+/** True if the operation was invoked at or before `row` and did not complete before it. */
 function isOpenAt({ invokedRow, completedRow }: Operation, row: number): boolean {
   return invokedRow <= row && (completedRow === null || completedRow >= row)
 }

@@ -1,5 +1,5 @@
-// Everything that one fault touched, found by playing the run again from just before it with a listener. Runs pay
-// nothing for it while nobody asks.
+// Finds everything that one fault affected by replaying the run from the preceding checkpoint with a listener attached.
+// Normal runs therefore pay nothing for this tracking.
 
 import type { FaultListener } from '../../../engine/faultImpact.ts'
 import type { Waiting } from '../../../engine/node.ts'
@@ -8,15 +8,15 @@ import type { Horizon } from '../../run/diagram/known.ts'
 import type { Timeline } from '../../run/timeline/timeline.ts'
 
 export interface Touched {
-  /** Numbers of messages; one that was touched more than once stands here once. */
+  /** Ids of the affected messages, without duplicates. */
   readonly messages: readonly number[]
   readonly unsent: readonly (Waiting & { readonly from: number })[]
-  /** `row`: the first event after it was touched. */
+  /** `row` is the first event after the timer was affected. */
   readonly timers: readonly { readonly node: number; readonly name: string; readonly row: number }[]
   readonly writes: readonly { readonly node: number; readonly amount: number; readonly row: number }[]
 }
 
-/** What the fault that began in `row` touched, as far as may be known. */
+/** Returns everything affected by the fault that began at `row`, up to the `known` horizon. */
 export function touchedBy(timeline: Timeline, fault: string, row: number, known: Horizon): Touched {
   const messages = new Set<number>()
   const unsent: (Waiting & { readonly from: number })[] = []
@@ -32,7 +32,7 @@ export function touchedBy(timeline: Timeline, fault: string, row: number, known:
   const world = createWorld({ ...timeline.spec, observer: null }, { faultListener })
   world.restore(timeline.marks.findLast(({ rows }) => rows <= row)!.snapshot)
   while (world.rows < known.rows) world.step()
-  // Behind the last event things may still have begun to wait.
+  // The fault can still delay messages or timers after the last recorded event.
   if (known.rows === timeline.rows) world.advanceTo(known.us)
   return { messages: [...messages], unsent, timers, writes }
 }

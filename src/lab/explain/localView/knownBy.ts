@@ -1,5 +1,5 @@
-// What a node knows, from its own past and nothing else: itself as it is, others as of their last word to it. It knows
-// of no message on its way, no cut, no crash: only of silence.
+// Builds a node's local view from its own history alone: its current state, and other nodes as of their last message to
+// it. In-flight messages, partitions and other nodes' crashes are invisible; the node observes only silence.
 
 import { PLAIN } from '../../../kit/pictures/drawNodes.ts'
 import type { Heard, Knowing, KnownNode, OwnPast, SenderClaim } from '../../../kit/pictures/localView.ts'
@@ -11,7 +11,7 @@ import { lanesKnown, trailsKnown } from './past.ts'
 import type { Acquaintance, SeenPicture } from './picture.ts'
 import { ownSentence } from './says.ts'
 
-/** What of a system is asked here: its words and looks, never its observer. */
+/** The parts of a system that a local view may use: text and appearance, but never the observer. */
 export type Interpreter = Pick<
   Sim,
   'servers' | 'look' | 'describe' | 'arrival' | 'lane' | 'operation' | 'words' | 'landmarks'
@@ -68,7 +68,7 @@ function acquaintance(past: OwnPast, sim: Interpreter, node: string, heard: Hear
   }
 }
 
-// The stage.
+// Node and cluster pictures.
 
 const UNKNOWN: KnownNode = { ...PLAIN, glyph: 'follower', letter: '?' }
 
@@ -114,7 +114,9 @@ function drawnOther(past: OwnPast, sim: Interpreter, isClient: boolean, heard: H
   return { ...UNKNOWN, ...claim, ...own, detail: `heard ${milliseconds(past.nowUs - heard.atUs)} ms ago` }
 }
 
-/** What a message says of its sender; where the system has no word for it, its name. */
+/**
+ * Infers the sender's state from a message. Falls back to the message's label if the system provides no interpretation.
+ */
 export function claimOf(
   sim: Interpreter,
   { message, from }: Pick<Heard, 'message' | 'from'>,

@@ -1,4 +1,4 @@
-// Looking at a run as one node sees it: keeps which rows are its own, so that every moment costs little.
+// Shows a run from one node's point of view. Caches the node's own rows, so that each frame is cheap to build.
 
 import type { Trace } from '../../../engine/trace.ts'
 import type { Sim } from '../../../kit/system/sim.ts'
@@ -23,7 +23,7 @@ export class LocalView {
     this.interpreter = interpreter
   }
 
-  /** What it knows at this moment. */
+  /** Returns the node's local view at the playhead. */
   look(recording: Recording, playhead: Playhead): SeenPicture {
     const { timeline, chronicle } = recording
     const down = chronicle.lanes.findLast(

@@ -1,5 +1,5 @@
-// Takes a node's own past out of a run: what is handed on is all that a view of what it knows can read. Of everything
-// else, only names are looked at here: which rows, messages and operations are the node's own.
+// Extracts one node's own history from a run. The result is the only input of a local view. Other nodes' data is read
+// only to identify which rows, messages and operations belong to this node.
 
 import { firstWhere } from '../../../engine/firstWhere.ts'
 import type { Trace } from '../../../engine/trace.ts'
@@ -8,12 +8,12 @@ import type { Heard, Noted, OwnPast, Sent } from '../../../kit/pictures/localVie
 import { pictureNode } from '../../run/frame/clusterOf.ts'
 import type { OwnRows } from './ownRows.ts'
 
-/** Of long pasts the latest are handed on. */
+/** Longer histories are truncated to their most recent entries. */
 const MAX_ROWS = 3_000
 const MAX_SENT = 300
 const MAX_OPERATIONS = 300
 
-/** Where one looks from: the playhead, and when the node last started. */
+/** The bounds of a local view: the playhead row, and when the node last started. */
 export interface Lookout {
   readonly row: number
   readonly startedRow: number
@@ -74,7 +74,7 @@ function notedIn(trace: Trace, id: string, row: number): readonly Noted[] {
   return own.map(({ code, params }) => ({ code, params, atUs }))
 }
 
-/** Index of the first that is not before `row`. */
+/** Returns the index of the first entry that is at or after `row`. */
 function firstFrom(rows: readonly number[], row: number): number {
   return firstWhere(rows.length, (index) => rows[index]! >= row)
 }

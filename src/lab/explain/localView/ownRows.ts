@@ -1,15 +1,15 @@
-// The rows of a trace that are one node's own: what it was delivered, its timers and syncs, what it was told to do, and
-// what it sent. Read once, as far as the run is recorded. What was lost on the way to it is no row of its own.
+// Indexes the trace rows that belong to one node (deliveries, timers, disk syncs, commands) and the messages it sent.
+// The trace is scanned incrementally. Messages lost on the way to the node are excluded.
 
 import type { Trace } from '../../../engine/trace.ts'
 
 export class OwnRows {
   readonly node: number
-  /** Rows of its own, in order. */
+  /** The node's rows, in trace order. */
   readonly rows: number[] = []
-  /** Of those, rows in which each other node's messages came. */
+  /** For each sender, by node index, the rows at which its messages were delivered to this node. */
   readonly heardFrom: readonly number[][]
-  /** Numbers of the messages that it sent. */
+  /** Ids of the messages that the node sent. */
   readonly sent: number[] = []
   private readonly trace: Trace
   private seenRows = 0
@@ -21,7 +21,7 @@ export class OwnRows {
     this.heardFrom = trace.nodeIds.map(() => [])
   }
 
-  /** Reads what was recorded since the last time. */
+  /** Indexes the rows and messages recorded since the last call. */
   catchUp(): void {
     const { trace, node } = this
     for (; this.seenRows < trace.rows; this.seenRows++) this.see(this.seenRows)
@@ -32,7 +32,7 @@ export class OwnRows {
   private see(row: number): void {
     const { trace, node } = this
     const kind = trace.kind(row)
-    // A heal of everything may start it again, and is no row of any node.
+    // A global heal can restart this node although its row names no node, so check the row's notes.
     const isOwn = kind === 'intervention' ? this.isNoted(row) : trace.node(row) === node && kind !== 'lost'
     if (!isOwn) return
     this.rows.push(row)

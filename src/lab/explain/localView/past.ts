@@ -1,11 +1,11 @@
-// A node's past as lanes and lines: its own life, and of others the stretch from one word of theirs to the next. After
-// the last word there is nothing: that is what silence looks like.
+// Timeline lanes and message trails for a node's local view. Another node's lane spans only the messages received from
+// it, so silence appears as a lane that ends.
 
 import type { OwnPast } from '../../../kit/pictures/localView.ts'
 import type { LanePicture, TrailPicture } from '../../../kit/pictures/picture.ts'
 import { claimOf, type Interpreter } from './knownBy.ts'
 
-/** Lines in the lanes, the latest first to be kept. */
+/** Only this many of the most recent message trails are drawn. */
 const MAX_TRAILS = 160
 
 export function lanesKnown(past: OwnPast, sim: Interpreter): readonly LanePicture[] {
@@ -24,7 +24,7 @@ function ownLane({ self, noted, startedUs }: OwnPast, sim: Interpreter): readonl
     const lane = sim.lane(code, params)
     const last = begins.at(-1)!
     if (lane === null || (lane.style === last.style && lane.hue === last.hue)) continue
-    // One event may say several things; what it came to is what is drawn.
+    // One event can produce several state changes. Draw only the last.
     if (last.fromUs === atUs) begins.pop()
     begins.push({ fromUs: atUs, ...lane })
   }
@@ -44,7 +44,10 @@ function laneOfOther(past: OwnPast, id: string, sim: Interpreter): readonly Lane
   return lanes
 }
 
-/** When it heard, and when it spoke. How long anything was on its way it cannot know. */
+/**
+ * Returns trails for the messages that the node received and sent. They have zero duration, because a node cannot know
+ * transit times.
+ */
 export function trailsKnown({ self, heard, sent }: OwnPast, sim: Interpreter): readonly TrailPicture[] {
   const came = heard.map(({ from, message, atUs }) => {
     const { mark, hue } = sim.look(message)

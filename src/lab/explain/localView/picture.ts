@@ -1,13 +1,13 @@
-// What one node knows, ready to draw: the parts of a frame that are put in the place of the whole truth.
+// Display data for one node's local view: the parts of a frame that replace the global view.
 
 import type { Frame } from '../../run/frame.ts'
 
-/** What it was told by one other node. */
+/** The viewing node's latest information about one peer. */
 export interface Acquaintance {
   readonly node: string
-  /** "leader, term 3"; null when it has not heard from it. */
+  /** "leader, term 3". Null if no message has been received from the peer. */
   readonly caption: string | null
-  /** The last message from it, in one line, and how long ago it came, in simulated µs. */
+  /** A one-line description of the peer's last message. `agoUs` is its age in simulated µs. */
   readonly line: string | null
   readonly agoUs: number | null
 }
@@ -16,7 +16,7 @@ export interface SeenPicture {
   readonly node: string
   /** "follower, term 3" */
   readonly caption: string
-  /** The last thing that happened to it, as it would tell it. */
+  /** A sentence that describes the node's most recent event. */
   readonly says: string
   readonly others: readonly Acquaintance[]
   readonly frame: Pick<

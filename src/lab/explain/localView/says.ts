@@ -1,4 +1,4 @@
-// The last thing that happened to a node, in its system's words, and how long ago that was.
+// Describes a node's most recent event, and how long ago it happened, in the system's own terms.
 
 import type { OwnPast } from '../../../kit/pictures/localView.ts'
 import { milliseconds } from '../../../kit/system/words.ts'
@@ -21,7 +21,7 @@ function lastWords(past: OwnPast, sim: Interpreter): string {
 
 function lastOf({ self, heard, noted }: OwnPast, sim: Interpreter): { text: string; atUs: number } | null {
   const [message, note] = [heard.at(-1), noted.at(-1)]
-  // What it made of a message is said by its notes.
+  // Prefer the notes to the message, because they describe how the node handled it.
   if (note !== undefined && (message === undefined || note.atUs >= message.atUs)) {
     const together = noted.filter(({ atUs }) => atUs === note.atUs)
     const best = together.find(({ code }) => sim.landmarks[code] !== undefined) ?? together[0] ?? note

@@ -1,4 +1,5 @@
-// What is said of a history: verdicts on promises, in words, each with the operations that show it.
+// The result of checking a history: a verdict for each consistency model, with an explanation and the operations that
+// prove it.
 
 import type { World } from '../../../engine/world.ts'
 import type { Sim } from '../../../kit/system/sim.ts'
@@ -6,7 +7,7 @@ import { beginningOf, meantFor } from './beginning.ts'
 import { type LedgerLine, ledgerOf } from './ledger.ts'
 import { verdictsOf } from './verdicts.ts'
 
-/** An operation and what is said of it. */
+/** An operation id with an explanatory remark. */
 export interface SaidOf {
   readonly id: number
   readonly say: string
@@ -19,11 +20,13 @@ export interface VerdictPicture {
   /** "As if there were one copy and every operation took effect at once" */
   readonly plain: string
   readonly verdict: 'holds' | 'broken' | 'unknown'
-  /** What decided it, in one sentence. */
+  /** A one-sentence explanation of the verdict. */
   readonly say: string
-  /** Operations that together show that it is broken, in the order of their calls, with what each is there for. */
+  /** The operations that together prove a violation, in invocation order, each with its role in the proof. */
   readonly evidence: readonly SaidOf[]
-  /** The longest order that works: how long it is, how it ends, and what cannot come next and why. */
+  /**
+   * The longest valid ordering: its length, its last operations, and the operations that cannot follow, with reasons.
+   */
   readonly longest: {
     readonly length: number
     readonly last: readonly SaidOf[]
@@ -36,7 +39,7 @@ export interface Judgement {
   readonly verdicts: readonly VerdictPicture[]
 }
 
-/** Judges what has happened so far; what is still open may yet take effect or never. */
+/** Checks the history so far. A pending operation may take effect later or never. */
 export function judgementOf(sim: Sim, world: World): Judgement {
   const ledger = ledgerOf(sim, world)
   const history = meantFor(sim, world.history)

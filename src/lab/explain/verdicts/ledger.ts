@@ -1,4 +1,5 @@
-// Every operation up to the playhead: what was asked and when, what came back, and what was true.
+// Lists every operation up to the playhead: its request, timing and reply, and whether the observer found the reply
+// wrong.
 
 import type { World } from '../../../engine/world.ts'
 import { requestStatus } from '../../../kit/outcome/requests.ts'
@@ -8,10 +9,10 @@ import type { Sim } from '../../../kit/system/sim.ts'
 export interface LedgerLine extends OperationPicture {
   readonly f: string
   readonly key: string
-  /** The events at which it was asked and answered. */
+  /** The trace rows of the invocation and the completion. */
   readonly invokedRow: number
   readonly completedRow: number | null
-  /** False if it still waits, failed or was given up: then there is no time to an answer. */
+  /** False if the operation is pending, failed or was abandoned. It then has no latency. */
   readonly isAnswered: boolean
 }
 

@@ -1,4 +1,4 @@
-// Both ends of all operations in the order in which they came: the order that a history is judged and exported in.
+// Orders the invocations and completions of all operations. Histories are checked and exported in this order.
 
 import type { Operation } from '../../../kit/engineTypes.ts'
 
@@ -8,7 +8,7 @@ export interface OperationEvent {
   readonly row: number
 }
 
-/** In one event, a client ends what it did before it begins anew. */
+/** Within one trace row, a client's completion sorts before its next invocation. */
 export function operationEvents(history: readonly Operation[]): OperationEvent[] {
   const begins = history.map((operation) => ({ operation, isInvoke: true, row: operation.invokedRow }))
   const ends = history.flatMap((operation) =>

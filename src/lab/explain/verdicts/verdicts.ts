@@ -1,4 +1,5 @@
-// Verdicts on what the clients saw, each in words, from checkers that know nothing of the system: only its history.
+// Runs the consistency checkers on the client history and words their verdicts. The checkers see only the history, not
+// the system.
 
 import type { History, HistoryOperation as Judged } from '../../../check/history.ts'
 import { type Consistency, firstProblem, judge } from '../../../check/judge.ts'
@@ -13,12 +14,14 @@ import type { LedgerLine } from './ledger.ts'
 import { operationEvents } from './operationEvents.ts'
 import { findSiblingReads } from './siblings.ts'
 
-/** Operations that may be tried for one verdict: well under a second. */
+/** Search budget for one verdict, in operations tried. It takes well under a second. */
 const STEPS = 200_000
-/** Of a long order only its end is told. */
+/** Only this many operations at the end of the longest valid ordering are shown. */
 const LAST_PLACED = 6
 
-/** A read of siblings breaks these by itself. The others are judged without such reads. */
+/**
+ * A read that returns siblings violates these models by itself. The other models are checked with such reads removed.
+ */
 const SINGLE_COPY: readonly Consistency[] = ['linearizable', 'sequential']
 
 type Told = Pick<VerdictPicture, 'title' | 'plain'>
@@ -44,8 +47,8 @@ const ASKED: readonly (readonly [Consistency, Told])[] = [
 ]
 
 /**
- * Judges the operations so far; what has no answer yet may still take effect, or never. Where clients ask for more than
- * reading and writing a value, none of this can be judged.
+ * Checks the operations so far against each consistency model. A pending operation may take effect later or never.
+ * Returns no verdicts if the history has operations that the key-value model does not support.
  */
 export function verdictsOf(
   operations: readonly Operation[],
@@ -76,7 +79,10 @@ export function verdictsOf(
   })
 }
 
-/** What came before the first call. No client of the run did any of it, so none has a line in the ledger. */
+/**
+ * Converts the writes that were unsettled before the run into history entries. No client of this run made them, so they
+ * are not in the ledger.
+ */
 function earlier(unsettled: Beginning['unsettled'], firstId: number): History {
   return unsettled.map(({ f, key, value }, i) => ({
     id: firstId + i,
@@ -93,7 +99,9 @@ function earlier(unsettled: Beginning['unsettled'], firstId: number): History {
   }))
 }
 
-/** As checkers read it: a client is a session, and positions stand for the order of events. */
+/**
+ * Converts operations to the checkers' format: each client is a session, and times are positions in the event order.
+ */
 export function historyOf(operations: readonly Operation[]): History {
   const calledAt = new Map<number, number>()
   const endedAt = new Map<number, number>()
@@ -119,7 +127,7 @@ export function historyOf(operations: readonly Operation[]): History {
 
 interface Naming {
   readonly nameOf: (id: number) => string
-  /** What it was told, as the system itself says it. */
+  /** Returns an operation's reply, in the system's own wording. */
   readonly answerOf: (id: number) => string
 }
 

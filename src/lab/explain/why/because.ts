@@ -1,5 +1,5 @@
-// What was changed between two runs, in words, and which of it made them part: their documents say what differs, and
-// the chain of causes behind the first event that is not the same leads to the one that mattered.
+// Describes the differences between two runs and identifies the one that made them diverge. The differences come from
+// the documents, and the causal chain of the first diverging event selects among them.
 
 import type { Place, RunDocument } from '../../../document/document.ts'
 import { settingText } from '../../../kit/system/settingText.ts'
@@ -7,11 +7,11 @@ import { startSettings } from '../../../kit/system/worldSpec.ts'
 import { listOf } from '../../run/document/listed.ts'
 import type { ListedIntervention } from '../../run/frame.ts'
 
-/** One thing that is not the same. */
+/** One difference between two run documents. */
 export interface Difference {
-  /** The intervention it is about; null for a setting, a rule, the seed or the dice. */
+  /** Id of the intervention that differs. Null for a setting, a rule, the seed or the random generator version. */
   readonly id: string | null
-  /** When it first matters, in µs. */
+  /** The time at which the difference first has an effect, in µs. */
   readonly atUs: number
   /** "Crash n1 is done only here" */
   readonly text: string
@@ -19,7 +19,7 @@ export interface Difference {
 
 type Values = Readonly<Record<string, number | boolean | string>>
 
-/** Everything that differs, the earliest first. `there` is what the other run is called. */
+/** Lists all differences, earliest first. `there` is the name of the other run. */
 export function differencesOf(
   place: Place,
   mine: RunDocument,
@@ -36,7 +36,10 @@ export function differencesOf(
   return [...start, ...interventions].sort((a, b) => a.atUs - b.atUs)
 }
 
-/** What made them part: an intervention that the event goes back to, or else the earliest of what differs; '' for nothing. */
+/**
+ * Explains a divergence by the intervention in `roots`, or else by the earliest difference. Returns '' if there are no
+ * differences.
+ */
 export function becauseText(differences: readonly Difference[], roots: readonly (string | null)[]): string {
   const found = differences.find(({ id }) => id !== null && roots.includes(id)) ?? differences[0]
   if (found === undefined) return ''

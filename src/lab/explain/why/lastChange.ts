@@ -1,5 +1,5 @@
-// Which event changed a field of a node last. The run is played again from its checkpoints, backwards in ever longer
-// stretches; far back, stretches that begin and end with the same value are passed over, so that long runs stay quick.
+// Finds the event that last changed a node's field, by replaying ever longer checkpoint intervals backward. Far back,
+// intervals that begin and end with the same value are skipped, so that long runs stay fast.
 
 import { clone } from '../../../engine/clone.ts'
 import type { NodeView } from '../../../engine/observer.ts'
@@ -8,17 +8,17 @@ import { createWorld, type World } from '../../../engine/world.ts'
 import { isSameJson } from '../../../kit/util/sameJson.ts'
 import type { Checkpoint, Timeline } from '../../run/timeline/timeline.ts'
 
-/** Of a node in a world, or in a checkpoint. */
+/** The node state that is available both in a world and in a checkpoint. */
 export type Looked = Pick<NodeView, 'disk' | 'memory' | 'up' | 'paused'> & {
   readonly timers: readonly { readonly name: string; readonly cause: number }[]
 }
 
 export type Field = (node: Looked) => unknown
 
-/** So many events are played again without a look at where it pays. */
+/** After this many replayed events, the search compares checkpoints instead of replaying every interval. */
 const MAX_PLAYED = 60_000
 
-/** The last row up to `row` that left another value than it found; null if none did. */
+/** Returns the last row at or before `row` that changed the field, or null. */
 export function lastChange(timeline: Timeline, row: number, node: number, field: Field): number | null {
   const { marks } = timeline
   const world = createWorld({ ...timeline.spec, observer: null })
@@ -41,7 +41,9 @@ export function lastChange(timeline: Timeline, row: number, node: number, field:
   return null
 }
 
-/** The latest stretch up to this one that ends with another value than it begins with; -1 for none. */
+/**
+ * Returns the index of the latest checkpoint interval, at or before `from`, whose start and end values differ, or -1.
+ */
 function lastThatDiffers(marks: readonly Checkpoint[], from: number, node: number, field: Field): number {
   const valueAt = (mark: number) => field(nodeIn(marks[mark]!.snapshot, node)!)
   let index = from
@@ -49,7 +51,7 @@ function lastThatDiffers(marks: readonly Checkpoint[], from: number, node: numbe
   return index
 }
 
-/** Plays from a checkpoint up to `end` events, and gives the last row that changed the field. */
+/** Replays from a checkpoint up to row `end` (exclusive), and returns the last row that changed the field, or null. */
 function changeWithin(
   { trace }: Timeline,
   world: World,

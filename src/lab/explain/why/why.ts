@@ -1,5 +1,5 @@
-// Why something is as it is: the event that is asked about, found from an event, a message or a field of a node, and
-// its chain of causes as lines of the feed.
+// Answers "why?" for an event, a message or a node's field: finds the event concerned and returns its causal chain as
+// feed lines.
 
 import { statusOf } from '../../run/frame/clusterOf.ts'
 import type { FeedLine } from '../../run/frame.ts'
@@ -8,22 +8,22 @@ import type { Timeline } from '../../run/timeline/timeline.ts'
 import { type Narrated, narrate } from '../../run/words/narrate.ts'
 import { type Field, lastChange } from './lastChange.ts'
 
-/** What can be asked about. A path without names is the node as a whole. */
+/** The subject of a "why?" query. An empty path means the node as a whole. */
 export type Asked =
   | { readonly row: number }
   | { readonly message: number }
   | { readonly node: string; readonly path: readonly (string | number)[] }
 
 export interface Chain {
-  /** From the event that is asked about back to its root. */
+  /** The chain from the queried event back to its root cause. */
   readonly lines: readonly FeedLine[]
-  /** Row of the first event that the one asked about brought about. */
+  /** Row of the first event that the queried event caused, or null. */
   readonly effect: number | null
 }
 
 const NOTHING: Chain = { lines: [], effect: null }
 
-/** The chain behind what is asked, as it was at the playhead. */
+/** Returns the causal chain for a query, as of the playhead row `now`. */
 export function whyOf(
   narrated: Narrated,
   causal: CausalRun,
@@ -45,7 +45,9 @@ export function whyOf(
   }
 }
 
-/** Evidence replaces the chain, except for the event that is asked about and any fault that is to blame. Latest first. */
+/**
+ * Replaces the chain with the evidence, but retains the queried event and any faults in the chain. Sorted latest first.
+ */
 function mergeEvidence(
   { trace, commandOf }: CausalRun,
   chain: readonly number[],
@@ -57,14 +59,14 @@ function mergeEvidence(
   return [...new Set([chain[0]!, ...evidence, ...faults])].sort((a, b) => b - a)
 }
 
-/** The last event up to the playhead that decided what is asked about; null if there was none yet. */
+/** Returns the row of the event that a query refers to, as of the playhead, or null if there is none yet. */
 function rowOf(timeline: Timeline, asked: Asked, now: number): number | null {
   if ('row' in asked) return asked.row >= 0 && asked.row < timeline.rows ? asked.row : null
   if ('message' in asked) return rowOfMessage(timeline, asked.message, now)
   return rowOfField(timeline, asked.node, asked.path, now)
 }
 
-/** What became of it; while it is on its way, what sent it. */
+/** Returns the row of a message's delivery or loss or, while it is in flight, of the event that sent it. */
 function rowOfMessage({ trace }: Timeline, id: number, now: number): number | null {
   if (id < 0 || id >= trace.messages) return null
   const endRow = trace.endRow(id)
@@ -82,11 +84,14 @@ function rowOfField(
   if (index < 0 || now < 0) return null
   const isOfNode = (row: number) => trace.node(row) === index && trace.kind(row) !== 'lost'
   const found = path.length === 0 ? lastRow(now, isOfNode) : lastChange(timeline, now, index, fieldOf(path))
-  // What never changed has been so from the start.
+  // A field that never changed is attributed to the node's first event.
   return found ?? firstRow(now, isOfNode)
 }
 
-/** What a node has under a path: of its state, its status, or, of a timer, the event that set it. */
+/**
+ * Returns a getter for a node's state field or status. For a timer, the getter returns the row of the event that set
+ * it.
+ */
 export function fieldOf([first, ...rest]: readonly (string | number)[]): Field {
   return (node) => {
     if (first === 'status') return statusOf(node)

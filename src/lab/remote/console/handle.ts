@@ -1,6 +1,6 @@
-// `window.netsplit`: the lab by hand from the console, for talks, embedding and tests. Times are milliseconds here,
-// because people type them. What cannot be taken rejects with a sentence, and the run is as it was; only `load` opens what it
-// can of a damaged link, and says in `trouble` what is wrong with it.
+// `window.netsplit`: the console API for controlling the lab in talks, embeds and tests. Times are in milliseconds, for
+// easy typing. An invalid call rejects with a message and leaves the run unchanged. The exception is `load`, which
+// opens as much of a damaged link as it can and reports the problem in `trouble`.
 
 import type { Command } from '../../../kit/engineTypes.ts'
 import type { RunOutcome } from '../../../kit/outcome/outcome.ts'
@@ -13,7 +13,7 @@ import type { Lab } from '../lab.ts'
 import { unlessStopped } from '../unlessStopped.ts'
 import { directionOf, type Place, stepsOf, targetOf, type Unit } from './handleInput.ts'
 
-/** Where the run stands, small enough to read in a console. */
+/** A summary of the run's current position, small enough to read in a console. */
 export interface Glance {
   readonly scenario: string
   readonly seed: string
@@ -22,27 +22,28 @@ export interface Glance {
   readonly events: number
   readonly says: string
   readonly fingerprint: string
-  /** What is wrong with what was loaded, or why it went no further. */
+  /** A problem with the loaded input, or the reason why the run could not advance; otherwise null. */
   readonly trouble: string | null
 }
 
 export interface Netsplit {
-  /** A scenario id, a link, or the text of a saved run. */
+  /** Loads a scenario id, a link, or the text of a saved run. */
   load(text: string): Promise<Glance>
-  /** One event on; `step(-1)` one back; `step(1, 'beat')`, `step(1, 'landmark')`. */
+  /** Steps forward one event. `step(-1)` steps back; `step(1, 'beat')` and `step(1, 'landmark')` use larger units. */
   step(by?: number, unit?: Unit): Promise<Glance>
-  /** A time in ms, `{ row }`, `{ ms }`, or 'start', 'end', 'opening'. */
+  /** Seeks to a time in ms, `{ row }`, `{ ms }`, 'start', 'end' or 'opening'. */
   seek(to: Place): Promise<Glance>
   /**
-   * On to the next 'leader change', 'commit', 'client error', 'violation', 'divergence', or to a field taking a value:
-   * `until('n3 memory.role = leader')`, with =, ≠ (or !=), >, < or changes. `until('commit', -1)` looks back.
+   * Runs until the next 'leader change', 'commit', 'client error', 'violation' or 'divergence', or until a field meets
+   * a condition: `until('n3 memory.role = leader')`. The operators are =, ≠ (or !=), >, < and changes. `until('commit',
+   * -1)` searches backwards.
    */
   until(wish: string, step?: 1 | -1): Promise<Glance & { readonly until: string }>
   /** Shows what one node knows, and nothing else: `seeAs('n3')`; `seeAs(null)` shows everything. */
   seeAs(node: string | null): Promise<Glance>
-  /** `inject({ kind: 'crash', node: 'n1' })` */
+  /** Injects a command at the playhead: `inject({ kind: 'crash', node: 'n1' })`. */
   inject(command: Command): Promise<Glance>
-  /** The same run with the one thing changed that its scenario names; `contrast(false)` goes back. */
+  /** Switches to the scenario's variant, which is the same run with one change. `contrast(false)` switches back. */
   contrast(isOn?: boolean): Promise<Glance>
   undo(): Promise<Glance>
   redo(): Promise<Glance>
@@ -53,7 +54,7 @@ export interface Netsplit {
   /** Each action up to the playhead, with what it caused. */
   account(): Promise<Account>
   fingerprint(): Promise<string>
-  /** The link to this moment, as a fragment. */
+  /** Returns the link to this moment, as a URL fragment. */
   link(): Promise<string>
   /** The whole run as 'run' (which `load` takes), 'jsonl', 'edn', 'history' or 'shiviz'. */
   export(format: Format): Promise<ExportedFile>
@@ -62,17 +63,17 @@ export interface Netsplit {
   readonly lab: Lab
 }
 
-/** What the handle is given by a page: to open with what a link says of the view, and to link to what is on show. */
+/** Hooks supplied by the page, so that opening and creating links includes the view state. */
 interface Page {
   open(text: string): Promise<LabState>
   link(): Promise<string>
-  /** Playing would move what a program has put in its place. */
+  /** Pauses playback, which would otherwise move the playhead that a script has just set. */
   pause?(): void
 }
 
 export function createHandle(lab: Lab, page: Page = lab): Netsplit {
   const sure = <T>(answer: Promise<T>) => unlessStopped(lab, answer)
-  /** Trouble from before says nothing of this. */
+  /** Runs an action and throws if it reports an error. Earlier errors are dismissed first. */
   async function taken(action: () => Promise<LabState>): Promise<Glance> {
     page.pause?.()
     lab.dismiss()
@@ -80,7 +81,7 @@ export function createHandle(lab: Lab, page: Page = lab): Netsplit {
     if (state.trouble !== null) throw new Error(state.trouble.sentence)
     return glance(state)
   }
-  /** Goes there, so many times; where that is not possible, `trouble` says why. */
+  /** Seeks to the target `count` times. If the playhead cannot move, `trouble` in the result gives the reason. */
   async function go(target: Target, count = 1): Promise<Glance> {
     let why: string | null = null
     const all = async () => {

@@ -1,8 +1,9 @@
-// What people type into the console, read: each answer is what it asks for, or an error that names the thing and the value.
+// Validates and converts the arguments of the console API. Invalid input throws an error that names the argument and
+// its value.
 
 import type { Target } from '../../run/timeline/seek.ts'
 
-/** A time in ms, `{ row }`, `{ ms }`, or a word. */
+/** A seek position: a time in ms, `{ row }`, `{ ms }`, or a named position. */
 export type Place = number | { readonly row: number } | { readonly ms: number } | 'start' | 'end' | 'opening'
 
 export type Unit = 'event' | 'landmark' | 'beat'
@@ -10,7 +11,7 @@ export type Unit = 'event' | 'landmark' | 'beat'
 const WORDS = ['start', 'end', 'opening'] as const
 const UNITS: readonly Unit[] = ['event', 'landmark', 'beat']
 
-/** @throws if it is no place in a run. */
+/** Converts a seek position to a lab target. Throws if the position is invalid. */
 export function targetOf(to: Place): Target {
   const word = WORDS.find((one) => one === to)
   if (word !== undefined) return { to: word }
@@ -20,14 +21,17 @@ export function targetOf(to: Place): Target {
   throw new Error(`seek takes ms, { row }, { ms }, 'start', 'end' or 'opening', not ${shown(to)}`)
 }
 
-/** @throws if it is not a whole number of events, landmarks or beats. */
+/**
+ * Converts the arguments of `step` to a single-step target and a repeat count. Throws if `by` is not an integer or
+ * `unit` is unknown.
+ */
 export function stepsOf(by: number, unit: Unit): { readonly count: number; readonly step: Target } {
   if (!Number.isInteger(by)) throw new Error(`step takes a whole number, not ${shown(by)}`)
   if (!UNITS.includes(unit)) throw new Error(`step goes by event, landmark or beat, not by ${shown(unit)}`)
   return { count: Math.abs(by), step: { by: unit, step: by > 0 ? 1 : -1 } }
 }
 
-/** @throws if it is neither. */
+/** Validates a search direction. Throws unless it is 1 or -1. */
 export function directionOf(step: number): 1 | -1 {
   if (step !== 1 && step !== -1) throw new Error(`until goes on by 1 or back by -1, not by ${shown(step)}`)
   return step

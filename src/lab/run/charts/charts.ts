@@ -1,4 +1,4 @@
-// A run over simulated time: what its system measures of itself or, where it measures nothing, what its clients saw.
+// Time charts of a run: the system's own gauges or, if it has none, what clients observed.
 
 import {
   type Comeback,
@@ -15,14 +15,14 @@ import { clientCharts } from './clientCharts.ts'
 
 export interface ChartsPicture {
   readonly here: TimeCharts
-  /** Of the run beside it; null without one. */
+  /** The charts of the comparison run; null if there is none. */
   readonly there: TimeCharts | null
-  /** How long the story lasts. */
+  /** The scenario's duration. */
   readonly lastsUs: number
   readonly comeback: Comeback | null
 }
 
-/** Both runs, as far as they may be known. */
+/** Builds the charts of the current run and the comparison run, up to time `us`. */
 export function chartsPicture(here: Recording, there: Recording | null, us: number): ChartsPicture {
   const { place, timeline } = here
   return {
@@ -33,7 +33,7 @@ export function chartsPicture(here: Recording, there: Recording | null, us: numb
   }
 }
 
-/** Nothing behind `us` may be known. */
+/** Builds one run's charts without revealing anything after `us`. */
 function chartsOf({ place: { sim }, timeline }: Recording, us: number): TimeCharts {
   const { end, samples } = timeline
   if (sim.gauges === undefined || sim.timeCharts === undefined) {
@@ -46,7 +46,7 @@ function chartsOf({ place: { sim }, timeline }: Recording, us: number): TimeChar
   return { everyUs: EVERY_US * samplesPerPoint(known), charts }
 }
 
-/** Read off the run at each point of the axis. */
+/** Builds a level chart by seeking the timeline to each point of the time axis. */
 function levelChart(
   timeline: Timeline,
   { at, ...chart }: Levels,

@@ -1,4 +1,4 @@
-// What clients saw over the time of a run: how many were answered, how many were not, and how long they waited.
+// Charts of what clients observed over time: successes, failures and latency.
 
 import type { Operation } from '../../../kit/engineTypes.ts'
 import { percentile } from '../../../kit/metrics/metric.ts'
@@ -6,13 +6,13 @@ import type { TimeChart, TimeCharts, TimeLine } from '../../../kit/metrics/timeC
 import { S } from '../../../kit/util/time.ts'
 
 const POINTS = 120
-/** Few clients ask at a time, so each point tells of this many steps before it. */
+/** Each point aggregates this many preceding intervals, because a single interval has too few requests. */
 const WINDOW = 10
 
 interface Point {
   readonly answered: number
   readonly failed: number
-  /** Of those who were answered, and of those who still wait: so far. */
+  /** The latencies of successful requests, and the wait so far of pending requests. */
   readonly waitsUs: readonly number[]
 }
 

@@ -1,5 +1,5 @@
-// The page's copy of a run in columns, put together from the parts that the lab sends. A view asks `have` what to ask
-// the lab for, and gives each answer to `add`.
+// The page's columnar copy of a run, assembled from the parts that the lab sends. A view sends `have` with each request
+// to the lab, and passes each reply to `add`.
 
 import type { ClockPicture } from '../../../kit/pictures/clockPicture.ts'
 import { continued } from './growing.ts'
@@ -49,7 +49,7 @@ const NO_CIRCUMSTANCES: Circumstances = {
 
 export class RunColumns {
   nodes: DiagramPart['nodes'] = []
-  /** Only the first so many places of the columns count. */
+  /** The number of valid entries in the columns. The arrays themselves may be longer. */
   rowCount = 0
   messageCount = 0
   operationCount = 0
@@ -59,13 +59,13 @@ export class RunColumns {
   readonly words: { readonly label: string[]; readonly answer: string[] } = { label: [], answer: [] }
   clocks: readonly ClockPicture[] = []
   circumstances = NO_CIRCUMSTANCES
-  /** What may be known of the run reaches until here. */
+  /** How far the run may be shown, in rows and in time. */
   knownRows = 0
   knownUs = 0
-  /** Rows and messages from these on are other ones than before the last part, or ended otherwise. */
+  /** The first row and the first message that the latest part changed. */
   changedRow = 0
   changedMessage = 0
-  /** Counts the parts: what was worked out from the columns is out of date when it has changed. */
+  /** Incremented for each part, so that views can invalidate data derived from the columns. */
   version = 0
   private edition = -1
 
@@ -73,7 +73,7 @@ export class RunColumns {
     return this.version === 0 ? null : { edition: this.edition, rows: this.rowCount }
   }
 
-  /** All that may be known is here. */
+  /** True once all rows that may be shown have been received. */
   get isWhole(): boolean {
     return this.version > 0 && this.rowCount === this.knownRows
   }

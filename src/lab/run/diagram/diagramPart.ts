@@ -1,4 +1,5 @@
-// Copies a run into columns, a part at a time. What ends later than may be known is still on its way here.
+// Copies a run into columns, one part at a time. A message or operation that ends beyond the visible horizon is
+// reported as still in progress.
 
 import { ROW_KINDS, type Trace } from '../../../engine/trace.ts'
 import type { World } from '../../../engine/world.ts'
@@ -11,7 +12,7 @@ import { messageColumns, messageEnd } from './messageColumns.ts'
 import { operationColumns } from './operationColumns.ts'
 import { type Circumstances, type DiagramPart, type Have, NO_LANE, type RowColumns, STYLES } from './part.ts'
 
-/** Rows in a part: a tenth of a second's work, so that other verbs get between. */
+/** The maximum rows per part. It is about 100 ms of work, so that other lab requests are not blocked for long. */
 const MAX_ROWS = 50_000
 
 export function diagramPart(run: KnownRun, have: Have | null): DiagramPart {
@@ -62,14 +63,14 @@ function rowColumns({ narrated }: KnownRun, from: number, to: number): RowColumn
   return { atUs, lane, kind, cause, message }
 }
 
-/** An intervention that is about no single node has no lane. */
+/** Returns a row's lane. An intervention that does not target a single node gets `NO_LANE`. */
 function laneOf({ trace, interventionOf }: Narrated, row: number): number {
   if (trace.kind(row) !== 'intervention') return trace.node(row)
   const found = interventionOf(trace.label(row))
   return found !== null && !('node' in found.intervention.do) ? NO_LANE : trace.node(row)
 }
 
-/** Of the messages before, those that ended behind the rows the page has, and those that have not ended. */
+/** Returns the current state of messages that the page already has and that were still in flight at `fromRow`. */
 function endedSince(run: KnownRun, fromRow: number, messages: number): DiagramPart['ended'] {
   const { trace } = run.narrated
   const ids: number[] = []

@@ -1,18 +1,18 @@
-// Which events two runs have in common, or a run and an earlier state of it. Recordings of one session are a family:
-// each counts its editions, and one that was forked from another knows how much of it it kept. A view that kept the
-// columns of one edition learns how many of its rows still hold in another, and asks for the rest only.
+// Tracks how many leading rows two versions (editions) of a run have in common. The recordings of a session form one
+// tree of editions, in which each edit or fork records how many rows it shares with its parent. A view with the columns
+// of one edition can then request only the rows that differ in another.
 
 interface Edition {
   readonly id: number
   readonly parent: Edition | null
-  /** The first rows that are the same in its parent. */
+  /** The number of leading rows that are identical in the parent edition. */
   readonly keptRows: number
 }
 
-/** Numbers of editions are never used twice, so that a view of another run's columns is not taken for one of this. */
+/** Edition ids are never reused, so that the columns of another run cannot be mistaken for this run's. */
 let made = 0
 
-/** Beyond this many editions of a family, the oldest are not known any more: a view of one is read anew. */
+/** The maximum editions retained per tree. A view of an older edition must reload all its rows. */
 const MAX_KEPT = 300
 
 export class Editions {
@@ -24,22 +24,22 @@ export class Editions {
     this.latest = this.added(parent, keptRows)
   }
 
-  /** The edition that is recorded now. */
+  /** The id of the current edition. */
   get current(): number {
     return this.latest.id
   }
 
-  /** The run was edited, and only its first rows are as they were. */
+  /** Starts a new edition after an edit that left the first `keptRows` rows unchanged. */
   edited(keptRows: number): void {
     this.latest = this.added(this.latest, keptRows)
   }
 
-  /** Those of another run, whose first rows are the same as this one's. */
+  /** Returns the editions of a forked run, whose first `keptRows` rows are the same as this run's. */
   fork(keptRows: number): Editions {
     return new Editions(this.family, this.latest, keptRows)
   }
 
-  /** How many of the first `rows` rows of that edition are rows of the current one. */
+  /** Returns how many of the first `rows` rows of `edition` are unchanged in the current edition. */
   sharedRows(edition: number, rows: number): number {
     const keptOf = new Map<Edition, number>()
     let kept = Number.POSITIVE_INFINITY

@@ -1,13 +1,15 @@
-// Columns that grow at their end and are cut back: typed arrays with room to spare, so that adding to a long run
-// copies only what is new.
+// Growable columns: typed arrays with spare capacity, so that appending to a long run copies only the new values.
 
 type Numbers = Float64Array | Float32Array | Int32Array | Uint8Array
 type Columns<T> = { readonly [K in keyof T]: Numbers }
 
-/** Room to begin with; it doubles whenever it is used up. */
+/** The initial capacity of a column. It doubles whenever it is exhausted. */
 const FIRST_ROOM = 1024
 
-/** The first `from` places of each column, and behind them those of the other. Gives columns with room. */
+/**
+ * Writes `more` into each column at index `from`, growing the arrays as needed. The returned arrays may have spare
+ * capacity.
+ */
 export function continued<T extends Columns<T>>(columns: T, from: number, more: T): T {
   const keys = Object.keys(columns) as (keyof T)[]
   const length = from + (keys[0] === undefined ? 0 : more[keys[0]].length)

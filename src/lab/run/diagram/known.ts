@@ -1,4 +1,4 @@
-// A recorded run as far as it may be known: what the columns of the space-time diagram are made from.
+// The input of the space-time diagram: a recorded run and the horizon up to which it may be shown.
 
 import type { World } from '../../../engine/world.ts'
 import type { Hue } from '../../../kit/pictures/picture.ts'
@@ -8,7 +8,7 @@ import type { Origins } from '../timeline/origins.ts'
 import type { Narrated } from '../words/narrate.ts'
 import type { Editions } from './editions.ts'
 
-/** How far a run may be shown: its first so many rows, and what is so until then. */
+/** How much of a run may be shown: its first `rows` rows, up to time `us`. */
 export interface Horizon {
   readonly rows: number
   readonly us: number

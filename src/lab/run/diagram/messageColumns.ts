@@ -1,4 +1,4 @@
-// The messages of a part: who to whom, from which event to which, how they look, and what became of them.
+// Builds the message columns of a diagram part: sender, receiver, send and end rows, appearance and fate.
 
 import type { Mark } from '../../../kit/pictures/picture.ts'
 import { isQuietMessage } from '../frame/trails.ts'
@@ -35,7 +35,7 @@ export function messageColumns(run: KnownRun, from: number, to: number): Message
   return columns
 }
 
-/** Where it ends and how, as far as that may be known. */
+/** Returns a message's end row and fate. A message that ends beyond the horizon is reported as in flight. */
 export function messageEnd(run: KnownRun, id: number): { readonly endRow: number; readonly fate: number } {
   const { trace } = run.narrated
   const endRow = trace.endRow(id)
@@ -43,7 +43,7 @@ export function messageEnd(run: KnownRun, id: number): { readonly endRow: number
   return { endRow, fate: trace.isLost(id) ? LOST_ON_THE_WAY : DELIVERED }
 }
 
-/** Answers to heartbeats are as quiet as these. */
+/** Returns a message's mark and hue codes. Heartbeat replies get the heartbeat mark. */
 function lookOf({ narrated }: KnownRun, id: number): { readonly mark: number; readonly hue: number } {
   const { sim, trace } = narrated
   const message = trace.messageAt(id)

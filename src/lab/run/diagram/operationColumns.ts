@@ -1,5 +1,5 @@
-// What clients asked and were told, for a part: the operations asked in its rows, and the answers that came since to
-// earlier ones.
+// Builds the operation columns of a diagram part: the operations invoked in its rows, and updated replies for earlier
+// operations that were still pending.
 
 import { firstWhere } from '../../../engine/firstWhere.ts'
 import type { Operation } from '../../../kit/engineTypes.ts'
@@ -47,7 +47,10 @@ function answersOf(told: readonly Told[]) {
   }
 }
 
-/** What may be known of an operation's answer. */
+/**
+ * Returns a function that gives an operation's reply. An operation that completes beyond the horizon is reported as
+ * pending.
+ */
 function teller({ narrated, end, rows }: KnownRun): (operation: Operation) => Told {
   const { sim } = narrated
   const wrong = sim.wrong(end.truth, end.violations)
@@ -77,7 +80,7 @@ function isOpenAt({ completedRow }: Operation, row: number): boolean {
   return completedRow === null || completedRow >= row
 }
 
-/** Operations are numbered in the order they were asked. */
+/** Returns the index of the first operation invoked at or after `row`. The history is in invocation order. */
 function firstAskedFrom(history: readonly Operation[], row: number): number {
   return firstWhere(history.length, (id) => history[id]!.invokedRow >= row)
 }

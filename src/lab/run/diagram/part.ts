@@ -1,18 +1,18 @@
-// What the space-time diagram is drawn from: a run as columns of numbers. It comes in parts, each for the rows behind
-// those that the page has, and goes to the page by transfer. Nothing in it is later than what may be known.
+// The data of the space-time diagram: a run as numeric columns. It is transferred to the page in parts, each with the
+// rows after those that the page already has. No part contains anything beyond the visible horizon.
 
 import type { ClockPicture } from '../../../kit/pictures/clockPicture.ts'
 import type { Mark } from '../../../kit/pictures/picture.ts'
 
-/** Codes of the kinds of row, in `rows.kind`: the order of the engine's ROW_KINDS. */
+/** Values of `rows.kind`. They are indices into the engine's ROW_KINDS. */
 export const DELIVER = 1
 export const LOST = 2
 export const INTERVENTION = 5
 
-/** In `rows.lane`: about no node in particular. */
+/** The value of `rows.lane` for a row that does not belong to any node. */
 export const NO_LANE = 255
 
-/** In `messages.mark` a message has its place in this list; heartbeats and the answers to them are all heartbeats. */
+/** `messages.mark` is an index into this list. Heartbeat replies also use the heartbeat mark. */
 export const MARKS: readonly Mark[] = [
   'request',
   'reply',
@@ -25,28 +25,28 @@ export const MARKS: readonly Mark[] = [
 ]
 export const HEARTBEAT = MARKS.indexOf('heartbeat')
 
-/** In `messages.fate`; hues are 0 for nobody's, then 1 to 4. */
+/** Values of `messages.fate`. In `messages.hue`, 0 is the neutral color and 1 to 4 are the hues. */
 export const FLYING = 0
 export const DELIVERED = 1
 export const LOST_ON_THE_WAY = 2
 
-/** In `stretches.style`. */
+/** `stretches.style` is an index into this list. */
 export const STYLES = ['leads', 'follows', 'stands', 'down', 'paused'] as const
 
-/** What the page has: the first so many rows of that edition. */
+/** The rows that the page already has: the first `rows` rows of `edition`. */
 export interface Have {
   readonly edition: number
   readonly rows: number
 }
 
-/** One column per fact; the nth place of each is row `fromRow + n`. */
+/** One column per field. Index n of each column is row `fromRow + n`. */
 export interface RowColumns {
   readonly atUs: Float64Array
   readonly lane: Uint8Array
   readonly kind: Uint8Array
-  /** -1 for a root. */
+  /** The row that caused this one; -1 if there is none. */
   readonly cause: Int32Array
-  /** Number of the message delivered or lost; -1 for other kinds. */
+  /** The id of the delivered or lost message; -1 for other kinds of row. */
   readonly message: Int32Array
 }
 
@@ -59,11 +59,11 @@ export interface MessageColumns {
   readonly fate: Uint8Array
   readonly mark: Uint8Array
   readonly hue: Uint8Array
-  /** Time from sending to arriving, in µs, if nothing had come in between. */
+  /** The scheduled transit time in µs, even if the message was lost before it arrived. */
   readonly wayUs: Float32Array
 }
 
-/** What became since of messages that the page has. */
+/** Updates for messages that the page received earlier, while they were still in flight. */
 export interface EndColumns {
   readonly id: Int32Array
   readonly endRow: Int32Array
@@ -71,22 +71,22 @@ export interface EndColumns {
   readonly wayUs: Float32Array
 }
 
-/** Client operations in the order they were asked. */
+/** Client operations in invocation order. */
 export interface OperationColumns {
   readonly lane: Uint8Array
   readonly askedRow: Int32Array
-  /** -1 while there is no answer. */
+  /** -1 while the operation is pending. */
   readonly answeredRow: Int32Array
   readonly isBroken: Uint8Array
 }
 
-/** What each client asked, and was told: "x=7", "OK". */
+/** The request and reply text of each operation, such as "x=7" and "OK". */
 export interface OperationWords {
   readonly label: readonly string[]
   readonly answer: readonly string[]
 }
 
-/** Stretches of the lives of nodes; a row of -1 means that it lasts. */
+/** Intervals of each node's role or status. An `untilRow` of -1 means that the interval has not ended. */
 export interface StretchColumns {
   readonly lane: Uint8Array
   readonly style: Uint8Array
@@ -95,19 +95,19 @@ export interface StretchColumns {
   readonly untilRow: Int32Array
 }
 
-/** A fault of yours that lasted: a band, or a wall between the lanes whose link it cut. */
+/** A fault with a duration. It is drawn as a band, or as a wall between the lanes whose link it cuts. */
 export interface FaultStretch {
   readonly title: string
   readonly kind: string
   readonly node: string | null
-  /** Directed links that a cut closed; null for other faults. */
+  /** The directed links that a cut blocks; null for other faults. */
   readonly cut: readonly (readonly [from: string, to: string])[] | null
   readonly fromRow: number
-  /** null while it lasts. */
+  /** Null while the fault is active. */
   readonly untilRow: number | null
 }
 
-/** What is small and goes whole, with the last part. */
+/** Node intervals and faults. They are small, so they are sent in full with the last part. */
 export interface Circumstances {
   readonly stretches: StretchColumns
   readonly faults: readonly FaultStretch[]
@@ -117,11 +117,11 @@ export interface DiagramPart {
   readonly edition: number
   /** The lanes: `rows.lane` is an index into these. */
   readonly nodes: readonly { readonly id: string; readonly isClient: boolean }[]
-  /** What the page has from these on is to be forgotten; the columns go on from here. */
+  /** The page must discard its rows, messages and operations from these indices on. This part's columns start there. */
   readonly fromRow: number
   readonly fromMessage: number
   readonly fromOperation: number
-  /** How many rows may be known, and until when. More parts follow until the page has them all. */
+  /** How far the run may be shown, in rows and in time. More parts follow until the page has all `knownRows` rows. */
   readonly knownRows: number
   readonly knownUs: number
   readonly rows: RowColumns

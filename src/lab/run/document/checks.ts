@@ -1,4 +1,5 @@
-// What a person asks for is judged before it becomes part of the document: a sentence about what is wrong, or null.
+// Validates the user's edits before they become part of the document. Each check returns an error message, or null if
+// the edit is valid.
 
 import { commandProblem, type Place, type RunDocument } from '../../../document/document.ts'
 import { handId } from '../../../document/links/pack.ts'
@@ -15,7 +16,7 @@ export interface StartChange {
 
 /** Commands are hashed and stored as given, so `loseDisk: false` has to become a plain crash first. */
 export function normalizeCommand(command: Command): Command {
-  // Not validated yet: a script may pass anything.
+  // The command has not been validated yet, and a script may pass anything.
   if (command?.kind !== 'crash') return command
   const { loseDisk = false, ...plain } = command
   return loseDisk === false ? plain : command
@@ -27,7 +28,9 @@ function problemWith(place: Place, intervention: Intervention): string | null {
   return commandProblem(place, intervention.do)
 }
 
-/** Of interventions by hand that are to stand beside so many `others`. */
+/**
+ * Validates the user's interventions, and checks that they fit within the limit together with `others` existing ones.
+ */
 export function problemWithAll(
   place: Place,
   list: readonly Intervention[],
@@ -49,7 +52,7 @@ export function problemWithStart(
   return commands.map((command) => commandProblem(place, command)).find((problem) => problem !== null) ?? null
 }
 
-/** What is done at this moment of a run, as interventions; what is wrong with it where it cannot be done. */
+/** Converts commands into interventions at the world's current moment. Returns an error message if any is invalid. */
 export function interventionsHere(
   place: Place,
   document: RunDocument,
@@ -67,7 +70,10 @@ export function interventionsHere(
   return problemWithAll(place, interventions, document.added.length) ?? interventions
 }
 
-/** After all that has happened at this microsecond. */
+/**
+ * Returns the timing for a new intervention that follows everything that has already happened in the current
+ * microsecond.
+ */
 export function placeHere(world: World): Pick<Intervention, 'atUs' | 'after'> {
   const { nowUs, eventsAtNow, interventions, nextIntervention } = world
   const here = interventions.slice(0, nextIntervention).filter(({ atUs }) => atUs === nowUs)
@@ -75,13 +81,16 @@ export function placeHere(world: World): Pick<Intervention, 'atUs' | 'after'> {
   return { atUs: nowUs, ...(after === 0 ? {} : { after }) }
 }
 
-/** The first events of a run boot its nodes. Before that, a crash or a pause would do nothing. */
+/**
+ * True if the command crashes or pauses a node that has not booted yet, which would have no effect. The first events of
+ * a run boot its nodes.
+ */
 function stopsBeforeBoot(command: Command, { nowUs, eventsAtNow, nodes }: World): boolean {
   if (nowUs > 0 || (command?.kind !== 'crash' && command?.kind !== 'pause')) return false
   return nodes.findIndex(({ id }) => id === command.node) >= eventsAtNow
 }
 
-/** An id for the next intervention by hand that nothing in the run has yet. */
+/** Returns an unused id for the user's next intervention. */
 export function freshId({ added }: RunDocument, { interventions }: Scenario): string {
   const taken = new Set([...added, ...interventions].map(({ id }) => id))
   let number = added.length + 1

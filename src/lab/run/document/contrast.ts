@@ -1,5 +1,6 @@
-// A scenario's contrast: the same seed with one thing changed. What is changed stands in the document like any other
-// edit, so links and undo carry it; here it is put in, taken out and recognised, and the changed run is told anew.
+// A scenario's variant (`contrast`): the same seed with one change. The change is stored in the document like any other
+// edit, so links and undo include it. This module applies, removes and detects the change, and builds the variant's
+// narration.
 
 import type { Draft } from 'immer'
 import type { RunDocument } from '../../../document/document.ts'
@@ -13,7 +14,7 @@ import { joined, type Telling } from '../timeline/runInfo.ts'
 
 type Beat = Telling['beats'][number]
 
-/** Is all of the scenario's change in this document? */
+/** True if the document contains the variant's entire change. */
 export function hasContrast(document: RunDocument, { contrast }: Scenario): boolean {
   if (contrast === undefined) return false
   const { settings = {}, rules = [], without = [], add = [] } = contrast.change
@@ -36,7 +37,7 @@ export function putContrast(draft: Draft<RunDocument>, change: Change): void {
   draft.added = [...(structuredClone(change.add ?? []) as Draft<Intervention>[]), ...others]
 }
 
-/** The same document as if the change had never been made; what else was changed stays. */
+/** Returns the document without the variant's change. Other edits are preserved. */
 export function withoutContrast(document: RunDocument, scenario: Scenario): RunDocument {
   if (scenario.contrast === undefined) return document
   const { settings = {}, rules = [], without = [], add = [] } = scenario.contrast.change
@@ -56,22 +57,25 @@ function withoutKeys<T>(record: Readonly<Record<string, T>>, keys: readonly stri
   return Object.fromEntries(Object.entries(record).filter(([key]) => !keys.includes(key)))
 }
 
-/** A link may have given it another id. */
+/** Compares interventions by time and command only, because a link may assign a different id. */
 function isSame(a: Intervention, b: Intervention): boolean {
   return a.atUs === b.atUs && JSON.stringify(a.do) === JSON.stringify(b.do)
 }
 
-/** A run with the change. */
+/** The recorded run of the variant. */
 interface Changed {
   readonly whole: Story
-  /** As it had gone when this row had happened. */
+  /** Returns the story of the run up to and including this row. */
   readonly upTo: (row: Row) => Story
   readonly run: Trace
-  /** Where it leaves the run without the change. */
+  /** The first row at which this run diverges from the original run, or null if it does not. */
   readonly partsAt: number | null
 }
 
-/** A variant starts where the runs diverge, says what was changed, and tells each of its claims at the event that shows it. */
+/**
+ * Builds a variant's narration. It opens where the runs diverge, states what was changed, and shows each claim at the
+ * event that makes it true.
+ */
 export function tellContrast(telling: Telling, scenario: Scenario, changed: Changed): Telling {
   const { whole, run } = changed
   const partsAt = firstDifference(scenario, changed)
@@ -79,7 +83,7 @@ export function tellContrast(telling: Telling, scenario: Scenario, changed: Chan
   const openingRow = scenario.press.does === 'next' ? lastSharedStep(telling, partsAt) : telling.openingRow
   const lastRow = telling.beats.at(-1)?.row ?? -1
   const end = Math.max(whole.violations[0]?.row ?? whole.at(whole.endUs), partsAt ?? -1, openingRow, lastRow)
-  // The very event that parts the runs may be the one that shows it.
+  // Start one row early, because the diverging event itself may make a claim true.
   const from = Math.max(openingRow, (partsAt ?? 0) - 1)
   // A claim may also become true after the first violation, or in a timer just before the runs visibly diverge.
   const ranges = [
@@ -87,13 +91,14 @@ export function tellContrast(telling: Telling, scenario: Scenario, changed: Chan
     [end, whole.at(whole.endUs)],
     [openingRow, from],
   ] as const
-  // That no guarantee broke is tested, but it is no conclusion: clients may have been harmed all the same.
+  // Omit the claim that every guarantee holds. It is tested, but would mislead as a conclusion, because clients may
+  // still have been harmed.
   const shown = (scenario.contrast?.claims ?? [])
     .filter(({ text, holds }) => text !== promisesHold.text && holds(whole))
     .map((claim) => ({ row: firstShown(claim, changed, ranges) ?? end, text: `${claim.text}.` }))
   const sentences = [
     { row: openingRow, text: `${scenario.contrast?.say}.` },
-    // A sentence told at the opening gives way to the one that says which run this is.
+    // The variant's description replaces any caption at the opening row.
     ...telling.beats
       .filter(({ row }) => row > openingRow)
       .map(({ say, ...beat }) => ({ ...beat, text: say })),
@@ -106,7 +111,10 @@ export function tellContrast(telling: Telling, scenario: Scenario, changed: Chan
   return { ...telling, openingRow, isPressTrue, beats, predict: null, feedback: [], answer: -1 }
 }
 
-/** A step that the original run lacks can precede the first differing event, such as a retry that is not sent. */
+/**
+ * Returns the first row at which the variant differs. A variant-only step, such as a retry that is not sent, can come
+ * before the first differing event.
+ */
 function firstDifference({ beats }: Scenario, { whole, partsAt }: Changed): Row | null {
   const rows = beats
     .filter(({ isForChangedRuns }) => isForChangedRuns)
@@ -114,7 +122,10 @@ function firstDifference({ beats }: Scenario, { whole, partsAt }: Changed): Row 
   return partsAt === null ? null : Math.min(partsAt, ...rows)
 }
 
-/** Steps before it would only repeat the first half of the lesson. */
+/**
+ * Returns the row of the last step before the runs diverge. Earlier steps would only repeat the first half of the
+ * lesson.
+ */
 function lastSharedStep({ beats, openingRow }: Telling, partsAt: number | null): Row {
   return Math.max(openingRow, beats.findLast(({ row }) => row < (partsAt ?? 0))?.row ?? -1)
 }
@@ -137,8 +148,9 @@ function firstShown(
 }
 
 /**
- * The first row of `run` in which anything is said that is not said in the run of `spec` at that time and place; null if
- * there is none. That run is recorded no further. A timer that sends nothing is nobody's story, so it parts no runs.
+ * Returns the first row at which `run` diverges from the original run of `spec`, or null if it does not. The original
+ * is simulated only as far as needed. Only rows with notes and interventions other than `added` are compared, and
+ * timers that send nothing are ignored.
  */
 export function partingRow(
   spec: WorldSpec,

@@ -1,4 +1,5 @@
-// A story has no captions for a fault that the user adds, so the lesson view steps through the account of it.
+// Adds steps to a lesson for the user's own faults. The story has no captions for them, so the steps come from the
+// account.
 
 import type { Place, RunDocument } from '../../../document/document.ts'
 import type { Trace } from '../../../engine/trace.ts'
@@ -9,12 +10,12 @@ import { isSandbox } from './sandboxMarker.ts'
 
 export type Experiment = NonNullable<RunInfo['experiment']>
 
-/** The account needs this long to say that an action did no harm. */
+/** Minimum time after an action before the account can report that it did no harm. */
 const MIN_AFTERMATH_US = 2_000_000
 
 export interface OwnActions {
   readonly ids: readonly string[]
-  /** Their consequences are told until here. */
+  /** The consequences of the actions are reported up to this time. */
   readonly untilUs: number
 }
 
@@ -26,7 +27,10 @@ interface Source {
   readonly interventionRows: ReadonlyMap<string, number>
 }
 
-/** Null if the user has added nothing to a lesson. Its own button and its variant do not count. */
+/**
+ * Returns the interventions that the user added to a lesson, or null if there are none. The lesson's own button and its
+ * variant do not count.
+ */
 export function findOwnActions({
   place,
   document,
@@ -50,7 +54,7 @@ export function findOwnActions({
   return { ids, untilUs: Math.max(scenario.durationUs, lastUs + aftermathUs) }
 }
 
-/** A step of the account that falls on a step of the story is told with it. */
+/** Merges the account's steps with the story's. Steps on the same row are combined into one caption. */
 export function withBeats({ steps, untilUs }: Experiment, beats: RunInfo['beats']): Experiment {
   const merged = beats.map((beat) => {
     const step = steps.find(({ row }) => row === beat.row)

@@ -1,4 +1,4 @@
-// What was done to a cluster goes on meaning the same when its nodes are renamed, moved, added or removed.
+// Updates interventions so that they keep their meaning when a cluster's nodes are renamed, moved, added or removed.
 
 import { commandProblem, nodeProblem, type Place } from '../../../document/document.ts'
 import { cutRegion, deaf, isolate, mute, type Shape } from '../../../kit/chaos/partitions.ts'
@@ -9,11 +9,13 @@ import { NAMES } from '../../../kit/topology/topology.ts'
 export interface ClusterChange {
   readonly before: Place
   readonly after: Place
-  /** New names of nodes and regions, by their old ones. */
+  /** Maps old node and region names to new ones. */
   readonly renamed: ReadonlyMap<string, string>
 }
 
-/** A fault that has lost its meaning goes, and its heal with it. */
+/**
+ * Updates all interventions for the changed cluster. A fault that no longer applies is dropped, together with its heal.
+ */
 export function allFollowed(list: readonly Intervention[], change: ClusterChange): readonly Intervention[] {
   const gone = new Set<string | undefined>()
   const kept = list.flatMap((one) => {
@@ -25,7 +27,10 @@ export function allFollowed(list: readonly Intervention[], change: ClusterChange
   return kept.filter(({ do: command }) => command.kind !== 'heal' || !gone.has(command.fault))
 }
 
-/** The command for the changed cluster; null if nothing is left that it was about. It may still name a node that is gone. */
+/**
+ * Updates a command for the changed cluster. Returns null if none of its targets remain. The result may still name a
+ * removed node, so the caller must validate it.
+ */
 function followed(command: Command, change: ClusterChange): Command | null {
   const rename = (name: string) => change.renamed.get(name) ?? name
   const isThere = (id: string) => nodeProblem(change.after.scenario, id) === null
@@ -59,7 +64,10 @@ function followed(command: Command, change: ClusterChange): Command | null {
   return 'node' in named ? { ...named, node: rename(named.node) } : named
 }
 
-/** A cut around a region or one node is drawn anew, so that it also stands against nodes that have come since. */
+/**
+ * Recomputes a cut around one region or node, so that it also covers nodes that were added. Returns 'gone' if that
+ * region or node was removed, and null for any other kind of cut.
+ */
 function cutAgain(
   cut: Shape,
   { before, after }: ClusterChange,
@@ -74,7 +82,7 @@ function cutAgain(
   return which < 0 ? null : (cutsAround(rename(name), after)[which] ?? 'gone')
 }
 
-/** "n1, n2, n3 cut off" without n2. */
+/** Removes the names of deleted nodes from lists in a title, such as n2 from "n1, n2, n3 cut off". */
 function withoutGone(text: string, isGone: (name: string) => boolean): string {
   return text.replace(/[^\s,]+(?:, [^\s,]+)+/g, (list) =>
     list
@@ -90,7 +98,7 @@ function cutsAround(
 ): readonly Shape[] {
   const everyone = topology.map(({ id }) => id)
   if (!everyone.includes(name)) {
-    // The line also knows the regions that are empty for now.
+    // Parse the cluster text, because it also lists regions that currently have no nodes.
     const read = sim.kit && readCluster(line, sim.kit, grammar)
     const regions = read?.ok ? read.value.regions : topology.map(({ region }) => region)
     return regions.includes(name) ? [cutRegion(name, topology)] : []

@@ -1,5 +1,5 @@
-// Editing the list of interventions: disabled ones stay in it, others are moved, copied, put in another order or taken
-// out. Pure: a document and an edit give the next document, or a sentence on why it cannot be.
+// Edits of the intervention list: disable, enable, move, duplicate, reorder and delete. Each edit is a pure function
+// from a document to a new document or an error message.
 
 import {
   listedInterventions,
@@ -15,20 +15,26 @@ import { crowdProblem } from '../timeline/limits.ts'
 import { freshId } from './checks.ts'
 import { listOf } from './listed.ts'
 
-/** How far in time a copy stands behind what it is a copy of. */
+/** A duplicate is scheduled this long after its original. */
 const COPY_LATER_US = 10_000
 
 export type InterventionEdit =
-  /** Planned ones are never deleted: they are disabled. A copy stands 10 ms behind its original. */
+  /**
+   * Deleting one of the scenario's own interventions only disables it. A duplicate is scheduled 10 ms after its
+   * original.
+   */
   | { readonly kind: 'disable' | 'enable' | 'delete' | 'duplicate'; readonly ids: readonly string[] }
   | { readonly kind: 'move'; readonly ids: readonly string[]; readonly byUs: number }
   | { readonly kind: 'time'; readonly id: string; readonly atUs: number }
-  /** Changes places with its neighbour in the list: their order within a moment, or their moments. */
+  /**
+   * Swaps the intervention with its neighbor in the list. They exchange their times, or their order within the same
+   * microsecond.
+   */
   | { readonly kind: 'earlier' | 'later'; readonly id: string }
 
 export interface Edited {
   readonly document: RunDocument
-  /** "Disable: Crash n1" */
+  /** A label for the edit, such as "Disable: Crash n1". */
   readonly title: string
 }
 
@@ -45,7 +51,7 @@ const VERBS: Readonly<Record<InterventionEdit['kind'], string>> = {
   later: 'Move down',
 }
 
-/** What the edit makes of the document, or a sentence on why it cannot. */
+/** Applies an edit. Returns the new document, or an error message if the edit is not possible. */
 export function editInterventions(
   document: RunDocument,
   place: Place,
@@ -92,7 +98,10 @@ function withState(
   return ids.includes(each.id) ? { ...each, isDisabled } : each
 }
 
-/** To another microsecond, before all that happens there; those that come together keep their order. */
+/**
+ * Moves interventions to new times, ahead of the events in that microsecond. Interventions moved to the same time keep
+ * their order.
+ */
 function moved(list: List, ids: readonly string[], timeOf: (atUs: number) => number): List | string {
   const met = new Map<number, number>()
   let problem: string | null = null
@@ -124,7 +133,7 @@ function swapped(list: List, id: string, step: -1 | 1): List | string {
   return next
 }
 
-/** Copies heal the copies of what their originals heal. */
+/** Duplicates interventions. If a fault and its heal are both copied, the copied heal refers to the copied fault. */
 function withCopies(
   document: RunDocument,
   { scenario }: Place,
@@ -152,7 +161,10 @@ function renamed(command: Command, names: ReadonlyMap<string, string>): Command 
   return { ...command, fault: names.get(command.fault) ?? command.fault }
 }
 
-/** The document with this list, in this order: places within a microsecond are counted up where they must be. */
+/**
+ * Stores the list in the document. If necessary, `after` values are raised to preserve the list's order within a
+ * microsecond.
+ */
 function written(document: RunDocument, place: Place, list: List): RunDocument {
   const plain = withList(document, place, list)
   const order = listedInterventions(plain, place.scenario)
@@ -160,7 +172,7 @@ function written(document: RunDocument, place: Place, list: List): RunDocument {
   return isInOrder ? plain : withList(document, place, counted(list))
 }
 
-/** Where one would not stand behind the one before it, it takes place after that. */
+/** Raises `after` values so that each intervention comes strictly after the previous one in the same microsecond. */
 function counted(list: List): List {
   let last: Pick<Intervention, 'atUs' | 'after'> | null = null
   return list.map((each) => {

@@ -1,10 +1,10 @@
-// The list of all that is done to a run, as people see it and edit it.
+// The list of a run's interventions as the user sees and edits it.
 
 import { listedInterventions, offIn, type Place, type RunDocument } from '../../../document/document.ts'
 import type { ListedIntervention } from '../frame.ts'
 import { titleFor } from '../timeline/runInfo.ts'
 
-/** In the order in which they take place; those that do not take place stand where they would. */
+/** Lists the interventions in execution order. Disabled ones appear where they would run. */
 export function listOf({ sim, scenario }: Place, document: RunDocument): readonly ListedIntervention[] {
   const isOff = offIn(document)
   const planned = new Set(scenario.interventions.map(({ id }) => id))

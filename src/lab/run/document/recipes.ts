@@ -1,4 +1,5 @@
-// Changes of the document that are more than a line: another list of interventions, another start.
+// Immer recipes for the larger document edits, such as replacing the intervention list or changing the initial
+// settings.
 
 import { current, type Draft, produce } from 'immer'
 import { type Place, placeOf, type RunDocument, versionOf } from '../../../document/document.ts'
@@ -11,15 +12,18 @@ import type { StartChange } from './checks.ts'
 import { putContrast, withoutContrast } from './contrast.ts'
 import { allFollowed } from './follow.ts'
 
-/** Changes the draft, or gives a whole new document. */
+/** Mutates the draft, or returns a replacement document. */
 export type Recipe = (draft: Draft<RunDocument>) => undefined | Draft<RunDocument>
 
-/** For whoever has no session, and nothing to undo. */
+/** Applies a recipe directly, for callers without a session or undo history. */
 export function applied(document: RunDocument, recipe: Recipe): RunDocument {
   return produce(document, recipe)
 }
 
-/** Those that are not planned are by hand; planned ones stand where the list has them, or are left out. */
+/**
+ * Replaces the intervention list. Entries that are not the scenario's own become user interventions. The scenario's own
+ * take their timing from the list, and those in `without` are removed.
+ */
 export function listRecipe(
   { scenario }: Place,
   list: readonly Intervention[],
@@ -39,7 +43,7 @@ export function listRecipe(
   }
 }
 
-/** The scenario's one thing changed, or taken back. */
+/** Applies or removes the change of the scenario's variant. */
 export function contrastRecipe(document: RunDocument, scenario: Scenario, isOn: boolean): Recipe {
   if (!isOn) return () => structuredClone(withoutContrast(document, scenario)) as never
   return (draft) => {
@@ -47,7 +51,10 @@ export function contrastRecipe(document: RunDocument, scenario: Scenario, isOn: 
   }
 }
 
-/** Another system from the start on, with everything that can still be done to it. The scenario’s own line is not kept. */
+/**
+ * Replaces the design or cluster text, and retains the interventions that still apply. The text is not stored if it is
+ * the scenario's own.
+ */
 export function lineRecipe(
   place: Place,
   line: string,
@@ -76,7 +83,7 @@ export function lineRecipe(
   }
 }
 
-/** Of settings only the difference from the scenario's is kept. */
+/** Changes the initial settings and disabled rules. Only settings that differ from the scenario's are stored. */
 export function startRecipe({ sim, scenario }: Place, { settings = {}, broken }: StartChange): Recipe {
   const stock = startSettings(sim, scenario, {})
   return (draft) => {

@@ -1,9 +1,13 @@
-// Whether a run is a sandbox. A lesson becomes one through an intervention, so links, files and undo all agree on it.
+// Detects whether a run is a sandbox. A marker intervention turns a lesson into one, so links, files and undo all
+// preserve that state.
 
 import type { RunDocument } from '../../../document/document.ts'
 import type { Scenario } from '../../../kit/story/scenario.ts'
 
-/** The id of the intervention at which a lesson's script ends. Those that start its clients have it as a prefix. */
+/**
+ * Id of the intervention that ends a lesson's script. It is also the id prefix of the interventions that start the
+ * clients.
+ */
 export const SANDBOX_ID = 'sandbox'
 
 export function leavesScript({ added }: RunDocument): boolean {

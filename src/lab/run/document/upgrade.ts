@@ -1,4 +1,5 @@
-// What changes when a line of grammar 1 is read with the latest grammar. The text itself stays as it is.
+// Lists what changes when text written for grammar version 1 is parsed with the latest grammar. The text itself is not
+// modified.
 
 import { designsOf } from '../../../design/support.ts'
 import type { ScenarioNode } from '../../../kit/story/scenario.ts'

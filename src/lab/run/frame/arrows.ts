@@ -1,4 +1,4 @@
-// The messages that mattered since the previous step of a story. The stage draws them as labelled arrows.
+// Selects the important messages since the previous step of a story. The stage draws them as labelled arrows.
 
 import type { TraceMessage } from '../../../engine/trace.ts'
 import type { World } from '../../../engine/world.ts'
@@ -23,7 +23,10 @@ const SILENCE_US = 80_000
 type Source = Pick<Narrated, 'sim' | 'trace'>
 export type Steps = Pick<RunInfo, 'beats' | 'predict'>
 
-/** null for background traffic. A system without captions falls back to its message labels. */
+/**
+ * Returns a message's caption, or null for background traffic. A system without captions falls back to its message
+ * labels.
+ */
 export function captionOf({ sim, trace }: Source, sent: TraceMessage): string | null {
   const { label, caption = label } = sim.look(sent.message)
   return caption === null || isQuietMessage(sim, trace, sent) ? null : caption
@@ -103,8 +106,9 @@ export function withFullCaptions<T extends Pick<ArrowPicture, 'id' | 'caption'>>
 }
 
 /**
- * A step such as "n1 asks for votes" comes before the fsync that releases its messages, so the scan reaches ahead for
- * them. A step about a reply keeps showing the request instead.
+ * Returns the message id at which to end the scan. A step such as "n1 asks for votes" precedes the fsync that releases
+ * its messages, so the scan extends ahead to include them. For a step about a reply it does not, so that the request
+ * stays visible.
  */
 function endOfQueued({ sim, trace }: Source, { rows, messages }: World): number {
   const current = trace.message(rows - 1)
@@ -112,7 +116,10 @@ function endOfQueued({ sim, trace }: Source, { rows, messages }: World): number 
   return isAboutReply ? messages : Math.min(trace.messages, messages + MAX_QUEUED_MESSAGES)
 }
 
-/** Drops what the previous step already showed unless it led to this one, and replies to superseded requests. */
+/**
+ * Drops the arrows that the previous step already showed, unless they caused the current event. Also drops replies to
+ * superseded requests.
+ */
 function withoutLeftovers(
   { trace }: Source,
   arrows: readonly ArrowPicture[],
@@ -127,7 +134,7 @@ function withoutLeftovers(
   const causal = new Set(arrows.filter(({ id }) => causes.has(id)).map(({ caption }) => caption))
   return arrows.filter(({ id, from, to, caption, mark, fate, flaw }) => {
     if (fate === 'flying' || flaw !== null || causal.has(caption)) return true
-    // A client gives up on a timer, so the error that it received is not among the causes.
+    // A client gives up when a timer fires, so the error that it received is not in the causal chain. Show it anyway.
     if (mark === 'refusal' && to === finishedClient) return true
     const isSuperseded =
       isReplyMark(mark) && arrows.some((next) => next.from === to && next.to === from && next.id > id)
@@ -136,8 +143,8 @@ function withoutLeftovers(
 }
 
 /**
- * Old traffic would contradict a step about a timeout, unless a partition dropped it. So would an old arrow from a
- * node that has since crashed.
+ * True if an old message would be misleading at this step: either the step is a timeout and no partition dropped the
+ * message, or its sender has since crashed.
  */
 function isOutdated(
   { trace }: Source,
@@ -150,7 +157,10 @@ function isOutdated(
   )
 }
 
-/** Messages that ended in or before this row are no longer shown, and changes up to it no longer highlighted. */
+/**
+ * Returns the row after which the display window starts. Messages that ended at or before it are hidden, and changes up
+ * to it are not highlighted.
+ */
 export function windowStart({ trace }: Source, { rows, nowUs, history }: World, { beats }: Steps): number {
   const row = rows - 1
   const previous = beats.findLast((beat) => beat.row < row)?.row

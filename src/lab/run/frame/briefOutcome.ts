@@ -5,7 +5,10 @@ import type { World } from '../../../engine/world.ts'
 import { type MeasuredOutcome, measureOutcome } from '../../../kit/outcome/measure.ts'
 import type { Sim } from '../../../kit/system/sim.ts'
 
-/** As a fraction of the run so far: 5 ms at 10 s, and 300 ms at the limit of 10 minutes. */
+/**
+ * Maximum age of a cached outcome, as a fraction of the elapsed run time: 5 ms at 10 s, and 300 ms at the 10-minute
+ * limit.
+ */
 const MAX_AGE = 1 / 2000
 
 const latest = new WeakMap<World, { readonly atUs: number; readonly outcome: MeasuredOutcome }>()

@@ -1,5 +1,5 @@
-// How each client is being served at this moment. Totals such as availability cannot say that: a blocked client sends
-// few requests, so a long outage barely moves them.
+// The current service status of each client. Totals such as availability cannot show this: a blocked client sends few
+// requests, so a long outage barely affects them.
 
 import type { World } from '../../../engine/world.ts'
 import type { Operation } from '../../../kit/engineTypes.ts'
@@ -11,9 +11,9 @@ import { type ClientStatus, SLOT_STATES, type SlotState } from '../frame.ts'
 
 export const SLOTS = 24
 export const SLOT_US = 500_000
-/** A request that has waited this long is worth mentioning. */
+/** A request that has waited this long is shown as waiting. */
 export const LATE_US = 750_000
-/** A client that has not asked again for this long is no longer in an outage. */
+/** A client that has sent no request for this long is no longer considered to be in an outage. */
 export const GAVE_UP_US = 3_000_000
 /** Keeps the cost of a frame constant if a client has been idle for most of a long run. */
 const MAX_SCANNED_OPERATIONS = 4_000
@@ -52,7 +52,7 @@ export function clientStatusOf(
 }
 
 function findOutage(unanswered: readonly Operation[], nowUs: number): ClientStatus['outage'] {
-  // A pause in which it asked for nothing does not count toward the outage.
+  // The outage starts after the client's last long idle period.
   const pause = unanswered.findLastIndex(
     ({ completedUs }, i) =>
       completedUs !== null && (unanswered[i + 1]?.invokedUs ?? nowUs) - completedUs > GAVE_UP_US,

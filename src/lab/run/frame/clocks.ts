@@ -1,10 +1,10 @@
-// The logical clocks of a stretch of a run, read from the notes that its system keeps.
+// Extracts the logical clock labels for a range of rows from the system's retained notes.
 
 import type { ClockPicture } from '../../../kit/pictures/clockPicture.ts'
 import type { KeptNote, Sim } from '../../../kit/system/sim.ts'
 import { firstWhere } from '../../../kit/util/firstWhere.ts'
 
-/** `toRow` is excluded. */
+/** Returns the clock labels from `fromRow` up to, but not including, `toRow`. */
 export function clocksBetween(
   { clockLabel }: Pick<Sim, 'clockLabel'>,
   notes: readonly KeptNote[],

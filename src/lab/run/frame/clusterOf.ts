@@ -1,5 +1,5 @@
-// The stage at one moment: nodes as the sim pictures them with what was done to them, links, walls, and messages
-// on their way or just lost.
+// Builds the cluster picture for one moment: the system's node pictures with their faults, links, partitions, and
+// messages that are in flight or were just lost.
 
 import { monotonicUs } from '../../../engine/node.ts'
 import type { World } from '../../../engine/world.ts'
@@ -14,7 +14,7 @@ import { wallOf } from './walls.ts'
 
 export type SimPicture = ReturnType<Sim['picture']>
 
-/** What the sim may make a picture from. */
+/** Builds the view of the world from which a system draws its picture. */
 export function pictureView(world: World, before: NodeView | null, samples?: Sampled): PictureView {
   const lately = samples?.before(world.nowUs) ?? null
   return {
@@ -31,7 +31,7 @@ export function pictureView(world: World, before: NodeView | null, samples?: Sam
   }
 }
 
-/** One node from inside. */
+/** Returns one node's internal state, including its timers, clock and unsynced writes. */
 export function pictureNode(world: World, node: NodeView): PictureView['nodes'][number] {
   const { id, process, up, paused, plan, disk, memory } = node
   const { writes, syncedLengths } = world.unsynced(id)
@@ -77,7 +77,7 @@ export function clusterOf(
   }
 }
 
-/** Ids of the nodes that are the system; the others are its clients. */
+/** Returns the ids of the server nodes. All other nodes are clients. */
 export function serversOf(sim: Sim, world: World): ReadonlySet<string> {
   return new Set(world.nodes.filter(({ process }) => sim.servers.includes(process)).map(({ id }) => id))
 }
@@ -92,7 +92,7 @@ export function statusOf({
   return !up ? 'crashed' : paused ? 'paused' : 'up'
 }
 
-/** Every pair that may talk: servers among themselves and with clients. */
+/** Returns a link for every pair of nodes, except for pairs of two clients. */
 function linksOf(
   nodes: readonly NodePicture[],
   isClient: (node: string) => boolean,

@@ -11,7 +11,7 @@ const MAX_PER_NODE = 2
 const MAX_SCANNED_ROWS = 3_000
 const MAX_SCANNED_OPERATIONS = 50
 
-/** Each node gets its most important decisions after `sinceRow`, the oldest first. */
+/** Adds to each node its most important decisions after `sinceRow`, oldest first. */
 export function withDecisions(
   nodes: readonly NodePicture[],
   narrated: Narrated,
@@ -22,7 +22,8 @@ export function withDecisions(
   const found = sim.decisions.length === 0 ? [] : findLatest(narrated, world, sinceRow)
   const recent = world.history.slice(-MAX_SCANNED_OPERATIONS)
   return nodes.map((node, i) => {
-    // A client's failures and retries would seem to describe a later request that succeeded.
+    // Hide a client's failures and retries from before its latest successful request, because they would seem to
+    // describe that request.
     const recoveredUs =
       recent.findLast(({ client, outcome }) => client === node.id && outcome === 'ok')?.invokedUs ?? -1
     const own = found.filter((each) => each.node === i && each.atUs > recoveredUs)
@@ -38,7 +39,7 @@ export function withDecisions(
   })
 }
 
-/** Nodes and notes are indices into the trace. */
+/** A decision found in the trace. `node` and `note` are indices into the trace. */
 interface Found extends Omit<Decision, 'text'> {
   readonly node: number
   readonly note: number
@@ -52,7 +53,7 @@ function findLatest(
 ): Found[] {
   const found: Found[] = []
   const crashed = new Set<number>()
-  // Time 0 is left out: a node's first start has the same note as a recovery, but is routine.
+  // Time 0 is excluded: a node's first start has the same note as a recovery, but is routine.
   const fromUs = Math.max(0, nowUs - DECISION_US)
   const lastRow = Math.max(sinceRow, trace.rowAt(fromUs), rows - MAX_SCANNED_ROWS)
   for (let row = rows - 1; row > lastRow; row--) {
@@ -68,7 +69,7 @@ function findLatest(
   return found
 }
 
-/** -1 for a note that is not a decision. */
+/** Returns the note's index in the system's `decisions`, or -1 if it is not a decision. */
 function rankOf({ sim, trace }: Pick<Narrated, 'sim' | 'trace'>, note: number): number {
   const code = trace.noteCodeAt(note)
   return sim.decisions.findIndex(
@@ -78,7 +79,10 @@ function rankOf({ sim, trace }: Pick<Narrated, 'sim' | 'trace'>, note: number): 
   )
 }
 
-/** An id that is part of a longer name, such as the transaction c1.2, stays. */
+/**
+ * Replaces node ids with their labels. An id that is part of a longer name, such as the transaction c1.2, is left
+ * unchanged.
+ */
 function withNames(text: string, nodes: readonly NodePicture[]): string {
   return text.replace(/\w+(?:[.-]\w+)*/g, (word) => nodes.find(({ id }) => id === word)?.label ?? word)
 }

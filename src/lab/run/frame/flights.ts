@@ -1,4 +1,4 @@
-// Messages on the stage: those on their way, and those lost a moment ago, with the reason at the cross.
+// The messages shown on the stage: those in flight, and those just lost, with the reason for the loss.
 
 import type { World } from '../../../engine/world.ts'
 import type { Command, Message } from '../../../kit/engineTypes.ts'
@@ -7,9 +7,9 @@ import type { Sim } from '../../../kit/system/sim.ts'
 import { lossReason, type Narrated, reasonLost } from '../words/narrate.ts'
 import { isQuietMessage } from './trails.ts'
 
-/** A lost message stays on the stage for this long, so that its cross can be read. */
+/** A lost message stays on the stage for this long, so that the reason can be read. */
 const LINGER_US = 15_000
-/** Rows and messages looked back for lost ones, at most. */
+/** The maximum number of rows, and of messages, to scan for recent losses. */
 const MAX_LOOKED_BACK = 400
 
 export function flying({ sim, trace }: Narrated, world: World): FlightPicture[] {
@@ -22,7 +22,7 @@ export function flying({ sim, trace }: Narrated, world: World): FlightPicture[] 
   })
 }
 
-/** The loss in force on a link, if a person made it. */
+/** Returns the active message loss fault on a link, or null if there is none. */
 function lossOn(world: World, from: string, to: string): Command | null {
   const isHere = ({ command }: { readonly command: Command }) =>
     command.kind === 'loss' &&
@@ -53,7 +53,7 @@ function lostIds({ trace }: Narrated, world: World): number[] {
   return interventionRows.size === 0 ? ids : [...ids, ...lostByInterventions(trace, world, interventionRows)]
 }
 
-/** Messages that a person's intervention ended: dropped by hand, or waiting at a node that was crashed. */
+/** Returns the messages lost directly to an intervention: dropped by the user, or queued at a node when it crashed. */
 function lostByInterventions(
   trace: Narrated['trace'],
   world: World,

@@ -1,5 +1,5 @@
-// One moment of a run, made into a frame. Everything in it is computed from the world at that moment and from what
-// the trace says up to it; nothing depends on having played up to it.
+// Builds the frame for one moment of a run. It is computed from the world at that moment and the trace up to it, and
+// does not depend on playback history.
 
 import type { World } from '../../../engine/world.ts'
 import type { NodeView } from '../../../kit/engineTypes.ts'
@@ -36,7 +36,7 @@ import { markChanges } from './partChanges.ts'
 import type { RecentPast } from './recentPast.ts'
 import { trailsOf } from './trails.ts'
 
-/** Of long runs a frame shows the latest of these. */
+/** In a long run, a frame includes only the most recent items of each kind, up to these limits. */
 const MAX_OPERATIONS = 300
 const MAX_TRUTHS = 200
 const MAX_LANES = 600
@@ -50,19 +50,19 @@ export interface FrameSource {
   readonly endUs: number
   readonly chronicle: Chronicle
   readonly origins: Origins
-  /** null where nobody ever leads. */
+  /** Leadership intervals; null if the system never has a leader. */
   readonly reigns: readonly Reign[] | null
   readonly narrated: Narrated
   readonly steps: Steps
   readonly recentPast: RecentPast
   readonly isSandbox: boolean
-  /** Set for a brief frame, which has this outcome and none of the parts that only Inspect shows. */
+  /** If not null, the frame is brief: it uses this outcome, and omits the parts that only the Inspect view shows. */
   readonly brief: MeasuredOutcome | null
   readonly row: number
   /** The world at the playhead. */
   readonly world: World
   readonly changes: readonly FieldChange[]
-  /** The node the event in `row` happened on, as it was before. */
+  /** The state of the current event's node before that event. */
   readonly before: NodeView | null
 }
 
@@ -105,7 +105,10 @@ export function frameOf(source: FrameSource): Frame {
   }
 }
 
-/** What the card stage draws besides the present state. A system under load has a figure of its own. */
+/**
+ * Builds what the card stage draws on top of the current state: change marks, decisions, arrows and layout hints. A
+ * system under load uses the flow figure instead.
+ */
 function stageOf(
   source: FrameSource,
   { nodes }: ClusterPicture,
@@ -135,14 +138,18 @@ function withReasons(bare: readonly NodePicture[], source: FrameSource): NodePic
 }
 
 function findLastStepRow({ steps, isSandbox }: FrameSource): number {
-  // A story's captions give its reasons, and one on the stage could give away the answer to its question.
-  // A sandbox's only step follows its first successful write, which a fault can put off for the whole run.
+  // Show reasons only after the story's last step: its captions already explain the run, and a reason could give away
+  // the answer to its question. Ignore a sandbox's only step, which follows its first successful write, because a fault
+  // can delay that write for the whole run.
   const isUntold = isSandbox && steps.beats.length <= 1
   const stepRows = isUntold ? [] : steps.beats.map((beat) => beat.row)
   return Math.max(-1, ...stepRows, steps.predict?.row ?? -1)
 }
 
-/** Restarting ends the fault, but the empty disk explains what happens next. */
+/**
+ * Adds a badge to a node whose disk was recently wiped. The fault ends at the restart, but the empty disk explains what
+ * happens afterwards.
+ */
 function withWipe(node: NodePicture, { chronicle, narrated, row, world }: FrameSource): NodePicture {
   const sinceRow = narrated.trace.rowAt(world.nowUs - WIPE_SHOWN_US)
   const isWiped = [...chronicle.interventionRows].some(([id, at]) => {
@@ -166,7 +173,7 @@ const NO_DETAILS = {
   metrics: [],
 } as const
 
-/** The parts of a frame that only Inspect shows. Most of them read the whole history. */
+/** Builds the parts of a frame that only the Inspect view shows. Most of them read the whole history. */
 function detailsOf(
   source: FrameSource,
   view: PictureView,
@@ -242,7 +249,7 @@ function chipsOf(world: World, end: World, { interventionOf }: Narrated): FaultC
   return world.faults.map(({ id, sinceUs, command }) => {
     const receipt = { ...(world.faultImpacts[id] ?? { messages: 0, timers: 0, writes: 0 }) }
     const now = effectText(command, receipt)
-    // A fault that touches something later must not be called harmless now.
+    // A fault that has an effect later in the run must not be labelled as having none.
     const later = effectText(command, end.faultImpacts[id] ?? receipt)
     const effect = now === NO_EFFECT && later !== NO_EFFECT ? 'no effect yet' : now
     const isPlanned = (interventionOf(id)?.doer ?? 'you') !== 'you'

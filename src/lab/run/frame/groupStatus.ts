@@ -1,5 +1,5 @@
-// How groups of users are being served at this moment. Their history holds only a sample of the requests, so this
-// reads running totals instead: a fixed number of samples per frame, plus two binary searches during an outage.
+// The current service status of user groups. Their history holds only a sample of the requests, so this module reads
+// running totals instead. Each frame reads a fixed number of samples, plus two binary searches during an outage.
 
 import type { World } from '../../../engine/world.ts'
 import type { RequestGauges, Samples } from '../../../kit/metrics/timeCharts.ts'
@@ -7,14 +7,14 @@ import type { Sim } from '../../../kit/system/sim.ts'
 import type { ClientStatus, SlotState } from '../frame.ts'
 import { GAVE_UP_US, LATE_US, SLOT_US, SLOTS } from './clientStatus.ts'
 
-/** Since the group's node last started. */
+/** Request counts since the group's node last started. */
 interface Totals {
   readonly sent: number
   readonly succeeded: number
   readonly failed: number
 }
 
-/** `at(last)` is the present. Earlier indices are samples. */
+/** A group's totals over time. `at(last)` is the present, and lower indices are samples. */
 interface Series {
   readonly last: number
   readonly nowUs: number
@@ -22,10 +22,10 @@ interface Series {
   at(index: number): Totals
 }
 
-/** With fewer results than this, the share of failures is taken over twice the time. */
+/** If the latest slot has fewer finished requests than this, the failure rate is computed over two slots. */
 const MIN_RESULTS = 20
 
-/** Null for a system whose history holds every request. */
+/** Returns the status of each user group, or null for a system whose history holds every request. */
 export function groupStatusesOf(
   { gauges, requestGauges }: Pick<Sim, 'gauges' | 'requestGauges'>,
   { nodes, nowUs }: Pick<World, 'nodes' | 'nowUs'>,
@@ -36,14 +36,14 @@ export function groupStatusesOf(
   return requestGauges(nodes).map((group) => groupStatusOf(group, samples, present, nowUs))
 }
 
-/** `present` is the row of gauges at `nowUs`. */
+/** Returns one group's status. `present` holds the gauge values at `nowUs`. */
 export function groupStatusOf(
   gauges: RequestGauges,
   { rows, everyUs }: Samples,
   present: readonly number[],
   nowUs: number,
 ): ClientStatus {
-  // A sample of this very moment may include events that come after the playhead.
+  // Skip a sample taken at exactly `nowUs`, because it may include events after the playhead.
   const last = Math.min(rows.length, Math.ceil(nowUs / everyUs))
   const at = (index: number): Totals => {
     const row = index >= last ? present : (rows[Math.max(0, index)] ?? present)
@@ -108,7 +108,7 @@ function findOutage(series: Series): ClientStatus['outage'] {
   const now = at(last)
   if (countPending(now) === 0 && growthWithin(series, GAVE_UP_US).failed === 0) return null
   const quiet = findRunStart(last, (index) => at(index).succeeded === now.succeeded && at(index).sent > 0)
-  // Requests that had ended by then may have ended before the last success.
+  // Exclude the requests that had ended by sample `quiet`, because they may have ended before the last success.
   const ended = now.succeeded + (now.succeeded === 0 ? 0 : at(quiet).failed)
   if (now.sent === ended) return null
   const start = findRunStart(last, (index) => index >= quiet && at(index).sent > ended)
@@ -116,7 +116,10 @@ function findOutage(series: Series): ClientStatus['outage'] {
   return durationUs < LATE_US ? null : { durationUs, hasErrors: now.succeeded + now.failed > ended }
 }
 
-/** The first index from which `holds` is true up to `last`. It gallops back first, because a restart resets the totals. */
+/**
+ * Returns the first index from which `holds` is true through `last`. It searches backwards exponentially before
+ * bisecting, because a restart resets the totals.
+ */
 function findRunStart(last: number, holds: (index: number) => boolean): number {
   let [start, step] = [last, 1]
   for (; start >= step && holds(start - step); step *= 2) start -= step

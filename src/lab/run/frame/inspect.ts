@@ -1,12 +1,12 @@
-// Nodes for the inspector. State is copied, because the world goes on with its
-// own; long logs are cut to their ends, because a frame must stay small.
+// Node state for the inspector. The state is copied because the world keeps mutating it, and long lists are truncated
+// to keep frames small.
 
 import type { World } from '../../../engine/world.ts'
 import type { Json } from '../../../kit/engineTypes.ts'
 import type { InspectedNode } from '../frame.ts'
 import { statusOf } from './clusterOf.ts'
 
-/** Items of a log that the inspector shows. */
+/** The maximum number of list items that the inspector shows. */
 const MAX_ITEMS = 30
 
 export function inspectNodes(world: World): InspectedNode[] {
@@ -21,7 +21,7 @@ export function inspectNodes(world: World): InspectedNode[] {
   }))
 }
 
-/** A copy of plain state; of a long list only the end, after a word on how much is left out. */
+/** Deep-copies plain state. A long list is reduced to its last items, preceded by a count of the omitted ones. */
 export function clipped(value: unknown): Json {
   if (typeof value !== 'object' || value === null) return (value ?? null) as Json
   if (Array.isArray(value)) {
@@ -34,7 +34,7 @@ export function clipped(value: unknown): Json {
   return copy
 }
 
-/** State of one node, or of all by name, in full; null for an unknown one. */
+/** Returns a full copy of one node's state, or of all nodes by id. Returns null for an unknown node. */
 export function stateOf({ nodes }: World, node?: string): unknown {
   const copy = ({ disk, memory }: { disk: unknown; memory: unknown }) => structuredClone({ disk, memory })
   if (node === undefined) return Object.fromEntries(nodes.map((each) => [each.id, copy(each)]))

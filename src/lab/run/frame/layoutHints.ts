@@ -1,5 +1,5 @@
-// Who talks to whom in a story, and where its partitions fall. Both come from the unchanged story and its variant, so
-// nodes keep their positions across steps, variants and edits.
+// Layout hints for a story: which nodes communicate, and where its partitions fall. Both come from the unmodified story
+// and its variant, so that nodes keep their positions across steps, variants and edits.
 
 import { produce } from 'immer'
 import { type Place, type RunDocument, specOfRun, stockDocument } from '../../../document/document.ts'
@@ -18,7 +18,10 @@ export function layoutHintsOf(place: Place): LayoutHints {
   return hints
 }
 
-/** Any server may take any role in a sandbox, so servers of two kinds are all linked if any two of them ever talk. */
+/**
+ * Layout hints for a sandbox. Any server may take any role there, so if any two servers communicate, all servers of
+ * those two kinds are linked.
+ */
 export function sandboxHintsOf(place: Place): LayoutHints {
   const { pairs, partitions } = layoutHintsOf(place)
   const { sim, scenario } = place
@@ -39,7 +42,10 @@ export function sandboxHintsOf(place: Place): LayoutHints {
   }
 }
 
-/** The first server usually leads. The classic experiment cuts it off with one follower and one client. */
+/**
+ * The classic partition experiment: the first server, which is usually the leader, is cut off together with one
+ * follower and one client.
+ */
 function usualPartition(servers: readonly string[], clients: readonly string[]): WallPicture['sides'] {
   return [
     [...servers.slice(0, 2), ...clients.slice(0, 1)],

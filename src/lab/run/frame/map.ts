@@ -1,4 +1,4 @@
-// Regions, distances and places of a scenario's nodes, for the stage.
+// The regions, distances and positions of a scenario's nodes, for the stage.
 
 import { farUs } from '../../../engine/distance.ts'
 import { percentile } from '../../../kit/metrics/metric.ts'
@@ -24,7 +24,7 @@ export function mapOf({ topology, isOwn }: Scenario, drawn: readonly NodePicture
   return { nodes, distances }
 }
 
-/** A hop takes longer by the distance of the median wire. */
+/** Adds the median inter-region latency of the connections to the picture's `hopUs`. */
 export function withDistance(flow: FlowPicture, { topology }: Scenario): FlowPicture {
   const nodes = new Map(topology.map((node) => [node.id, node]))
   const distancesUs = flow.wires.map(({ from, to }) => farUs(nodes.get(from) ?? {}, nodes.get(to) ?? {}))

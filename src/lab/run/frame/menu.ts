@@ -1,5 +1,5 @@
-// What a person may do at the playhead, to one node or to the whole. One list for menus, toolbar, keys and palette;
-// nothing in it is done by looking at it.
+// The actions available at the playhead, for one node or for the whole cluster. Menus, the toolbar, shortcuts and the
+// command palette all use this list. Building it has no side effects.
 
 import { PERSISTENT } from '../../../engine/intervention.ts'
 import { planWith } from '../../../engine/plan.ts'
@@ -42,7 +42,7 @@ export function menuFor(sim: Sim, world: World, node: string | null): MenuItem[]
     : []
 }
 
-/** What would change nothing, for all of it is in force. */
+/** True if the command would change nothing because it is already in effect. */
 function isAlreadyInEffect({ faults, nodes }: World, command: Command): boolean {
   if (command.kind === 'plan')
     return nodes.every(({ id, plan }) => !command.nodes.includes(id) || hasAll(plan, command.plan))
@@ -56,7 +56,10 @@ function hasAll(plan: Plan, change: Plan): boolean {
   return isSameJson(planWith(plan, change), plan)
 }
 
-/** Its numbers come from how the node is, so twice the same fault need not read alike. */
+/**
+ * Compares degradations by node and name only. Their numbers derive from the node's current state, so two instances of
+ * the same fault can differ.
+ */
 function isSameFault(one: Degrade, other: Degrade): boolean {
   return one.node === other.node && one.name === other.name
 }
@@ -98,7 +101,10 @@ function nodeMenu(
   ]
 }
 
-/** What can be told to a node, or to another about it: whoever is told must be up. */
+/**
+ * Returns the system's actions for a node. Each sends an order to that node or to another one, and is offered only if
+ * the recipient is up.
+ */
 function tellItems({ actions }: Sim, world: World, node: NodeView): MenuItem[] {
   return actions.flatMap((action) => {
     const told = action.to === undefined ? node : world.nodes.find(({ process }) => process === action.to)
@@ -126,7 +132,10 @@ function powerItems({ id, up, paused }: NodeView): MenuItem[] {
   ]
 }
 
-/** Faults in force on the node, each with its end; crash and pause end by restart and resume. */
+/**
+ * Returns a heal item for each active fault on the node. Crashes and pauses are excluded, because Restart and Resume
+ * end them.
+ */
 function healItems(world: World, node: string): MenuItem[] {
   return world.faults
     .filter(({ command }) => {

@@ -1,4 +1,4 @@
-// Consequences as numbers, up to the playhead: those that every system has, and those of the one on show.
+// Metrics up to the playhead: those common to all systems, combined with the current system's own.
 
 import type { Operation } from '../../../kit/engineTypes.ts'
 import { count, duration, harm, type Metric, P99_TITLE } from '../../../kit/metrics/metric.ts'
@@ -13,18 +13,21 @@ import {
 import type { Sim } from '../../../kit/system/sim.ts'
 import { leaderlessUs, type Reign } from '../timeline/reigns.ts'
 
-/** What a run has come to. */
+/** The data from which the general metrics are computed. */
 export interface Outcome {
   readonly history: readonly Operation[]
   readonly wrong: ReturnType<Sim['wrong']>
-  /** null where nobody ever leads. */
+  /** Leadership intervals; null if the system never has a leader. */
   readonly reigns: readonly Reign[] | null
-  /** Messages that operations caused. */
+  /** The number of messages caused by client operations. */
   readonly caused: number
   readonly nowUs: number
 }
 
-/** One of the system's own takes the place of a general one with its title, or with the title that it names. */
+/**
+ * Merges the general metrics with the system's own. A system metric replaces the general one that has the same title,
+ * or the title given in its `insteadOf`.
+ */
 export function metricsOf(general: readonly Metric[], own: readonly Metric[]): readonly Metric[] {
   const titles = general.map(({ title }) => title)
   const titleReplaced = ({ insteadOf, title }: Metric) => insteadOf ?? title
@@ -58,7 +61,10 @@ export function generalMetrics(
   ]
 }
 
-/** Of all operations. They come last: on a narrow page what the system is about matters more. */
+/**
+ * Returns the error rate, longest wait and p99 latency over all operations. They are listed last, because
+ * system-specific metrics matter more on a narrow page.
+ */
 export function serviceMetrics(
   { isAnswer }: Pick<Sim, 'isAnswer'>,
   { history, nowUs }: Pick<Outcome, 'history' | 'nowUs'>,

@@ -1,5 +1,5 @@
-// What one event changes in the nodes, field by field: their state is copied, the event runs, and the two are compared.
-// Handlers get no proxy that would note their writes: code that has met one runs at half its speed from then on.
+// Finds the fields that one event changes, by copying the nodes' state, running the event, and comparing. A
+// write-tracking proxy is avoided because handler code that has seen a proxy runs at half speed from then on.
 
 import { isMutable, mapped, mappedItems } from '../../../engine/clone.ts'
 import type { Node } from '../../../engine/node.ts'
@@ -11,17 +11,20 @@ import { statusOf } from './clusterOf.ts'
 import { clipped } from './inspect.ts'
 
 type Fields = Record<string, unknown>
-/** The live record or list of each copy. One that was replaced is one change, not one for each of its fields. */
+/**
+ * Maps each copied record or list to its live original. This detects a replaced object, which is reported as one change
+ * instead of one per field.
+ */
 type Originals = Map<unknown, unknown>
 type Change = Omit<FieldChange, 'node'>
 
 export interface Examined {
   readonly changes: readonly FieldChange[]
-  /** The nodes as they were. */
+  /** The nodes' state before the event. */
   readonly before: readonly NodeView[]
 }
 
-/** Runs the world's next event, and says what it changed in these of its nodes. */
+/** Runs the world's next event, and returns what it changed in the given nodes. */
 export function examineStep(world: World, nodes: readonly Node[]): Examined {
   const originals: Originals = new Map()
   const states = nodes.map(({ state }) => copied(state, originals))
@@ -37,7 +40,7 @@ export function examineStep(world: World, nodes: readonly Node[]): Examined {
   const changes = nodes.flatMap((node, i) => {
     const [was, is] = [statusOf(before[i]!), statusOf(node)]
     const found: Change[] = was === is ? [] : [{ path: 'status', before: was, after: is }]
-    // A crash or a start replaces all of the state, and the status says so.
+    // A crash or a start replaces the whole state. Only the status change is reported then.
     if (originals.get(states[i]) === node.state) compare(states[i], node.state, '', originals, found)
     return found.map((change) => ({ node: node.id, ...change }))
   })
@@ -52,7 +55,7 @@ function copied<T>(value: T, originals: Originals): T {
   return copy as T
 }
 
-/** Paths are as in "disk.log[3].term". */
+/** Appends the differences between two values to `found`, with paths such as "disk.log[3].term". */
 function compare(was: unknown, is: unknown, path: string, originals: Originals, found: Change[]): void {
   if (is === undefined || originals.get(was) !== is) {
     if (!isSameJson(was, is)) found.push({ path, before: clipped(was), after: clipped(is) })

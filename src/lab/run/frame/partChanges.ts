@@ -41,7 +41,10 @@ function markCounter(counter: CounterPart, earlier: CounterPart | undefined): Co
   return markIf(earlier !== undefined && earlier.text !== counter.text, counter)
 }
 
-/** Both pictures hold only the end of the log, so entries before either window are not compared. */
+/**
+ * Marks new and replaced log entries. Both pictures hold only the end of the log, so entries before either window are
+ * not compared.
+ */
 function markLog(log: LogPart, earlier: LogPart): LogPart {
   const find = ({ entries }: LogPart, { index }: LogEntryPicture) =>
     entries.find((each) => each.index === index)
@@ -50,7 +53,7 @@ function markLog(log: LogPart, earlier: LogPart): LogPart {
     if (twin !== undefined) return twin.text !== entry.text || twin.tag !== entry.tag
     return entry.index > (other.entries.at(-1)?.index ?? -1)
   }
-  // A log that says why it is empty was compacted, which discards nothing.
+  // An empty log with an `empty` label was compacted, so its old entries do not count as discarded.
   const discarded =
     log.entries.length === 0 && log.empty ? [] : earlier.entries.filter((old) => isReplaced(old, log))
   return {

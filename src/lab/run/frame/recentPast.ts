@@ -1,5 +1,5 @@
-// What the stage needs from just before the playhead: the earlier cards, and the complete contents of messages. Each is
-// replayed in a world of its own, so that playback moves every world forward only.
+// Provides the stage with data from just before the playhead: the earlier cards, and the complete contents of messages.
+// Each is replayed in a separate world, so that during playback every world only moves forward.
 
 import type { Message } from '../../../kit/engineTypes.ts'
 import type { DrawnNode } from '../../../kit/pictures/picture.ts'
@@ -28,7 +28,10 @@ export class RecentPast {
     return this.cards.nodes
   }
 
-  /** The trace keeps only the lengths of a message's lists. Ask in ascending order, to replay the least. */
+  /**
+   * Recovers a message's full contents by replay, because the trace stores only the lengths of its lists. Request ids
+   * in ascending order to minimize replaying.
+   */
   completeMessage(id: number): Message | undefined {
     const { messages, timeline } = this
     if (!messages.has(id)) {

@@ -1,5 +1,5 @@
-// Messages of the past, for the lanes: what was sent between servers and has ended, the latest first to be kept.
-// Heartbeats and the answers to them are quiet: they look alike, and give way when there are too many.
+// Collects the delivered and lost server-to-server messages that the timeline lanes draw, newest first. Heartbeats and
+// their replies have a separate limit, so that they do not crowd out other messages.
 
 import type { Trace, TraceMessage } from '../../../engine/trace.ts'
 import type { World } from '../../../engine/world.ts'
@@ -9,7 +9,7 @@ import { type Narrated, reasonLost } from '../words/narrate.ts'
 
 const MAX_LOUD = 90
 const MAX_QUIET = 90
-/** Of long runs this many messages are looked back for. */
+/** Only this many of the most recent messages are examined. */
 const MAX_LOOKED_BACK = 500
 
 export function trailsOf(
@@ -44,7 +44,7 @@ function trailOf(narrated: Narrated, id: number, message: TraceMessage): TrailPi
   return { ...trail, lost: { share, reason: reasonLost(narrated, message) } }
 }
 
-/** A heartbeat, or what answers one at once. */
+/** True for a heartbeat or an immediate reply to one. */
 export function isQuietMessage(
   sim: Sim,
   trace: Trace,

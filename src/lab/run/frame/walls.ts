@@ -1,12 +1,12 @@
-// A cut as a wall with two named sides, where it is one.
+// Converts a network cut into a wall between two groups of nodes, for drawing.
 
 import type { Command, Link } from '../../../kit/engineTypes.ts'
 import type { WallPicture } from '../../../kit/pictures/picture.ts'
 import { cutTitle } from '../words/titles.ts'
 
 /**
- * A cut as a wall between two sides, where its links are all there are between two sides; otherwise sides are empty.
- * Clients do not talk to each other.
+ * Returns the wall for a cut. `sides` is filled only if the cut covers every link between two groups of nodes;
+ * otherwise both sides are empty. Client-to-client links are ignored, because clients never talk to each other.
  */
 export function wallOf(
   fault: string,
@@ -28,7 +28,7 @@ function oneWaySides(links: readonly Link[]): [string[], string[]] {
   return [[...new Set(links.map(([from]) => from))], [...new Set(links.map(([, to]) => to))]]
 }
 
-/** Colours the cut's nodes, from the first one on: whoever is cut off from one stands on the other side. */
+/** Two-colours the cut's nodes, starting from the first: the ends of each cut link go on opposite sides. */
 function twoSides(links: readonly Link[]): [string[], string[]] {
   const sides: [string[], string[]] = [[], []]
   const waiting = links.slice(0, 1).map(([from]) => ({ node: from, side: 0 as 0 | 1 }))

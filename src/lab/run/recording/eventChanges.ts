@@ -1,5 +1,5 @@
-// What the event at the playhead changed. It is the same for every moment until the next event, so the last one is
-// remembered.
+// Computes the state changes made by the event at the playhead. The last result is cached, because it stays valid until
+// the next event.
 
 import type { NodeView } from '../../../kit/engineTypes.ts'
 import type { Sim } from '../../../kit/system/sim.ts'
@@ -9,7 +9,7 @@ import type { Timeline } from '../timeline/timeline.ts'
 
 interface Changed {
   readonly changes: readonly FieldChange[]
-  /** The node it happened on, as it was before. */
+  /** The state of the event's node before the event. */
   readonly before: NodeView | null
 }
 
@@ -31,7 +31,7 @@ export class EventChanges {
     return this.last.changed
   }
 
-  /** The run is recorded anew. */
+  /** Clears the cache. Call it when the run is recorded again. */
   forget(): void {
     this.last = null
   }

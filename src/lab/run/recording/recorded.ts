@@ -1,4 +1,4 @@
-// What every format is written from: a whole run as it was recorded, with the words for it.
+// The input of every export format: a complete recorded run with its narration.
 
 import type { RunDocument } from '../../../document/document.ts'
 import type { Intervention, Operation } from '../../../kit/engineTypes.ts'
@@ -9,6 +9,6 @@ export interface Recorded {
   readonly narrated: Narrated
   readonly history: readonly Operation[]
   readonly interventions: readonly Intervention[]
-  /** The recording ends here. */
+  /** The time at which the recording ends. */
   readonly endUs: number
 }

@@ -1,5 +1,5 @@
-// A run of a document: recorded, chronicled, and ready to be shown at any moment. It holds no playhead and no undo.
-// The run of another document that begins alike is forked from it and shares what lies before the change.
+// The recorded and indexed run of one document, which can produce a frame for any moment. It has no playhead and no
+// undo history. The run of a similar document can be forked from it and shares everything before the first difference.
 
 import { interventionsOf, type Place, type RunDocument, specOfRun } from '../../../document/document.ts'
 import { markedAt, markOf } from '../../../document/links/marks.ts'
@@ -31,17 +31,19 @@ import { EventChanges, NO_CHANGES } from './eventChanges.ts'
 import type { Recorded } from './recorded.ts'
 import { tellStory } from './tellStory.ts'
 
-/** Going past the end records at least this much more at once, so that playing does not stutter. */
+/** Seeking past the end records at least this much more, so that playback does not stutter. */
 const MIN_EXTENSION_US = 1_000_000
-/** What is recorded at once of a run that is to reach farther: so many rows take some hundredths of a second. */
+/**
+ * Rows recorded per background slice while a run catches up to its intended length. A slice takes tens of milliseconds.
+ */
 const ROWS_AT_ONCE = 10_000
-/** A step at the end looks this many extensions ahead for something to stand on. */
+/** A step at the end of the run extends it at most this many times in search of the next stop. */
 const MAX_TRIES = 10
 
 export class Recording {
   readonly place: Place
   readonly timeline: Timeline
-  /** The scenario's story over this run. */
+  /** The scenario's own story, resolved against this run. */
   readonly stockTelling: Telling
   chronicle: Chronicle
   readonly document: RunDocument
@@ -51,20 +53,20 @@ export class Recording {
   private readonly events: EventChanges
   private recentPast: RecentPast | null = null
   private ownTelling: Telling | null = null
-  /** What was done by hand, but not by whoever watches. */
+  /** Interventions added by the author of a handout, as opposed to the current user. */
   private given: readonly Intervention[] = []
   private reachUs = 0
-  /** Events until here can be sought by their row, though the run does not reach that far yet. */
+  /** Events up to this time can be sought by row, even if the run does not extend that far yet. */
   private seekableUs = 0
   private experiment: Experiment | null = null
   private runInfo: RunInfo | null = null
-  /** undefined until somebody asks. */
+  /** Cached leadership periods. Undefined until first computed. */
   private knownReigns: readonly Reign[] | null | undefined
   private narration: Narrated | null = null
 
   /**
-   * The run of a document. One that begins like another, `from`, shares what is the same and is recorded no further
-   * than it must be, but is to reach as far.
+   * Records the run of a document. With `from`, it shares their common prefix and has the same intended length, but
+   * records only the scenario's duration up front.
    */
   constructor(place: Place, document: RunDocument, from: Recording | null = null) {
     this.place = place
@@ -101,7 +103,7 @@ export class Recording {
     return this.ownTelling ?? this.stockTelling
   }
 
-  /** Another story over the same run; null for the scenario's. */
+  /** Replaces the story of this run. Null restores the scenario's own. */
   retell(telling: Telling | null, given: readonly Intervention[]): void {
     if (telling === this.ownTelling && given.length === 0) return
     this.ownTelling = telling
@@ -112,15 +114,15 @@ export class Recording {
   }
 
   /**
-   * The run reaches until here; what of it is not recorded yet is when it is asked for, or bit by bit. One that is full
-   * ends where it is full, however far it was to reach.
+   * The intended length of the run. The unrecorded part is recorded on demand or in the background. A run that has hit
+   * its size limit ends where recording stopped.
    */
   get endUs(): number {
     const { timeline, reachUs } = this
     return timeline.isFull ? timeline.endUs : Math.max(timeline.endUs, reachUs)
   }
 
-  /** It is to reach at least until here. */
+  /** Extends the intended length of the run to at least `us`, without recording anything. */
   reachFor(us: number): void {
     if (us <= this.endUs) return
     this.reachUs = us
@@ -146,30 +148,33 @@ export class Recording {
     return new Set([...this.place.scenario.interventions, ...this.given].map(({ id }) => id))
   }
 
-  /** Records some more of what it is to reach for. */
+  /** Records one more slice toward the run's intended length. */
   recordOn(): void {
     if (this.timeline.endUs < this.endUs) this.record(this.endUs, ROWS_AT_ONCE)
   }
 
-  /** Why nothing that is done here can happen any more; null while it can. */
+  /**
+   * Returns the size limit message if the playhead is at the end of a full run, where no intervention can take effect.
+   * Otherwise null.
+   */
   fullAt({ row }: Playhead): string | null {
     const { timeline } = this
     return timeline.isFull && row + 1 >= timeline.rows ? this.info().limit : null
   }
 
-  /** Bytes that it holds, roughly; what is in `seen`, because others share it, only once. */
+  /** Estimates memory use in bytes. Shared objects are counted only once, using `seen`. */
   bytes(seen: Set<object>): number {
     return this.timeline.bytes(seen) + this.origins.bytes(seen)
   }
 
-  /** Makes sure that the run is recorded up to here. */
+  /** Ensures that the run is recorded up to `us`. */
   extendTo(us: number): void {
     const { timeline } = this
     if (us <= timeline.endUs || timeline.isFull) return
     this.record(Math.max(us, timeline.endUs + MIN_EXTENSION_US))
   }
 
-  /** Forgets what was recorded after that time. */
+  /** Discards everything recorded after `us`. */
   shortenTo(us: number): void {
     if (us >= this.timeline.endUs) return
     const { timeline, interventions } = this
@@ -198,7 +203,10 @@ export class Recording {
     })
   }
 
-  /** The same moment, in a run that may have become another: that row if it still is at that time. */
+  /**
+   * Maps a playhead onto this run, which may have changed. Keeps the row if it is still consistent with the time;
+   * otherwise uses the last row at that time.
+   */
   stay({ row, us: wantedUs }: Playhead): Playhead {
     const { trace } = this.timeline
     const us = Math.min(wantedUs, this.endUs)
@@ -209,7 +217,7 @@ export class Recording {
     return hasCome && isLast ? { row, us } : { row: latest, us }
   }
 
-  /** Lent until the next call. */
+  /** Returns the world at the playhead. It is valid only until the next call. */
   world({ row, us }: Playhead) {
     return this.timeline.at(row, us)
   }
@@ -248,7 +256,7 @@ export class Recording {
     return lines
   }
 
-  /** The whole run, for files. */
+  /** Records the run to its end and returns it for export. */
   recorded(document: RunDocument): Recorded {
     this.extendTo(this.endUs)
     const { interventions, timeline } = this
@@ -256,19 +264,19 @@ export class Recording {
     return { document, narrated: this.narrated(), history: end.history, interventions, endUs }
   }
 
-  /** The run as far as it may be shown, for the space-time diagram. */
+  /** Returns the run up to `horizon`, the part that may be shown to the user. */
   known(horizon: Horizon): KnownRun {
     const { chronicle, origins, editions, interventions, timeline } = this
     const faults = endedFaults(interventions)
     return { ...horizon, narrated: this.narrated(), chronicle, origins, faults, end: timeline.end, editions }
   }
 
-  /** Marks of the fingerprint along the first `events` events, of which there must be so many. */
+  /** Returns the intermediate fingerprints within the first `events` events, which must already be recorded. */
   marks(events: number): readonly string[] {
     return this.timeline.prints.filter((_, n) => markedAt(n) <= events).map(markOf)
   }
 
-  /** The intervention that an event goes back to; null for none. */
+  /** Returns the id of the intervention that is the root cause of an event, or null if there is none. */
   rootOf(row: number): string | null {
     const { trace } = this.timeline
     if (row >= trace.rows) return null
@@ -276,9 +284,9 @@ export class Recording {
     return trace.kind(root) === 'intervention' ? trace.label(root) : null
   }
 
-  /** The moment as the system's own code sees it. */
+  /** Returns the view of this moment that the system's drawing code receives. */
   view(playhead: Playhead): PictureView {
-    // First, as the world is lent only until the next call.
+    // Do this first: it reuses the world, which is valid only until the next call.
     const { before } = this.events.at(playhead.row)
     return pictureView(this.world(playhead), before, this.timeline.samples)
   }
@@ -291,7 +299,7 @@ export class Recording {
     return this.runInfo
   }
 
-  /** Who led when; null where nobody ever leads. */
+  /** Returns the leadership periods, or null for a leaderless system. */
   private reigns(): readonly Reign[] | null {
     const { place, chronicle, interventions, timeline } = this
     if (this.knownReigns === undefined)
@@ -334,7 +342,7 @@ export class Recording {
     if (this.timeline.rows > before) this.narration = null
   }
 
-  /** Reads what was recorded since the last time. */
+  /** Indexes the rows recorded since the last call. */
   private catchUp(): void {
     const { end, rows } = this.timeline
     this.chronicle.catchUp()
@@ -343,7 +351,7 @@ export class Recording {
     this.runInfo = null
   }
 
-  /** An event that is not recorded yet, but within reach. */
+  /** Records until `row` exists, as long as it is within the run's intended length or seekable range. */
   private extendToRow(row: number): void {
     while (row >= this.timeline.rows && this.timeline.endUs < this.endUs && !this.timeline.isFull)
       this.recordOn()
@@ -351,7 +359,7 @@ export class Recording {
       this.extendTo(this.timeline.endUs + 1)
   }
 
-  /** A step at the very end asks for more of the run. */
+  /** Extends the run when a forward step would go past its end. */
   private extendForStep(by: 'event' | 'landmark' | 'beat', { row }: Playhead): void {
     if (by === 'beat') return
     const hasNext = () =>
@@ -370,14 +378,14 @@ export class Recording {
   }
 }
 
-/** What a row is known for: what happened in it, before that it is told. */
+/** Maps each row to its landmark kind. A story step has lower priority than any other landmark on the same row. */
 function landmarkByRow(landmarks: RunInfo['landmarks']): Map<number, Landmark['kind']> {
   const marks = new Map<number, Landmark['kind']>()
   for (const { row, kind } of landmarks) if (kind !== 'beat' || !marks.has(row)) marks.set(row, kind)
   return marks
 }
 
-/** How many rows come before a change; all of them without one. */
+/** Counts the rows before the time of a change, or all rows if `changeUs` is null. */
 function rowsBefore(trace: Trace, changeUs: number | null): number {
   return changeUs === null ? trace.rows : trace.rowAt(changeUs - 1) + 1
 }

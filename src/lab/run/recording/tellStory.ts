@@ -1,4 +1,4 @@
-// The scenario's story, told over a recorded run of it.
+// Resolves a scenario's story against a recorded run.
 
 import { type Place, type RunDocument, specOfRun } from '../../../document/document.ts'
 import { momentOf } from '../../../kit/story/narration.ts'
@@ -8,7 +8,7 @@ import { leavesScript } from '../document/sandboxMarker.ts'
 import { type Telling, tell } from '../timeline/runInfo.ts'
 import type { Timeline } from '../timeline/timeline.ts'
 
-/** The run must be recorded as far as the story goes. */
+/** The run must be recorded up to the end of the story. */
 export function tellStory(place: Place, document: RunDocument, timeline: Timeline): Telling {
   const { scenario } = place
   const story = storyOf(timeline.end, timeline.trace, timeline.endUs, (row) => timeline.at(row))
@@ -29,7 +29,10 @@ export function tellStory(place: Place, document: RunDocument, timeline: Timelin
   return tellContrast(telling, scenario, { whole: story, upTo, run: timeline.trace, partsAt: parts })
 }
 
-/** The step from which the answer no longer changes. If it was true all along ("nothing is lost"), only the last step shows it. */
+/**
+ * Returns the row of the step from which the answer no longer changes. If the answer was true all along ("nothing is
+ * lost"), returns the last step.
+ */
 function findDecidingRow({ beats, predict, answer }: Telling, answerAt: (row: number) => unknown): number {
   const askedRow = predict?.row ?? -1
   const rows = [askedRow, ...beats.map(({ row }) => row).filter((row) => row > askedRow)]
@@ -44,7 +47,7 @@ function findDecidingRow({ beats, predict, answer }: Telling, answerAt: (row: nu
   return (lastOpen < 0 ? undefined : rows[lastOpen + 1]) ?? rows.at(-1)!
 }
 
-/** Where a run with the scenario's contrast leaves the run without it. */
+/** Returns the first row at which the variant diverges from the original run, or null if it does not. */
 function partsAt(place: Place, document: RunDocument, timeline: Timeline): number | null {
   const { scenario } = place
   const stock = specOfRun(place, withoutContrast(document, scenario))

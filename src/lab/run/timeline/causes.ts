@@ -1,31 +1,31 @@
-// Why an event happened: back from one event to the next, to a root that a person knows: their own intervention, a planned
-// one, a user's request, or a start. A loss leads to its fault, a timeout to what kept the answer from coming, and a
-// periodic timer to what first set it. This reads only the trace; attribute.ts corrects it with reruns.
+// Follows an event's causes back to a root: a user's or planned intervention, a client request, or a node start. A lost
+// message leads to its fault, a timeout to whatever blocked the reply, and a periodic timer to the event that first set
+// it. This uses only the trace; `explainEvent` refines the result with reruns.
 
 import type { Trace } from '../../../engine/trace.ts'
 import type { Command } from '../../../kit/engineTypes.ts'
 import type { Sim } from '../../../kit/system/sim.ts'
 import { type RequestFields, requestCause } from './requestCause.ts'
 
-/** What causes are read from. */
+/** The run data needed to follow causes. */
 export interface CausalRun {
   readonly trace: Trace
-  /** Timers that run out because something did not come. */
+  /** Names of the timers that are timeouts, which fire because an expected message did not arrive. */
   readonly waits: ReadonlySet<string>
   readonly basisOf?: Sim['basisOf']
-  /** Timers that stand for a user's arrival, which nothing in the run causes. */
+  /** Names of the timers that model user arrivals. They have no cause within the run. */
   readonly arrivalTimers?: ReadonlySet<string>
   readonly requestFields?: RequestFields
   readonly rowOfIntervention: (id: string) => number | null
   readonly commandOf: (id: string) => Command | null
 }
 
-/** Effects are looked for among this many events. */
+/** An event's effects are looked for within this many following events. */
 const FARTHEST_EFFECT = 20_000
-/** Messages looked through to learn whom a node spoke to. */
+/** Maximum number of messages scanned to find the recipient of an event's sends. */
 const MAX_SENT = 200
 
-/** Rows from the event back to its root. */
+/** Returns the rows from an event back to its root cause. */
 export function chainOf(run: CausalRun, row: number): readonly number[] {
   const rows = [row]
   for (let cause = causeOf(run, row); cause >= 0; cause = causeOf(run, cause)) rows.push(cause)
@@ -46,14 +46,14 @@ export function listEvidence({ trace, basisOf }: CausalRun, row: number): readon
   return [...listAt(row), ...reported]
 }
 
-/** The first event that this one brought about; null if there was none. */
+/** Returns the first event that this event caused, or null. */
 export function effectOf({ trace }: CausalRun, row: number): number | null {
   const end = Math.min(trace.rows, row + FARTHEST_EFFECT)
   for (let later = row + 1; later < end; later++) if (trace.cause(later) === row) return later
   return null
 }
 
-/** -1 for a root. */
+/** Returns the row that caused an event, or -1 for a root cause. */
 export function causeOf(run: CausalRun, row: number): number {
   const { trace } = run
   const kind = trace.kind(row)
@@ -101,7 +101,10 @@ function lossCause({ trace, rowOfIntervention }: CausalRun, row: number): number
   return intervention !== null && intervention < row ? intervention : trace.cause(row)
 }
 
-/** A timer of long runs was set again by itself many thousand times. */
+/**
+ * Returns the cause of a timer event. It loops rather than recurses, because a periodic timer can re-arm itself
+ * thousands of times.
+ */
 function timerCause(run: CausalRun, row: number): number {
   const { trace } = run
   const name = trace.label(row)
@@ -119,8 +122,9 @@ function timerCause(run: CausalRun, row: number): number {
 }
 
 /**
- * What kept from a waiting node the word it waited for: something that befell the one it had spoken to when it began
- * to wait, or a message between the two. One that waits for several may have needed any of them: null.
+ * Returns the row that explains a timeout: a crash or pause of the peer that the node contacted when it set the timer,
+ * or a lost message between the two. Returns null if there is none, or if the node contacted several peers and could
+ * have needed any of them.
  */
 function silencedBy(run: CausalRun, row: number): number | null {
   const { trace } = run
@@ -128,7 +132,7 @@ function silencedBy(run: CausalRun, row: number): number | null {
   const waiting = trace.nodeIds[trace.node(row)]!
   const other = onlyOneAsked(trace, armed, row)
   if (other === null) return null
-  // What befell it may have done so while its last word was still on the way.
+  // The peer may have halted while its last message was still in flight, so scan from when it was sent.
   const isItsWord = trace.message(armed) >= 0 && trace.messageAt(trace.message(armed)).from === other
   let unheard: number | null = null
   for (let between = (isItsWord ? trace.cause(armed) : armed) + 1; between < row; between++) {
@@ -141,14 +145,16 @@ function silencedBy(run: CausalRun, row: number): number | null {
   return unheard
 }
 
-/** The node was crashed or paused in this row. */
+/** True if this row crashed or paused the node. */
 function isHaltOf({ trace, commandOf }: CausalRun, row: number, node: string): boolean {
   if (trace.kind(row) !== 'intervention') return false
   const command = commandOf(trace.label(row))
   return command !== null && (command.kind === 'crash' || command.kind === 'pause') && command.node === node
 }
 
-/** Whom an event spoke to, at once or when the disk was ready; null for nobody, or for several. */
+/**
+ * Returns the only node that an event sent to, immediately or after a disk sync. Null if there were none or several.
+ */
 function onlyOneAsked(trace: Trace, row: number, before: number): string | null {
   const first = trace.firstSentFrom(row)
   let asked: string | null = null

@@ -1,30 +1,35 @@
-// Which copies of a run's world are kept, so that any moment can be stood in quickly and a long run stays small. Pure:
-// the policy decides by the age of a copy, in events, and by what it has to carry. What a person did is never thinned.
+// The checkpoint retention policy, which keeps seeks fast and long runs small. These pure functions decide by a
+// checkpoint's age in events and by its size. User interventions are never discarded.
 //
-// From one copy to the next, as many events may have to be replayed as the older of these allows:
-//   MIN_SPACING, and one for every AGE_SHARE events that have happened since (people look at what is near),
-//   and one for every two things a copy carries (logs, histories, queues: it costs as much as replaying some events).
-// If there are still more than MAX_CHECKPOINTS, all of that is doubled until there are not.
+// The allowed gap between checkpoints, in events, is the sum of:
+// - MIN_SPACING;
+// - one per AGE_SHARE events since the checkpoint, because users mostly look at recent events;
+// - one per two items in the checkpoint (logs, histories, queues), because copying them costs as much as replaying
+// events.
+// If more than MAX_CHECKPOINTS remain, the gap is doubled until they fit.
 
-/** Events between copies of a small world, where it is recorded. */
+/** Minimum number of events between checkpoints, which applies to a small world while it is being recorded. */
 export const MIN_SPACING = 200
 const AGE_SHARE = 64
 const COST_SHARE = 2
 export const MAX_CHECKPOINTS = 256
 
 export interface Mark {
-  /** Events before it. */
+  /** Number of events before the checkpoint. */
   readonly rows: number
-  /** How much it carries, roughly, in things of a list. */
+  /** Approximate size, in list items. */
   readonly size: number
 }
 
-/** How many events apart copies may be that carry so much, when so many events have happened since. */
+/** Returns the allowed gap in events for a checkpoint of this size that is `ageRows` events old. */
 export function spacing({ size }: Pick<Mark, 'size'>, ageRows = 0): number {
   return MIN_SPACING + Math.floor(ageRows / AGE_SHARE) + Math.floor(size / COST_SHARE)
 }
 
-/** The copies to keep of a run of `rows` events: always the first and the latest. They stand in order. */
+/**
+ * Returns the checkpoints to retain, in order, for a run of `rows` events. The first and the latest are always
+ * retained.
+ */
 export function thinned<M extends Mark>(marks: readonly M[], rows: number): readonly M[] {
   for (let factor = 1; ; factor *= 2) {
     const kept = thinnedBy(marks, rows, factor)
@@ -32,7 +37,7 @@ export function thinned<M extends Mark>(marks: readonly M[], rows: number): read
   }
 }
 
-/** From the latest back, one goes if those around it are close enough without it. */
+/** Walks back from the latest checkpoint and drops each one whose neighbours are close enough without it. */
 function thinnedBy<M extends Mark>(marks: readonly M[], rows: number, factor: number): readonly M[] {
   const kept: M[] = []
   for (let i = marks.length - 1; i >= 0; i--) {

@@ -1,6 +1,6 @@
-// What a run's trace says over time, read once and not again at every frame: who led when, when nodes were down,
-// what became true, and the moments worth stopping at. Rows are read as they are recorded. A run that begins like
-// another goes on from what was read of that one.
+// An incremental index of a run's trace, so that frames need not rescan it: who was leader when, when nodes were down,
+// which facts became true, and the landmarks. Rows are indexed as they are recorded, and a forked run reuses the index
+// of the shared prefix.
 
 import { faultsAfter, isOn } from '../../../engine/faultsInForce.ts'
 import { PERSISTENT } from '../../../engine/intervention.ts'
@@ -10,7 +10,7 @@ import type { Hue, LanePicture, TruthPicture } from '../../../kit/pictures/pictu
 import type { KeptNote, Sim } from '../../../kit/system/sim.ts'
 import type { Landmark } from '../frame.ts'
 
-/** A stretch of a lane; `untilUs` is null while it lasts. */
+/** One segment of a node's lane. `untilUs` is null while the segment is open. */
 interface Stretch {
   readonly node: string
   readonly fromUs: number
@@ -29,7 +29,7 @@ interface NodeNow {
   open: Stretch | null
 }
 
-/** How far everything was when so many rows had been read. */
+/** A snapshot of the index after `rows` rows, from which a fork can resume. */
 interface Mark {
   readonly rows: number
   readonly lanes: number
@@ -38,11 +38,11 @@ interface Mark {
   readonly notes: number
   readonly interventionCount: number
   readonly faults: readonly ActiveFault[]
-  /** Each with the place of its open stretch among the lanes, -1 without one. */
+  /** The state of each node. `openAt` is the index of its open segment in `lanes`, or -1. */
   readonly nodes: readonly (Omit<NodeNow, 'open'> & { readonly id: string; readonly openAt: number })[]
 }
 
-/** Rows between marks: a fork reads at most so many again. */
+/** Rows between snapshots. A fork has to reindex at most this many. */
 const MARK_EVERY = 2_000
 
 export class Chronicle {
@@ -50,7 +50,7 @@ export class Chronicle {
   readonly truths: (TruthPicture & { readonly row: number })[] = []
   readonly marks: Landmark[] = []
   readonly notes: KeptNote[] = []
-  /** Row of each intervention. */
+  /** Maps each intervention id to its trace row. */
   readonly interventionRows = new Map<string, number>()
   private rows = 0
   private readonly nodes = new Map<string, NodeNow>()
@@ -66,7 +66,7 @@ export class Chronicle {
     this.interventions = new Map(interventions.map((intervention) => [intervention.id, intervention]))
   }
 
-  /** That of another run, whose trace has the first `rows` rows in common with this one's. */
+  /** Creates the chronicle of another run whose trace shares the first `rows` rows with this one. */
   fork(trace: Trace, interventions: readonly Intervention[], rows: number): Chronicle {
     const fork = new Chronicle(this.sim, trace, interventions)
     const mark = this.saved.findLast((each) => each.rows <= rows)
@@ -74,7 +74,7 @@ export class Chronicle {
     return fork
   }
 
-  /** Reads what was recorded since the last time. */
+  /** Indexes the rows recorded since the last call. */
   catchUp(): void {
     for (; this.rows < this.trace.rows; this.rows++) {
       if (this.rows % MARK_EVERY === 0 && this.rows > 0) this.save()
@@ -99,7 +99,10 @@ export class Chronicle {
     })
   }
 
-  /** Stretches that were open at the mark may have ended since: those are this one's own. */
+  /**
+   * Copies the state of `other` as of `mark`. Segments that were open then may have been closed since, so they are
+   * cloned and reopened.
+   */
   private continueFrom(other: Chronicle, mark: Mark): void {
     this.rows = mark.rows
     this.faults = mark.faults
@@ -151,7 +154,7 @@ export class Chronicle {
 
   private followFaults(node: string, now: NodeNow): void {
     const isDown = this.faults.some(isOn('crash', node))
-    // A restarted node knows its term from disk but leads nothing.
+    // A restarted node recovers its term from disk but is no longer a leader.
     if (now.isDown && !isDown) now.style = 'follows'
     now.isDown = isDown
     now.isPaused = this.faults.some(isOn('pause', node))
@@ -170,7 +173,7 @@ export class Chronicle {
     const style = now.isDown ? 'down' : now.isPaused ? 'paused' : now.style
     const hue = now.isDown ? null : now.hue
     if (now.open !== null && now.open.style === style && now.open.hue === hue) return
-    // One event may say several things; what it came to is what is drawn.
+    // One event can produce several state changes. Draw only the last.
     if (now.open?.fromRow === row) {
       Object.assign(now.open, { style, hue })
       return
@@ -188,7 +191,7 @@ export class Chronicle {
   }
 }
 
-/** Marks of the trace, violations and beats, in order. */
+/** Merges the trace's landmarks, the violations and the story steps, sorted by row. */
 export function allLandmarks(
   chronicle: Chronicle,
   violations: readonly Violation[],

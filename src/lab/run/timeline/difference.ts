@@ -1,4 +1,4 @@
-// What two runs of one scenario differ in, read off their documents: the moment from which they may not be the same.
+// Compares the documents of two runs of one scenario to find the earliest time at which the runs can differ.
 
 import { interventionsOf, type Place, type RunDocument, stockDocument } from '../../../document/document.ts'
 import type { Scenario } from '../../../kit/story/scenario.ts'
@@ -6,7 +6,10 @@ import { firstChangeUs } from './timeline.ts'
 
 const known = new WeakMap<RunDocument, WeakMap<RunDocument, number | null>>()
 
-/** µs at which the first thing differs, 0 for runs that begin differently; null for documents of one run. */
+/**
+ * Returns the time of the first difference in µs: 0 if the runs start differently, and null if both documents describe
+ * the same run.
+ */
 export function firstDifferenceUs(a: RunDocument, b: RunDocument, scenario: Scenario): number | null {
   if (a === b) return null
   const others = known.get(a) ?? new WeakMap<RunDocument, number | null>()
@@ -20,7 +23,7 @@ export function firstDifferenceUs(a: RunDocument, b: RunDocument, scenario: Scen
   return found
 }
 
-/** As far as its story goes, the run is as the scenario has it. */
+/** True if the run is unmodified for the duration of the scenario's story. */
 export function isStock(place: Place, document: RunDocument): boolean {
   const { scenario } = place
   const changedUs = firstDifferenceUs(document, stockDocument(place, document.dice), scenario)

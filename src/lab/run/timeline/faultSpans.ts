@@ -1,5 +1,5 @@
-// From each fault that came into force to what ended it: its heal, a heal of everything, the command that undoes it, or
-// another fault in its place.
+// Pairs each fault with the intervention that ended it: its own heal, a global heal, the opposite command, or a fault
+// that replaced it.
 
 import { faultsAfter } from '../../../engine/faultsInForce.ts'
 import { inOrder } from '../../../engine/intervention.ts'
@@ -9,11 +9,11 @@ import { faultTitle } from '../words/titles.ts'
 
 export interface EndedFault {
   readonly fault: Intervention
-  /** null while nothing in the list ends it. */
+  /** Null if no intervention in the list ends the fault. */
   readonly end: Intervention | null
 }
 
-/** The faults that come into force, in order, with what ends each. */
+/** Lists the faults that take effect, in order, each with the intervention that ends it. */
 export function endedFaults(interventions: readonly Intervention[]): readonly EndedFault[] {
   const spans: { fault: Intervention; end: Intervention | null }[] = []
   let faults: readonly ActiveFault[] = []

@@ -1,11 +1,11 @@
-// Where a run can go no further, said in a sentence with what can still be done: for whoever wants to go on.
+// Messages that explain why a run cannot continue and what the user can do instead.
 
 import { LONGEST_US, MAX_INTERVENTIONS } from '../../../document/schema.ts'
 import { REDUCE_STATE_ADVICE } from '../../../engine/stateSize.ts'
 import { grouped } from '../../../kit/util/result.ts'
 import { MAX_ROWS, type Timeline } from './timeline.ts'
 
-/** Why no more of the run can be recorded; null while it can. */
+/** Returns the reason why no more of the run can be recorded, or null if more can. */
 export function limitOf(timeline: Timeline): string | null {
   if (timeline.isStateTooLarge)
     return `The run ends here: its state exceeds the limit of ${Math.floor(timeline.maxStateBytes / 1_000_000)} MB. ${REDUCE_STATE_ADVICE}`
@@ -18,7 +18,7 @@ export function limitOf(timeline: Timeline): string | null {
   return null
 }
 
-/** Why a run cannot have so many manual interventions; null when it can. */
+/** Returns an error message if `count` exceeds the limit on manual interventions, otherwise null. */
 export function crowdProblem(count: number): string | null {
   return count <= MAX_INTERVENTIONS
     ? null

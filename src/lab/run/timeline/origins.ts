@@ -1,6 +1,6 @@
-// Which client's operation each event goes back to, and how many messages operations have caused up to it. An event has
-// the operation of its cause. What servers do when a timer of their own runs out, heartbeats and elections, goes back to
-// nobody, unless they set that timer to go on with what a client asked for. Messages to and from clients are always theirs.
+// Attributes each event to a client operation, and counts the messages that operations cause. An event inherits the
+// operation of its cause. A server's own timers (heartbeats, elections) belong to no operation unless they were set on
+// behalf of a client. Messages to and from clients always count as caused by an operation.
 
 import type { Operation } from '../../../engine/observer.ts'
 import { Numbers } from '../../../engine/pages.ts'
@@ -8,7 +8,7 @@ import type { Trace } from '../../../engine/trace.ts'
 import type { Sim } from '../../../kit/system/sim.ts'
 
 const NOBODY = -1
-/** A server that is started again goes on for clients whose names it read off its disk. */
+/** Marks work for an unidentified operation: a restarted server resumes client work that it recovered from disk. */
 const SOMEBODY = -2
 
 export class Origins {
@@ -16,7 +16,7 @@ export class Origins {
   private readonly isServer: readonly boolean[]
   private readonly trace: Trace
   private operations = new Numbers()
-  /** Messages up to each event that operations caused. */
+  /** For each row, the cumulative number of messages caused by operations. */
   private caused = new Numbers()
   private messages = 0
   private asked = 0
@@ -27,7 +27,7 @@ export class Origins {
     this.trace = trace
   }
 
-  /** Of a run that has the first `rows` events in common with this one. */
+  /** Creates the index of another run that shares the first `rows` events with this one. */
   fork(trace: Trace, rows: number): Origins {
     const fork = new Origins({ onBehalf: [...this.onBehalf] }, this.isServer, trace)
     fork.operations = this.operations.fork()
@@ -38,7 +38,7 @@ export class Origins {
     return fork
   }
 
-  /** Reads the events up to `rows`; the history is of the same run, and may be longer. */
+  /** Indexes the events up to `rows`. `history` must be from the same run and may extend further. */
   read(history: readonly Operation[], rows: number): void {
     const { trace, operations, caused } = this
     while (operations.length < rows) {
@@ -51,7 +51,7 @@ export class Origins {
     }
   }
 
-  /** Id of the operation that the event goes back to; null for none that is known. */
+  /** Returns the id of the operation that caused the event, or null if none is known. */
   of(row: number): number | null {
     const operation = row < 0 ? NOBODY : this.operations.get(row)
     return operation < 0 ? null : operation
@@ -62,7 +62,7 @@ export class Origins {
     return row < 0 ? 0 : this.caused.get(row)
   }
 
-  /** Bytes that it holds; of what is in `seen`, because others share it, only once. */
+  /** Returns memory use in bytes. Shared objects are counted only once, using `seen`. */
   bytes(seen: Set<object>): number {
     return this.operations.bytes(seen) + this.caused.bytes(seen)
   }
@@ -73,7 +73,7 @@ export class Origins {
     return isClients || this.operations.get(trace.sentBy(message)) !== NOBODY
   }
 
-  /** The latest that a client asked for in this event. */
+  /** Returns the id of the last operation invoked in this row, or null. */
   private askedIn(history: readonly Operation[], row: number): number | null {
     let found: number | null = null
     while (this.asked < history.length && history[this.asked]!.invokedRow <= row) {

@@ -1,5 +1,5 @@
-// Who led when, read off the run: who took itself for the leader, who was down, and what was cut. Where it takes a majority
-// to lead, a leader that is cut off from it leads nobody, whatever it believes.
+// Derives the leadership periods of a run from node roles, crashes and partitions. In a majority-based system, a leader
+// that cannot reach a majority does not count, even if it still considers itself the leader.
 
 import type { ActiveFault, Intervention, NodeView } from '../../../kit/engineTypes.ts'
 import { isApart } from '../../../kit/explain/obstacles.ts'
@@ -8,18 +8,18 @@ import type { Electorate, Sim } from '../../../kit/system/sim.ts'
 import type { Chronicle } from './chronicle.ts'
 import { endedFaults } from './faultSpans.ts'
 
-/** From one change of leader to the next; the last one lasts. */
+/** The period from one change of leader to the next. The last period is open-ended. */
 export interface Reign {
   readonly fromUs: number
-  /** null while there is none. */
+  /** Null if there is no leader during this period. */
   readonly leader: string | null
 }
 
-/** Who is what, and what is cut, at one moment. */
+/** Node roles and active partitions at one moment. */
 interface ClusterState {
   readonly styles: Map<string, LanePicture['style']>
   readonly faults: Pick<ActiveFault, 'command'>[]
-  /** By server, the groups of which it needs a majority each. */
+  /** For each server, the voter groups in each of which it needs a majority. */
   readonly groups: Map<string, readonly (readonly string[])[]>
 }
 
@@ -28,7 +28,7 @@ interface Change {
   readonly make: (cluster: ClusterState) => void
 }
 
-/** In order, the first from the start; null for systems in which nobody ever leads. */
+/** Returns the leadership periods in order, starting at time 0. Null for a leaderless system. */
 export function reignsIn(
   { leadership, servers: processes }: Pick<Sim, 'leadership' | 'servers'>,
   { lanes, notes }: Pick<Chronicle, 'lanes' | 'notes'>,
@@ -82,7 +82,10 @@ function leadersIn({ styles }: ClusterState): readonly string[] {
   return [...styles].filter(([, style]) => style === 'leads').map(([node]) => node)
 }
 
-/** It hears, and is heard by, so many that go on that with itself they are most of each of its groups. */
+/**
+ * True if the leader, together with the running nodes it can reach in both directions, is a majority of each of its
+ * voter groups.
+ */
 function hasMajority(leader: string, { styles, faults, groups }: ClusterState): boolean {
   const goesOn = (id: string) =>
     styles.get(id) !== 'down' && styles.get(id) !== 'paused' && groups.get(id)?.length !== 0
@@ -90,7 +93,7 @@ function hasMajority(leader: string, { styles, faults, groups }: ClusterState): 
   return groups.get(leader)!.every((group) => 2 * group.filter(isReached).length > group.length)
 }
 
-/** How much of a stretch of time had no leader. */
+/** Returns the total time without a leader between `fromUs` and `untilUs`. */
 export function leaderlessUs(reigns: readonly Reign[], fromUs: number, untilUs: number): number {
   return reigns.reduce((sum, { fromUs: beginUs, leader }, i) => {
     const endUs = Math.min(reigns[i + 1]?.fromUs ?? untilUs, untilUs)

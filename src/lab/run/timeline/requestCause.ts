@@ -1,16 +1,16 @@
-// Under load one timer serves many requests, so the event that set it belongs to some other request. The cause of a
-// timer event is the previous event of the request that it is about.
+// Finds the cause of a timer event in a system under load. One timer serves many requests, so the event that set it may
+// belong to another request. The real cause is the previous event of the same request.
 
 import type { Trace } from '../../../engine/trace.ts'
 
 export interface RequestFields {
-  /** By note code: where among its parameters the request's number stands. */
+  /** For each note code, the index of the parameter that holds the request number. */
   readonly places: ReadonlyMap<string, number>
-  /** The field of a message that holds the number. */
+  /** The message field that holds the request number. */
   readonly message: string
 }
 
-/** A request's previous event is looked for among this many. */
+/** A request's previous event is looked for within this many preceding events. */
 const MAX_SCANNED = 100_000
 
 export function requestCause(trace: Trace, fields: RequestFields, row: number): number | null {
@@ -18,7 +18,8 @@ export function requestCause(trace: Trace, fields: RequestFields, row: number): 
   if (request === null) return null
   const node = trace.node(row)
   const firstSent = trace.firstSentFrom(Math.max(0, row - MAX_SCANNED))
-  // The latest message about it that this node sent or received. Others may be copies that went another way.
+  // Find this node's latest sent or received message for the request. Other nodes' messages may be copies on another
+  // path.
   for (let id = trace.firstSentFrom(row) - 1; id >= firstSent; id--) {
     const isSender = trace.senderOf(id) === node
     if ((!isSender && trace.receiverOf(id) !== node) || trace.numberIn(id, fields.message) !== request)
@@ -31,7 +32,7 @@ export function requestCause(trace: Trace, fields: RequestFields, row: number): 
   return null
 }
 
-/** Where the request had got to by `row`: the last arrival or loss of a message about it. */
+/** Returns the row of the last delivery or loss of any message for the request before `row`. */
 function latestDownstream(
   trace: Trace,
   fields: RequestFields,

@@ -1,5 +1,5 @@
-// What changes only when the run does: landmarks, bands, fault spans, interventions, the story's beats. Beats and
-// the prediction are read off the run as long as its scenario says, so that playing on past it moves none of them.
+// Data that depends on the run but not on the playhead: landmarks, bands, fault spans, interventions and story steps.
+// Steps and the prediction are resolved over the scenario's duration only, so playing further does not move them.
 
 import type { Place, RunDocument } from '../../../document/document.ts'
 import type { Command, Intervention } from '../../../kit/engineTypes.ts'
@@ -16,22 +16,22 @@ import { faultSpans } from './faultSpans.ts'
 import { limitOf } from './limits.ts'
 import type { Timeline } from './timeline.ts'
 
-/** What the scenario tells over this run. */
+/** A story resolved against one run. */
 export interface Telling {
   readonly beats: RunInfo['beats']
   readonly predict: RunInfo['predict']
-  /** What each option of the question is answered with. */
+  /** The feedback text for each option of the question. */
   readonly feedback: readonly string[]
-  /** Index of the right option; -1 where none is right. */
+  /** Index of the correct option, or -1 if none is correct. */
   readonly answer: number
   /** The step at which the run shows the answer. Lazy, because it replays parts of the run. */
   readonly findAnswerRow?: () => number
   readonly learnt: RunInfo['learnt']
   readonly openingRow: number
   readonly warmUp?: RunInfo['warmUp']
-  /** The scenario's own thing to press does in this run what its label says. */
+  /** True if the scenario's primary action does what its label says in this run. */
   readonly isPressTrue: boolean
-  /** Somebody wrote it in the page: its question need not stand at one of its steps. */
+  /** Set for a user-written story, whose question need not be on one of its steps. */
   readonly isOwn?: true
 }
 
@@ -62,13 +62,16 @@ export function tell(place: Place, document: RunDocument, story: Story, timeline
   }
 }
 
-/** Whoever tries something else than the story does is not interrupted by its question. */
+/** True if the user added an intervention that is not part of the story. The story's question is then not asked. */
 function isOwnExperiment({ added, disabled }: RunDocument, { press }: Scenario, openingUs: number): boolean {
   const isOfStory = ({ atUs }: Intervention) => press.does !== 'next' && atUs === openingUs
   return added.some((one) => !disabled.includes(one.id) && !isOfStory(one))
 }
 
-/** What the first thing to press promises is yet to be done: where the scenario opens on that very intervention, the run stands before it. */
+/**
+ * Returns the row at which the story opens. If the intervention that the primary button announces is at that time,
+ * returns the row before it, so that the button still has an effect.
+ */
 function openingOf({ opensAt, press }: Scenario, story: Story, { trace, spec }: Timeline): number {
   const opening = opensAt(story) ?? -1
   let row = opening
@@ -81,7 +84,7 @@ function openingOf({ opensAt, press }: Scenario, story: Story, { trace, spec }: 
   return row
 }
 
-/** In a changed run the intervention that the button stands for may have been left out. */
+/** False if the intervention that the primary button announces was removed from this run. */
 function keepsPromise({ interventions, press }: Scenario, { spec }: Timeline, openingUs: number): boolean {
   const promised = interventions.find(
     ({ atUs, do: command }) => atUs >= openingUs && isPromised(press.label, command),
@@ -89,12 +92,15 @@ function keepsPromise({ interventions, press }: Scenario, { spec }: Timeline, op
   return promised === undefined || spec.interventions.some(({ id }) => id === promised.id)
 }
 
-/** Orders to clients are what a story begins with. A fault may have been there before, unless the label names it. */
+/**
+ * True if the button's label announces this command. Client requests always match. A fault matches only if the label
+ * names it, because it may otherwise be part of the setup.
+ */
 function isPromised(label: string, { kind }: Command): boolean {
   return kind === 'tell' || label.toLowerCase().startsWith(kind)
 }
 
-/** Sentences that met in one event are told in one breath, so that Next never stands still. */
+/** Merges captions that fall on the same row, so that Next always advances the playhead. */
 export function joined(sentences: readonly Sentence[]): Sentence[] {
   const steps: Sentence[] = []
   for (const sentence of sentences) {
@@ -141,7 +147,7 @@ export function runInfoOf(
   }
 }
 
-/** Whoever steps through a story does not step over what they did themselves. */
+/** Lists the rows at which Next stops: the story's steps and the user's own interventions. */
 function stopsOf(
   { beats, predict, isOwn }: Telling,
   { interventionRows }: Chronicle,
@@ -156,7 +162,7 @@ function stopsOf(
   return [...rows].sort((a, b) => a - b).map((row) => ({ row, atUs: row < 0 ? 0 : trace.atUs(row) }))
 }
 
-/** A heal is titled by what it ends: "Heal n1 crashed". */
+/** Returns the title of a command. A heal is named after the fault it ends: "Heal: n1 crashed". */
 export function titleFor(sim: Sim, command: Command, interventions: readonly Intervention[]): string {
   if (command.kind === 'heal' && command.fault !== undefined) {
     const healed = interventions.find(({ id }) => id === command.fault)

@@ -1,4 +1,4 @@
-// What a system measures of itself, read at fixed moments of the run. Runs that begin alike share their first samples.
+// Samples of a system's gauges, taken at fixed intervals. Forked runs share the samples of their common prefix.
 
 import type { Samples } from '../../../kit/metrics/timeCharts.ts'
 
@@ -8,7 +8,7 @@ export class Sampled implements Samples {
   readonly everyUs = EVERY_US
   rows: (readonly number[])[] = []
 
-  /** When the next one is due. */
+  /** The time at which the next sample is due. */
   get nextUs(): number {
     return this.rows.length * EVERY_US
   }
@@ -17,7 +17,7 @@ export class Sampled implements Samples {
     this.rows.push(row)
   }
 
-  /** Those of another run that is the same until then. */
+  /** Returns the samples for another run that is identical up to `us`. */
   fork(us: number): Sampled {
     const fork = new Sampled()
     fork.rows = this.rows.slice()
@@ -29,7 +29,7 @@ export class Sampled implements Samples {
     this.rows.length = Math.min(this.rows.length, Math.ceil(us / EVERY_US))
   }
 
-  /** The sample that is about a second old at that time, and how old it is; null at the very start. */
+  /** Returns the sample taken about one second before `us`, and its age. Null at the start of the run. */
   before(us: number): { readonly values: readonly number[]; readonly overUs: number } | null {
     const at = Math.max(0, Math.min(Math.floor((us - WINDOW_US) / EVERY_US), this.rows.length - 1))
     const values = this.rows[at]

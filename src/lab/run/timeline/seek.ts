@@ -1,15 +1,16 @@
-// Where a target is: from "the next landmark" to a row and a time. Pure; it never runs anything.
+// Resolves a seek target, such as "the next landmark", to a row and a time. These functions are pure and never
+// simulate.
 
 import type { Trace } from '../../../engine/trace.ts'
 
-/** Where the playhead should go. */
+/** A seek target for the playhead. */
 export type Target =
   | { readonly row: number }
   | { readonly us: number }
   | { readonly by: 'event' | 'landmark' | 'beat'; readonly step: 1 | -1 }
   | { readonly to: 'start' | 'end' | 'opening' }
 
-/** The playhead: the last event that has happened, and the time shown, before the next one's. */
+/** A position in a run: the last event that has happened, and the displayed time, which is before the next event. */
 export interface Playhead {
   readonly row: number
   readonly us: number
@@ -19,7 +20,7 @@ interface Marks {
   readonly trace: Trace
   readonly endUs: number
   readonly openingRow: number
-  /** In the order of their rows. */
+  /** Sorted by row. */
   readonly landmarks: readonly { readonly row: number }[]
   readonly beats: readonly { readonly row: number }[]
 }
@@ -45,13 +46,13 @@ function atTime(us: number, { trace, endUs }: Marks): Playhead {
   return { row: trace.rowAt(there), us: there }
 }
 
-/** Back from between two events is back to the one that happened last. */
+/** Steps by one event. Stepping back from between two events goes to the event that happened last. */
 function byEvent(step: 1 | -1, { row, us }: Playhead, map: Marks): Playhead {
   const isBetween = row >= 0 && us > map.trace.atUs(row)
   return onRow(step === 1 ? row + 1 : isBetween ? row : row - 1, map)
 }
 
-/** The next mark, or the end; the one before, or the start. */
+/** Steps to the next or previous mark. If there is none, goes to the end or the start of the run. */
 function byMark(
   marks: readonly { readonly row: number }[],
   step: 1 | -1,

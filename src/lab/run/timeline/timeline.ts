@@ -1,6 +1,6 @@
-// A recorded run that can be stood in at any moment. The head world runs and records; checkpoints are left on the
-// way; a second world is put at the nearest one and replays from there. A run with other interventions shares what lies
-// before the change, trace and checkpoints, so an edit late in a long run costs only what comes after it.
+// A recorded run with random access to any moment. The head world simulates, records and takes checkpoints. To seek, a
+// second world restores the nearest checkpoint and replays from there. A run with different interventions shares the
+// trace and checkpoints before the change, so an edit late in a long run costs only the events after it.
 
 import { markedAt } from '../../../document/links/marks.ts'
 import { firstWhere } from '../../../engine/firstWhere.ts'
@@ -12,13 +12,16 @@ import type { Sim } from '../../../kit/system/sim.ts'
 import { type Mark, spacing, thinned } from './checkpoints.ts'
 import { Sampled } from './sampled.ts'
 
-/** No run on screen grows beyond this; the page says so instead of filling the memory. */
+/** Row limit for a run in the page. At the limit the page shows a notice instead of running out of memory. */
 export const MAX_ROWS = 2_000_000
 /** Lower than the engine's limit, because a timeline holds several worlds and their checkpoints. */
 const BASE_STATE_BYTES = 50_000_000
 /** Room for logs and histories, which grow steadily in any long run. */
 const STATE_BYTES_PER_ROW = 45
-/** What a checkpoint costs, roughly: its nodes and streams, and a reference for each thing in a list. */
+/**
+ * Approximate memory cost of a checkpoint: a fixed amount for its nodes and random streams, plus one reference per list
+ * item.
+ */
 const BYTES_OF_CHECKPOINT = 20_000
 const BYTES_OF_THING = 16
 
@@ -30,7 +33,7 @@ export interface Checkpoint extends Mark {
   readonly snapshot: Snapshot
 }
 
-/** What a run begins with that shares the first events of another. */
+/** The shared prefix that a forked timeline starts with. */
 interface Beginning {
   readonly trace: Trace
   readonly checkpoints: readonly Checkpoint[]
@@ -38,7 +41,7 @@ interface Beginning {
   readonly prints: readonly string[]
 }
 
-/** What the system measures, if it does. */
+/** The system's function for sampling its metrics, if it has one. */
 export type Gauges = Sim['gauges']
 
 export class Timeline {
@@ -46,9 +49,9 @@ export class Timeline {
   readonly trace: Trace
   readonly samples: Sampled
   private readonly gauges: Gauges | undefined
-  /** The recorded future ends here. */
+  /** The time up to which the run is recorded. */
   endUs = 0
-  /** The nth is the fingerprint after `markedAt(n)` events: links carry them. */
+  /** Intermediate fingerprints, which links carry to detect divergence. Entry n is taken after `markedAt(n)` events. */
   prints: readonly string[]
   private nextPrint = 0
   private head: World
@@ -70,12 +73,12 @@ export class Timeline {
   }
 
   /**
-   * The run with another list of interventions, as if it had had it from the start; all else in `spec` is the same.
-   * It shares what was recorded before anything differs, and is recorded no further.
+   * Forks the run with a different list of interventions; everything else in `spec` must be the same. The fork shares
+   * the recording up to the last checkpoint before the first difference, and records nothing more yet.
    */
   fork(spec: WorldSpec): Timeline {
     const changeUs = firstChangeUs(this.spec.interventions, spec.interventions)
-    // What happens at the very time of the change may already be different.
+    // Events at exactly the time of the change may already differ.
     const isSame = ({ us, rows }: Checkpoint) => changeUs === null || rows === 0 || us < changeUs
     const checkpoints = this.checkpoints.filter(isSame)
     const last = checkpoints.at(-1)!
@@ -88,7 +91,7 @@ export class Timeline {
     return this.trace.rows
   }
 
-  /** The world at the end of what was recorded. Look at it, do not run it. */
+  /** The world at the end of the recording. Callers must not advance it. */
   get end(): World {
     return this.head
   }
@@ -105,7 +108,10 @@ export class Timeline {
     return BASE_STATE_BYTES + STATE_BYTES_PER_ROW * this.rows
   }
 
-  /** Records up to and including `us`, or the moment by which there are so many more rows. */
+  /**
+   * Records up to and including `us`. Stops earlier after `mostRows` more rows, once all events of that microsecond are
+   * recorded.
+   */
   extendTo(us: number, mostRows = MAX_ROWS): void {
     const { head } = this
     const enough = head.rows + mostRows
@@ -116,7 +122,9 @@ export class Timeline {
     this.endUs = this.isFull || head.rows >= enough ? head.nowUs : Math.max(this.endUs, us)
   }
 
-  /** The next event at or before `us`, with the samples that are due before it. */
+  /**
+   * Records the next event at or before `us`, and any samples due before it. Returns false if there is no such event.
+   */
   private record(us: number): boolean {
     const { head, gauges, samples } = this
     if (gauges === undefined) return head.step(us)
@@ -127,19 +135,19 @@ export class Timeline {
     }
   }
 
-  /** Nothing more happens at the time of the latest event. */
+  /** True if no more events are scheduled at the time of the latest event. */
   private isMomentOver(): boolean {
     return (this.head.nextUs() ?? Number.POSITIVE_INFINITY) > this.head.nowUs
   }
 
-  /** Nothing that is not recorded yet happens before this; null when nothing ever will. */
+  /** Returns the time of the next unrecorded event, or null if none is scheduled. */
   nextUnrecordedUs(): number | null {
     return this.head.nextUs()
   }
 
   /**
-   * The world just after the event in `row` (-1: before the first), at `us` or, without it, at that event's time.
-   * Valid until the next call with that cursor; a caller may run it further, but not keep it.
+   * Returns the world just after the event in `row` (-1: before the first), advanced to `us` if given. The world is
+   * valid until the next call with the same cursor. The caller may advance it but must not retain it.
    */
   at(row: number, us?: number, cursor: Cursor = 'playhead'): World {
     const scratch = this.cursors.get(cursor) ?? createWorld(this.spec)
@@ -151,7 +159,7 @@ export class Timeline {
     return scratch
   }
 
-  /** Bytes that it holds, roughly; what is in `seen`, because others share it, only once. */
+  /** Estimates memory use in bytes. Shared objects are counted only once, using `seen`. */
   bytes(seen: Set<object> = new Set()): number {
     const own = this.checkpoints.filter((checkpoint) => !seen.has(checkpoint))
     for (const checkpoint of own) seen.add(checkpoint)
@@ -160,12 +168,12 @@ export class Timeline {
     return this.trace.bytes(seen) + own.length * BYTES_OF_CHECKPOINT + size * BYTES_OF_THING
   }
 
-  /** Moments to replay from, each after `rows` events, the first at the start. */
+  /** The checkpoints in order. The first is at the start of the run. */
   get marks(): readonly Checkpoint[] {
     return this.checkpoints
   }
 
-  /** Forgets what was recorded after that time. */
+  /** Discards everything recorded after `us`. */
   shortenTo(us: number): void {
     if (us >= this.endUs) return
     this.checkpoints = this.checkpoints.filter((mark) => mark.rows === 0 || mark.us <= us)
@@ -177,7 +185,7 @@ export class Timeline {
     this.extendTo(us)
   }
 
-  /** Puts the head at the last checkpoint: nothing more is recorded. */
+  /** Resets the head world to the last checkpoint, which becomes the end of the recording. */
   private stand(): void {
     const last = this.checkpoints.at(-1)!
     if (last.rows > 0) this.head.restore(last.snapshot)
@@ -214,20 +222,20 @@ export class Timeline {
   }
 }
 
-/** How much a copy of the world has to carry, roughly: queue, history, logs, and what nodes hold in memory. */
+/** Estimates the size of a snapshot in list items: the event queue, the history, and the nodes' disks and memory. */
 function sizeOf(world: World): number {
   let held = 0
   for (const { disk, memory } of world.nodes) held += thingsIn(disk, 1) + thingsIn(memory, 2)
-  // The observer's lists matter only where nodes compact theirs.
+  // The observer's lists dominate only in systems whose nodes compact their own.
   const shallow = world.queue.size + world.history.length + Math.max(held, thingsIn(world.truth, 1))
-  // The engine's estimate is older, but sees deeply nested state too.
+  // The engine's estimate can be stale, but it includes deeply nested state.
   return Math.max(shallow, Math.floor(world.stateSize.mutableBytes / BYTES_OF_THING))
 }
 
-/** A thing that is not frozen must be copied itself: that takes as long as so many references. */
+/** The cost of copying one unfrozen list item, relative to copying a reference. */
 const COPIED = 8
 
-/** Things in the lists of a state, and in those of its parts. */
+/** Counts the list items in a state, descending at most `depth` levels into objects. */
 function thingsIn(state: unknown, depth: number): number {
   if (typeof state !== 'object' || state === null) return 0
   if (Array.isArray(state)) {

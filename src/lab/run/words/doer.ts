@@ -1,11 +1,11 @@
-// Who caused an intervention. Generated ones are stored like a user's own, so their ids tell them apart, in links and
-// run files too.
+// Identifies who caused an intervention. Generated interventions are stored like the user's own, so the id is what
+// distinguishes them, including in links and run files.
 
 import { isDrillId } from '../../../kit/challenge/drillId.ts'
 
 export type Doer = 'you' | 'scenario' | 'search' | 'sweep' | 'drill'
 
-/** The ids that src/kit/chaos gives. */
+/** Matches the ids of interventions generated for chaos runs. */
 const CHAOS_ID = /^(chaos|planned|operator|upheaval|region)-(\d|over)/
 
 export function createGeneratedId(doer: 'scenario' | 'search', index: number): string {

@@ -1,5 +1,5 @@
-// One plain sentence for every event, with the reason. Notes speak first, because a protocol says there why it did
-// what it did; without one, the arrival, the timer, the loss or the person's intervention is told.
+// Describes each event in one sentence. Protocol notes take priority, because they give the reason for an action.
+// Without a note, the sentence describes the delivery, timer, loss or intervention.
 
 import type { Trace, TraceMessage } from '../../../engine/trace.ts'
 import type { Command, Intervention, Scalar } from '../../../kit/engineTypes.ts'
@@ -11,7 +11,7 @@ import type { FeedLine, Landmark } from '../frame.ts'
 import { type Doer, findDoer } from './doer.ts'
 import { disturbance, interventionSentence, type Names } from './titles.ts'
 
-/** What narration needs to know about a run. */
+/** The run data that narration needs. */
 export interface Narrated {
   readonly sim: Sim
   readonly trace: Trace
@@ -19,7 +19,7 @@ export interface Narrated {
   readonly landmarkOf: (row: number) => Landmark['kind'] | null
 }
 
-/** What narration asks of a run's interventions: each by its id, and whose it is. */
+/** Returns a lookup from an intervention id to the intervention and its actor. */
 export function doersOf(
   interventions: readonly Intervention[],
   planned: readonly Intervention[],
@@ -38,7 +38,7 @@ interface Note {
   readonly params: readonly Scalar[]
 }
 
-/** The line of the feed for one row. */
+/** Returns the feed line for one row. */
 export function narrate(run: Narrated, row: number): FeedLine {
   const { sim, trace } = run
   const kind = trace.kind(row)
@@ -66,20 +66,20 @@ export function narrate(run: Narrated, row: number): FeedLine {
   }
 }
 
-/** What is worth stopping at comes first, what only an observer can know last. */
+/** Sorts notes by importance: landmarks first, observer notes last. */
 function inOrderOfWeight(sim: Sim, notes: readonly Note[]): Note[] {
   const weight = ({ node, code }: Note) => (node === '' ? 2 : sim.landmarks[code] === undefined ? 1 : 0)
   return [...notes].sort((a, b) => weight(a) - weight(b))
 }
 
-/** Where it happened; nowhere in particular for an intervention that is about no single node. */
+/** Returns the node at which an event happened, or '' for an intervention that targets no single node. */
 function nodeOfRow({ trace, interventionOf }: Narrated, row: number): string {
   const found = trace.kind(row) === 'intervention' ? interventionOf(trace.label(row)) : null
   const isNowhere = found !== null && !('node' in found.intervention.do)
   return isNowhere ? '' : (trace.nodeIds[trace.node(row)] ?? '')
 }
 
-/** A note in English; a code without a template is printed as it stands. */
+/** Renders a note from its template. Without a template, the code and parameters are printed as they are. */
 export function sentence(sim: Pick<Sim, 'words'>, { node, code, params }: Note): string {
   const template = sim.words.notes[code]
   return template === undefined
@@ -114,7 +114,7 @@ function timerSentence({ words }: Sim, timer: string, node: string): string {
   return template === undefined ? `${node}’s ${timer} timer fires` : fill(template, [], node, words.reasons)
 }
 
-/** An intervention has no cause in the run; a node that hears of one later, because it was paused, has. */
+/** An intervention row normally has no cause. If it has one, a paused node is handling the command after resuming. */
 function interventionText(run: Narrated, row: number, node: string): string {
   const found = run.interventionOf(run.trace.label(row))
   return found === null || run.trace.cause(row) >= 0
@@ -156,7 +156,7 @@ function lossSentence(run: Narrated, message: TraceMessage): string {
   return `${what} from ${message.from} to ${message.to} is ${/^lost/.test(reason) ? reason : `lost: ${reason}`}`
 }
 
-/** Why a message of the trace died. */
+/** Returns the reason why a message in the trace was lost. */
 export function reasonLost(run: Narrated, { reason, to, fault }: TraceMessage): string {
   const found = fault === null ? null : run.interventionOf(fault)
   if (reason === 'dropped')
@@ -164,7 +164,7 @@ export function reasonLost(run: Narrated, { reason, to, fault }: TraceMessage): 
   return lossReason(reason ?? 'loss', to, found?.intervention.do ?? null)
 }
 
-/** Why a message died, beside its cross. `fault` is what killed it, if something a person did. */
+/** Returns the label for a lost message. `fault` is the fault that dropped it, if any. */
 export function lossReason(reason: string, to: string, fault: Command | null): string {
   switch (reason) {
     case 'cut':

@@ -1,3 +1,4 @@
-// The label of the one thing to press wherever a story has no action of its own to offer. The page tells by it where one stands.
+// The label of the primary button when the story offers no action of its own. The page compares against it to detect
+// that case.
 
 export const NEXT = 'Next'

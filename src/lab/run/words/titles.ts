@@ -1,5 +1,5 @@
-// What was done, in words: the undo title ("Crash n1"), the chip of a fault in force ("n1 crashed"), the sentence
-// in the feed ("You crash n1"), and what a fault touched ("12 messages lost").
+// Text for interventions: undo titles ("Crash n1"), chips for active faults ("n1 crashed"), feed sentences ("You crash
+// n1"), and impact summaries ("12 messages lost").
 
 import { typicalMaxUs } from '../../../engine/distribution.ts'
 import type {
@@ -13,14 +13,14 @@ import type {
 import { milliseconds } from '../../../kit/system/words.ts'
 import type { Doer } from './doer.ts'
 
-/** What ids stand for in a run. */
+/** Resolves the ids in a command to display text. */
 export interface Names {
   /** "“PreVote” to on" */
   readonly setting: (key: string, value: number | boolean | string) => string
   readonly rule: (id: string) => string
-  /** The fault of that intervention; null if there is none. */
+  /** Returns the command of the intervention with this id, or null if there is none. */
   readonly fault: (id: string) => Command | null
-  /** The system's own phrase for an order: "run COMMIT". */
+  /** Returns the system's own phrase for a client or operator command ("run COMMIT"), or null. */
   readonly order: (order: Order) => string | null
 }
 
@@ -138,7 +138,7 @@ function messagePhrase({ act, message }: Extract<Command, { kind: 'message' }>):
   return act === 'deliver' ? `${text} immediately` : text
 }
 
-/** A fault in force, for its chip: "n1 crashed". */
+/** The chip text for an active fault: "n1 crashed". */
 export function faultTitle(command: Command): string {
   switch (command.kind) {
     case 'crash':
@@ -188,7 +188,7 @@ export function cutTitle(name: string): string {
   return rule === undefined ? name : name.replace(...rule)
 }
 
-/** What a fault does to a link, beside the spring that shows it; null if nothing. */
+/** Returns the label drawn on a link that a fault disturbs, or null if the command is not such a fault. */
 export function disturbance(command: Command): string | null {
   switch (command.kind) {
     case 'latency':
@@ -206,7 +206,7 @@ export function disturbance(command: Command): string | null {
   }
 }
 
-/** Short word for what is wrong with a node besides its status; null if nothing. */
+/** Returns the short badge for a node fault other than a crash or pause, or null. */
 export function badge(command: Command): string | null {
   switch (command.kind) {
     case 'slow':
@@ -224,9 +224,9 @@ export function badge(command: Command): string | null {
   }
 }
 
-/** "12 messages lost, 3 writes lost"; says so when nothing was touched. */
+/** Summarizes a fault's impact: "12 messages lost, 3 writes lost", or "no effect on this run". */
 export function effectText(command: Command, impact: FaultImpact): string {
-  // What it changes is inside the node, and nothing of it can be counted.
+  // A degradation acts inside the node, so there is nothing to count.
   if (command.kind === 'degrade') return 'active'
   const { readings = 0 } = impact
   const parts = (['messages', 'timers', 'writes'] as const)
@@ -249,7 +249,7 @@ export function touchedTitle(
 
 function messageFate(command: Command): string {
   switch (command.kind) {
-    // It may be shorter than usual, too.
+    // Not "delayed": the new latency may be lower than usual.
     case 'latency':
       return 'at this latency'
     case 'slow':

@@ -1,11 +1,11 @@
-// What went wrong, as the page shows it: a whole sentence over the text as it came. The reasons themselves are
-// phrases, because the command line sets them after "error:".
+// Formats an error for the page: a full sentence plus the original input. Error reasons are lowercase phrases, because
+// the CLI prints them after "error:".
 
-/** Bad input: what is wrong in one sentence, and the text as it came, for copying. */
+/** An input error: a one-sentence description, and the original input so that the user can copy it. */
 export interface Trouble {
   readonly sentence: string
   readonly original: string
-  /** Nothing was opened: what was there stays. */
+  /** Set if nothing was opened and the previous run is still shown. */
   readonly isKept?: true
 }
 
@@ -13,7 +13,10 @@ export function troubleOf(reason: string, original: string): Trouble {
   return { sentence: asSentence(reason), original }
 }
 
-/** A name in a link, like "t", and that of a setting or a node keeps its spelling, also at the beginning. */
+/**
+ * Capitalizes a phrase and adds a full stop. A leading identifier, such as a link parameter ("t"), a setting or a node,
+ * is not capitalized.
+ */
 export function asSentence(reason: string): string {
   const [word = ''] = reason.split(' ')
   const isName = !/^[a-z]{2,}:?$/.test(word)

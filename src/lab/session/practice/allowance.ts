@@ -1,4 +1,4 @@
-// How much of what a task allows was used: the run as it stands, beside the run that the task began with.
+// Checks the user's changes against a practice task's limits by comparing the current run with the task's initial run.
 
 import { interventionsOf, type RunDocument } from '../../../document/document.ts'
 import { PERSISTENT } from '../../../engine/intervention.ts'
@@ -26,7 +26,7 @@ export function allowanceInWords(allowed: Allowance): string {
   return `Allowed: ${[...parts, 'any requests and repairs'].join(', ')}.`
 }
 
-/** In which way more was done than the task allows; null if it was not. */
+/** Returns a message that explains how the run breaks the task's limits, or null if it does not. */
 export function excessOf(
   allowed: Allowance,
   start: RunDocument,

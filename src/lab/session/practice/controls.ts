@@ -1,4 +1,5 @@
-// Which controls are shown next to a task. A system has too many settings to show, so the most relevant come first.
+// Selects the controls shown next to a practice task. A system has too many settings to show, so the most relevant come
+// first.
 
 import type { Place } from '../../../document/document.ts'
 import type { Practice } from '../../../kit/story/practice.ts'

@@ -1,4 +1,4 @@
-// What the page is told of practising: plain data, the same for every moment of a run.
+// Display data for practice tasks. It is plain data and does not depend on the playhead.
 
 export interface TaskPicture {
   readonly id: string
@@ -7,7 +7,7 @@ export interface TaskPicture {
 
 export interface PartPicture {
   readonly missing: string
-  /** When it is so in this run, and what made it so; null if it does not come to it. */
+  /** The event at which this part of the goal is met, with a description. Null if it is never met in this run. */
   readonly met: { readonly row: number; readonly atUs: number; readonly says: string } | null
 }
 
@@ -22,16 +22,16 @@ export interface TaskControlsPicture {
 export interface PracticePicture {
   /** Every task of this story. */
   readonly tasks: readonly TaskPicture[]
-  /** The one that the run on show is for. */
+  /** The task that the current run belongs to, or null. */
   readonly current:
     | (TaskPicture & {
         readonly allowed: string
-        /** Settings or rules may have to be changed for it. */
+        /** True if the task allows changing settings or rules. */
         readonly isTuned: boolean
         readonly controls: TaskControlsPicture
-        /** Nothing has been done in its run yet. */
+        /** True if the user has not changed the task's run yet. */
         readonly isUntouched: boolean
-        /** More was done than is allowed: then nothing counts. */
+        /** Error message if the run breaks the task's limits, in which case no goal counts as met. Otherwise null. */
         readonly excess: string | null
         readonly parts: readonly PartPicture[]
         readonly hints: readonly string[]

@@ -1,5 +1,5 @@
-// Practising on a story's run: which tasks there are, how one begins, and what the run on show makes of it. Loaded when
-// somebody first practises. It is read off a run once, not at each moment: a step costs nothing more.
+// Practice tasks for a lesson: lists them, builds their initial runs, and evaluates their goals. Loaded on first use.
+// Goals are evaluated once per run, so stepping costs nothing extra.
 
 import { type Place, type RunDocument, stockDocument, withoutPlayhead } from '../../../document/document.ts'
 import type { LinkReading } from '../../../document/links/link.ts'
@@ -26,7 +26,7 @@ export function startOf(place: Place, { start = {}, fromMs }: Practice): RunDocu
   return { ...(draft as RunDocument), at: { us: fromMs * 1000, row: null } }
 }
 
-/** A task is opened like a link to its run. */
+/** Returns a task's initial run in the form of a parsed link, so that it opens the same way. */
 export async function readingOf(place: Place, task: string): Promise<LinkReading> {
   const practice = (await tasksOf(place)).find(({ id }) => id === task)
   if (practice === undefined) throw new Error(`${place.scenario.id} has no task ${task}`)

@@ -49,7 +49,7 @@ export function describeSandbox(
   }
 }
 
-/** Chooses every option in turn, so that lines which differ only by the controls end up equal. */
+/** Applies every control option in turn, so that two system texts that differ only in those options become equal. */
 function normalizeLine(sandbox: Sandbox, { scenario }: Place, settings: Settings, line: string): string {
   const controlsAt = (text: string) =>
     sandbox.controls?.({ ...settings, line: text }, scenario.topology) ?? []
@@ -87,7 +87,10 @@ function isChosen(option: SettingOption, settings: Settings): boolean {
 
 type Sides = readonly [current: SettingOption, other: SettingOption]
 
-/** First a chosen option against its fix, then the user's changes against the defaults, then each control against its far end. */
+/**
+ * Lists pairs of options to compare, in order: each chosen option against its fix, the user's changes against the
+ * defaults, and each control against its first option (or its last, if the first is chosen).
+ */
 export function listComparisons(sandbox: Sandbox, place: Place, current: Settings): Sides[] {
   const { sim, scenario } = place
   const settings = withLine(current, place)

@@ -1,4 +1,4 @@
-// The edits that only a sandbox offers, each as a new document.
+// Sandbox-only edits. Each one produces a new run document.
 
 import { produce } from 'immer'
 import {
@@ -32,7 +32,7 @@ export interface PlannedEdit {
   readonly focus?: string
 }
 
-/** A string says why the edit is not possible. */
+/** Returns the edited document, or an error message if the edit is not possible. */
 export async function planEdit(
   edit: SandboxEdit,
   recording: Recording,
@@ -65,7 +65,10 @@ function changeSettings(
   return problem ?? { title, document: withSettings(sandbox, recording, settings).document }
 }
 
-/** The same actions under other settings. Changes of those settings during the run would override them, so they go. */
+/**
+ * Returns the same run with different initial settings. Mid-run changes to those settings are removed, because they
+ * would override the new values.
+ */
 export function withSettings(
   sandbox: Sandbox,
   { place: before, document }: Recording,
@@ -104,7 +107,8 @@ function leaveScript(recording: Recording, playhead: Playhead): PlannedEdit | st
   const here = placeHere(world)
   const thinkUs = Math.max(MIN_THINK_US, THINK_LATENCIES * meanLatencyUs(world.settings))
   const isIdle = world.settings.workloadEveryUs === 0
-  // The marker needs a command. Where traffic already flows, it sets a setting to its current value.
+  // The marker intervention needs a command. If the workload is already on, use a no-op that sets a setting to its
+  // current value.
   const { key } = place.sim.settings[0]!
   const marker: Command = isIdle
     ? { kind: 'set', key: 'workloadEveryUs', value: thinkUs }
@@ -131,7 +135,7 @@ function armTrigger(
   if (trigger === undefined)
     return `unknown trigger: "${id}"; try ${triggers.map((each) => each.id).join(', ') || 'another system'}`
   const title = trigger.title(recording.world(playhead).settings)
-  // A fork, because the search may record further than the run on show has to reach.
+  // Fork the timeline, because the search may record further ahead than the current run needs.
   const timeline = recording.timeline.fork(recording.timeline.spec)
   const aimed = aimTrigger(trigger, recording.place, timeline, playhead.us)
   if (aimed === null)

@@ -1,4 +1,4 @@
-// What the page is told about a sandbox, and what it can ask of one.
+// The sandbox's display data, and the edits that the page can request.
 
 import type { Settings } from '../../../kit/engineTypes.ts'
 import type { OutcomeFigure, RequestTool, SettingOption } from '../../../kit/sandbox/sandbox.ts'
@@ -11,12 +11,12 @@ export interface SandboxPicture {
   }[]
   /** The names of the settings that faults can be replayed with, the most relevant first: "Sync". */
   readonly alternatives: readonly string[]
-  /** The cluster or design differs from the scenario's by more than these controls can change. */
+  /** True if the cluster or design differs from the scenario's in a way that these controls cannot produce. */
   readonly isLineEdited: boolean
   readonly requests: readonly RequestTool[]
   readonly triggers: readonly { readonly id: string; readonly title: string }[]
   readonly figures: readonly OutcomeFigure[]
-  /** The mean one-way latency. The playback speed and the strength of Slow follow from it. */
+  /** The mean one-way latency. It determines the playback speed and the strength of the Slow tool. */
   readonly latencyUs: number
 }
 
@@ -26,5 +26,5 @@ export type SandboxEdit =
   | { readonly kind: 'trigger'; readonly id: string }
   /** Replays the run with these settings from its start. */
   | { readonly kind: 'settings'; readonly title: string; readonly settings: Settings }
-  /** A message that has already arrived is caught at the moment it was sent. */
+  /** Drops or delays a message. If it has already arrived, the change applies at the time it was sent. */
   | { readonly kind: 'message'; readonly id: number; readonly delayUs: number | 'drop' }

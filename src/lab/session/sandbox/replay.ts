@@ -33,12 +33,16 @@ export async function replayWithAlternative(
   const pictureUs = Math.min(untilUs, ...runs.map((run) => findFirstWrongAnswerUs(run, untilUs)))
   const title = `${sides[0].name} vs ${sides[1].name}`
   const table = compareRuns(runs, { title, sides, pictureAt: (story) => story.at(pictureUs) }, untilUs)
-  // The error rate says the same, and is not skewed by requests that are still in flight at the end.
+  // Drop the success count: the error rate carries the same information and is not skewed by requests still in flight
+  // at the end.
   const rows = table.rows.filter((row) => row.title !== SUCCEEDED_TITLE)
   return { ...table, rows, title: rows.length > 0 ? title : `${title}: no difference for these faults` }
 }
 
-/** A lost write or a stale read is soon overwritten, so it is pictured when it happens. An outage shows at the end. */
+/**
+ * Returns the time of the first lost write or stale read, or `untilUs` if there is none. Those are soon overwritten and
+ * must be pictured when they happen, whereas an outage is still visible at the end.
+ */
 function findFirstWrongAnswerUs(recording: Recording, untilUs: number): number {
   const { harms } = measureOutcome(
     recording.place.sim,

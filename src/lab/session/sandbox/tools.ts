@@ -1,4 +1,4 @@
-// The sandbox's toolbar as a state machine: which tool is in hand, and what pressing a node or a link does with it.
+// State machine of the sandbox toolbar: the selected tool, and what it does when the user presses a node or a link.
 
 import { type Actor, assign, createActor, setup } from 'xstate'
 
@@ -41,7 +41,7 @@ function createToolMachine(effects: ToolEffects) {
     initial: 'ready',
     on: {
       TAKE: { target: '.ready', actions: assign(({ event }) => ({ tool: event.tool, side: [] })) },
-      // A stroke partitions whichever tool is in hand.
+      // A drawn stroke creates a partition regardless of the selected tool.
       DRAW: { target: '.drawing', actions: assign({ side: ({ event }) => event.nodes }) },
     },
     states: {

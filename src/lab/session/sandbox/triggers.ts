@@ -1,5 +1,5 @@
-// Faults that wait for an event. A trigger becomes an ordinary intervention whose id records the trigger and when it was
-// armed, so that a replay with other settings can aim it at the same event again.
+// Event-triggered faults. A trigger becomes an ordinary intervention whose id records the trigger and the time it was
+// armed, so that a replay with other settings can find the same event again.
 
 import { interventionsOf, type Place, type RunDocument, specOfRun } from '../../../document/document.ts'
 import type { Intervention } from '../../../kit/engineTypes.ts'
@@ -11,7 +11,10 @@ import { Timeline } from '../../run/timeline/timeline.ts'
 export const MAX_WAIT_US = 20_000_000
 const SCAN_STEP_US = 500_000
 
-/** Records as much of the timeline as it takes; null if the event does not come by `untilUs`. */
+/**
+ * Returns the intervention for the first event after `armedUs` that fires the trigger, extending the timeline as
+ * needed. Returns null if there is no such event by `untilUs`.
+ */
 export function aimTrigger(
   trigger: Trigger,
   { sim, scenario }: Place,
@@ -37,7 +40,10 @@ export function aimTrigger(
   }
 }
 
-/** Aims every trigger of the run again. One whose event does not come before the next action keeps its time. */
+/**
+ * Recomputes the time of every trigger in the run. A trigger keeps its old time if its event does not occur before the
+ * next intervention.
+ */
 export function retimeTriggers(sandbox: Sandbox, place: Place, document: RunDocument): RunDocument {
   return document.added.reduce((run, { id }) => retime(sandbox, place, run, id), document)
 }

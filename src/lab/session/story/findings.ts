@@ -1,4 +1,5 @@
-// What a run says to a question of one's own: who leads, who can write, whether something was lost, what a field holds.
+// Evaluates the probe of a user-written question: who is the leader, who can write, whether data was lost, or a field's
+// value.
 
 import type { Place } from '../../../document/document.ts'
 import type { Probe } from '../../../document/ownStory.ts'
@@ -8,7 +9,7 @@ import { fieldProblem, partAt } from '../until/field.ts'
 
 export type Finding = {
   readonly says: string
-} /** Those of `among` of which it is true. `isOne`: it can be true of one only. */ & (
+} /** `nodes` is the subset of `among` that satisfies the probe. `isOne` is true if at most one node can. */ & (
   | {
       readonly kind: 'nodes'
       readonly nodes: readonly string[]
@@ -16,11 +17,11 @@ export type Finding = {
       readonly isOne: boolean
     }
   | { readonly kind: 'value'; readonly value: string }
-  /** The run cannot tell. */
+  /** The run does not determine an answer. */
   | { readonly kind: 'unknown' }
 )
 
-/** `world` stands where the probe looks; the question was asked at `askedUs`. */
+/** Evaluates a probe. `world` must be at the probe's time, and `askedUs` is the time of the question. */
 export function findingOf(probe: Probe, place: Place, world: World, askedUs: number): Finding {
   switch (probe.kind) {
     case 'leader':
@@ -45,7 +46,10 @@ function leader({ sim, scenario }: Place, world: World): Finding {
   return { kind: 'nodes', nodes: id === null ? [] : [id], among, isOne: true, says }
 }
 
-/** Writes that were under way at the question tell nothing: their answers may have been, too. */
+/**
+ * Finds the clients that completed a write after the question. Writes already in progress are ignored, because their
+ * replies may have been in flight.
+ */
 function writers({ sim, scenario }: Place, { history }: World, askedUs: number): Finding {
   const among = scenario.topology.filter(({ process }) => !sim.servers.includes(process))
   const written = history.filter(

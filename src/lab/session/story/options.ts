@@ -1,5 +1,6 @@
-// Which of a question's options says what the run shows, and options to begin with. An option is read up to its colon, so
-// that a reason can follow: "c1: n1 and n2 are with it". Where two fit or none does, the author decides.
+// Matches a question's options against a probe result, and suggests initial options. Only the text before a colon is
+// matched, so a reason can follow: "c1: n1 and n2 are with it". If several options match or none does, the author
+// decides.
 
 import { STORY_LIMITS } from '../../../document/storyLimits.ts'
 import type { Finding } from './findings.ts'
@@ -9,7 +10,7 @@ type OfNodes = Extract<Finding, { kind: 'nodes' }>
 const NOBODY = /^(nobody|no|none|neither)$/
 const EVERYBODY = /^(everybody|everyone|every|all|both)$/
 const OTHERWISE = /^(another|other|others|else)$/
-/** Names beside these mean the opposite, or something else. */
+/** Words that negate or qualify a name. An option that contains one cannot be matched automatically. */
 const TURNS = /^(not|but|except|outside|than|cannot|t)$/
 const SAME: readonly (readonly string[])[] = [
   ['yes', 'true'],
@@ -53,7 +54,7 @@ function namesNodes(words: readonly string[], { nodes, among, isOne }: OfNodes):
   return EVERYBODY.test(words[0] ?? '') && nodes.length === among.length
 }
 
-/** They do not give the answer away. None where only the author knows what is plausible. */
+/** Suggests options that do not give the answer away. Empty if only the author can know which values are plausible. */
 export function suggestedOptions(finding: Finding): readonly string[] {
   if (finding.kind === 'value') return /^(yes|no)$/.test(finding.value) ? ['Yes', 'No'] : []
   if (finding.kind === 'unknown') return []

@@ -1,5 +1,5 @@
-// A story of one's own, told over a recorded run in the form that the stories of the gallery have. Its texts are no
-// templates: they are shown as they were typed.
+// Resolves a user-written story against a recorded run, in the same form as built-in stories. Its captions are not
+// templates and are shown exactly as typed.
 
 import type { OwnQuestion, OwnStory, StoryMoment } from '../../../document/ownStory.ts'
 import type { Trace } from '../../../engine/trace.ts'
@@ -21,7 +21,7 @@ export function rowAt(recording: Recording, { us, after }: StoryMoment): number 
   return Math.min(trace.rowAt(us - 1) + after, trace.rowAt(us))
 }
 
-/** Null for a question without a probe. */
+/** Evaluates a question's probe against the run. Returns null if the question has no probe. */
 export function lookUp(recording: Recording, question: OwnQuestion): Finding | null {
   if (question.probe === null) return null
   const at = probedAt(question)
@@ -33,7 +33,10 @@ function probedAt({ at, probeAfterUs }: OwnQuestion): StoryMoment {
   return { us: at.us + probeAfterUs, after: Number.POSITIVE_INFINITY }
 }
 
-/** `original` is the run that the story was written for: it has the answer, and sentences end where `recording` leaves it. */
+/**
+ * Resolves a user-written story against `recording`. `original` is the run that the story was written for: it
+ * determines the answer, and captions stop where `recording` diverges from it.
+ */
 export function tellOwn(story: OwnStory, recording: Recording, original: Recording): Telling {
   const question = askable(story.question)
   const finding = question === null ? null : lookUp(original, question)
@@ -45,7 +48,7 @@ export function tellOwn(story: OwnStory, recording: Recording, original: Recordi
   const askedRow = question === null ? null : rowAt(recording, question.at)
   const rowOf = (at: StoryMoment) => {
     const row = rowAt(recording, at)
-    // Where nothing happens in between, a later sentence would be told with the question.
+    // If no event lies in between, a later caption would share the question's row, so move it to the next row.
     return row === askedRow && at.us > question!.at.us ? row + 1 : row
   }
   const told = (steps: typeof result): Sentence[] =>
@@ -70,7 +73,10 @@ export function tellOwn(story: OwnStory, recording: Recording, original: Recordi
   }
 }
 
-/** Without its empty options; null while it has no text. With no options at all it is answered aloud. */
+/**
+ * Returns the question without its empty options, or null if it has no text. A question with no options is answered
+ * aloud.
+ */
 function askable(question: OwnQuestion | null): OwnQuestion | null {
   if (question === null || question.text.trim() === '') return null
   const kept = question.options.flatMap((option, i) => (option.trim() === '' ? [] : [i]))

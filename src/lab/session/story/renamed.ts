@@ -1,4 +1,4 @@
-// A story follows a node or a region that gets another name: its answers are matched with the run by these names.
+// Updates a story when a node or region is renamed, because its options are matched against the run by name.
 
 import type { OwnStory } from '../../../document/ownStory.ts'
 import { STORY_LIMITS } from '../../../document/storyLimits.ts'

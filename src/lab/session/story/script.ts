@@ -1,4 +1,5 @@
-// What the author and the speaker are told of a story, and the audience is not: all its steps, the notes, the right answer.
+// The parts of a story that the author and speaker see but the audience does not: all steps, the notes and the correct
+// answer.
 
 import type { OwnQuestion, OwnStory } from '../../../document/ownStory.ts'
 import type { Recording } from '../../run/recording/recording.ts'
@@ -19,15 +20,18 @@ export interface Script {
     | null
 }
 
-/** What the run says to a question that is being written. */
+/** The result of evaluating the probe of a question that is being edited. */
 export interface ProbeResult {
   readonly says: string
-  /** The option that says the same; null where none does, or several. */
+  /** Index of the option that matches the result. Null if none or several match. */
   readonly answer: number | null
   readonly suggested: readonly string[]
 }
 
-/** Of a story of the gallery, the notes are what it teaches and why its answer is right. */
+/**
+ * Builds the speaker's script. For a built-in story, the notes are its takeaway and the explanation of the correct
+ * answer.
+ */
 export function scriptOf(recording: Recording, story: OwnStory | null): Script {
   const { beats, predict, answer, feedback, learnt } = recording.telling
   const notesAt = (row: number) =>

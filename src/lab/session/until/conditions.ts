@@ -1,5 +1,5 @@
-// Wishes as tests of one event after another. What is known of the run by its marks is read off the trace; a field is
-// read in a world that is played along.
+// Turns run-until conditions into per-event predicates. Landmark conditions read the trace, and field conditions read a
+// world that is replayed in step.
 
 import { clone } from '../../../engine/clone.ts'
 import { createWorld, type World } from '../../../engine/world.ts'
@@ -10,22 +10,28 @@ import type { Timeline } from '../../run/timeline/timeline.ts'
 import { holds } from './field.ts'
 import type { FieldUntil, MarkUntil, Until } from './until.ts'
 
-/** The run that is looked through, and what lies beside it. */
+/** The run being searched, and the context that conditions need. */
 export interface Sought {
   readonly sim: Sim
   readonly timeline: Timeline
-  /** The first row that is not the same in the run it is compared with; undefined when there is none beside it. */
+  /**
+   * Returns the first row that differs from the comparison run: null if the runs match, undefined if there is no
+   * comparison.
+   */
   readonly partingRow: () => number | null | undefined
-  /** A question that is still open: nobody is led past it. */
+  /** The row of an unanswered question at which the search must stop, or null. */
   readonly questionRow: number | null
 }
 
 export interface Condition {
-  /** Reads what was so before the first event it is asked about. */
+  /** Reads the initial state, before the first event is tested. */
   readonly begin: (world: World) => void
-  /** Is it this event? The world stands just after it. Asked of one row after another. */
+  /**
+   * True if the event at `row` matches. `world` is the state just after that event. Must be called for consecutive
+   * rows.
+   */
   readonly isAt: (row: number, world: World) => boolean
-  /** Without this the world that is handed over stands anywhere. */
+  /** If false, the world passed to `isAt` may be at any position. */
   readonly needsWorld: boolean
 }
 
@@ -34,7 +40,7 @@ export function conditionOf(sought: Sought, until: Until): Condition {
   return onRows(markTest(sought, until.kind))
 }
 
-/** A condition that asks nothing of the state. */
+/** Creates a condition that depends only on the row, not on node state. */
 export function onRows(isAt: (row: number) => boolean): Condition {
   return { isAt, begin: () => {}, needsWorld: false }
 }
@@ -62,12 +68,12 @@ function markTest({ sim, timeline, partingRow }: Sought, kind: MarkUntil): (row:
   }
 }
 
-/** Someone leads from here on: a landmark of an election that draws its node as one that leads. */
+/** True for a note that marks a node becoming leader: an election landmark whose lane style is 'leads'. */
 export function isLeaderNote(sim: Sim, code: string, params: Parameters<Sim['lane']>[1]): boolean {
   return sim.landmarks[code] === 'election' && sim.lane(code, params)?.style === 'leads'
 }
 
-/** Becomes so at an event that finds it otherwise. */
+/** Matches the event at which a field changes, or at which its comparison turns from false to true. */
 function fieldCondition({ trace }: Timeline, until: FieldUntil): Condition {
   const index = trace.nodeIds.indexOf(until.node)
   const field = fieldOf(until.path)
@@ -82,7 +88,7 @@ function fieldCondition({ trace }: Timeline, until: FieldUntil): Condition {
       was = read(world)
     },
     isAt: (row, world) => {
-      // Only its own events and what a person does can change a node.
+      // Only a node's own events and interventions can change its state.
       if (trace.node(row) !== index && trace.kind(row) !== 'intervention') return false
       const is = read(world)
       if (isSameJson(is, was)) return false
@@ -94,11 +100,11 @@ function fieldCondition({ trace }: Timeline, until: FieldUntil): Condition {
 
 export interface Match {
   readonly row: number
-  /** Which of the conditions. */
+  /** Index of the condition that matched. */
   readonly which: number
 }
 
-/** The first match, or the last, among the rows from `first` to `last`. */
+/** Returns the first or last match in the rows from `first` to `last` inclusive, or null. */
 export function matchAmong(
   timeline: Timeline,
   conditions: readonly Condition[],
@@ -112,7 +118,7 @@ export function matchAmong(
   let found: Match | null = null
   for (let row = first; row <= last; row++) {
     if (isPlayed) world.step()
-    // Every condition is asked, because each remembers what was so before.
+    // Evaluate every condition, because each tracks its previous value.
     const which = conditions.map(({ isAt }) => isAt(row, world)).indexOf(true)
     if (which < 0) continue
     found = { row, which }
@@ -121,7 +127,7 @@ export function matchAmong(
   return found
 }
 
-/** A world of its own, just before the event in `row`. */
+/** Creates a separate world, positioned just before the event in `row`. */
 function worldBefore({ spec, marks }: Timeline, row: number): World {
   const world = createWorld({ ...spec, observer: null })
   world.restore(marks.findLast(({ rows }) => rows <= row)!.snapshot)

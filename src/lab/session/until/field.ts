@@ -1,17 +1,16 @@
-// A field of a node, reached by its path: what it is now, whether there can be such a field at all, and which fields
-// a node has. Shared by the search and by the dialog that offers them.
+// Reads, validates and lists the fields of a node's state by path. Shared by the run-until search and its dialog.
 
 import type { NodeView } from '../../../kit/engineTypes.ts'
 import { quoted } from '../../../kit/util/result.ts'
 import { type Path, pathText } from './path.ts'
 import type { FieldUntil, Plain } from './until.ts'
 
-/** Parts of a node that can be asked about. */
+/** The valid first segments of a field path. */
 const ROOTS = ['status', 'disk', 'memory', 'timers'] as const
-/** Fields of a node are offered so deep, and of a list only its length. */
+/** Maximum depth of the fields that are offered. For a list, only its length is offered. */
 const DEEPEST = 3
 
-/** The part of a value under a path; undefined where there is none. */
+/** Returns the value at a path, or undefined if there is none. */
 export function partAt(value: unknown, path: Path): unknown {
   let part = value
   for (const key of path) {
@@ -21,7 +20,7 @@ export function partAt(value: unknown, path: Path): unknown {
   return part
 }
 
-/** Does the field stand as asked? What is not there is nothing. */
+/** True if the field's value satisfies the comparison. A missing value is treated as null. */
 export function holds({ sign, value }: Pick<FieldUntil, 'sign' | 'value'>, part: unknown): boolean {
   const is = (part ?? null) as Plain
   if (sign === '=') return is === value
@@ -30,7 +29,7 @@ export function holds({ sign, value }: Pick<FieldUntil, 'sign' | 'value'>, part:
   return sign === '>' ? is > value : is < value
 }
 
-/** Why a field cannot be waited for; null when it can. `nodes` are the nodes as they stand now. */
+/** Validates a field condition against the current `nodes`. Returns an error message, or null if it is valid. */
 export function fieldProblem(
   until: FieldUntil,
   nodes: readonly Pick<NodeView, 'id' | 'process' | 'disk' | 'memory'>[],
@@ -43,7 +42,7 @@ export function fieldProblem(
     return `${id} has no ${quoted(root)}; try status, disk.… or memory.…`
   if (root === 'timers') return path.length === 2 && sign === 'changes' ? null : 'a timer can only change'
   if (root === 'status') return path.length === 1 ? null : `status has no ${quoted(path[1])}`
-  // Its memory is gone while it is down: another of its kind shows what there is.
+  // A crashed node has no memory, so validate against another node of the same process.
   const model =
     node[root as 'memory'] !== null
       ? node
@@ -51,7 +50,7 @@ export function fieldProblem(
   return model === undefined ? null : partProblem(until, model[root as 'memory'])
 }
 
-/** The state's own fields must be there; deeper down entries come and go. */
+/** Validates a path into `state`. The top-level field must exist, but deeper entries may be absent at this moment. */
 function partProblem({ node, path, sign, value }: FieldUntil, state: unknown): string | null {
   const first = path[1]
   const name = pathText(path)
@@ -82,7 +81,7 @@ function kindOf(value: unknown): string {
   return { number: 'a number', boolean: 'a switch' }[typeof value as string] ?? 'a word'
 }
 
-/** Every field of a node that a person may ask for, as paths. */
+/** Lists the path of every field of a node that the user can search on. */
 export function fieldsOf({ disk, memory }: Pick<NodeView, 'disk' | 'memory'>): readonly Path[] {
   return [['status'], ...partsOf(disk, ['disk']), ...partsOf(memory, ['memory'])]
 }

@@ -1,9 +1,9 @@
-// Which marks of a run a system can have at all.
+// Lists the kinds of event that a run-until search can target in a system.
 
 import type { Sim } from '../../../kit/system/sim.ts'
 import type { MarkUntil } from './until.ts'
 
-/** Any system may break a promise, or part from another run; the rest it must have landmarks for. */
+/** Violations and divergence apply to every system. The other kinds require matching landmarks. */
 export function marksOf({ landmarks }: Pick<Sim, 'landmarks'>): readonly MarkUntil[] {
   const known = new Set(Object.values(landmarks))
   return [

@@ -1,6 +1,6 @@
-// The way to a field in the state of a node.
+// Paths to fields in a node's state.
 
-/** Keys and indexes from a node's state on: disk, log, 3, term; memory, role; status. */
+/** A sequence of keys and indexes, such as ['disk', 'log', 3, 'term'], ['memory', 'role'] or ['status']. */
 export type Path = readonly (string | number)[]
 
 export function pathText(path: Path): string {

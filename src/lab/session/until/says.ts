@@ -1,4 +1,4 @@
-// What a search has to say: what was found and how far on, or that nothing came.
+// Result messages for run-until searches.
 
 import { fill, milliseconds } from '../../../kit/system/words.ts'
 import { grouped } from '../../../kit/util/result.ts'

@@ -1,5 +1,5 @@
-// Looking through a run for the next event, or the last one, that answers a wish. A look is bounded, so that a worker
-// is never away for long; whoever asks looks on from where it ended. The run is recorded further as it is needed.
+// Searches a run for the next or previous event that matches a condition. Each call scans a bounded slice, so that the
+// worker stays responsive, and the caller resumes from where it ended. The run is extended as needed.
 
 import { milliseconds } from '../../../kit/system/words.ts'
 import type { Recording } from '../../run/recording/recording.ts'
@@ -10,19 +10,21 @@ import { foundText, nothingBackText, nothingText } from './says.ts'
 import { readUntil, type Until } from './until.ts'
 
 export interface Search {
-  /** The first of these that comes; texts are read as they are typed. */
+  /** The conditions; the first event that matches any of them wins. Strings are parsed as user input. */
   readonly until: readonly (Until | string)[]
-  /** On, or back. */
+  /** 1 searches forward, and -1 searches backward. */
   readonly step: 1 | -1
-  /** Null to begin at the playhead; then as the look before gave it. */
+  /** The cursor returned by the previous slice, or null to start at the playhead. */
   readonly begun: Begun | null
-  /** It is given up: what was recorded for it is forgotten. */
+  /** Abandons the search and discards the events recorded for it. */
   readonly isGivenUp?: boolean
-  /** A question of the story that was not asked yet is found as well. */
+  /** If true, the story's unanswered question also counts as a match. */
   readonly asksFirst?: boolean
 }
 
-/** Where a search began, how far it has looked, and how long the run was before. */
+/**
+ * The progress of a search: its starting row, the row it has reached, and the run's recorded length before it began.
+ */
 export interface Begun {
   readonly from: number
   readonly at: number
@@ -30,17 +32,17 @@ export interface Begun {
 }
 
 export type Looked =
-  /** The event, and a sentence about it. */
+  /** The matching event and a sentence that describes it. */
   | { readonly kind: 'found'; readonly row: number; readonly says: string }
-  /** Not so far: look on from here. */
+  /** No match yet. Resume with this cursor. */
   | { readonly kind: 'further'; readonly begun: Begun; readonly us: number }
   | { readonly kind: 'nothing'; readonly says: string }
-  /** It cannot be looked for: what is wrong, as a phrase. */
+  /** The search is invalid. `says` is the error, as a phrase. */
   | { readonly kind: 'problem'; readonly says: string }
 
-/** Rows of one look. */
+/** Rows scanned per slice. */
 const ROWS_A_LOOK = 10_000
-/** Nothing is looked for farther than this from where it began. */
+/** A forward search gives up this far from its starting point. */
 export const FARTHEST_ROWS = 200_000
 export const FARTHEST_US = 60_000_000
 
@@ -51,13 +53,13 @@ interface SearchTask {
   readonly untils: readonly Until[]
 }
 
-/** What else bears on a search. */
+/** Session state that affects a search. */
 export interface Beside extends Pick<Sought, 'partingRow'> {
-  /** The scenario's question is still open. */
+  /** True if the story's question is still unanswered. */
   readonly isAsked: boolean
 }
 
-/** The playhead stands on `playhead`. */
+/** Runs one slice of a search. `playhead` is the row of the playhead. */
 export function look(
   recording: Recording,
   { partingRow, isAsked }: Beside,
@@ -83,7 +85,7 @@ function asRead(value: Until) {
   return { ok: true as const, value }
 }
 
-/** Why this can never be found; null when it can. */
+/** Returns the reason why a condition can never match, or null if all conditions are valid. */
 function problemWith(
   recording: Recording,
   sought: Sought,
@@ -131,19 +133,19 @@ function lookOn(task: SearchTask): Looked {
   return { kind: 'further', begun: { ...begun, at: reached }, us: timeline.trace.atUs(reached) }
 }
 
-/** What was recorded in vain is forgotten. */
+/** Ends a forward search without a match, and discards the events recorded for it. */
 function nothingOn({ recording, untils, begun }: SearchTask, seen: number, us: number): Looked {
   recording.shortenTo(begun.endUs)
   return { kind: 'nothing', says: nothingText(untils[0]!, seen - begun.from, us) }
 }
 
-/** There is more of the run to come before that time. */
+/** True if the run has unrecorded events up to `untilUs` and room to record them. */
 function canGoOn({ timeline }: Recording, untilUs: number): boolean {
   const nextUs = timeline.nextUnrecordedUs()
   return nextUs !== null && nextUs <= untilUs && timeline.endUs < untilUs && !timeline.isFull
 }
 
-/** The event the playhead stands on is not looked at. */
+/** Scans one slice backward. The event at the playhead is excluded. */
 function lookBack(task: SearchTask): Looked {
   const { recording, sought, untils, begun } = task
   const { timeline } = recording

@@ -1,10 +1,13 @@
-// What a run can be asked to go on to, and how it is typed: "commit", or a field of a node taking a value,
-// "n3 memory.role = leader". Marks of the run mean the same in every system; fields are looked up in its state.
+// Run-until conditions and their text syntax. A condition is either an event kind that means the same in every system
+// ("commit") or a test on a node's field ("n3 memory.role = leader").
 
 import { quoted, type Result } from '../../../kit/util/result.ts'
 import { type Path, pathText } from './path.ts'
 
-/** What the run itself is known for: the sims name them, the observer and the comparison find them. */
+/**
+ * The event kinds that a search can target. They come from a system's landmarks, the observer, or the comparison with
+ * another run.
+ */
 export const MARKS = ['leader change', 'commit', 'client error', 'violation', 'divergence'] as const
 export type MarkUntil = (typeof MARKS)[number]
 
@@ -19,7 +22,7 @@ export interface FieldUntil {
   readonly node: string
   readonly path: Path
   readonly sign: Sign
-  /** Of no matter for `changes`. */
+  /** Ignored if `sign` is 'changes'. */
   readonly value: Plain
 }
 
@@ -33,12 +36,12 @@ export function untilText(until: Until): string {
   return sign === 'changes' ? what : `${what} ${valueText(value)}`
 }
 
-/** "disk.log[3].term" */
+/** Formats a comparison value. Null is shown as "none". */
 export function valueText(value: Plain): string {
   return value === null ? 'none' : String(value)
 }
 
-/** Reads what was typed. Whether there is such a node or field is asked of the run, not here. */
+/** Parses a condition. The node and field are validated later, against the run. */
 export function readUntil(text: string): Result<Until> {
   const trimmed = text.trim()
   const mark = MARKS.find((each) => each === trimmed.toLowerCase())
@@ -54,7 +57,7 @@ export function readUntil(text: string): Result<Until> {
 const EXAMPLES = `${MARKS.join(', ')}, “n1 memory.role = leader” or “n1 disk.log.length changes”`
 const SIGN_AS_TYPED: Readonly<Record<string, Sign>> = { '==': '=', '!=': '≠' }
 
-/** "disk.log[3].term" or "disk.log.3.term"; null when it is no path. */
+/** Parses "disk.log[3].term" or "disk.log.3.term". Returns null if the text is not a path. */
 export function readPath(text: string): Path | null {
   const steps = text
     .trim()
@@ -64,7 +67,7 @@ export function readPath(text: string): Path | null {
   return steps.map((step) => (/^\d+$/.test(step) ? Number(step) : step))
 }
 
-/** A field compared with a value as it was typed. */
+/** Builds a field condition, parsing the comparison value from user input. */
 export function fieldUntil(node: string, path: Path, sign: Sign, typed: string): Result<FieldUntil> {
   if (sign === 'changes') return { ok: true, value: { kind: 'field', node, path, sign, value: null } }
   const value = readValue(typed)
@@ -76,7 +79,7 @@ export function fieldUntil(node: string, path: Path, sign: Sign, typed: string):
   return { ok: true, value: { kind: 'field', node, path, sign, value } }
 }
 
-/** "none" is nothing, digits are a number, and quotes keep a word a word; undefined for an empty text. */
+/** Parses a value: "none" is null, digits are a number, and quotes force a string. Returns undefined for empty text. */
 function readValue(typed: string): Plain | undefined {
   const text = typed.trim()
   if (text === '') return undefined

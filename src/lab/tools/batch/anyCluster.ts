@@ -1,4 +1,4 @@
-// The cluster that `sweep --any-cluster` draws for a seed.
+// Generates the random cluster that `sweep --any-cluster` uses for a seed.
 
 import { diceFrom } from '../../../kit/chaos/random.ts'
 import type { Cluster, ClusterKit, ClusterNode, NodeKind } from '../../../kit/cluster/cluster.ts'
@@ -16,7 +16,10 @@ export function drawCluster({ kit, randomDesigns }: Sim, seed: string): string {
   return randomDesigns?.draw(seed) ?? drawLine(kit!, seed)
 }
 
-/** One of the kit's presets with 1 to 9 nodes of its main kind, in one of the stock sets of regions. */
+/**
+ * Returns the text of a random cluster: one of the kit's presets with 1 to 9 nodes of its main kind, spread over one of
+ * the built-in region sets.
+ */
 export function drawLine(kit: ClusterKit, seed: string): string {
   const dice = diceFrom(seed, 'any cluster')
   const preset = readCluster(dice.pick(kit.presets).line, kit)
@@ -27,7 +30,10 @@ export function drawLine(kit: ClusterKit, seed: string): string {
   return writeCluster(spreadOver(cluster, dice.pick(REGION_SETS)), kit)
 }
 
-/** Nodes with options, such as the replicas of shards, belong together as they are. */
+/**
+ * Sets the number of nodes of one kind, within that kind's limits. The cluster is returned unchanged if those nodes
+ * have options, as shard replicas do, because such nodes depend on each other.
+ */
 export function resized(cluster: Cluster, { name, prefix, least, most }: NodeKind, count: number): Cluster {
   if (ofKind(cluster.nodes, name).some(({ options }) => options.length > 0)) return cluster
   const length = Math.min(most, Math.max(least, count))

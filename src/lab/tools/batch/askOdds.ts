@@ -1,10 +1,10 @@
-// The page's end of the futures: hands them out to one worker for each core and gathers what comes back.
+// The page side of simulating many futures: distributes them over one worker per core and collects the results.
 
 import type { WorkerWire } from '../wire.ts'
 import type { Future } from './futures.ts'
 import type { OddsJob } from './odds.ts'
 
-/** Every `stride`th future from `first` on, below `count`. */
+/** One worker's share of the futures: the numbers `first`, `first + stride` and so on, below `count`. */
 export interface OddsShare extends OddsJob {
   readonly first: number
   readonly stride: number
@@ -12,8 +12,8 @@ export interface OddsShare extends OddsJob {
 }
 
 /**
- * Hands the futures to all workers; gives them as they come, or says why there will be no more. Stopping ends the workers
- * at once.
+ * Distributes `count` futures over the workers. Calls `take` as results arrive, and `fail` if a worker dies. Returns a
+ * function that terminates the workers immediately.
  */
 export function askOdds(
   workers: readonly WorkerWire[],

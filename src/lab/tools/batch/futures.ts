@@ -1,52 +1,55 @@
-// What came of many futures, told in counts. The page reads this; running them is in odds.ts.
+// Aggregates the results of many simulated futures into counts for display.
 
 import type { Command } from '../../../kit/engineTypes.ts'
 import { percentile } from '../../../kit/metrics/metric.ts'
 
 export const FUTURES = 200
-/** How long a future is, unless its system says otherwise. */
+/** The duration of a future, unless the system overrides it. */
 export const HORIZON_US = 5_000_000
 
-/** What came of one future. */
+/** The result of one future. */
 export interface Future {
   readonly number: number
-  /** Who leads at its end; null for nobody. */
+  /** The leader at the end; null if there is none. */
   readonly leader: string | null
-  /** Time without a leader, from the moment on; null where nobody ever leads. */
+  /** Total time without a leader after the branch point; null if the system never has a leader. */
   readonly leaderlessUs: number | null
-  /** How clients were harmed after the moment: "stale reads". */
+  /** The harms to clients after the branch point, such as "stale reads". */
   readonly harms: readonly string[]
-  /** How it ended, in the system’s own words; null where it has none. */
+  /** The system's own summary of how the future ended; null if the system defines none. */
   readonly ending: string | null
-  /** Invariants that broke after the moment. */
+  /** The ids of the guarantees violated after the branch point. */
   readonly broken: readonly string[]
 }
 
-/** The intervention that leads into a future. */
+/** Returns the command that reseeds the random streams to start the future with this number. */
 export function otherDice(number: number): Extract<Command, { kind: 'dice' }> {
   return { kind: 'dice', salt: `future ${number}` }
 }
 
-/** Futures that ended alike, the most frequent first. */
+/** A group of futures with the same result. Lists of groups are sorted most frequent first. */
 export interface Outcome {
   readonly title: string
   readonly count: number
-  /** One to open. */
+  /** The number of one future in the group, to open as an example. */
   readonly example: number
 }
 
 export interface OddsPicture {
   readonly futures: number
-  /** None where nobody ever leads. */
+  /** Futures grouped by their final leader. Empty if the system never has a leader. */
   readonly leaders: readonly Outcome[]
-  /** µs without a leader: half of the futures have no more, nine tenths have no more, the most; null where nobody ever leads. */
+  /**
+   * The median, p90 and maximum time without a leader, in µs. `example` is a future with the maximum. Null if the
+   * system never has a leader.
+   */
   readonly leaderless: {
     readonly median: number
     readonly p90: number
     readonly most: number
     readonly example: number
   } | null
-  /** How they ended, where the system says so. */
+  /** Futures grouped by the system's own summary, if it defines one. */
   readonly endings: readonly Outcome[]
   /** Futures in which clients were harmed or a guarantee broke. */
   readonly harm: readonly Outcome[]

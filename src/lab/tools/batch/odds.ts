@@ -1,5 +1,6 @@
-// Was it luck? From one moment, many futures: the same run up to here, the same interventions after it, other dice.
-// Each future is an ordinary run with one intervention more, so any of them can be opened and looked at.
+// Simulates many futures from one moment, to show whether a result was luck. All futures share the run up to that
+// moment and its later interventions, but use different random numbers. Each is an ordinary run with one extra
+// intervention, so it can be opened and inspected.
 
 import { type RunDocument, scenarioOf, specOfRun } from '../../../document/document.ts'
 import { Trace } from '../../../engine/trace.ts'
@@ -15,14 +16,14 @@ import { leaderAt, leaderlessUs, reignsIn } from '../../run/timeline/reigns.ts'
 import { type Future, otherDice } from './futures.ts'
 
 export interface OddsJob {
-  /** With its playhead: the moment from which the dice are others. */
+  /** The run. Its playhead is the branch point, from which the random numbers differ. */
   readonly document: RunDocument
   readonly horizonUs: number
 }
 
 const NEVER_LED = { leader: null, leaderlessUs: null }
 
-/** Runs any future of a moment. The moment itself is computed once. */
+/** Runs futures from one branch point. The run up to that point is simulated only once. */
 export class Odds {
   private readonly sim: Sim
   private readonly spec: WorldSpec
@@ -55,7 +56,7 @@ export class Odds {
   future(number: number): Future {
     const roll = { id: 'dice', ...this.place, do: otherDice(number) }
     const interventions = [...this.spec.interventions, roll]
-    // Only who led is read off a trace, and recording takes time.
+    // The trace is only needed to find the leaders, and recording it is slow.
     const trace = this.sim.leadership === undefined ? null : this.trace.fork(this.trace.rows)
     const world = createWorld({ ...this.spec, interventions }, { trace })
     world.restore(this.moment)
@@ -70,7 +71,10 @@ export class Odds {
     }
   }
 
-  /** Looks at the world near its end; what is given back looks at it there. */
+  /**
+   * Runs the world to the start of the final window and samples the gauges. Call the returned function at the end of
+   * the future to get the system's summary.
+   */
   private endingOf(world: World): () => string | null {
     const { ending, gauges } = this.sim
     if (ending === undefined || gauges === undefined) return () => null
@@ -80,7 +84,7 @@ export class Odds {
     return () => ending.titleOf(before, gauges(world.nodes, this.untilUs), world.nodes)
   }
 
-  /** Who leads in the end, and for how long nobody did. */
+  /** Returns the final leader and the total time without a leader. */
   private led(
     world: World,
     trace: Trace,
@@ -96,7 +100,10 @@ export class Odds {
     }
   }
 
-  /** Harm that has grown since the moment. A request that still waits is harmed in this future too. */
+  /**
+   * Returns the harms whose count has grown since the branch point. Overdue requests always count, because they are
+   * still waiting in this future.
+   */
   private newHarms(world: World): string[] {
     const measured = measureOutcome(this.sim, world)
     const isNew = ({ kind, count }: Harm) =>

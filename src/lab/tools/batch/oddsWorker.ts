@@ -1,4 +1,5 @@
-// One core's share of the futures, in small portions, so that progress is seen and stopping is felt at once.
+// The worker that runs one core's share of the futures. It posts results in small batches, so that the page can show
+// progress.
 
 import type { Registry } from '../../../document/registry.ts'
 import type { Wire } from '../wire.ts'

@@ -1,10 +1,11 @@
-// The ways in which one run can be reached. All must end in the same state: twice, event by event, in odd steps, at
-// 60 and 144 frames a second, through checkpoints stored as JSON, recorded and sought, and forked without a change.
+// Determinism checks. Each executes the same run in a different way, and all must reach the same state: a second time,
+// event by event, in odd time steps, at 60 and 144 frames per second, through JSON checkpoints, by recording and
+// seeking, and by forking without a change.
 
 import { createWorld, type World, type WorldSpec } from '../../../engine/world.ts'
 import { Timeline } from '../../run/timeline/timeline.ts'
 
-/** Simulated time a frame shows when one second shows one second. */
+/** Simulated time per frame at real-time playback speed. */
 const FRAME_60_US = 16_667
 const FRAME_144_US = 6_944
 const ODD_US = 7_919
@@ -46,7 +47,7 @@ export const REPLAY_CHECKS: Readonly<Record<string, ReplayCheck>> = {
   },
 }
 
-/** The plain way, for comparison. */
+/** The reference execution: advances to `endUs` in a single call. */
 export function straight(spec: WorldSpec, endUs: number): World {
   return stood(createWorld(spec), endUs)
 }

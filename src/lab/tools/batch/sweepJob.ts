@@ -1,4 +1,4 @@
-// One seed of a sweep, as a trial and as a document that opens the same run.
+// Runs one seed of a sweep, and builds the document and link that reproduce that run.
 
 import {
   interventionsOf,
@@ -32,7 +32,7 @@ export function runSeed(sims: readonly Sim[], job: SweepJob, seed: string): Tria
   return trial(sim, scenario, seed, job.isScenario, job)
 }
 
-/** Faults that do not fit into a link are left out, the latest first. */
+/** Builds the document that reproduces a seed's run. Faults that do not fit into a link are dropped, latest first. */
 export function seedDocument(sims: readonly Sim[], job: SweepJob, seed: string): RunDocument {
   const { sim, scenario: given } = editedPlace(sims, job.document)
   const { scenario, settings, rules, faults } = drawTrial(sim, given, seed, job.isScenario, job)
@@ -49,7 +49,10 @@ export function seedDocument(sims: readonly Sim[], job: SweepJob, seed: string):
   return withStory(document, null, null)
 }
 
-/** Opens the run of a seed at an event, or at its start for -1. Null if a link cannot hold the run that far. */
+/**
+ * Returns a link that opens a seed's run at `row`, or at the start for -1. Returns null if a link cannot hold the run
+ * that far.
+ */
 export async function seedLink(
   sims: readonly Sim[],
   job: SweepJob,
@@ -68,7 +71,7 @@ export function withLineOf(stock: Place, document: RunDocument, scenario: Scenar
   return withStory({ ...rest, ...linePart(stock, scenario.line, scenario.grammar ?? 1) }, null, null)
 }
 
-/** What a document has to store so that its run starts with these settings. */
+/** Returns the settings that differ from the scenario's, which are the ones that a document must store. */
 export function changedSettings({ sim, scenario }: Place, settings: Settings): Settings {
   const stock = startSettings(sim, scenario, {})
   return Object.fromEntries(Object.entries(settings).filter(([key, value]) => stock[key] !== value))

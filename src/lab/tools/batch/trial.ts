@@ -1,5 +1,6 @@
-// One seed of a sweep: a run with every invariant on, with or without chaos, and what came of it. With chaos it is
-// judged in two phases: what happens before the heal must be safe, and after it the system must answer again.
+// One trial of a sweep: a run of one seed with all guarantees checked, with or without chaos. A chaos run checks both
+// safety and liveness: no guarantee may be violated, and the system must serve requests again after the faults are
+// healed.
 
 import { nodesOf, placeOf } from '../../../document/document.ts'
 import type { Intervention } from '../../../engine/intervention.ts'
@@ -22,7 +23,7 @@ export interface TrialOptions {
   readonly broken: readonly string[]
   readonly isChaotic: boolean
   readonly endUs: number
-  /** Each seed draws a cluster of another size and in other regions. The scenario is then the system's `own`. */
+  /** Each seed uses a random cluster size and set of regions. The scenario must then be the system's `own` scenario. */
   readonly isAnyCluster?: boolean
 }
 
@@ -33,17 +34,20 @@ export interface Trial {
   readonly violations: readonly Violation[]
   readonly answered: number
   readonly harms: readonly { readonly kind: string; readonly title: string }[]
-  /** After the heal nobody was answered, or it drowned in messages. Only judged with chaos. */
+  /** True if no request succeeded after the heal, or if the run reached `MAX_EVENTS`. Always false without chaos. */
   readonly isStuck: boolean
 }
 
-/** Chaos begins when a system has had time to start, and leaves a third of the run to recover. */
+/** Chaos begins after the system has had time to start, and ends with a third of the run left for recovery. */
 const CHAOS_FROM_US = 300_000
 const CHAOS_SHARE = 2 / 3
-/** Some fifty times what a healthy run of a sweep needs: a run that gets here is in a storm. */
+/** About fifty times the events of a healthy sweep run. Reaching this limit indicates a message storm. */
 export const MAX_EVENTS = 1_000_000
 
-/** Runs one seed. A sweep of a system uses its first scenario's topology, without what that scenario plans. */
+/**
+ * Runs one seed. A sweep of a whole system uses the topology of its first scenario, without that scenario's
+ * interventions.
+ */
 export function trial(
   sim: Sim,
   scenario: Scenario,
@@ -71,7 +75,7 @@ export function trial(
   }
 }
 
-/** The world of one seed, with whatever chaos it draws. */
+/** Builds the `WorldSpec` for one seed, including its random faults. */
 export function trialSpec(
   sim: Sim,
   given: Scenario,
@@ -84,9 +88,12 @@ export function trialSpec(
 }
 
 export interface TrialSetup {
-  /** The given scenario, with the drawn line if there is one, or a chaos scenario when a whole system is swept. */
+  /**
+   * The given scenario, with the generated cluster text if there is one, or a chaos scenario when a whole system is
+   * swept.
+   */
   readonly scenario: Scenario
-  /** Complete, including the defaults. */
+  /** All settings, including the defaults. */
   readonly settings: Settings
   readonly rules: readonly string[]
   readonly faults: readonly Intervention[]
@@ -103,13 +110,13 @@ export function drawTrial(
   const scenario = isAnyCluster ? drawScenario(sim, given, seed) : given
   const isScenario = isGivenScenario || isAnyCluster
   const isBuilt = scenario.isOwn === true && sim.kit !== undefined
-  // A cluster of one's own has traffic already, with timeouts that fit its distances.
+  // A user-built cluster already has traffic, with timeouts that suit its distances.
   const traffic = (isChaotic && !isBuilt) || !isScenario ? sim.traffic : {}
   const isDrawn = isChaotic && !isScenario
   const isRandomDesign = isAnyCluster && sim.randomDesigns !== undefined
   const plan = isDrawn || isRandomDesign ? drawPlan(seed, sim.faultPlans ?? []) : null
   const drawn = isDrawn ? drawChaosSettings(sim, plan, seed) : {}
-  // A system is swept as it is, not as its first story needs it.
+  // A sweep of a whole system ignores the settings of its first scenario.
   const own = isScenario ? scenario : { ...scenario, settings: {} }
   const settings = startSettings(sim, own, { ...traffic, ...drawn, ...chosen })
   const ground = isDrawn ? drawTopology(sim, scenario, plan, seed) : scenario.topology
@@ -119,7 +126,7 @@ export function drawTrial(
   return { scenario: used, settings, rules, faults: withUnusedIds(faults, used.interventions) }
 }
 
-/** The link of a chaos run can itself be swept with chaos, and then has faults with the same ids. */
+/** Renames the faults if their ids are taken. This happens when a chaos run's link is itself swept with chaos. */
 function withUnusedIds(
   faults: readonly Intervention[],
   taken: readonly Intervention[],
@@ -134,7 +141,10 @@ function withUnusedIds(
   return withUnusedIds(renamed, taken)
 }
 
-/** Settings are drawn too, except those by which the scenario allows for distances. */
+/**
+ * Builds a scenario with a random cluster and random settings. The scenario's own settings, which allow for distances,
+ * take precedence.
+ */
 function drawScenario(sim: Sim, own: Scenario, seed: string): Scenario {
   const { scenario } = placeOf({ sim, scenario: own }, { line: drawCluster(sim, seed) })
   return {
@@ -151,7 +161,10 @@ export function drawChaosSettings(
   return { ...drawSettings(seed, swarm), ...drawOne(seed, 'swarm corner', plan?.settings ?? corners) }
 }
 
-/** Chaos draws who takes part as well, where a system offers more than those of its first scenario. */
+/**
+ * Picks a chaos run's topology from the system's `chaosTopologies`, preferring one that suits the fault plan. Falls
+ * back to the scenario's topology.
+ */
 export function drawTopology(
   { chaosTopologies = [] }: Sim,
   { topology }: Scenario,
@@ -191,6 +204,7 @@ export function chaosFor(
     operations: sim.chaosOperations ?? null,
     settings,
   })
-  // The commands of a system name the nodes of its stories.
+  // A system's chaos commands use the node ids of its stories, so drop those that name a node missing from this
+  // topology.
   return faults.filter((fault) => nodesOf(fault.do).every((id) => everyone.includes(id)))
 }

@@ -1,4 +1,4 @@
-// A violation that a sweep or a search found, in words.
+// Formats a violation that a sweep or a search found.
 
 import type { Violation } from '../../../engine/observer.ts'
 import type { Sim } from '../../../kit/system/sim.ts'

@@ -1,16 +1,16 @@
-// The qualitative signs that an operator could read off the evidence about one node. Two faults count as different
-// only if they leave different signs, never because some count differs by chance.
+// Clues: the qualitative signs that an operator could read from the evidence about one node. Two faults are
+// distinguishable only if they leave different clues, not because some count differs by chance.
 
 import type { NodeId } from '../../../engine/process.ts'
 import type { Evidence, LinkEvidence, NodeEvidence, Series, Timings } from './incident.ts'
 
-/** The intervals of the fault. Those before `from` are the baseline. */
+/** The range of monitoring intervals in which the fault is active. The intervals before `from` are the baseline. */
 export interface Window {
   readonly from: number
   readonly until: number
 }
 
-/** Each completes a sentence that starts with the node's name. */
+/** The text of each clue. It completes a sentence that starts with the node's name. */
 export const CLUES = {
   silent: 'stops sending, handling and logging anything',
   restarts: 'restarts',
@@ -27,7 +27,7 @@ export const CLUES = {
 
 export type Clue = keyof typeof CLUES
 
-/** A timing stands out when it is this many times its baseline, plus the margin. */
+/** A timing counts as slow if it exceeds this multiple of its baseline plus `SLOW_MARGIN_MS`. */
 const SLOW_FACTOR = 4
 const SLOW_MARGIN_MS = 5
 const BACKLOG_MS = 50
@@ -84,7 +84,10 @@ function readLinks(inbound: readonly LinkEvidence[], outbound: readonly LinkEvid
   }
 }
 
-/** The first interval is left out: it still has messages and syncs from before the fault. */
+/**
+ * Returns the values within the fault window. The first interval is skipped, because it still contains messages and
+ * syncs from before the fault.
+ */
 function during<T>(series: readonly T[], { from, until }: Window): T[] {
   return series.slice(from + 1, until)
 }

@@ -53,7 +53,10 @@ export function observe(candidate: Candidate): Observation {
   return { evidence, outcome: outcomes.at(-1)! }
 }
 
-/** Interventions are skipped, because what a node notes in one could name the fault. */
+/**
+ * Collects queue times, fsync times and log lines from the trace. Intervention rows are skipped, because their notes
+ * could reveal the fault.
+ */
 function readEvents({ words }: Sim, trace: Trace, monitors: readonly NodeMonitor[]): void {
   for (let row = 0; row < trace.rows; row++) {
     const [kind, atUs, monitor] = [trace.kind(row), trace.atUs(row), monitors[trace.node(row)]!]

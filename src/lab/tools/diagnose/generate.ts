@@ -30,10 +30,13 @@ const FAULT_INTERVALS = 6
 /** Latency is a symptom once its p99 has grown this much. */
 const SLOW_FACTOR = 4
 const MIN_OUTAGE_MS = 1000
-/** An eventually consistent system has these without any fault. Then they are not symptoms. */
+/**
+ * Harms that an eventually consistent system can show without any fault. If the healthy run has them, they are not
+ * symptoms.
+ */
 const BY_DESIGN = ['lostWrites', 'staleReads', 'conflictingReads']
 
-/** What would be seen if this suspect were the fault. */
+/** The run and the evidence that would result if this suspect were the actual fault. */
 interface Hypothesis extends Observation {
   readonly suspect: Suspect
   readonly run: Candidate
@@ -70,7 +73,10 @@ function drawSetup(sim: Sim, dice: Dice): Setup {
   return createSetup(place, { ...settingsOf(place), ...sim.traffic }, [], drawRunSeed(dice))
 }
 
-/** Null if the setup is too large, is unhealthy by itself, or hides every fault from its users. */
+/**
+ * Generates an incident for a setup. Returns null if the setup is too large, is unhealthy without a fault, or offers no
+ * fault that users would notice.
+ */
 async function drawPuzzle(setup: Setup, dice: Dice): Promise<Omit<Incident, 'system' | 'seed'> | null> {
   const { servers } = listNodes(setup.place)
   if (servers.length > MAX_SERVERS) return null
@@ -112,7 +118,10 @@ function runHypotheses(setup: Setup, window: Window): Hypothesis[] {
   })
 }
 
-/** A fault that leaves no clue on its own node cannot be diagnosed, so it is dropped. */
+/**
+ * Groups hypotheses by node and clues. A fault that leaves no clue on its own node cannot be diagnosed, so it is
+ * dropped.
+ */
 function groupHypotheses(hypotheses: readonly Hypothesis[]): Group[] {
   const groups = new Map<string, Hypothesis[]>()
   for (const hypothesis of hypotheses.filter(({ clues }) => clues.length > 0)) {
@@ -145,7 +154,7 @@ function describeAmbiguity(
   return window.until === INTERVALS ? `${text} A crash and a pause look alike until the node is back.` : text
 }
 
-/** Why the evidence rules out a wrong choice. Null if it does not. */
+/** Explains why the evidence rules out a wrong choice. Returns null if the evidence does not rule it out. */
 function rebut([first]: Group, truth: Hypothesis, window: Window): string | null {
   const { suspect, clues: expected } = first!
   const { node } = suspect
@@ -153,7 +162,7 @@ function rebut([first]: Group, truth: Hypothesis, window: Window): string | null
   const missing = expected.find((clue) => !seen.includes(clue))
   if (missing !== undefined)
     return `With this fault, ${node} ${CLUES[missing]}. The evidence does not show that.`
-  // On another node, a further clue could be a side effect of the real fault.
+  // Extra clues count only on the faulty node. On another node they could be side effects of the real fault.
   const unexplained = node === truth.suspect.node ? seen.find((clue) => !expected.includes(clue)) : undefined
   return unexplained === undefined ? null : `This fault does not explain why ${node} ${CLUES[unexplained]}.`
 }

@@ -20,9 +20,12 @@ export interface ComponentChoices {
   readonly choices: readonly Choice[]
 }
 
-/** Faults that look the same on this component are one choice: "Crashed, or paused". */
+/**
+ * One answer option. Faults that look the same on this component are merged into one choice: "It crashed or was
+ * paused".
+ */
 export interface Choice {
-  /** Unique in the incident. */
+  /** Unique within the incident. */
   readonly id: string
   readonly title: string
 }
@@ -33,40 +36,43 @@ export interface Solution {
   /** What really happened: "n2 crashed at 3,000 ms and recovered at 6,000 ms." */
   readonly text: string
   readonly fromMs: number
-  /** The end of the run, if it never recovered. */
+  /** The time at which the node recovered, or the end of the run if it never did. */
   readonly untilMs: number
   /** The signs of the fault in the evidence. */
   readonly clues: readonly string[]
-  /** If the right choice merges several faults: that the clues fit them all, and why. */
+  /**
+   * If the correct choice merges several faults, text that explains why the evidence cannot distinguish them; otherwise
+   * null.
+   */
   readonly ambiguity: string | null
-  /** For the id of each wrong choice: why the evidence rules it out. */
+  /** For each wrong choice, by id, why the evidence rules it out. */
   readonly rebuttals: Readonly<Record<string, string>>
   /** The run, with its playhead just before the fault. */
   readonly document: RunDocument
   readonly link: string
-  /** The same run with a story that leads through the incident. */
+  /** A link to the same run with a story that walks through the incident. */
   readonly walkthrough: string
   readonly account: Account
 }
 
 /**
- * What monitoring would have collected: counters, timings and logs. It never says whether a node is up, why a message
- * was lost, or what the observer of the simulation knows. Every series has one value per interval, from time 0.
+ * The data that monitoring would have collected: counters, timings and logs. It never reveals whether a node is up, why
+ * a message was lost, or the observer's state. Every series has one value per interval, starting at time 0.
  */
 export interface Evidence {
   readonly intervalMs: number
   readonly clients: ClientEvidence
   readonly nodes: readonly NodeEvidence[]
-  /** One for each direction that carried a message. */
+  /** One entry for each directed link that carried a message. */
   readonly links: readonly LinkEvidence[]
 }
 
 export type Series = readonly number[]
-/** Null in an interval without a sample. */
+/** Mean durations per interval, in ms; null for an interval without samples. */
 export type Timings = readonly (number | null)[]
 
 export interface ClientEvidence {
-  /** Requests that ended in the interval, and those that were waiting at its end. */
+  /** Per interval: the requests that succeeded or failed in it, and those still pending at its end. */
   readonly succeeded: Series
   readonly failed: Series
   readonly pending: Series
@@ -77,16 +83,16 @@ export interface NodeEvidence {
   /** The kind of node: "replica", "client". */
   readonly process: string
   readonly isServer: boolean
-  /** Messages. `errorsSent` are the error replies and rejections among `sent`. */
+  /** Message counts per interval. `errorsSent` counts the error replies and rejections among `sent`. */
   readonly sent: Series
   readonly errorsSent: Series
   readonly handled: Series
   /** The mean time from a message's arrival until it was handled. */
   readonly queueMs: Timings
   readonly fsyncMs: Timings
-  /** When its process started, as an uptime counter would tell. */
+  /** The times at which the node's process started, as an uptime metric would show. */
   readonly startsMs: readonly number[]
-  /** How many lines it logged, and the first of each kind in each interval. */
+  /** `logged` counts the log lines per interval. `log` holds only the first line of each kind in each interval. */
   readonly logged: Series
   readonly log: readonly LogLine[]
 }
@@ -96,12 +102,12 @@ export interface LogLine {
   readonly text: string
 }
 
-/** All three series go by the interval in which a message was sent. */
+/** Traffic on one directed link. All three series are indexed by the interval in which a message was sent. */
 export interface LinkEvidence {
   readonly from: NodeId
   readonly to: NodeId
   readonly sent: Series
-  /** Those that the receiver handled before the end of the run. */
+  /** The sent messages that the receiver handled before the end of the run. */
   readonly delivered: Series
   /** The mean time in transit. */
   readonly latencyMs: Timings

@@ -1,4 +1,4 @@
-// The faults that an incident can hide, on any server of any system.
+// The faults that can be the hidden cause of an incident, on any server of any system.
 
 import type { Command } from '../../../engine/intervention.ts'
 import type { NodeId } from '../../../engine/process.ts'
@@ -19,7 +19,10 @@ export interface Suspect {
 const DEFAULT_TIMEOUT_US = 400_000
 const MAX_TIMEOUT_US = 1_000_000
 
-/** Slow faults scale with the client timeout, so that users notice them. `world` has started. */
+/**
+ * Lists every candidate fault on every server. Slowdowns scale with the client timeout, so that users notice them.
+ * `world` must already have started.
+ */
 export function listSuspects(sim: Sim, world: World): Suspect[] {
   const everyone = world.nodes.map(({ id }) => id)
   const timeoutUs = Math.min(MAX_TIMEOUT_US, Number(world.settings.clientTimeoutUs ?? DEFAULT_TIMEOUT_US))

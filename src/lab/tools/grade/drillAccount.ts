@@ -1,11 +1,12 @@
-// "What happened" in a run of the grader. The account knows nothing of requirements, so the scorecard completes it.
+// Adds a failed requirement to the account ("What happened") of a grading run. The account itself does not check
+// requirements, so the result comes from the scorecard.
 
 import type { RequirementScore } from '../../../kit/challenge/score.ts'
 import type { Account, AccountLine } from '../../explain/account/picture.ts'
 
 export interface DrillResult {
   readonly requirement: RequirementScore
-  /** Where "Watch it" opened the run. */
+  /** The position at which "Watch it" opened the run. */
   readonly moment: Pick<AccountLine, 'row' | 'atUs'>
 }
 

@@ -1,5 +1,6 @@
-// A scorecard and its design as text for storage. Only the grader that wrote it can read it, so no old format needs
-// parsing: one checksum rejects damaged data, another challenge's scorecard, and the verdict of another version.
+// Serializes a design and its scorecard for storage. Only the grader version that wrote the text can read it, so there
+// are no old formats to parse. Parsing rejects corrupt data, another version's result and another challenge's
+// scorecard.
 
 import { Fingerprint } from '../../../engine/fingerprint.ts'
 import type { Grammar } from '../../../kit/topology/grammar.ts'
@@ -8,7 +9,7 @@ import type { Scorecard } from './types.ts'
 /** The design as it was submitted, and its scorecard. */
 export interface Grade {
   readonly text: string
-  /** 1 only for a text that means the same in the latest grammar. */
+  /** The grammar of `text`. It is 1 only if the text has the same meaning in the latest grammar. */
   readonly grammar: Grammar
   readonly card: Scorecard
 }

@@ -1,10 +1,10 @@
-// What the page and the command line ask of the grader, and what they get back. All of it is plain data.
+// Request and result types of the grader, used by the page and the CLI. All are plain data.
 
 import type { RunDocument } from '../../../document/document.ts'
 import type { Cost, RequirementScore } from '../../../kit/challenge/score.ts'
 
 export interface GradeRequest {
-  /** The id of its scenario: "load/url-shortener". */
+  /** The challenge's scenario id, such as "load/url-shortener". */
   readonly challenge: string
   /** The text of the design, in the latest grammar. */
   readonly line: string
@@ -18,7 +18,7 @@ export interface GradeProgress {
 }
 
 export interface GradeControl {
-  /** Stops after the runs in progress. */
+  /** Cancels grading once the runs in progress have finished. */
   readonly signal?: AbortSignal | undefined
   readonly onProgress?: ((progress: GradeProgress) => void) | undefined
 }
@@ -38,7 +38,7 @@ export interface Scorecard {
 }
 
 export interface GradedRequirement extends RequirementScore {
-  /** The worst run, for "Watch it". Null where nothing ran, as for the budget. */
+  /** The worst run, for "Watch it". Null if the requirement needs no run, such as the budget. */
   readonly watch: Watch | null
 }
 

@@ -1,4 +1,4 @@
-// The caller's end of grading. It uses the workers of a search: see `connectRunner` and `createLocalRunner`.
+// The caller's side of grading. Grading runs on the same workers (`Runner`) as the failure search.
 
 import type { ChallengeBrief } from '../../../kit/challenge/brief.ts'
 import type { TrialResult } from '../../../kit/challenge/grader.ts'
@@ -6,14 +6,14 @@ import type { GradeControl, GradeRequest, Scorecard } from '../grade/types.ts'
 import { ask } from './askSearch.ts'
 import type { Runner } from './tasks.ts'
 
-/** Null for a scenario without a challenge. */
+/** Fetches the brief of a challenge. Returns null for a scenario without a challenge. */
 export function askChallenge(runner: Runner, challenge: string): Promise<ChallengeBrief | null> {
   return ask(runner, 'challenge', { challenge })
 }
 
 /**
- * Null if it was cancelled. Throws `BadSearchRequest` for a design that cannot be graded. The result does not depend on
- * the number of runners.
+ * Grades a design, or returns null if cancelled. Throws `BadSearchRequest` for a design that cannot be graded. The
+ * result does not depend on the number of runners.
  */
 export async function askGrade(
   runners: readonly Runner[],

@@ -1,5 +1,5 @@
-// The caller's end of a search: hands numbered attempts to the workers and reads their results in order. The first
-// success in that order wins, so the result does not depend on the number of workers or on their speed.
+// The caller's side of a search: distributes numbered attempts to the workers and reads their results in order. The
+// lowest-numbered success wins, so the result does not depend on the number of workers or on their speed.
 
 import { counted } from '../../../kit/system/words.ts'
 import type { Incident } from '../diagnose/incident.ts'
@@ -25,7 +25,7 @@ export class BadSearchRequest extends Error {}
 
 const ATTEMPTS_PER_SLICE = 16
 
-/** Connects to a worker that runs `serveSearch`. It can be reused; the caller ends it. */
+/** Connects to a worker that runs `serveSearch`. The runner is reusable; the caller must terminate the worker. */
 export function connectRunner(worker: Wire): Runner {
   const waiting: ((reply: TaskReply) => void)[] = []
   let ended: TaskReply | null = null
@@ -95,7 +95,7 @@ export async function ask<Name extends keyof Tasks>(
   throw reply.isBadRequest ? new BadSearchRequest(reply.error) : new Error(reply.error)
 }
 
-/** Results count only once all earlier attempts have reported. */
+/** Tracks attempts and their results. A result is counted only after all earlier attempts have reported. */
 class AttemptLog {
   readonly tried = { runs: 0, events: 0 }
   success: number | null = null

@@ -1,4 +1,4 @@
-// The worker's end of grading: runs one trial per task, and turns the results into a scorecard with links.
+// The worker's side of grading: runs one trial per task, and turns the results into a scorecard with links.
 
 import {
   findPlace,

@@ -1,4 +1,4 @@
-// Carries out the tasks of a search. A worker has one host; so does a search that runs in its caller's thread.
+// Executes search tasks. There is one host per worker, or one in the caller's thread for a local search.
 
 import { writeLink } from '../../../document/links/link.ts'
 import type { Registry } from '../../../document/registry.ts'
@@ -19,7 +19,7 @@ import type { SearchProgress, SearchRequest, SearchSubject } from '../search/typ
 import { runGradeTask } from './gradeTasks.ts'
 import type { AttemptResult, Task, TaskReply } from './tasks.ts'
 
-/** About a tenth of a second. The size of a slice does not affect the result. */
+/** Events per slice of work, about 100 ms of real time. The slice size does not affect the result. */
 const SLICE_EVENTS = 25_000
 const SLICE_TRIES = 150
 const NO_REQUESTS =
@@ -90,7 +90,7 @@ export class SearchHost {
     return this.current.space
   }
 
-  /** The attempt may have run in another worker, so it is simply run again. */
+  /** Returns the shrinking state for an attempt. The attempt may have run in another worker, so it is rerun here. */
   private async shrinkingOf(space: SearchSpace, attempt: number, tried: Meter): Promise<Shrinking> {
     if (this.shrinking?.attempt === attempt) return this.shrinking
     const shrinker = new Shrinker(space, runAttempt(space, attempt, { runs: 0, events: 0 })!)

@@ -1,4 +1,4 @@
-// The worker's end of a search. The search itself is loaded with the first task.
+// The worker's side of a search. The search code is loaded when the first task arrives.
 
 import type { Registry } from '../../../document/registry.ts'
 import type { Wire } from '../wire.ts'

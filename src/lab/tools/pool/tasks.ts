@@ -1,4 +1,5 @@
-// The messages between a search or a grading and its workers. Each task is a short slice of work and gets exactly one reply.
+// The messages that the search and the grader exchange with their workers. Each task is a short slice of work and gets
+// exactly one reply.
 
 import type { ChallengeBrief } from '../../../kit/challenge/brief.ts'
 import type { TrialResult } from '../../../kit/challenge/grader.ts'
@@ -32,7 +33,7 @@ export interface Tasks {
     readonly args: { readonly request: SearchRequest; readonly attempt: number; readonly tried: Meter }
     readonly reply: SearchProgress | null
   }
-  /** Reports the failure of an attempt as far as it has been shrunk, or that there was none. */
+  /** Reports an attempt's failure as shrunk so far, or that nothing was found if `attempt` is null. */
   readonly result: {
     readonly args: {
       readonly request: SearchRequest
@@ -47,7 +48,7 @@ export interface Tasks {
     readonly reply: Incident
   }
   readonly challenge: { readonly args: { readonly challenge: string }; readonly reply: ChallengeBrief | null }
-  /** The title of each run that grading this design takes. */
+  /** Lists the titles of the runs needed to grade this design. */
   readonly trials: { readonly args: { readonly design: GradeRequest }; readonly reply: readonly string[] }
   readonly trial: {
     readonly args: { readonly design: GradeRequest; readonly index: number }

@@ -1,5 +1,5 @@
-// Generates a run while it happens. Right after a trigger, such as an election or a commit, it strikes a node that was
-// involved. Faults at random times rarely hit such narrow windows.
+// Generates faults while a run executes. Right after a trigger event, such as an election or a commit, it injects a
+// fault on a node that was involved. Faults at random times rarely hit such narrow windows.
 
 import { commandProblem } from '../../../document/document.ts'
 import type { MessageRef } from '../../../engine/intervention.ts'
@@ -31,9 +31,9 @@ import type { Tactic } from './tactic.ts'
 import { detectFailure, type Goal } from './targets.ts'
 import type { FaultLimits } from './types.ts'
 
-/** A quiet system can go on for a long time with few events. */
+/** Time limit for injecting moves. The event limit alone is not enough, because an idle system produces few events. */
 const MAX_ACTIVE_US = 30_000_000
-/** If the current event sent nothing, a move picks among this many of the latest messages. */
+/** If the current event sent nothing, a message fault picks its target among this many of the most recent messages. */
 const RECENT_MESSAGES = 8
 /** The share of a system's menu actions that one run uses. */
 const ACTION_SHARE = 0.4
@@ -70,7 +70,7 @@ export class AimedRun {
     return { place: this.setup.place, document: this.setup.document, moves: this.moves }
   }
 
-  /** Ends early when a guarantee breaks and the goal is reached. */
+  /** Executes the run. Stops early if a guarantee violation satisfies the goal. */
   play(tactic: Tactic, goal: Goal, maxEvents: number, meter: Meter): void {
     const { world } = this
     let violations = 0
@@ -90,7 +90,10 @@ export class AimedRun {
     )
   }
 
-  /** After `play`: a lasting network fault on the node that was active at `us`, starting a little before then. */
+  /**
+   * Draws a permanent network fault on the node that was active at `us`, starting shortly before that time. Call it
+   * after `play`.
+   */
   drawEarlierFault(us: number, shapes: readonly string[]): Move[] {
     const { dice, trace, roster, hopUs } = this
     const node = roster.everyone[trace.node(trace.rowAt(us))]!
@@ -192,7 +195,7 @@ export class AimedRun {
       if (this.limits === null) this.move(burst, { shape, trigger }, atUs, node)
   }
 
-  /** False if the move was not possible, or not within the limits. */
+  /** Draws and schedules one move. Returns false if the move is not possible or exceeds the fault limits. */
   private move(tactic: Tactic, origin: MoveOrigin, earliestUs: number, victim?: NodeId): boolean {
     const isSameNode = this.dice.unit() < tactic.sameNodeChance
     const node =
@@ -215,7 +218,7 @@ export class AimedRun {
 
   private isPointless(drawn: DrawnMove, atUs: number): boolean {
     const { command } = drawn
-    // A link could not hold it. Operator commands may name nodes that this cluster lacks.
+    // Operator commands may name nodes that this cluster lacks, and a link with such a command would fail validation.
     if (command.kind === 'tell' && commandProblem(this.setup.place, command) !== null) return true
     const wipedBefore = this.limits === null && this.moves.some(losesDisk)
     if (losesDisk(drawn) && (wipedBefore || isSoleInstance(this.setup.place, drawn.victims[0]!))) return true
@@ -227,7 +230,10 @@ export class AimedRun {
     return activeAt(this.moves, atUs).some(isSameOrDown)
   }
 
-  /** Ends the oldest faults in the same microsecond, until the new one fits. */
+  /**
+   * Returns the moves with the oldest active faults ended at the new move's start, as many as needed to stay within the
+   * limits.
+   */
   private makeRoom(move: Move, maxActive: number): readonly Move[] {
     if (!hasDuration(move.command)) return this.moves
     const active = activeAt(this.moves, move.atUs)
@@ -280,7 +286,7 @@ export class AimedRun {
     return this.actions.get(id)!
   }
 
-  /** The node of the current event first, then the nodes that it heard from and wrote to. */
+  /** Lists the current event's node, then the sender of the message it received and the recipient of `sent`. */
   private listInvolved(sent: MessageRef | null): NodeId[] {
     const { trace, world, roster } = this
     const received = trace.message(world.row)
@@ -291,7 +297,7 @@ export class AimedRun {
     ]
   }
 
-  /** Prefers those that the current event sent. */
+  /** Picks an in-flight message, preferring those that the current event sent. */
   private drawRecentMessage(): MessageRef | null {
     const { trace, world } = this
     if (world.trace === null) return null

@@ -1,5 +1,5 @@
-// One numbered attempt to reach the goal. It depends only on the request and its number, so attempts can run anywhere
-// and in any order.
+// Runs one numbered attempt of a search. An attempt depends only on the request and its number, so attempts can run on
+// any worker and in any order.
 
 import { nodesOf } from '../../../document/document.ts'
 import type { Intervention } from '../../../engine/intervention.ts'
@@ -33,17 +33,26 @@ import { drawContinuation, drawTactic, type Pace } from './tactic.ts'
 import { detectFailure, type Goal, minWaitUs } from './targets.ts'
 import { spaceOfAttempt } from './traffic.ts'
 
-/** A long run of plain chaos finds what needs much history. It costs as much as many aimed runs, so it is rare at first. */
+/**
+ * Every nth attempt is a long run of random faults, which finds failures that need a long history. One costs as much as
+ * many targeted runs, so they are rare at first.
+ */
 const CHAOS_EVERY = { early: 24, late: 10 }
 const CHAOS_EVENTS = 50_000
-/** A fallback is easy to reach again and again, and confirming it each time would use up the budget. */
+/**
+ * Only the first attempts check the fallback goal. It is often easy to reach, and confirming it every time would use up
+ * the budget.
+ */
 const FALLBACK_ATTEMPTS = 40
-/** From here on, attempts use the methods that cost more: near misses and more chaos. */
+/** From this attempt on, the search uses more expensive methods: near-miss continuations and more chaos runs. */
 const FIRST_LATE_ATTEMPT = 250
 const CONTINUATIONS = 10
-/** The rest of the cluster often repairs a near miss, unless the node behind it has been cut off. */
+/**
+ * Partition shapes added before a near miss. The rest of the cluster often repairs the damage unless the responsible
+ * node is cut off.
+ */
 const PARTITIONS = ['alone', 'deaf', 'mute', 'splitPair']
-/** How long a run with the rules restored has to outlast the failure. */
+/** How long past the failure time the run must stay correct once the rules are restored. */
 const RESTORED_MARGIN_US = 500_000
 
 interface Played {
@@ -72,7 +81,7 @@ export function locateFailure({ candidate, world }: Played, goal: Goal, meter: M
   return runUntilFailure(candidate, goal, { untilUs: world.nowUs, maxEvents: world.rows + 1 }, meter)
 }
 
-/** One run, and then its continuations if it was a near miss. */
+/** Yields one targeted run, followed by its continuations if it was a near miss. */
 function* playAimed(space: SearchSpace, dice: Dice, attempt: number, meter: Meter): Generator<Played> {
   const run = new AimedRun(drawSetup(space, dice), space.limits, dice)
   const pace = measurePace(space.goal, run)
@@ -131,8 +140,9 @@ function toMoves(interventions: readonly Intervention[]): Move[] {
 }
 
 /**
- * Drops the moves after the failure, and checks that it is a real answer. A harm must still show at the end of the run,
- * since a write can look lost and then turn up. A failure that is blamed on a rule must go away with that rule restored.
+ * Drops the moves after the failure and checks that the failure is real; returns null if not. A harm must still be
+ * present at the end of the run, because a write can appear lost and then reappear. A failure attributed to a disabled
+ * rule must disappear when that rule is restored.
  */
 export function confirmFailure(space: SearchSpace, found: FailingRun, meter: Meter): FailingRun | null {
   const run = { ...found, moves: trimMoves(found.moves, found.endUs) }
@@ -150,7 +160,10 @@ export function confirmFailure(space: SearchSpace, found: FailingRun, meter: Met
   return run.moves.some(losesDisk) && mattersWithDisks(run, meter) ? null : run
 }
 
-/** A lost disk alone breaks most protocols, so it counts only for rules that make no difference without one. */
+/**
+ * True if the disabled rules still affect the run when no disk is lost. Disk loss alone breaks most protocols, so it
+ * counts only for rules that have no effect without it.
+ */
 function mattersWithDisks(run: FailingRun, meter: Meter): boolean {
   const moves = run.moves.map((move) =>
     losesDisk(move) ? { ...move, command: { kind: 'crash', node: move.victims[0]! } as const } : move,

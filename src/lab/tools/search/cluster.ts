@@ -1,4 +1,4 @@
-// What the search needs to know about the nodes of a run.
+// Topology queries used by the search.
 
 import type { Place } from '../../../document/document.ts'
 import { typicalMaxUs } from '../../../engine/distribution.ts'
@@ -18,14 +18,14 @@ export function listNodes({ sim, scenario: { topology } }: Place): Roster {
   return { servers: idsOf(true), clients: idsOf(false), everyone: topology.map(({ id }) => id) }
 }
 
-/** No other node can take over from it. In a design, only the servers of the same component can. */
+/** True if no other node can take over from this one. In a design, only servers of the same component can. */
 export function isSoleInstance({ sim, scenario: { topology } }: Place, node: NodeId): boolean {
   const groupOf = ({ id, process }: ScenarioNode) => `${process} ${sim.kit ? '' : id.replace(/\d+$/, '')}`
   const group = groupOf(topology.find(({ id }) => id === node)!)
   return topology.filter((other) => groupOf(other) === group).length === 1
 }
 
-/** One message and one fsync: the scale of the races in this run. */
+/** Estimates the time for one message plus one fsync, which is the time scale of race conditions in this run. */
 export function estimateHopUs({ network, sync, farthestUs }: World): number {
   return Math.max(100, Math.ceil(typicalMaxUs(network.latency) + typicalMaxUs(sync) + farthestUs))
 }

@@ -2,7 +2,7 @@
 
 import type { Dice } from '../../../kit/chaos/random.ts'
 
-/** Each doubling between the bounds is equally likely. */
+/** Draws a log-uniform integer: each doubling between the bounds is equally likely. */
 export function drawLogUniform(dice: Dice, min: number, max: number): number {
   const lows = [Math.max(1, Math.floor(min))]
   while (2 * lows.at(-1)! < max) lows.push(2 * lows.at(-1)!)
@@ -10,7 +10,7 @@ export function drawLogUniform(dice: Dice, min: number, max: number): number {
   return dice.integer(low, Math.max(low, Math.min(2 * low, Math.floor(max))))
 }
 
-/** Two significant digits, for durations that people read. */
+/** Draws a log-uniform duration, rounded to two significant digits for readability. */
 export function drawRoundUs(dice: Dice, minUs: number, maxUs: number): number {
   return Number(drawLogUniform(dice, minUs, maxUs).toPrecision(2))
 }

@@ -1,5 +1,5 @@
-// An account tells only what it can blame on a recent action. That leaves out the cause of a failure that comes long
-// after its fault, or takes no fault at all.
+// Finds the events that led up to a failure. An account reports only what it can attribute to a recent action, so it
+// misses the cause of a failure that occurs long after its fault or needs no fault.
 
 import type { FindingLog } from '../../explain/account/findings.ts'
 import type { Account, AccountLine } from '../../explain/account/picture.ts'

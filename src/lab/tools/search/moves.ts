@@ -1,5 +1,5 @@
-// The shapes of move that the search can make. They come from the engine's faults and from the actions that a system
-// offers in its menus, so a new system needs no code here.
+// The types of move that the search can make. They are derived from the engine's faults and from each system's menu
+// actions, so a new system needs no code here.
 
 import type { Command, MessageAct, MessageRef } from '../../../engine/intervention.ts'
 import type { Node } from '../../../engine/node.ts'
@@ -26,10 +26,10 @@ export interface MoveContext extends Roster {
   readonly world: World
   readonly dice: Dice
   readonly hopUs: number
-  /** The server to strike, and a node that it talks to. */
+  /** The target server of the move. `peer` is a node that it communicates with. */
   readonly node: NodeId
   readonly peer: NodeId
-  /** One that has just been sent. */
+  /** A recently sent message that is still in flight, or null. */
   readonly message: MessageRef | null
   /** Each run uses only some of the actions in the menus. */
   readonly usesAction: (id: string) => boolean
@@ -40,16 +40,16 @@ export interface DrawnMove {
   readonly victims: readonly NodeId[]
 }
 
-/** `request`: a plain read or write. `operator`: anything else in a menu. `clientCrash` is never a user's choice. */
+/** `request` is a plain read or write, and `operator` is any other menu action. Users cannot select `clientCrash`. */
 export type MoveKind = FaultKind | 'request' | 'operator' | 'clientCrash'
 
 interface MoveShape {
   readonly kind: MoveKind
-  /** Null if there is nothing to apply it to. */
+  /** Draws a move of this shape. Returns null if there is no suitable target. */
   readonly draw: (context: MoveContext) => DrawnMove | null
 }
 
-/** The range that `sweep --chaos` uses, which is within what the lease protocols assume. */
+/** Clock fault limits. They match `sweep --chaos` and are within what the lease protocols assume. */
 const MAX_OFFSET_MS = 500
 const MAX_DRIFT_PERCENT = 5
 const MAX_DELAY_US = 1_000_000
@@ -150,7 +150,7 @@ function partition(drawShape: (context: MoveContext) => Shape): MoveShape {
   })
 }
 
-/** Clients still reach both sides. */
+/** A move that partitions a group of servers from the others. Clients still reach both sides. */
 function splitOff(drawSide: (context: MoveContext) => readonly NodeId[]): MoveShape {
   return {
     kind: 'partition',
@@ -163,7 +163,9 @@ function splitOff(drawSide: (context: MoveContext) => readonly NodeId[]): MoveSh
   }
 }
 
-/** Every node counts as faulty, so the fault limits of a fixed configuration rule these out. */
+/**
+ * A fault on all links. Every node counts as faulty, so the fault limits of a fixed configuration exclude these moves.
+ */
 function everywhere(kind: FaultKind, draw: (context: MoveContext) => Command): MoveShape {
   return { kind, draw: (context) => ({ command: draw(context), victims: context.everyone }) }
 }
@@ -197,8 +199,9 @@ function drawDegradation({ sim, world, dice, node, everyone }: MoveContext): Dra
 }
 
 /**
- * The actions with a keyboard shortcut are a system's plain write and read. The others may ask for a weaker consistency
- * level than the settings give, which would say nothing about those settings.
+ * Draws a client request, preferring actions with a keyboard shortcut, which are a system's plain read and write. Other
+ * actions may use a weaker consistency level than the settings specify, so their failures would say nothing about those
+ * settings.
  */
 function drawRequest({ sim, world, dice, clients, servers }: MoveContext): DrawnMove | null {
   const client = world.nodes[world.indexOf[dice.pick(clients)]!]
@@ -220,7 +223,10 @@ export function isReadOrWrite(command: Command): command is Extract<Command, { k
   return command.kind === 'tell' && (command.order.name === 'read' || command.order.name === 'write')
 }
 
-/** A queued write is not in the history yet, so the next one would get the same value. */
+/**
+ * True if the client can take a new request. A queued write is not in the history yet, so a second write would reuse
+ * its value.
+ */
 function isIdle({ history }: World, client: Node): boolean {
   const last = history.findLast((operation) => operation.client === client.id)
   return !client.paused && (last?.outcome !== 'pending' || last.abandonedUs !== undefined)
@@ -252,7 +258,10 @@ function tell(world: World, node: Node, action: ActionSpec | undefined): Command
   return { kind: 'tell', node: receiver.id, order: action.order(node, world.history) }
 }
 
-/** A menu always goes through the first client, but two operators can race. */
+/**
+ * Randomizes the client and the choices of a menu action. Menus always use the first client, but two operators can
+ * race.
+ */
 function fillIn({ dice, clients }: MoveContext, { command, choice }: NodeAction): Command {
   if (command.kind !== 'tell') return command
   const node = clients.includes(command.node) ? dice.pick(clients) : command.node
@@ -260,7 +269,7 @@ function fillIn({ dice, clients }: MoveContext, { command, choice }: NodeAction)
   return { ...command, node, order: { ...command.order, ...chosen } }
 }
 
-/** For commands that the search did not draw itself. */
+/** Returns the move kind of a command that the search did not generate. */
 export function classifyCommand(command: Command): MoveKind {
   return KINDS_OF_COMMANDS[command.kind] ?? 'operator'
 }

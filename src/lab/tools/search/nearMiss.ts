@@ -1,13 +1,13 @@
-// A disabled rule often makes a difference in a run without breaking its guarantee yet. Such a run is worth continuing
-// in other ways from that moment, rather than starting over.
+// Detects near misses: runs in which a disabled rule changed the behaviour without yet breaking its guarantee.
+// Continuing such a run from that point is more productive than starting over.
 
 import { createWorld, type World } from '../../../engine/world.ts'
 import { type Meter, runToHorizon } from './replay.ts'
 import { type Candidate, toSpec, withRulesRestored } from './schedule.ts'
 
 /**
- * When another guarantee broke, or else when the run first differed from the one with the rules restored. Null if the
- * rules made no difference. `played` is the candidate's finished run.
+ * Returns the time at which another guarantee was violated, or else at which the run diverged from the run with the
+ * rules restored. Returns null if the rules made no difference. `played` is the candidate's finished run.
  */
 export function findNearMissUs(candidate: Candidate, played: World, meter: Meter): number | null {
   const [violation] = played.violations

@@ -23,21 +23,21 @@ export interface Horizon {
   readonly maxEvents: number
 }
 
-/** No single run gets more, which also bounds the time that a worker is busy with one. */
+/** Event limit for a single run. It also bounds how long one run can occupy a worker. */
 export const MAX_RUN_EVENTS = 400_000
 
 export function goalOf({ target, id }: Failure): Goal {
   return { targets: [target], ids: [id] }
 }
 
-/** As far as the page and `netsplit run` simulate the run. */
+/** Returns the horizon up to which the page and `netsplit run` simulate the run. */
 export function wholeRun({ place, endUs }: Pick<FailingRun, 'place' | 'endUs'>): Horizon {
   return { untilUs: Math.max(place.scenario.durationUs, endUs), maxEvents: MAX_RUN_EVENTS }
 }
 
 /**
- * Stops at the first failure. Measuring the outcome costs as much as many events, so it is measured at growing intervals,
- * and after every event only from `exactFrom` on.
+ * Runs a candidate until its first failure, or returns null. Measuring the outcome costs as much as many events, so it
+ * is measured at growing intervals, and after every event only from row `exactFrom` on.
  */
 export function runUntilFailure(
   candidate: Candidate,

@@ -1,4 +1,4 @@
-// Turns the end of a search into its result: documents, links and sentences.
+// Builds the result of a finished search: documents, links and text.
 
 import type { RunDocument } from '../../../document/document.ts'
 import { writeLink } from '../../../document/links/link.ts'
@@ -72,7 +72,9 @@ export function reportNothing(space: SearchSpace, meter: Meter, isCancelled: boo
   return { found: false, link: null, interventions: 0, events: 0, tried, isCancelled }
 }
 
-/** Stops at `untilUs` or after `maxEvents` events, whichever is first. */
+/**
+ * Returns the candidate's document with its playhead at `untilUs` or after `maxEvents` events, whichever comes first.
+ */
 export function withPlayhead(
   candidate: Candidate,
   untilUs: number,
@@ -83,7 +85,7 @@ export function withPlayhead(
   return { ...toDocument(candidate), at: { us: untilUs, row: world.row }, fingerprint: world.fingerprint() }
 }
 
-/** The account as the page gives it with its playhead at this moment. */
+/** Returns the account that the page would show with its playhead at this position. */
 export async function narrateRun(candidate: Candidate, playhead: Playhead): Promise<Account> {
   return (await explainRun(candidate, playhead)).account
 }
@@ -109,7 +111,7 @@ async function reportSafer(safer: SaferCandidate, run: FailingRun): Promise<Safe
   const rules = restoredRules.length === 1 ? 'the rule restored' : 'the rules restored'
   const title = `With ${settings.length === 0 ? rules : settings.map(({ text }) => text).join(' and ')}`
   const givesUp = sim.invariants.filter(({ id }) => safer.givesUp.includes(id)).map(({ title }) => title)
-  // A safer system often answers later, so its story goes on a little longer.
+  // A safer configuration often replies later, so its walkthrough runs longer.
   const told = withPlayhead(safer, Math.floor(SAFER_TIME_FACTOR * endUs))
   const account = await narrateRun(safer, { us: told.at!.us, row: told.at!.row! })
   return {

@@ -1,5 +1,5 @@
-// Looks for a configuration in which the same faults do no harm. Another setting can dodge one schedule by luck, so a
-// candidate counts only if a second search of it finds no broken guarantee and no related harm.
+// Looks for a configuration in which the same faults do no harm. A different setting can survive one schedule by luck,
+// so a candidate is accepted only if a second search finds no guarantee violation and no related harm.
 
 import type { Settings } from '../../../engine/process.ts'
 import { type Dice, diceFrom } from '../../../kit/chaos/random.ts'
@@ -28,21 +28,25 @@ export interface SaferCandidate extends Candidate {
   readonly outcome: RunOutcome
 }
 
-/** The failure may come a little later than before, so a candidate runs this much longer. */
+/** A candidate runs this many times as long as the failing run, because the failure may only be delayed. */
 export const SAFER_TIME_FACTOR = 1.5
-/** A setting that only makes the failure rarer must not pass, so the second search gets a multiple of the first. */
+/**
+ * The second search gets this multiple of the first search's events, so that a setting that only makes the failure
+ * rarer does not pass.
+ */
 const RECHECK_FACTOR = 10
 const MIN_RECHECK_EVENTS = 150_000
 const MAX_RECHECK_EVENTS = 2_000_000
 const MIN_RECHECK_ATTEMPTS = 20
-/** For all candidates together, on top of two full second searches. */
+/** Event budget shared by all candidates, in addition to the budget for two full second searches. */
 const BASE_EVENTS = 500_000
-/** Counts such as quorum sizes are tried up to here. */
+/** The largest value tried for count settings such as quorum sizes. */
 const MAX_COUNT = 5
 
 /**
- * Yields between runs. Restoring the rules comes first, then the options of a design, then the settings that give up the
- * least. `foundAfterEvents` is what it cost to find the failure.
+ * Returns the first safer configuration, or null, and yields between runs. It tries restoring the rules, then design
+ * options, then the settings that give up the fewest guarantees. `foundAfterEvents` is the number of events it took to
+ * find the failure.
  */
 export function* findSafer(
   space: SearchSpace,
@@ -59,7 +63,8 @@ export function* findSafer(
     yield
     if (outcome === null) continue
     const isRestored = candidate.restoredRules.length > 0
-    // A search of a whole system asks what a rule is for. Its faults are unlimited, so no configuration survives them.
+    // A whole-system search only demonstrates why a rule exists. Its faults are unlimited, so no configuration would
+    // pass a second search.
     if (isRestored && space.fixed === null) return { ...candidate, outcome }
     const goal = widenGoal(space.sim, run.failure, isRestored)
     const { target } = run.failure
@@ -89,10 +94,10 @@ function* listCandidates(
   const fingerprintOf = (change: RankedChange) =>
     runToHorizon(toCandidate(change), wholeRun(run), meter).fingerprint()
   for (const change of rankChanges(place.sim, settings)) {
-    // The faults exceeded what the protocol tolerates. Without a further guarantee, a setting only shifts the timing.
+    // The faults exceeded what the protocol tolerates, so a setting that adds no guarantee only shifts the timing.
     if (run.failure.target === 'guarantee' && change.gains.length === 0) continue
-    // Half of a pair is dropped if the run is the same without it. A search could not decide that: R = 2 alone is
-    // unsafe, but often survives one.
+    // For a change of two settings, first try one alone if it produces an identical run. A search cannot decide whether
+    // both are needed: R = 2 alone is unsafe, but often survives a search.
     const whole = change.parts && fingerprintOf(change)
     const half = change.parts?.find((part) => fingerprintOf(part) === whole)
     if (half !== undefined) yield toCandidate(half)
@@ -100,7 +105,10 @@ function* listCandidates(
   }
 }
 
-/** Any broken guarantee, and any harm of the same sort. A setting can waive a guarantee, which leaves only its harm. */
+/**
+ * Widens the goal to any guarantee violation and any harm of the same kind. A setting can waive a guarantee, and then
+ * only the harm is detectable.
+ */
 function widenGoal({ invariants }: Sim, { target, id }: Failure, isRestored: boolean): Goal {
   if (target === 'guarantee')
     return { targets: isRestored ? [target] : [target, 'lostWrite', 'duplicate', 'staleRead'], ids: null }
@@ -109,7 +117,9 @@ function widenGoal({ invariants }: Sim, { target, id }: Failure, isRestored: boo
   return { targets: ['guarantee', target], ids }
 }
 
-/** Null if the failure is still there, or a guarantee breaks instead. */
+/**
+ * Runs the candidate and returns its outcome. Returns null if the failure persists or a guarantee is violated instead.
+ */
 function runSafely(candidate: Candidate, run: FailingRun, meter: Meter): RunOutcome | null {
   const goal = goalOf(run.failure)
   const { untilUs, maxEvents } = wholeRun(run)
@@ -123,7 +133,10 @@ function runSafely(candidate: Candidate, run: FailingRun, meter: Meter): RunOutc
   return measureOutcome(candidate.place.sim, world).outcome
 }
 
-/** Alternates runs aimed at the same failure with ordinary attempts, since another protocol has other key events. */
+/**
+ * Returns true if a second search finds a failure. It alternates runs that target the original failure with ordinary
+ * attempts, because a different protocol has different critical events.
+ */
 function* breaksAgain(
   space: SearchSpace & { readonly fixed: Candidate },
   original: FailingRun,
@@ -149,7 +162,7 @@ function* breaksAgain(
 }
 
 interface RankedChange {
-  /** The halves of a change of two settings. */
+  /** For a change of two settings, the two single-setting changes. */
   readonly parts?: readonly RankedChange[]
   readonly changes: Settings
   readonly gains: readonly string[]
@@ -157,8 +170,8 @@ interface RankedChange {
 }
 
 /**
- * Every other choice and switch, and any change of one or two settings under which a further guarantee applies. Among
- * equals the one closest to the system's defaults is first, which is R = W = 2 and not W = 3.
+ * Ranks the setting changes to try: every other value of a choice or switch, and any change of one or two settings that
+ * adds a guarantee. Ties go to the change closest to the system's defaults, so R = W = 2 ranks before W = 3.
  */
 function rankChanges(sim: Sim, settings: Settings): RankedChange[] {
   const appliesUnder = (changes: Settings) =>
@@ -204,7 +217,7 @@ function listValues(spec: SettingSpec): Settings[string][] {
   if (spec.type === 'switch') return [true, false]
   if (spec.type === 'choice') return spec.choices.map(({ value }) => value)
   if (spec.type !== 'count') return [spec.default]
-  // One copy satisfies any quorum rule, but is no safer.
+  // Skip counts below the default: a single replica satisfies any quorum rule, but is no safer.
   const counts = Array.from({ length: MAX_COUNT }, (_, i) => i + 1).filter(
     (n) => n >= spec.default && n <= spec.max,
   )

@@ -1,4 +1,4 @@
-// The trade-offs of a design are options in its text, not settings. These are the changes that may make one safer.
+// Lists changes that may make a design safer. A design's trade-offs are options in its text rather than settings.
 
 import type { Component, Options } from '../../../design/design.ts'
 import { type Place, placeOf } from '../../../document/document.ts'
@@ -24,7 +24,7 @@ const hasOption =
   ({ options }: Component) =>
     values.includes(options[key]!)
 
-/** The cheapest first. */
+/** Ordered from cheapest to most expensive. */
 const REMEDIES: readonly Remedy[] = [
   {
     key: 'idempotencyKeys',
@@ -64,16 +64,19 @@ const REMEDIES: readonly Remedy[] = [
   },
 ]
 
-/** Only changes that keep every node, so that the same faults apply. Empty for anything but an editable design. */
+/**
+ * Lists the remedies that keep every node, so that the same faults still apply. Empty unless the setup is an editable
+ * design.
+ */
 export async function listDesignChanges(setup: Setup | null): Promise<DesignChange[]> {
   if (setup === null) return []
   const { place } = setup
   const { line, isOwn, topology } = place.scenario
   if (place.sim.kit !== undefined || isOwn !== true || line === undefined) return []
-  // Only systems under load need the design grammar.
+  // Import lazily, because only load-driven systems need the design grammar.
   const { parseDesign, serializeDesign, setOption } = await import('../../../design/index.ts')
   const parsed = parseDesign(line)
-  // An older grammar reads the same text differently.
+  // Only grammar 2 is supported, because the older grammar parses the same text differently.
   if (!parsed.ok || (place.scenario.grammar ?? 1) !== 2) return []
   const { design } = parsed.value
   const idsOf = (nodes: typeof topology) => nodes.map(({ id }) => id)

@@ -12,18 +12,18 @@ import type { FaultLimits } from './types.ts'
 export interface Move {
   readonly atUs: number
   readonly command: Command
-  /** Infinity if it never ends, or has no duration. */
+  /** End time. Infinity if the move never ends or has no duration. */
   readonly untilUs: number
-  /** The nodes that count as faulty while it lasts. */
+  /** The nodes that count as faulty while the move is active. */
   readonly victims: readonly NodeId[]
-  /** How it was drawn, so that the shrinker can aim the same move at a simpler run. */
+  /** How the move was generated, so that the shrinker can repeat it in a simpler run. */
   readonly origin?: MoveOrigin
 }
 
 export interface MoveOrigin {
   /** A key of `MOVES`. */
   readonly shape: string
-  /** The note, message type or timer that it followed. Null if it came at a random time. */
+  /** The note, message type or timer that triggered the move. Null if the move was made at a random time. */
   readonly trigger: string | null
 }
 
@@ -33,9 +33,9 @@ export interface Setup {
 }
 
 export interface Candidate extends Setup {
-  /** In order of their start. */
+  /** Sorted by start time. */
   readonly moves: readonly Move[]
-  /** Who is said to make the moves, if not the search. */
+  /** The actor that the moves are attributed to. Defaults to the search. */
   readonly doer?: 'scenario'
 }
 
@@ -57,7 +57,10 @@ export function toSpec(candidate: Candidate): WorldSpec {
   return specOfRun(candidate.place, toDocument(candidate))
 }
 
-/** Ids follow the order in time, which keeps the ids of past interventions stable. */
+/**
+ * Converts moves to interventions. Ids are assigned in time order, so adding a move does not change the ids of earlier
+ * ones.
+ */
 export function toInterventions(
   moves: readonly Move[],
   doer: 'scenario' | 'search' = 'search',
@@ -79,7 +82,7 @@ function endOf(command: Command, id: string): Command {
   return command.kind === 'message' ? { ...command, act: 'deliver' } : { kind: 'heal', fault: id }
 }
 
-/** Drops what starts after `us`, and the ends that come after it. */
+/** Drops the moves that start after `us`, and makes those that end after `us` permanent. */
 export function trimMoves(moves: readonly Move[], us: number): Move[] {
   return moves
     .filter(({ atUs }) => atUs <= us)
@@ -102,7 +105,10 @@ export function losesDisk({ command }: Pick<Move, 'command'>): boolean {
   return command.kind === 'crash' && command.loseDisk === true
 }
 
-/** A wiped node may never catch up, so disks are limited over the whole run and not only at one time. */
+/**
+ * True if the moves respect the fault limits. A node that lost its disk may never catch up, so disk losses are limited
+ * over the whole run, not only concurrently.
+ */
 export function isWithinLimits(moves: readonly Move[], { maxFaults, maxFaultyNodes }: FaultLimits): boolean {
   return (
     countFaults(moves) <= maxFaults &&

@@ -1,4 +1,4 @@
-// The opening and closing words of the two runs that a search plays back.
+// Opening and closing captions for the two walkthroughs of a search: the failing run and the safer run.
 
 import { listed } from '../../../kit/explain/obstacles.ts'
 import { counted } from '../../../kit/system/words.ts'

@@ -23,7 +23,10 @@ import { defaultPlaceOf, type SearchSpace } from './space.ts'
 
 const MAX_REDRAWS = 12
 
-/** A run of `chaos` takes the settings and topologies of `sweep --chaos` as they come, and those that its plan needs. */
+/**
+ * Draws the cluster, settings and seed of one run. With `chaos`, it uses the settings and topologies of `sweep --chaos`
+ * unchanged, plus those that the fault plan requires.
+ */
 export function drawSetup(
   space: SearchSpace,
   dice: Dice,
@@ -50,7 +53,10 @@ export function drawSetup(
   return createSetup(place, settings, space.rules, seed)
 }
 
-/** Picks one of the guarantees in question, and prefers settings under which it applies. Others could not break it. */
+/**
+ * Picks one of the goal's guarantees and redraws the settings, a limited number of times, until it applies. Settings
+ * that waive a guarantee cannot violate it.
+ */
 function drawUnwaived({ sim, goal }: SearchSpace, dice: Dice, draw: (seed: string) => Settings): Settings {
   const unless = dice.pick(sim.invariants.filter(({ id }) => goal.ids?.includes(id) ?? true))?.unless
   let settings = draw(drawRunSeed(dice))
@@ -79,7 +85,10 @@ function drawPlace(
   return place ?? { sim, scenario: topology === smallest ? chaosScenario(sim, drawn, settings) : scenario }
 }
 
-/** Stale reads and lost updates usually take two clients, and quorum errors often take four or five servers. */
+/**
+ * Enlarges the smallest cluster. Stale reads and lost updates usually need two clients, and quorum errors often need
+ * four or five servers.
+ */
 function varySmallest({ kit }: Sim, cluster: Cluster, dice: Dice): Cluster {
   const countOf = ({ name }: NodeKind) => ofKind(cluster.nodes, name).length
   const [main, client] = [kit!.kinds[0]!, kit!.kinds.find(({ isClient }) => isClient)]
@@ -98,7 +107,10 @@ export function toCluster({ kit }: Sim, { topology }: Scenario): Cluster {
 
 const places = new WeakMap<Sim, Map<string, Place | null>>()
 
-/** The sandbox with this cluster, whose nodes the user can then edit. Null if the system cannot run on it. */
+/**
+ * Returns the system's sandbox with this cluster, which the user can then edit. Null if the system cannot run on that
+ * cluster.
+ */
 export function placeOfCluster(sim: Sim, cluster: Cluster): Place | null {
   const line = writeCluster(cluster, sim.kit!)
   const known = places.get(sim) ?? new Map<string, Place | null>()
@@ -109,7 +121,7 @@ export function placeOfCluster(sim: Sim, cluster: Cluster): Place | null {
   return known.get(line)!
 }
 
-/** `settings` are complete. */
+/** `settings` must hold a value for every setting, not only the changed ones. */
 export function createSetup(place: Place, settings: Settings, rules: readonly string[], seed: string): Setup {
   const own = defaultPlaceOf(place.sim)
   const stock = stockDocument(place.scenario.id === own.scenario.id ? own : place)

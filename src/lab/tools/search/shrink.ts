@@ -1,5 +1,6 @@
-// Makes a failing run short enough to follow. Delta debugging (Zeller and Hildebrandt 2002) removes interventions but
-// leaves the run long, so the shrinker also aims the surviving moves at shorter runs, and varies times and seeds.
+// Shrinks a failing run until it is short enough to follow. Delta debugging (Zeller and Hildebrandt 2002) removes
+// interventions but leaves the run long, so the shrinker also retries the remaining moves in shorter runs, and varies
+// times and seeds.
 
 import { type Dice, diceFrom } from '../../../kit/chaos/random.ts'
 import { AimedRun } from './aimedRun.ts'
@@ -13,7 +14,7 @@ import { drawFocusedTactic } from './tactic.ts'
 import { type Goal, needsOutcome } from './targets.ts'
 import { drawEnding, drawVariation, listSimplerSetups, listTidierMoves, withMoves } from './variations.ts'
 
-/** The cost of a run is its number of events plus these. */
+/** The cost of a run is its event count plus these weights per move, node and changed setting. */
 const MOVE_COST = 25
 const NODE_COST = 10
 const SETTING_COST = 3
@@ -23,9 +24,9 @@ const START_EVENTS = 40
 const MIN_BUDGET = 250_000
 const MAX_BUDGET = 3_000_000
 const BUDGET_PER_EVENT = 200
-/** Rounds in a row without a gain, after which it stops. */
+/** Shrinking stops after this many consecutive rounds without an improvement. */
 const PATIENCE = 4
-/** A run with more moves or events than this is hard to follow, so it gets more budget and patience. */
+/** A run with more moves or events than this is hard to follow, so it gets a larger budget and more rounds. */
 const LONG_RUN = { moves: 4, events: 300, budget: 1_500_000, patience: 12 }
 const TRIES_PER_ROUND = 60
 
@@ -78,7 +79,7 @@ export class Shrinker {
     yield* this.removeUnneeded()
   }
 
-  /** The best run, ending at the very event that reveals its failure. */
+  /** Returns the best run, ending exactly at the event that reveals its failure. */
   finish(): FailingRun {
     const { best, goal, meter } = this
     if (!needsOutcome(goal)) return best
@@ -108,7 +109,7 @@ export class Shrinker {
     }
   }
 
-  /** Whatever it costs in events, a move goes if the run still fails without it. */
+  /** Removes every move that the failure does not need, even if the run gets longer as a result. */
   private *removeUnneeded(): Generator<void> {
     for (let i = 0; i < this.best.moves.length && this.spentEvents < 2 * MAX_BUDGET; yield) {
       if (!this.tryWithin(this.without(i, 1), wholeRun(this.best))) i++
@@ -143,7 +144,7 @@ export class Shrinker {
   private aimAgain(): void {
     const { space, best, dice, meter } = this
     const simpler = dice.unit() < 0.5 ? dice.pick(listSimplerSetups(space, best)) : undefined
-    // A long run needed luck at each step, so it is more promising to keep its beginning.
+    // A long run depends on a chain of lucky events, so keeping its prefix is more likely to reproduce the failure.
     const keptUs = this.isLong && dice.unit() < 0.4 ? dice.pick(best.moves)?.atUs : undefined
     const run =
       keptUs === undefined
@@ -153,7 +154,7 @@ export class Shrinker {
     const tactic = keptUs === undefined ? focused : { ...focused, startUs: keptUs }
     run.play(tactic, this.goal, costOf(best) - overheadOf(run.candidate), meter)
     let found = locateFailure(run, this.goal, meter)
-    // It may have more moves than it needs, which hides that it is shorter.
+    // Remove unneeded moves before comparing costs, because they can make a shorter run look more expensive.
     const horizon = { untilUs: run.world.nowUs, maxEvents: run.world.rows + 1 }
     for (let i = (found?.moves.length ?? 0) - 1; found !== null && i >= 0; i--) {
       const fewer = withMoves(

@@ -1,4 +1,4 @@
-// Turns a request into what the search may vary, with the defaults filled in.
+// Turns a search request into a search space, with defaults filled in.
 
 import {
   findPlace,
@@ -40,10 +40,10 @@ export interface SearchSpace {
   readonly seed: string
   /** The user's run. Null when clusters and settings vary too. */
   readonly fixed: Setup | null
-  /** When they vary: the rules that are off, and the settings that stay. */
+  /** For a whole-system search: the disabled rules. `pinned` holds the settings that must not vary. */
   readonly rules: readonly string[]
   readonly pinned: Settings
-  /** If the user's workload is off: the think time with which the search turns it on. */
+  /** The think time that the search uses to turn the workload on. Null unless the user's workload is off. */
   readonly trafficEveryUs: number | null
   readonly target: TargetId
   readonly goal: Goal
@@ -54,7 +54,7 @@ export interface SearchSpace {
   readonly budget: Budget
 }
 
-/** The search ends when it has used both. */
+/** The search ends once both budgets are exhausted. */
 export interface Budget {
   readonly events: number
   readonly attempts: number
@@ -64,7 +64,9 @@ const RUN_BUDGET: Budget = { events: 2_000_000, attempts: 40 }
 const SYSTEM_BUDGET: Budget = { events: 20_000_000, attempts: 1 }
 const MAX_BUDGET = 1e12
 const MAX_FAULTS = 5
-/** With more, crashing each new leader in turn keeps any system down. */
+/**
+ * Default fault limit for an outage search. With more faults, crashing each new leader in turn keeps any system down.
+ */
 const MAX_OUTAGE_FAULTS = 2
 const PROBE = { untilUs: 500_000, maxEvents: 2_000 }
 
@@ -162,7 +164,8 @@ function optionsFor(setup: Setup, subject: SearchSubject): SearchOptions {
   const isFixed = 'document' in subject
   const world = runToHorizon({ ...setup, moves: [] }, PROBE, { runs: 0, events: 0 })
   const canDegrade = world.nodes.some((node) => listDegradations(sim, world, node).length > 0)
-  // Few systems promise to survive a lost disk, but a rule switch can be about one.
+  // Few systems guarantee to survive disk loss, so it is on by default only when testing a rule switch, which may
+  // concern it.
   const isAboutRules = !isFixed && (subject.rules ?? []).length > 0
   const kinds = (Object.keys(FAULT_TITLES) as FaultKind[]).filter((id) => id !== 'degrade' || canDegrade)
   return {
@@ -176,7 +179,10 @@ function optionsFor(setup: Setup, subject: SearchSubject): SearchOptions {
   }
 }
 
-/** A minority of the voters where a majority decides, and otherwise one node. */
+/**
+ * Returns how many faulty nodes the system should tolerate: a minority of the voters for a majority-based protocol,
+ * otherwise one.
+ */
 function countTolerated(place: Place, world: World): number {
   const { leadership } = place.sim
   const { servers } = listNodes(place)
@@ -205,8 +211,8 @@ export function defaultPlaceOf(sim: Sim): Place {
 }
 
 /**
- * The user's configuration without any faults or requests. Settings, rules and options that were changed during the run
- * apply from the start; those that the scenario changes count only up to the playhead.
+ * Extracts the user's configuration, without any faults or requests. Settings, rules and options changed during the run
+ * apply from the start. Changes planned by the scenario are included only up to the playhead.
  */
 function extractConfiguration(sims: readonly Sim[], given: RunDocument): Setup {
   const place = scenarioOf(sims, given)
@@ -235,7 +241,10 @@ function extractConfiguration(sims: readonly Sim[], given: RunDocument): Setup {
   return { place, document }
 }
 
-/** The result opens as a sandbox, because the scenario's story is about other faults. The command changes nothing. */
+/**
+ * Returns a no-op intervention that marks the run as a sandbox, because the scenario's story describes different
+ * faults.
+ */
 function endScript(sim: Sim, settings: Settings): Intervention {
   const { key } = sim.settings[0]!
   return { id: SANDBOX_ID, atUs: 0, do: { kind: 'set', key, value: settings[key]! } }

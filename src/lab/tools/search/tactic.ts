@@ -1,4 +1,4 @@
-// The parameters of one generated run. Each run uses only a few kinds of move, so that they meet each other often
+// The parameters of one generated run. Each run uses only a few kinds of move, so that those kinds interact often
 // (Groce et al., "Swarm Testing", ISSTA 2012).
 
 import type { Dice } from '../../../kit/chaos/random.ts'
@@ -12,31 +12,41 @@ import type { SearchSpace } from './space.ts'
 export interface Tactic {
   /** Keys of `MOVES`. A repeated key is more likely. */
   readonly shapes: readonly string[]
-  /** The chance that a landmark, or any other kind of event, is a trigger in this run. */
+  /**
+   * The probability that a kind of landmark is a trigger in this run. `eventShare` is the same for all other kinds of
+   * event.
+   */
   readonly landmarkShare: number
   readonly eventShare: number
-  /** The chance that a trigger is followed by a move. It is lower if the trigger recurs within `rareEvents` events. */
+  /**
+   * The probability that a trigger is followed by a move. It is lower if the trigger recurs within `rareEvents` events.
+   */
   readonly strikeChance: number
   readonly rareEvents: number
-  /** The chance that a move hits the same node as the one before, and that it hits several servers at once. */
+  /**
+   * The probability that a move hits the same node as the previous one. `burstChance` is the probability that it hits
+   * several servers at once.
+   */
   readonly sameNodeChance: number
   readonly burstChance: number
   /** Triggers that are always chosen, each with the move that follows it. */
   readonly focus: readonly MoveOrigin[] | null
-  /** The mean time between moves at random times, and between added requests. Null: there are none. */
+  /** Mean interval between randomly timed moves, and (`requestGapUs`) between added requests. Null disables them. */
   readonly moveGapUs: number | null
   readonly requestGapUs: number | null
   readonly maxActive: number
   readonly maxMoves: number
-  /** After this many faults, only requests and operator commands follow. They then all meet the same faults. */
+  /** After this many faults, only requests and operator commands are added, so they all run under the same faults. */
   readonly maxFaults: number
-  /** Faults last for a time in this range. Null: until a later fault needs their place. */
+  /** The range of fault durations. If null, a fault lasts until it is ended to make room for a later one. */
   readonly durationUs: readonly [min: number, max: number] | null
-  /** Moves are made from this time on, and for this many events. */
+  /** Moves start at this time and continue for `activeEvents` events. */
   readonly startUs: number
   readonly activeEvents: number
   readonly strikesAtStart: boolean
-  /** Afterwards the run goes on for this long, with all faults ended or with the last ones in force. */
+  /**
+   * How long the run continues after the last move. `healsAtEnd` decides whether the remaining faults are healed first.
+   */
   readonly tailUs: number
   readonly tailEvents: number
   readonly healsAtEnd: boolean
@@ -52,11 +62,11 @@ const FIRST_DISK_LOSS_ATTEMPT = 800
 
 export interface Pace {
   readonly hopUs: number
-  /** How long a failure of the goal takes to show after its cause. */
+  /** The delay between the cause of a failure and the time at which it can be detected. */
   readonly waitUs: number
-  /** Clients send nothing unless they are told to. */
+  /** True if the workload is off, so clients send only scripted requests. */
   readonly isQuiet: boolean
-  /** How long the system may take to recover after the last fault, if it says so. */
+  /** The system's declared limit on recovery time after the last fault, or null if it declares none. */
   readonly recoveryUs: number | null
 }
 
@@ -100,7 +110,10 @@ export function drawTactic(space: SearchSpace, dice: Dice, pace: Pace, attempt: 
   return dice.unit() < 0.05 ? { ...racing, tailUs: CALM_US, tailEvents: CALM_EVENTS } : racing
 }
 
-/** Goes on from a near miss: briefly, often with the same kinds of move, and sometimes with a long calm instead. */
+/**
+ * Draws a tactic that continues from a near miss: a short phase that often reuses the same kinds of move, sometimes
+ * followed by a long quiet period.
+ */
 export function drawContinuation(
   space: SearchSpace,
   dice: Dice,
@@ -162,7 +175,7 @@ export function drawFocusedTactic(space: SearchSpace, dice: Dice, pace: Pace, ru
   }
 }
 
-/** Messages are lost and reordered everywhere for the whole run, which no single aimed fault imitates. */
+/** Loses and reorders messages on all links for the whole run, which no single targeted fault can imitate. */
 function withBadNetwork(tactic: Tactic, { faults }: SearchSpace): Tactic {
   const shapes = ['reorderAll', 'loseAll'].filter((name) => faults.some((kind) => kind === MOVES[name]!.kind))
   return {
@@ -212,7 +225,7 @@ function withLongFaults(tactic: Tactic, dice: Dice, recoveryUs: number): Tactic 
 function drawShapes({ fixed, faults, target }: SearchSpace, dice: Dice, attempt: number): string[] {
   const isGentle = fixed === null && attempt < FIRST_DISK_LOSS_ATTEMPT && faults.length > 1
   const allowed = faults.filter((kind) => kind !== 'diskLoss' || !isGentle)
-  // Crashes and partitions cause most failures, so they get extra tickets.
+  // Crashes and partitions cause most failures, so they get extra weight.
   const tickets = [
     ...allowed,
     ...allowed
@@ -224,7 +237,8 @@ function drawShapes({ fixed, faults, target }: SearchSpace, dice: Dice, attempt:
   if (dice.unit() < (fixed === null ? 0.3 : 0.5)) kinds.push('request')
   if (fixed === null && dice.unit() < 0.5) kinds.push(...Array(dice.integer(1, 3)).fill('operator'))
   if (fixed === null && faults.includes('crash') && dice.unit() < 0.05) kinds.push('clientCrash')
-  // Losing or holding each retry of a client would be an outage under any design.
+  // When searching for stalls, exclude per-message faults: dropping or holding every client retry would stall any
+  // design.
   const isWait = target === 'outage' || target === 'blocked'
   const isAllowed = (name: string) =>
     !(isWait && name.endsWith('Message')) && !(fixed && name.endsWith('All'))

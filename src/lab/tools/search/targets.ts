@@ -1,4 +1,5 @@
-// What counts as a failure. Harms come from the outcome of a run, so a system that measures one can be searched for it.
+// Failure detection for the search. Harms are read from a run's outcome, so any harm that a system measures can be
+// searched for.
 
 import type { Place } from '../../../document/document.ts'
 import type { World } from '../../../engine/world.ts'
@@ -12,7 +13,7 @@ import type { Failure, TargetId } from './types.ts'
 
 export interface Goal {
   readonly targets: readonly Failure['target'][]
-  /** Only these guarantees or harms count. Null: all do. */
+  /** Ids of the guarantees or harms that count as a failure. Null means all of them. */
   readonly ids: readonly string[] | null
 }
 
@@ -22,19 +23,22 @@ const HARM_FIELDS = {
   staleRead: 'staleReads',
 } as const
 
-/** An outage of this id lasts only as long as the fault of a component that has no replica. */
+/** The failure id of an outage that is fully explained by a fault on a component without a replica. */
 export const SINGLE_POINT = 'singlePointOfFailure'
 
 /** Longer than a failover, including the client's retries. */
 const MIN_WAIT_US = 3_000_000
 const MIN_WAIT_TIMEOUTS = 3
 
-/** How long an outage or a blocked transaction has to last. */
+/** Returns the minimum duration at which an outage or a blocked transaction counts as a failure. */
 export function minWaitUs({ settings }: Pick<World, 'settings'>): number {
   return Math.max(MIN_WAIT_US, MIN_WAIT_TIMEOUTS * Number(settings.clientTimeoutUs ?? 0))
 }
 
-/** `world` is a run of the subject, from which the outcome tells what it measures. */
+/**
+ * Lists the targets that apply to a system. `world` is a sample run, whose outcome shows which harms the system
+ * measures.
+ */
 export function listTargets(sim: Sim, world: World): TargetId[] {
   const { outcome, details } = measureOutcome(sim, world)
   const applies: Record<TargetId, boolean> = {
@@ -50,12 +54,14 @@ export function listTargets(sim: Sim, world: World): TargetId[] {
   return (Object.keys(applies) as TargetId[]).filter((id) => applies[id])
 }
 
-/** Violations are known after every event. Everything else takes a measurement of the outcome. */
+/**
+ * True if the goal requires measuring the outcome. Only guarantee violations are known after every event without it.
+ */
 export function needsOutcome({ targets }: Goal): boolean {
   return targets.some((target) => target !== 'guarantee')
 }
 
-/** The first of the goal's targets that the run has reached by now. */
+/** Returns a failure for the first of the goal's targets that the run has reached so far, or null. */
 export function detectFailure(goal: Goal, candidate: Candidate, world: World): Failure | null {
   const { sim } = candidate.place
   let measured: RunOutcome | undefined
@@ -85,7 +91,7 @@ function listFailures(
     case 'outage':
       return listOutages(candidate, world, outcome())
     case 'anomaly':
-      // A backlog behind a crashed worker is expected, so these count only once every fault has ended.
+      // A backlog behind a crashed worker is expected, so anomalies count only after every fault has ended.
       if (world.faults.length > 0) return []
       return outcome()
         .harms.filter(({ kind }) => kind in outcome().details)
@@ -111,7 +117,10 @@ function listViolations({ sim }: Place, world: World): Finding[] {
   }))
 }
 
-/** A node that was itself crashed or cut off is blocked under any protocol, so it does not count. */
+/**
+ * Lists healthy nodes that have been blocked too long. Nodes that were themselves faulty are excluded, because they
+ * would block under any protocol.
+ */
 function listBlocked({ place, moves }: Candidate, world: World): Finding[] {
   const waitUs = minWaitUs(world)
   const isHealthy = (node: string) => moves.every(({ victims }) => !victims.includes(node))

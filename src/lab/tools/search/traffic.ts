@@ -8,7 +8,10 @@ import { runToHorizon } from './replay.ts'
 import type { Setup } from './schedule.ts'
 import type { SearchSpace } from './space.ts'
 
-/** Single requests give shorter failures, so they are tried first. From here on, every other attempt has the workload. */
+/**
+ * From this attempt on, every second attempt runs with the workload. Single requests are tried first, because they give
+ * shorter failures.
+ */
 const FIRST_TRAFFIC_ATTEMPT = 64
 /** Even the smallest budget includes some attempts with the workload. */
 export const MIN_TRAFFIC_ATTEMPTS = FIRST_TRAFFIC_ATTEMPT + 32

@@ -1,4 +1,4 @@
-// What the page, the command line and programs ask of a search, and what they get back. All of it is plain data.
+// Request and result types of the search, used by the page, the CLI and the API. All are plain data.
 
 import type { RunDocument } from '../../../document/document.ts'
 import type { Settings } from '../../../engine/process.ts'
@@ -60,19 +60,19 @@ export interface SearchRequest {
   /** Default: `any` for a run. For a system: the guarantees that its disabled rules name, or else all of them. */
   readonly target?: TargetId | undefined
   readonly faults?: readonly FaultKind[] | undefined
-  /** They apply to a run only. */
+  /** Fault limits. Valid only if the subject is a run. */
   readonly limits?: { readonly [Name in keyof FaultLimits]?: number | undefined }
   /** The same request and seed give the same result. Default: "1". */
   readonly seed?: string | undefined
-  /** Events to spend on finding a failure. Shrinking it is extra. */
+  /** Event budget for finding a failure. Shrinking is not counted against it. */
   readonly budget?: number | undefined
 }
 
-/** What can be asked about a subject, and the defaults. */
+/** The targets, faults and limits available for a subject, with their defaults. */
 export interface SearchOptions {
   readonly targets: readonly { readonly id: TargetId; readonly title: string }[]
   readonly faults: readonly { readonly id: FaultKind; readonly title: string; readonly isDefault: boolean }[]
-  /** Null for a system. */
+  /** Null if the subject is a whole system. */
   readonly limits: FaultLimits | null
 }
 
@@ -92,7 +92,7 @@ export interface Failure {
   readonly text: string
   /** "Async replication does not protect against this." */
   readonly explanation: string | null
-  /** Counted from 1. */
+  /** The 1-based number of the event that reveals the failure. */
   readonly event: number
   readonly atMs: number
 }
@@ -129,18 +129,18 @@ export interface SearchEffort {
 export interface FailureFound {
   readonly found: true
   readonly failure: Failure
-  /** Its playhead is at the event that reveals the failure. */
+  /** The failing run, with its playhead at the event that reveals the failure. */
   readonly document: RunDocument
   readonly link: string
   /** The same link with a story that leads from the start to the failure. */
   readonly walkthrough: string
-  /** A fault and its end count as one. Client requests that the search added count too. */
+  /** Number of moves in the run, including added client requests. A fault and its heal count as one. */
   readonly interventions: number
-  /** Up to the playhead. */
+  /** Number of events up to the playhead. */
   readonly events: number
-  /** What the search chose for a system. Empty for a run, whose settings stay fixed. */
+  /** The settings that a whole-system search chose. Empty if the subject is a run, whose settings stay fixed. */
   readonly settings: readonly SettingChange[]
-  /** Says so if the search had to turn the workload on. */
+  /** A notice that the search had to turn the workload on, or null. */
   readonly note: string | null
   readonly account: Account
   /** The last events before the failure that the account leaves out. */
@@ -155,7 +155,7 @@ export interface NothingFound {
   readonly interventions: 0
   readonly events: 0
   readonly tried: SearchEffort
-  /** It was cancelled before its budget ran out. */
+  /** True if the search was cancelled before its budget ran out. */
   readonly isCancelled: boolean
 }
 

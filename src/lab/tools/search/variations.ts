@@ -17,7 +17,10 @@ export function withMoves({ place, document }: Candidate, moves: readonly Move[]
   return { place, document, moves }
 }
 
-/** The same moves with one node fewer, or with settings back at their defaults. None for a user's own run. */
+/**
+ * Lists candidates with the same moves and either one node fewer or some settings reset to their defaults. Empty for a
+ * user's own run.
+ */
 export function listSimplerSetups(space: SearchSpace, run: Candidate): Candidate[] {
   if (space.fixed !== null) return []
   const keys = Object.keys(run.document.settings).filter((key) => !(key in space.pinned))
@@ -29,7 +32,10 @@ export function listSimplerSetups(space: SearchSpace, run: Candidate): Candidate
   ]
 }
 
-/** A cluster keeps as many nodes of each kind as the system's smallest preset, so that it stays a typical one. */
+/**
+ * Lists clusters with one node fewer. Each keeps at least as many nodes of each kind as the system's smallest preset,
+ * so that it stays realistic.
+ */
 function listSmallerPlaces({ sim, scenario }: Place): Place[] {
   if (sim.kit === undefined || scenario.line === undefined) return []
   const cluster = toCluster(sim, scenario)
@@ -44,7 +50,7 @@ function listSmallerPlaces({ sim, scenario }: Place): Place[] {
     )
 }
 
-/** Only the last of such nodes is removed, so that the others keep their numbers without gaps. */
+/** True if two nodes are interchangeable. Only the last of such nodes is removed, so that the numbering has no gaps. */
 function isAlike(a: ClusterNode, b: ClusterNode): boolean {
   return a.kind === b.kind && a.options.includes('spare') === b.options.includes('spare')
 }
@@ -70,7 +76,7 @@ function withoutSettings({ place, document, moves }: Candidate, keys: readonly s
   return { place, document: { ...document, settings }, moves }
 }
 
-/** Removes a span of time. Whatever started or ended inside it now does so at its start. */
+/** Removes a span of time. Start and end times inside the span move to its beginning. */
 export function closeGap(moves: readonly Move[], fromUs: number, lengthUs: number): Move[] {
   const shift = (us: number) => (us <= fromUs ? us : Math.max(fromUs, us - lengthUs))
   return moves.map((move) => {
@@ -79,7 +85,7 @@ export function closeGap(moves: readonly Move[], fromUs: number, lengthUs: numbe
   })
 }
 
-/** Only the last moments before the failure, moved to the start of a run with another seed. */
+/** Keeps only the moves shortly before the failure, shifts them to the start of the run, and draws a new seed. */
 export function drawEnding(run: FailingRun, dice: Dice): Candidate {
   const fromUs = Math.max(0, run.endUs - drawLogUniform(dice, 50_000, 3_000_000))
   const moves = run.moves.filter(
@@ -132,7 +138,7 @@ const removeMove: Variation = (run, dice) => changeOne(run, dice, () => [])
 const simplifySetup: Variation = (run, dice, space) =>
   dice.pick(listSimplerSetups(space, run)) ?? shortenGap(run, dice, space)
 
-/** Fewer requests mean fewer events, and earlier ones mean an earlier failure. */
+/** Changes the request rate. A lower rate gives fewer events, and a higher rate gives an earlier failure. */
 const changeWorkload: Variation = (run, dice, space) => {
   const everyUs = Number(settingsOf(run.place, run.document.settings).workloadEveryUs ?? 0)
   if (space.fixed !== null || everyUs === 0 || 'workloadEveryUs' in space.pinned)
@@ -167,7 +173,10 @@ function changeOne(run: FailingRun, dice: Dice, change: (move: Move) => Move[]):
   )
 }
 
-/** Cosmetic changes to one move: it never ends, it names no server, or its times are whole milliseconds. */
+/**
+ * Lists cosmetic variants of a move: without an end, without a target server, or with times rounded to whole
+ * milliseconds.
+ */
 export function listTidierMoves(move: Move): Move[] {
   const [up, down] = [Math.ceil, Math.floor].map(
     (round) => (us: number) => Math.max(1000, 1000 * round(us / 1000)),

@@ -1,4 +1,5 @@
-// A generated run as a story that the page steps through: the lines of its account, and the replies that clients got.
+// Turns a generated run into a story that the page can step through, using the lines of its account and the replies to
+// clients.
 
 import { type RunDocument, withStory } from '../../../document/document.ts'
 import { writeLink } from '../../../document/links/link.ts'
@@ -15,22 +16,22 @@ export interface Script {
   readonly title: string
   /** The caption of the first step. */
   readonly opening: string
-  /** Null if the last event needs no further comment. */
+  /** The caption of the last step. If null, `verdict` is used unless that event already has a step. */
   readonly closing: string | null
   /** Shown with the last step: "1 acknowledged write lost". */
   readonly verdict: string
   /** When the failure happens, or would have. The events just before it get the most steps. */
   readonly focusUs: number
-  /** The caption of an action, in place of the account's. */
+  /** Overrides the account's caption for an action. */
   readonly reword?: (action: Account['actions'][number]) => string
 }
 
 const MAX_REPLIES = 6
-/** With more requests than this, the last few say nothing about the failure. */
+/** In a run with more replies than this, the last few say nothing about the failure, so none get a step. */
 const MAX_REQUESTS = 20
 const MAX_NOTED_EVENTS = 10
 
-/** The link to `document` with the story, which ends at its playhead. */
+/** Returns a link to `document` with a story that ends at its playhead. */
 export async function writeWalkthrough(
   candidate: Candidate,
   document: RunDocument,
@@ -66,14 +67,15 @@ export async function writeWalkthrough(
   return writeLink(withStory(document, story, null), [candidate.place.sim])
 }
 
-/** These interventions only carry the user's configuration over. */
+/** True for interventions that only reproduce the user's configuration. */
 function isConfiguration(id: string): boolean {
   return id === SANDBOX_ID || id.startsWith('option-')
 }
 
 /**
- * An account leaves out what went well, such as the acknowledgement of the write that is lost later. It is empty for a
- * failure that takes no fault, so the protocol's own notes tell that one.
+ * Returns extra steps for context. An account omits successes, such as the acknowledgement of a write that is later
+ * lost, so recent replies are added. If the failure needs no fault, the account is empty and the protocol's own notes
+ * are used.
  */
 function listContext(
   { place: { sim } }: Candidate,

@@ -1,17 +1,17 @@
-// Children of an element so that no text has siblings: neighbouring texts become one, and text beside an element gets an
-// element of its own, which the layout does not see.
+// Normalizes an element's children so that no text node has siblings. Adjacent texts are merged, and text next to an
+// element is wrapped in an element that does not affect layout.
 
 import { createElement, Fragment, type ReactNode } from 'react'
 
-/** Translators leave figures alone, and text in them can only stand in elements of theirs. */
+/** SVG text elements are exempt: browser translators skip them, and they cannot contain an HTML wrapper. */
 const IN_FIGURES: ReadonlySet<unknown> = new Set(['text', 'tspan'])
 
-/** What is no text keeps its place in the list: that is how React knows it again. */
+/** Non-text children keep their index in the list, because React identifies them by position. */
 export function apart(type: unknown, children: readonly ReactNode[]): ReactNode {
   if (!children.some(isText) || IN_FIGURES.has(type)) return children
   const joined = join(children)
   const shown = joined.filter((child) => !isNothing(child))
-  // What is in a fragment stands beside whatever is around it.
+  // A fragment's only child may still have siblings outside the fragment, so it must be wrapped.
   if (shown.length === 1 && type !== Fragment) return shown[0]
   return joined.map((child) => (isText(child) ? createElement('own-text', null, child) : child))
 }

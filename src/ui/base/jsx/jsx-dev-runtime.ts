@@ -1,4 +1,4 @@
-// The same in development, where React also wants to know who wrote an element.
+// The development build of the translator-safe JSX runtime, which also passes source locations to React.
 
 import type { ElementType, Key, ReactElement, ReactNode } from 'react'
 import { Fragment, type JSX, type JSXSource, jsxDEV as reactJsxDEV } from 'react/jsx-dev-runtime'

@@ -1,6 +1,6 @@
-// What JSX is compiled to: React's own functions, but no text has siblings. Translators in browsers put elements of
-// their own in the place of text. React goes on writing to a text that stood beside something, where nobody sees it,
-// and throws when it takes it away; a text alone in its element it replaces, whoever put it there.
+// A JSX runtime that wraps React's so that no text node has siblings. Browser translators replace text nodes with their
+// own elements. If the text had siblings, React keeps updating the detached node and throws when removing it. If the
+// text is an only child, React replaces the element's whole content, which is safe.
 
 import type { ElementType, Key, ReactElement, ReactNode } from 'react'
 import { Fragment, type JSX, jsx, jsxs as reactJsxs } from 'react/jsx-runtime'

@@ -1,4 +1,4 @@
-// What the editor of a story is written with: text on a dashed line, a time, a small button.
+// Input controls of the story editor: an inline text area, a time field and an icon button.
 
 import { type ComponentProps, type ReactNode, useState } from 'react'
 import { useWorkspace } from '../../state/workspace.ts'
@@ -7,11 +7,11 @@ interface WrittenProps extends Omit<ComponentProps<'textarea'>, 'onChange'> {
   readonly label: string
   readonly value: string
   readonly onChange: (text: string) => void
-  /** Enter makes a new line; otherwise it goes on to the next text. */
+  /** If true, Enter inserts a line break. Otherwise it moves to the next text area. */
   readonly hasLines?: boolean
 }
 
-/** As high as its text: an unseen copy of that stands behind it. */
+/** A text area that grows with its content. An invisible copy of the text behind it sets the height. */
 export function Written({ label, onChange, hasLines = false, className = '', ...rest }: WrittenProps) {
   return (
     <div className={`written ${className}`} data-text={rest.value || rest.placeholder}>
@@ -38,7 +38,7 @@ interface TimeFieldProps {
   readonly onChange: (us: number) => void
 }
 
-/** In milliseconds; it counts when it is left, or on Enter. */
+/** A time input in milliseconds. The value is committed on blur or Enter. */
 export function TimeField({ label, us, mostUs, onChange }: TimeFieldProps) {
   const { view } = useWorkspace()
   const [typed, setTyped] = useState<string | null>(null)

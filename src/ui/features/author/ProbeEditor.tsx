@@ -1,4 +1,5 @@
-// How the right answer is found: marked by the author, or looked up in the run some time after the question.
+// Edits how a question's correct answer is determined: marked by the author, or probed from the run some time after the
+// question.
 
 import type { OwnQuestion, Probe } from '../../../document/ownStory.ts'
 import { STORY_LIMITS } from '../../../document/storyLimits.ts'
@@ -14,7 +15,10 @@ interface Offer {
   readonly probe: Probe
 }
 
-/** Only what this system can tell: users under load keep no history. */
+/**
+ * Lists the probes that this system supports. Systems under load record no client history, so they get no client
+ * probes.
+ */
 function offersFor({ flow, promises, nodes }: Frame, hasLeader: boolean): readonly Offer[] {
   const ofClients: readonly Offer[] = [
     { title: 'who can still write', probe: { kind: 'writers' } },
@@ -67,7 +71,7 @@ export function ProbeEditor({ question: { probe, probeAfterUs }, onChange }: Pro
   )
 }
 
-/** Which key, which guarantee, which field. */
+/** Inputs for the probe's subject: a key, a guarantee, or a node's field. */
 function Subject({
   probe,
   frame,

@@ -1,4 +1,5 @@
-// The question of a story, typed in the size in which it is read: its options, which is right, and where the curtain falls.
+// Edits a story's question at its displayed size: the text, the options, the correct answer, and the time from which
+// the run is hidden.
 
 import { X } from 'lucide-react'
 import { useEffect, useState } from 'react'
@@ -82,7 +83,10 @@ export function QuestionEditor({ draft }: { draft: Draft }) {
   )
 }
 
-/** Whoever types first and breaks later would hand over a question about a fault that nobody sees. */
+/**
+ * Warns if the user's fault comes after the question, where the audience cannot see it. This happens when the author
+ * writes the question first and injects the fault later.
+ */
 function LaterIntervention({ at, change }: { at: StoryMoment; change: Change }) {
   const interventions = useLabPart(({ run }) => run.interventions).filter(({ isDisabled }) => !isDisabled)
   const later = interventions.find((one) => !one.isPlanned && isLater(one, at))
@@ -108,7 +112,7 @@ function lacking({ text, options, answer }: OwnQuestion, result: ProbeResult | n
     : 'No single answer says that: mark the right one by its ring.'
 }
 
-/** The last row is empty: who types there has one more option. */
+/** The list of answer options. Typing in the empty last row adds an option. */
 function Options({
   question,
   byRun,
@@ -164,7 +168,7 @@ function useProbe(question: OwnQuestion | null): ProbeResult | null {
   const { lab } = useWorkspace()
   const tree = useLabPart((state) => state.tree)
   const [result, setResult] = useState<ProbeResult | null>(null)
-  // Deliberate extra dependency: a changed run may have another answer
+  // `tree` is a deliberate extra dependency: a changed run may have a different answer.
   useEffect(() => {
     if (question === null || question.probe === null) return setResult(null)
     let isStale = false

@@ -1,4 +1,4 @@
-// The steps of a story: moments of the run, each with a sentence for everybody and a note for the speaker.
+// Edits a story's steps. Each is a moment of the run with a public caption and a private speaker note.
 
 import { ArrowDown, ArrowUp, LocateFixed, X } from 'lucide-react'
 import { useRef } from 'react'
@@ -11,7 +11,7 @@ import { inTimeOrder, swapped, withItem } from './edits.ts'
 import { Small, Written } from './Fields.tsx'
 import type { Draft } from './useDraft.ts'
 
-/** Sets the steps, and puts the caret into one of them. */
+/** Replaces the steps and focuses the one at index `focus`. */
 type Arrange = (title: string, steps: readonly OwnStep[], focus: number) => void
 
 export function StepsEditor({ draft }: { draft: Draft }) {

@@ -1,4 +1,4 @@
-// The editor of a story of one's own. It stands beside the run, which is moved and broken as ever while one writes.
+// The editor for user-written stories. It is shown next to the run, which stays fully interactive.
 
 import { useEffect, useState } from 'react'
 import { STORY_LIMITS } from '../../../document/storyLimits.ts'
@@ -87,7 +87,7 @@ function HandOver() {
   const { lab, view } = workspace
   const tree = useLabPart((state) => state.tree)
   const [link, setLink] = useState('')
-  // Deliberate extra dependency: the link changes with every edit
+  // `tree` is a deliberate extra dependency: the link changes with every edit.
   useEffect(() => {
     void lab.link({ for: 'audience' }).then((text) => setLink(wholeLink(text)))
   }, [lab, tree])
@@ -102,7 +102,7 @@ function HandOver() {
       const caveat = warning === null ? '' : `. ${warning} Share offers a candidate file.`
       view.set({ notice: `Their link is copied${caveat}` })
     } catch {
-      // There it can be copied by hand.
+      // The clipboard is unavailable, so open the Share dialog, where the link can be copied manually.
       view.set({ dialog: { kind: 'share' } })
     }
   }

@@ -1,4 +1,4 @@
-// What an author does to a story, as functions of plain values.
+// Pure functions for editing a story.
 
 import type { OwnQuestion, OwnStep, OwnStory, StoryMoment } from '../../../document/ownStory.ts'
 import type { Intervention } from '../../../kit/engineTypes.ts'
@@ -12,7 +12,7 @@ export function questionAt(at: StoryMoment): OwnQuestion {
   return { at, text: '', options: [], answer: null, probe: null, probeAfterUs: PROBE_AFTER_US }
 }
 
-/** The moment just after some interventions of one microsecond, each of which is an event itself. */
+/** Returns the moment just after all interventions at time `us`. Each intervention counts as one event. */
 export function momentAfter(interventions: readonly Intervention[], us: number): StoryMoment {
   const here = interventions.filter(({ atUs }) => atUs === us)
   return { us, after: here.reduce((events, { after = 0 }) => Math.max(events, after) + 1, 0) }
@@ -22,14 +22,14 @@ export function isLater({ atUs, after = 0 }: Intervention, at: StoryMoment): boo
   return atUs === at.us ? after >= at.after : atUs > at.us
 }
 
-/** The mark of the right answer stays with its option. */
+/** Removes an option and adjusts the index of the correct answer. */
 export function withoutOption(question: OwnQuestion, index: number): OwnQuestion {
   const { options, answer } = question
   const moved = answer === null || answer === index ? null : answer - Number(answer > index)
   return { ...question, options: options.filter((_, i) => i !== index), answer: moved }
 }
 
-/** One behind the last is a new one. */
+/** Replaces the item at `index`, or appends it if `index` is the list's length. */
 export function withItem<T>(items: readonly T[], index: number, item: T): readonly T[] {
   return [...items.slice(0, index), item, ...items.slice(index + 1)]
 }
@@ -38,7 +38,7 @@ export function inTimeOrder(steps: readonly OwnStep[]): readonly OwnStep[] {
   return [...steps].sort((a, b) => a.at.us - b.at.us || a.at.after - b.at.after)
 }
 
-/** A run goes one way, so two steps change places by changing their moments. */
+/** Swaps the contents of two steps. The moments stay in place, because steps must remain in time order. */
 export function swapped(steps: readonly OwnStep[], a: number, b: number): readonly OwnStep[] {
   if (steps[a] === undefined || steps[b] === undefined) return steps
   return steps.map(({ at }, i) => ({ ...steps[i === a ? b : i === b ? a : i]!, at }))

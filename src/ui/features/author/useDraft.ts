@@ -1,5 +1,5 @@
-// The story while it is typed. The lab answers a moment later than a text field needs its value, so the latest edit is held
-// here until the lab has it.
+// Holds the story while it is being typed. A controlled text field needs its value before the lab replies, so the
+// latest edit is held here until the lab confirms it.
 
 import { useState } from 'react'
 import type { OwnStory, StoryMoment } from '../../../document/ownStory.ts'
@@ -8,9 +8,12 @@ import { NO_STORY } from './edits.ts'
 
 export interface Draft {
   readonly story: OwnStory
-  /** Where the playhead stands. */
+  /** The playhead position. */
   readonly here: StoryMoment
-  /** `title` is what undo calls it; with `isTyping`, edits of one title in a row are undone as one. */
+  /**
+   * Applies an edit. `title` is its undo label. With `isTyping`, consecutive edits with the same title form one undo
+   * step.
+   */
   readonly change: (title: string, changed: Partial<OwnStory>, isTyping?: boolean) => void
 }
 

@@ -1,5 +1,5 @@
-// The arithmetic at the beginning of a design: what so many users mean in requests a second, storage and bandwidth. The run takes
-// the load over.
+// The back-of-the-envelope estimate dialog: converts a user count into req/s, storage and bandwidth, and can apply that
+// load to the design.
 
 import { useState } from 'react'
 import { type Estimate, estimated, rounded } from '../../../kit/metrics/estimate.ts'

@@ -1,4 +1,4 @@
-// The capacity search in the page: the verdict, and one row for each load tested.
+// The capacity limit dialog: the verdict, and one row for each load tested.
 
 import { useEffect, useState } from 'react'
 import { isSustained, kneeOf, type LoadPoint, nextLoad } from '../../../kit/metrics/knee.ts'

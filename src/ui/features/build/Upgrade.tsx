@@ -1,4 +1,4 @@
-// Offers to read a line from an old link or file with the latest grammar, and lists what that would change.
+// Offers to upgrade a system's text from an old link or file to the latest grammar, and lists what would change.
 
 import { useEffect, useState } from 'react'
 import { LATEST_GRAMMAR } from '../../../kit/topology/grammar.ts'

@@ -5,7 +5,7 @@ import { setOption } from '../../../design/edit.ts'
 import { parseDesign } from '../../../design/legacy/grammar2/parse.ts'
 import { serializeDesign } from '../../../design/legacy/grammar2/serialize.ts'
 
-/** Higher rates are refused by the lab all the same, with its own explanation. */
+/** Rates are clamped to this value. The lab still rejects a rate this high, with its own explanation. */
 const MAX_TYPED_PER_S = 1_000_000_000
 
 /** Sets the rate of the first users component of a design that can run. */

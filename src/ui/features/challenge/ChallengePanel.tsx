@@ -1,4 +1,5 @@
-// Beside the canvas while nothing is selected: the requirements, and help for whoever is not a candidate.
+// The challenge panel, shown next to the canvas while nothing is selected: the requirements, plus hints and answers
+// unless the user is a candidate.
 
 import { Lightbulb } from 'lucide-react'
 import { useState } from 'react'

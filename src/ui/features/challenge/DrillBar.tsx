@@ -1,4 +1,4 @@
-// Above a drill that is being watched: what it does, and the way back.
+// The bar above a drill that is being watched: a description of the drill, and a button back to the design.
 
 import { ArrowLeft } from 'lucide-react'
 import { editDesign } from '../../actions/build.ts'

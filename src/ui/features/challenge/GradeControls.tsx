@@ -1,4 +1,4 @@
-// At the end of the Design page's bottom row: the cost, and Grade or, for a candidate, the way to hand the design in.
+// The controls at the end of the Design page's bottom row: the cost, and Grade (or Hand in, for a candidate).
 
 import { ClipboardCheck, Send } from 'lucide-react'
 import { useEffect } from 'react'
@@ -48,9 +48,9 @@ function GradeButton({ attempt }: { readonly attempt: Attempt }) {
   useEffect(() => attempt.cancel, [attempt])
   const grade = async () => {
     if (!(await editor.checkGrammar())) return
-    // The grader's workers need the cores.
+    // Pause playback to free CPU cores for the grader's workers.
     workspace.player.pause()
-    // Pressing the button may have applied an edit, by leaving its field.
+    // Read the text again: pressing the button blurs the active field, which may have applied an edit.
     const design = { text: editor.store.get().text, grammar: workspace.lab.getState().line!.grammar }
     await attempt.grade(design, startSearchPool(workspace))
   }

@@ -1,4 +1,4 @@
-// What only the interviewer gets: the drills, follow-up questions, model answers and common mistakes.
+// The interviewer's guide: drills, follow-up questions, model answers and common mistakes. Candidates never see it.
 
 import { useEffect, useState } from 'react'
 import type { ChallengeBrief, ModelAnswer } from '../../../kit/challenge/brief.ts'
@@ -47,7 +47,7 @@ interface DesignsProps {
   readonly onLoad: (design: ModelAnswer) => void
 }
 
-/** Folded as a whole, because even their titles give the solution away. */
+/** A list of designs, collapsed as a whole because even the titles give the solution away. */
 function Designs({ title, designs, onLoad }: DesignsProps) {
   return (
     <details className="challenge-designs">

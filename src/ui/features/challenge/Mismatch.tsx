@@ -1,4 +1,4 @@
-// Above the canvas, and only while the design that runs there is not the one that would be graded.
+// A notice above the canvas, shown only while the running design differs from the one that would be graded.
 
 import type { ChallengeBrief } from '../../../kit/challenge/brief.ts'
 import { useLabPart, useWorkspace } from '../../state/workspace.ts'
@@ -11,18 +11,18 @@ export function Mismatch({ brief }: { readonly brief: ChallengeBrief }) {
   const editor = useEditor()
   const text = useSubmission()
   const priced = useCost()
-  // A link without a grammar opens the starting design that was released.
+  // A link without a grammar version opens the previously released starting design, which may be outdated.
   const isUntouched = useLabPart(({ tree }) => {
     const branch = tree?.versions[tree.at]?.branches.find(({ id }) => id === tree.current)
     return branch?.document.line === undefined
   })
   const findGraded = async () => {
-    // Pressing the button may have applied an edit, by leaving its field.
+    // Pressing the button blurs the active field, which may have applied an edit.
     await editor.sync()
     return (await lab.priceDesign(editor.store.get().text))?.line
   }
   const load = async (line: string | undefined, title: string) => {
-    // The button is about to disappear.
+    // Move the focus, because the pressed button is about to disappear.
     document.querySelector<HTMLElement>('.design-tools button')?.focus()
     if (line !== undefined) await editor.write(line, title)
   }

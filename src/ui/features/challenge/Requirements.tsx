@@ -1,4 +1,4 @@
-// What a design has to achieve. This much is all that a candidate sees of a challenge.
+// The requirements and workload of a challenge. This is the only part of the brief that a candidate sees.
 
 import type { ChallengeBrief } from '../../../kit/challenge/brief.ts'
 import { useChallenge } from './useChallenge.ts'

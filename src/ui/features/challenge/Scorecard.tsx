@@ -13,13 +13,13 @@ import { watchDrill } from './watch.ts'
 
 const RESTORE = 'Restore the graded design'
 
-/** It stays in the page while it is empty, so that screen readers announce its changes. */
+/** The grading status. It stays mounted while empty, so that screen readers announce its changes. */
 export function GradeStatus({ attempt }: { readonly attempt: Attempt }) {
   const { progress, result, error } = useStore(attempt.store)
   const editor = useEditor()
   const text = useSubmission()
   const isStale = useIsStale(result)
-  // Each button disappears when it is pressed.
+  // Each button disappears when it is pressed, so the focus moves to Grade.
   const focusGrade = () => document.querySelector<HTMLElement>('.challenge-submit')?.focus()
   const close = () => {
     attempt.setResult(null)

@@ -1,5 +1,5 @@
-// One person's work on a challenge: hints, grading and the last scorecard. It outlives the Design page, so that it is
-// still there after a visit to a drill or the sandbox. The hints and the scorecard also survive a reload.
+// The user's progress on a challenge: hints, grading and the last scorecard. It outlives the Design page, so it
+// survives a visit to a drill or the sandbox. The hints and the scorecard also survive a reload.
 
 import { useSyncExternalStore } from 'react'
 import type { Grade } from '../../../lab/tools/grade/savedGrade.ts'
@@ -42,7 +42,7 @@ export class Attempt {
     saveGrade(this.challenge, result)
   }
 
-  /** Ends the pool when it is done. */
+  /** Grades a design, and terminates the worker pool afterwards. */
   async grade(design: Omit<Grade, 'card'>, pool: SearchPool): Promise<void> {
     this.cancel()
     this.pool = pool

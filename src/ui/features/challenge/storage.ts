@@ -1,5 +1,5 @@
-// Keeps each challenge's open hints and last scorecard in this browser. Each has its own key, so that a tab never
-// overwrites what it did not change. Where storage is blocked or full, they last as long as the page.
+// Stores each challenge's revealed hints and last scorecard in localStorage. Each has its own key, so that a tab never
+// overwrites data it did not change. If storage is blocked or full, they last only until the page is closed.
 
 import { type Grade, parseGrade, serializeGrade } from '../../../lab/tools/grade/savedGrade.ts'
 
@@ -37,6 +37,6 @@ function write(key: string, text: string | null): void {
     localStorage.removeItem(key)
     if (text !== null) localStorage.setItem(key, text)
   } catch {
-    // Grading again takes seconds, so this is not worth a warning.
+    // Ignore storage errors: regrading takes only seconds, so a warning is not worthwhile.
   }
 }

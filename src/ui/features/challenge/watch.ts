@@ -1,4 +1,5 @@
-// "Watch it" opens a run of the grader in the sandbox. It has a session of its own, so the design keeps its history.
+// "Watch it" opens a grading run in the sandbox. The run gets its own session, so the design's undo history is
+// preserved.
 
 import { keptOf } from '../../../lab/session/kept.ts'
 import type { GradedRequirement } from '../../../lab/tools/grade/types.ts'
@@ -12,7 +13,7 @@ export async function watchDrill(workspace: Workspace, requirement: GradedRequir
   const { watch } = requirement
   if (watch === null) return
   player.pause()
-  // The design is replayed up to its playhead on the way back.
+  // Rewind first, because returning to the design replays it up to its playhead.
   await lab.seek({ to: 'opening' })
   const design = { link: await linkHere(workspace), kept: keptOf(lab.getState()) }
   if (routeOf(location.hash).page === 'lab') await addHistoryEntry(workspace)

@@ -1,4 +1,5 @@
-// Editing a cluster on the stage: a toolbar above it, and beside it the selected node, the regions and the text line.
+// The cluster editor: a toolbar above the stage, and a side panel with the selected node, the regions and the cluster's
+// text.
 
 import { ChevronDown, Plus } from 'lucide-react'
 import { useCallback, useEffect } from 'react'

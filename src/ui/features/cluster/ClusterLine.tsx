@@ -1,4 +1,4 @@
-// The cluster as one line of text. It marks the selected node, or the position of a mistake.
+// Edits the cluster as one line of text, and highlights the selected node or the position of an error.
 
 import { type KeyboardEvent, useState } from 'react'
 import { readWithSpans } from '../../../kit/cluster/text.ts'
@@ -15,7 +15,7 @@ export function ClusterLine({
 }) {
   const workspace = useWorkspace()
   const { line, kit, grammar } = sketch
-  // Any other edit replaces what was typed over an older line.
+  // Typed text is discarded once another edit changes the line it was based on (`over`).
   const [typed, setTyped] = useState<{ readonly over: string; readonly text: string } | null>(null)
   const text = typed?.over === line ? typed.text : line
   const isChanged = text !== line

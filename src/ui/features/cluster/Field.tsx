@@ -6,7 +6,7 @@ interface Props {
   readonly label: string
   readonly text: string
   readonly hint?: string
-  /** Returns the reason if it refuses the text. */
+  /** Returns an error message if the text is rejected, otherwise null. */
   readonly onCommit: (text: string) => string | null
   readonly children?: ReactNode
 }

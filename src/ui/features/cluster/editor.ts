@@ -30,7 +30,7 @@ export function edit({ lab, view }: Workspace, title: string, cluster: Cluster):
   return problem === null
 }
 
-/** Renames a node or a region. Returns the reason if it cannot. */
+/** Renames a node or a region. Returns an error message, or null on success. */
 export function rename({ lab, view }: Workspace, from: string, to: string): string | null {
   const sketch = sketchOf(lab)
   const { cluster, kit } = sketch
@@ -41,7 +41,7 @@ export function rename({ lab, view }: Workspace, from: string, to: string): stri
   return problem
 }
 
-/** The nodes of a removed region join the first of the others. */
+/** Removes a node or a region. The nodes of a removed region move to the first remaining region. */
 export function remove(workspace: Workspace, name: string): void {
   const { cluster } = sketchOf(workspace.lab)
   const region = cluster.regions.find((other) => other !== name) ?? null
@@ -52,7 +52,10 @@ export function remove(workspace: Workspace, name: string): void {
   workspace.view.set({ selection: null })
 }
 
-/** Null makes a new region. The first one takes every node, because a node outside all regions cannot run. */
+/**
+ * Moves a node to a region, or to a new one if `name` is null. The first region takes every node, because a cluster
+ * with regions cannot run with nodes outside them.
+ */
 export function moveToRegion(workspace: Workspace, id: string, name: string | null): void {
   const { cluster } = sketchOf(workspace.lab)
   const region = name ?? freeName(cluster, 'region')
@@ -109,7 +112,7 @@ export function regionSetActions(workspace: Workspace): readonly Action[] {
   )
 }
 
-/** They replace the page's own Undo and Redo, which know nothing of drafts. */
+/** Replacements for the page's Undo and Redo, which do not cover drafts. */
 export function undoActions({ lab }: Workspace): readonly Action[] {
   const sketch = sketchOf(lab)
   return [

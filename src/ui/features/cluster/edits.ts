@@ -20,7 +20,7 @@ export function freeName(cluster: Cluster, prefix: string): string {
   return prefix + n
 }
 
-/** A node without a place, in the region that has the fewest of its kind. */
+/** Creates a node without a fixed position, in the region that has the fewest nodes of its kind. */
 export function newNode(cluster: Cluster, { name, prefix, most }: NodeKind): ClusterNode {
   const count = (region: string): number =>
     cluster.nodes.filter((node) => node.region === region && node.kind === name).length
@@ -29,7 +29,10 @@ export function newNode(cluster: Cluster, { name, prefix, most }: NodeKind): Clu
   return { id, kind: name, region, place: null, options: [] }
 }
 
-/** Regions follow their nodes: an empty one goes, and a new one is as far away as the others usually are. */
+/**
+ * Replaces the nodes and updates the regions: empty ones are removed, and a new one gets the median distance to the
+ * others.
+ */
 function withNodes(cluster: Cluster, nodes: readonly ClusterNode[]): Cluster {
   const used = nodes.flatMap(({ region }) => region ?? [])
   const regions = [...new Set([...cluster.regions, ...used])].filter((region) => used.includes(region))
@@ -70,7 +73,7 @@ export function withDistance(cluster: Cluster, between: Distance['between'], us:
   return { ...cluster, distances: [...cluster.distances.filter((each) => each !== old), { between, us }] }
 }
 
-/** A node or a region, also where the options of others name it. */
+/** Renames a node or a region, including references to it in other nodes' options. */
 export function renamed({ nodes, regions, distances }: Cluster, from: string, to: string): Cluster {
   const name = (old: string): string => (old === from ? to : old)
   const option = (text: string): string =>
@@ -90,7 +93,7 @@ export function renamed({ nodes, regions, distances }: Cluster, from: string, to
   }
 }
 
-/** The nodes of a preset in the cluster's regions, unless it has regions of its own. */
+/** Applies a preset. Its nodes are spread over the cluster's regions unless the preset defines its own. */
 export function withPreset(cluster: Cluster, preset: Cluster): Cluster {
   if (preset.regions.length > 0) return preset
   return withNodes(cluster, spreadOver(preset, { ...cluster, id: '', title: '' }).nodes)
@@ -104,7 +107,7 @@ export function nameProblem(cluster: Cluster, name: string, kit: ClusterKit): st
   return read.ok ? null : read.error
 }
 
-/** "24", "24 ms" or "1.5 s", in µs. */
+/** Parses "24", "24 ms" or "1.5 s" into µs. */
 export function readDistance(text: string): Result<number> {
   const [, number, unit] = /^(\d+(?:\.\d+)?)\s*(ms|s)?$/.exec(text.trim()) ?? []
   const us = Math.round(Number(number) * (unit === 's' ? 1_000_000 : 1_000))

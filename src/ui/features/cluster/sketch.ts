@@ -1,5 +1,5 @@
-// The cluster being edited. An edit shows at once and then goes to the lab; one that cannot run stays here as a draft,
-// with the reason, until a later edit completes it.
+// The cluster being edited. An edit is shown immediately and then sent to the lab. An edit that cannot run stays here
+// as a draft, with its error, until a later edit makes it valid.
 
 import type { Cluster, ClusterKit } from '../../../kit/cluster/cluster.ts'
 import { readCluster, writeCluster } from '../../../kit/cluster/text.ts'
@@ -15,7 +15,7 @@ interface Draft extends LineEdit {
 }
 
 export class Sketch {
-  /** `undone`: drafts that redo brings back. */
+  /** `undone` holds the drafts that redo can restore. */
   readonly store: Store<{ readonly drafts: readonly Draft[]; readonly undone: readonly Draft[] }>
   private readonly lab: Lab
   private queue: Promise<void> = Promise.resolve()
@@ -50,12 +50,12 @@ export class Sketch {
     return read.ok ? read.value : EMPTY
   }
 
-  /** Why the cluster cannot run. */
+  /** The reason why the cluster cannot run, or null. */
   get problem(): LineProblem | null {
     return this.store.get().drafts.at(-1)?.problem ?? null
   }
 
-  /** Gives a sentence, and changes nothing, if the result cannot be written as a line. */
+  /** Applies an edit. If the result cannot be written as valid text, returns an error message and changes nothing. */
   edit(title: string, cluster: Cluster, renamed: LineEdit['renamed'] = {}): string | null {
     const { settings = [] } = this.cluster
     return (
@@ -96,7 +96,7 @@ export class Sketch {
     return this.queue
   }
 
-  /** Also after one that failed: the lab may have been started again since. */
+  /** Queues a job. It runs even if the previous job failed, because the lab may have been restarted since. */
   private inTurn(job: () => Promise<void>): Promise<void> {
     this.queue = this.queue.then(job, job)
     return this.queue
@@ -120,7 +120,7 @@ export class Sketch {
   }
 }
 
-/** The last names by the first ones. */
+/** Composes the renames of several edits into one map from original to final names. */
 function allRenamed(edits: readonly LineEdit[]): Record<string, string> {
   const names = new Map<string, string>()
   for (const [from, to] of edits.flatMap(({ renamed = {} }) => Object.entries(renamed))) {
@@ -132,7 +132,7 @@ function allRenamed(edits: readonly LineEdit[]): Record<string, string> {
 
 const sketches = new WeakMap<Lab, Sketch>()
 
-/** Drafts outlast a look at the run. */
+/** Returns the lab's sketch. It is cached, so that drafts survive leaving the editor to view the run. */
 export function sketchOf(lab: Lab): Sketch {
   const sketch = sketches.get(lab) ?? new Sketch(lab)
   sketches.set(lab, sketch)

@@ -1,4 +1,4 @@
-// The courses in the gallery: one line each, with how far one is. An open one shows its stories, by their questions.
+// The course list in the gallery: one line per course, with the user's progress. An expanded course lists its lessons.
 
 import { useState } from 'react'
 import { COURSES } from '../../../catalog/index.ts'
@@ -14,14 +14,14 @@ import { courseLink, storiesOf } from './course.ts'
 import './courses.css'
 
 interface Props {
-  /** The course that is open. */
+  /** Id of the expanded course, or null. */
   readonly open: string | null
-  /** Of all stories, by their ids. */
+  /** The titles of all lessons, by id. */
   readonly titles: ReadonlyMap<string, string>
 }
 
 export function Courses({ open, titles }: Props) {
-  // Who comes by its address is led there; who opens one here has it in sight.
+  // Scroll only to a course named in the initial URL. One that is expanded by a click is already in view.
   const [named] = useState(open)
   useShownAt(named === null ? null : `course-${named}`)
   return (

@@ -10,7 +10,7 @@ export function courseLink(id: string): string {
   return `#/gallery/course/${id}`
 }
 
-/** What `courseLink` has put behind the gallery's own address; null where it names no course. */
+/** Extracts the course id from the part of a `courseLink` URL after the gallery's path. Null if it names no course. */
 export function courseNamed(place: string | null): string | null {
   return /^course\/(.+)$/.exec(place ?? '')?.[1] ?? null
 }

@@ -1,4 +1,4 @@
-// Where a story stands in its course: what comes before it, and what after.
+// Finds a lesson's position in its course, and the previous and next lessons.
 
 import type { Course } from '../../../kit/catalog/catalog.ts'
 import { storiesOf } from './course.ts'
@@ -8,12 +8,15 @@ export interface CoursePosition {
   /** 1-based. */
   readonly place: number
   readonly length: number
-  /** Ids; null at the ends of the course. */
+  /** Ids of the previous and next lessons. Null at either end of the course. */
   readonly before: string | null
   readonly after: string | null
 }
 
-/** `entered`: the course through which one came; it counts as long as it has the story, else the first that has it does. */
+/**
+ * Prefers `entered`, the course that the user came from, if it contains the lesson. Otherwise uses the first course
+ * that does.
+ */
 export function findCoursePosition(
   courses: readonly Course[],
   story: string,

@@ -1,10 +1,13 @@
-// What to play next, for somebody who comes back.
+// Chooses the next lesson for a returning user.
 
 import type { Course } from '../../../kit/catalog/catalog.ts'
 import type { Progress } from '../../state/progress/progress.ts'
 import { storiesOf } from './course.ts'
 
-/** The first story not played yet in the course that one is in; null before one has played anything, and after all of it. */
+/**
+ * Returns the first unplayed lesson of the user's current course. Null if nothing has been played yet or the course is
+ * complete.
+ */
 export function findStoryToResume(courses: readonly Course[], { course, stories }: Progress): string | null {
   const last = Object.keys(stories).at(-1)
   if (last === undefined) return null

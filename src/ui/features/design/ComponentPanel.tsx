@@ -149,7 +149,9 @@ function Calls({ component: { name, kind }, model }: Props) {
   )
 }
 
-/** The canvas has room for the state of each replica only when it is large and has one shard. */
+/**
+ * Lists the state of each replica. The canvas has room for this only when it is large and the database has one shard.
+ */
 function ReplicaStates({ name }: { readonly name: string }) {
   const { flow, cluster } = useSampledFrame()
   const { databases, boxes = [] } = flow ?? {}

@@ -61,7 +61,9 @@ export function DesignCanvas() {
   )
 }
 
-/** Figures that change sixty times a second cannot be read. */
+/**
+ * Returns the current frame, throttled during playback, because numbers that change 60 times a second are unreadable.
+ */
 export function useSampledFrame(): Frame {
   const { lab, player } = useWorkspace()
   const [frame, setFrame] = useState(lab.getState().frame)
@@ -90,7 +92,7 @@ function findProblems(model: DesignModel | null): FlowEditing['problems'] {
   ])
 }
 
-/** An autoscaler is an option of the component that it scales. */
+/** Maps an autoscaler to the component it scales, because the design models it as an option of that component. */
 function resolveScaler(thing: Thing, model: DesignModel | null): Thing {
   const name = thing.kind === 'link' ? thing.a : String(thing.id)
   const isComponent = model?.components.some((component) => component.name === name)

@@ -6,7 +6,7 @@ import type { OptionField } from '../../../design/model.ts'
 import { useWorkspace } from '../../state/workspace.ts'
 import { parseField } from './parseField.ts'
 
-/** Resolves to the reason if the value was refused. */
+/** Resolves to an error message if the value is rejected, otherwise null. */
 type Setter<T> = (value: T) => Promise<string | null>
 
 interface TextFieldProps {
@@ -18,7 +18,7 @@ interface TextFieldProps {
   readonly onCommit: Setter<string>
 }
 
-/** Enter or leaving the field applies it. What is refused stays, with the reason. */
+/** A text field that commits on Enter or blur. Rejected text stays in the field, with the error. */
 export function TextField({ title, text, help, placeholder, isDefault, onCommit }: TextFieldProps) {
   const id = useId()
   const [typed, setTyped] = useState<{ text: string; over: string; error: string | null } | null>(null)

@@ -77,7 +77,7 @@ function Item({ kind }: { readonly kind: Kind }) {
       {...{ onPointerDown, onPointerMove, onPointerUp }}
       onPointerCancel={cancel}
       onClick={({ detail }) => {
-        // A drag with the mouse ends with a click too. One by keyboard has no detail.
+        // A mouse drag also ends with a click, which must be ignored. Keyboard clicks have `detail === 0`.
         if (detail === 0 || !press.current?.isDrag)
           void editor.edit(addAt(kind, editor.store.get().selection))
         press.current = null

@@ -15,7 +15,7 @@ import { More, Notices } from './panelParts.tsx'
 import { useEditor, useEditorPart } from './useEditor.ts'
 
 interface PropertiesProps {
-  /** The requirements of a challenge, which come before the design's own properties. */
+  /** The requirements of a challenge, shown above the design's own properties. */
   readonly brief: ReactNode
   readonly isTextOpen: boolean
 }
@@ -55,7 +55,7 @@ function Panel({ model, selection, brief, isTextOpen }: PanelProps) {
     )
   }
   const index = model.components.findIndex(({ name }) => name === selection?.id)
-  // Keyed by position, so that the name field keeps the focus when it is applied.
+  // Keyed by index rather than name, so that the name field keeps the focus after a rename.
   if (index >= 0) return <ComponentPanel key={index} component={model.components[index]!} model={model} />
   const notices = (
     <>
@@ -85,7 +85,7 @@ function Panel({ model, selection, brief, isTextOpen }: PanelProps) {
   )
 }
 
-/** Open while the user types, because a guess about the text must not go unnoticed. */
+/** Lists the parser's assumptions. Expanded while the text panel is open, so that they do not go unnoticed. */
 function Assumptions({
   model: { notices },
   isOpen,

@@ -1,4 +1,4 @@
-// The row along the bottom of the Design page: how the run is going, and the way into the sandbox.
+// The bottom row of the Design page: live results of the run, and the button that opens the sandbox.
 
 import { Zap } from 'lucide-react'
 import { showDesignAs } from '../../actions/build.ts'

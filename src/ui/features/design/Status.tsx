@@ -1,4 +1,4 @@
-// What must be known about the whole design: why it cannot run, its slice, its grammar, and faults in its run.
+// Status messages for the whole design: why it cannot run, its slice, its grammar, and the faults in its run.
 
 import type { ReactNode } from 'react'
 import { counted } from '../../../kit/system/words.ts'

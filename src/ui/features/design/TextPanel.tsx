@@ -58,7 +58,7 @@ function useTypedText() {
     void editor.write(pending.current.text).finally(() => setWriting((count) => count - 1))
     pending.current = null
   }
-  // Deliberately missing dependency: closing the panel applies what was typed.
+  // `apply` is deliberately not a dependency: the cleanup applies the typed text only when the panel closes.
   useEffect(() => apply, [editor])
   const shown = useRef(text)
   useEffect(() => {

@@ -1,11 +1,14 @@
-// What the canvas draws for a design that is not running: its structure, without figures.
+// The picture of a design that is not running: its structure, without metrics.
 
 import type { ComponentModel, DesignModel } from '../../../design/model.ts'
 import type { BoxShape, DatabasePicture, FlowPicture } from '../../../kit/pictures/flowPicture.ts'
 import { type FlowComponent, type FlowGraph, formatTitle } from '../../figures/flow/graph.ts'
 
 const SHAPES: Readonly<Record<string, BoxShape>> = { log: 'queue', cdn: 'cache', limiter: 'balancer' }
-/** A design that is too large to run can have a million servers. Its titles have the real counts. */
+/**
+ * Maximum number of servers or shards drawn per component. A design that is too large to run can have a million
+ * servers; the titles show the real counts.
+ */
 const MAX_DRAWN = 12
 
 export function drawDraft({ components, connections }: DesignModel): { graph: FlowGraph; flow: FlowPicture } {

@@ -13,12 +13,12 @@ import type { Workspace } from '../../state/workspace.ts'
 
 export interface EditorState {
   readonly text: string
-  /** Of the text, or of the last text that could be parsed. */
+  /** The model of `text`, or of the last text that could be parsed. */
   readonly model: DesignModel | null
   /** Why the text cannot be parsed, or else why it cannot run. */
   readonly problem: LineProblem | null
   readonly isParsed: boolean
-  /** A component as a node, or a connection as a link. */
+  /** The selected component (kind 'node') or connection (kind 'link'). */
   readonly selection: Thing | null
   readonly dropTarget: Thing | null
   readonly isBusy: boolean
@@ -26,7 +26,7 @@ export interface EditorState {
   readonly future: readonly Step[]
 }
 
-/** The lab has its own undo history, which knows nothing of drafts. */
+/** One undo step. The editor needs its own history, because the lab's does not include drafts. */
 interface Step {
   readonly draft: string | null
   readonly isInLab: boolean
@@ -36,9 +36,9 @@ export interface Edit {
   /** For undo: "Add cache". */
   readonly title: string
   readonly apply: (design: Design) => Edited
-  /** What to select in the edited design. */
+  /** Returns the item to select in the edited design. */
   readonly select?: (design: Design, selection: Thing | null) => Thing | null
-  /** Faults follow the servers of a component that is renamed. */
+  /** Set for a rename, so that existing faults are moved to the renamed servers. */
   readonly isRename?: boolean
 }
 
@@ -75,7 +75,7 @@ export class Editor {
 
   select = (selection: Thing | null): void => this.store.set({ selection })
 
-  /** Resolves to the reason if the edit was refused. */
+  /** Applies an edit. Resolves to an error message if it is rejected, otherwise null. */
   tryEdit({ title, apply, select, isRename }: Edit): Promise<string | null> {
     return this.enqueue(async () => {
       const { model } = this.store.get()
@@ -104,7 +104,10 @@ export class Editor {
     this.report(refusal)
   }
 
-  /** Graders read the latest grammar, in which an old text can mean something else. Says so if it does. */
+  /**
+   * Returns false and shows a notice if the text would mean something else in the latest grammar, which is the one that
+   * graders use.
+   */
   async checkGrammar(): Promise<boolean> {
     const isOld = await this.enqueue(() => this.needsUpgrade())
     this.report(isOld ? NEEDS_UPGRADE : null)
@@ -118,7 +121,7 @@ export class Editor {
     if (refusal !== null) this.workspace.view.set({ notice: refusal })
   }
 
-  /** Each edit starts from the result of the one before, however quickly they come. */
+  /** Serializes tasks, so that each edit starts from the result of the previous one. */
   private enqueue<T>(task: () => Promise<T>): Promise<T> {
     const result = this.queue.then(task).finally(() => {
       this.version = this.findVersion()
@@ -137,7 +140,10 @@ export class Editor {
     return this.workspace.view.get().draft ?? this.workspace.lab.getState().line?.text ?? ''
   }
 
-  /** An upgrade that changes nothing is made along with the edit. */
+  /**
+   * True if upgrading the grammar would change the design. An upgrade that changes nothing is applied silently with the
+   * edit.
+   */
   private async needsUpgrade(): Promise<boolean> {
     const { lab } = this.workspace
     if (lab.getState().line?.grammar === LATEST_GRAMMAR) return false
@@ -169,7 +175,7 @@ export class Editor {
     const { problem, model } = this.store.get()
     if (problem === null && text !== lab.getState().line?.text) {
       player.pause()
-      // The lab replays an edited run up to the playhead, which takes long late in a run.
+      // Rewind first: the lab replays an edited run up to the playhead, which is slow late in a run.
       await lab.seek({ to: 'opening' })
       const renamed = isRename ? pairServers(before!, model!) : {}
       await lab.setLine(text, { title, renamed, grammar: LATEST_GRAMMAR })

@@ -1,4 +1,4 @@
-// What the gestures on the canvas mean, as edits of a design.
+// Translates canvas gestures into design edits.
 
 import { type Connection, type Design, findComponent } from '../../../design/design.ts'
 import { addComponent, connect, disconnect, type Edited, removeComponent } from '../../../design/edit.ts'
@@ -22,7 +22,10 @@ export function addAt(kind: Kind, target: Thing | null): Edit {
   }
 }
 
-/** Users only make calls and databases only take them, so neither goes into the middle of a connection. */
+/**
+ * Connects a new component at the drop target. Users only make calls and databases only receive them, so neither is
+ * inserted into a connection.
+ */
 function attach(design: Design, name: string, kind: Kind, target: Thing | null): Edited {
   const unconnected: Edited = { ok: true, value: design }
   if (target?.kind === 'link') {
@@ -40,19 +43,20 @@ function attach(design: Design, name: string, kind: Kind, target: Thing | null):
     const isUsers = other.kind === 'users'
     const calls = design.connections.filter(({ from, to }) => (isUsers ? from : to) === other.name)
     if (!isUsers) return insert(design, name, calls, other.name)
-    // Nothing is in front of users, so it goes in front of what they call.
+    // Nothing can go in front of users, so insert the component in front of their callee.
     if (calls.length === 1) return insert(design, name, calls, calls[0]!.to)
   }
-  // A database calls nothing, so what is added to it goes beside it.
+  // A database calls nothing, so connect the new component to the database's caller instead.
   const caller =
     other.kind === 'store' ? design.connections.find(({ to }) => to === other.name)?.from : other.name
   return caller === undefined ? unconnected : connect(design, caller, name)
 }
 
-/** The callers keep the order and the options of their calls. */
+/** Inserts a component between `calls` and their callee. The calls keep their order and options. */
 function insert(design: Design, name: string, calls: readonly Connection[], to: string): Edited {
   const connections = design.connections.map((call) => (calls.includes(call) ? { ...call, to: name } : call))
-  // The text declares components in their order, so it stays one chain if the new one precedes its callee.
+  // Put the new component just before its callee. The text lists components in order, so it then remains a single
+  // chain.
   const components = design.components.slice(0, -1)
   components.splice(
     components.findIndex((each) => each.name === to),
@@ -78,7 +82,10 @@ export function remove(target: Thing): Edit {
   return { title: `Delete ${name}`, apply: (design) => removeAndBridge(design, name), select }
 }
 
-/** The gap is closed where that is unambiguous, so deleting undoes inserting. */
+/**
+ * Removes a component. If it has exactly one callee, its callers are connected to that callee, so deleting undoes
+ * inserting.
+ */
 function removeAndBridge(design: Design, name: string): Edited {
   const { components, connections } = design
   const users = components.filter(({ kind }) => kind === 'users')

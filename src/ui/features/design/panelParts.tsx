@@ -1,4 +1,4 @@
-// What the panels of a component, a connection and the whole design share.
+// Shared parts of the component, connection and design panels.
 
 import { Trash2, X } from 'lucide-react'
 import type { MouseEvent, ReactNode } from 'react'
@@ -7,7 +7,7 @@ import type { Thing } from '../../base/selectable.ts'
 import { remove } from './edits.ts'
 import { useEditor } from './useEditor.ts'
 
-/** The button that was pressed is about to disappear, so the panel takes the focus. */
+/** Moves the focus to the panel, because the pressed button is about to disappear. */
 export function keepFocus({ currentTarget }: MouseEvent): void {
   currentTarget.closest('aside')?.focus({ preventScroll: true })
 }

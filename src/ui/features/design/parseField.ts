@@ -1,4 +1,4 @@
-// Reads what is typed into the field of an option, with the units that the text of a design takes.
+// Parses the input of an option field, with the same units as the design grammar.
 
 import type { OptionValue } from '../../../design/design.ts'
 import type { OptionField } from '../../../design/model.ts'
@@ -12,7 +12,7 @@ const EXAMPLES: Readonly<Record<string, string>> = {
   share: 'a percentage, such as 10%',
 }
 
-/** An empty field gives null, which restores the default. */
+/** Returns null for an empty field, which restores the default. */
 export function parseField(
   { type, zero }: Pick<OptionField, 'type' | 'zero'>,
   typed: string,
@@ -21,11 +21,11 @@ export function parseField(
   if (text === '') return { ok: true, value: null }
   if (type === 'region') return { ok: true, value: text }
   if (zero !== null && [zero, 'off'].includes(text.toLowerCase())) return { ok: true, value: 0 }
-  // Only a time can be in minutes, so "5m" is otherwise five million.
+  // "m" means minutes only in a time field. Elsewhere "5m" is five million.
   const [token, ...rest] = tokenize(type === 'time' ? text : text.replace(/m$/, 'M'))
   if (typeof token === 'object' && rest.length === 0) {
     const { value } = token
-    // A bare 1 could be 1% or all.
+    // A share of 1 or more needs a unit, because a bare 1 could mean 1% or 100%.
     const isBareClear = type === 'count' || type === 'rate' || value === 0 || (type === 'share' && value < 1)
     if (token.type === type || (token.type === 'number' && isBareClear)) return { ok: true, value }
   }

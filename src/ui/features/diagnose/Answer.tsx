@@ -1,4 +1,4 @@
-// The learner's diagnosis, and then its explanation.
+// The form for the user's diagnosis, and the explanation shown afterwards.
 
 import { useRef, useState } from 'react'
 import { Label, Radio, RadioGroup } from 'react-aria-components'

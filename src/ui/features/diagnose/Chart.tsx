@@ -1,4 +1,4 @@
-// One metric over the time of an incident. Pointing at it reads off a value.
+// A chart of one metric during an incident. Hovering shows the value at that time.
 
 import { scaleLinear } from 'd3-scale'
 import { line } from 'd3-shape'
@@ -11,14 +11,14 @@ import type { Metric } from './metrics.ts'
 interface Props {
   readonly metric: Metric
   readonly intervalMs: number
-  /** Null until the learner has answered. */
+  /** The time range of the fault. Null until the user has answered. */
   readonly fault: Pick<Solution, 'fromMs' | 'untilMs'> | null
-  /** A moment was pressed. */
+  /** Called with the time that the user pressed on the chart. */
   readonly onPick: (ms: number) => void
 }
 
 const MARGIN = { top: 8, right: 10, bottom: 18, left: 38 }
-/** Without a floor, the jitter of a healthy node would fill the chart. */
+/** Minimum upper bound of the y axis, by unit. Without it, a healthy node's jitter would fill the chart. */
 const MIN_TOP = { '/s': 4, ' ms': 10, '%': 100 }
 
 export function Chart({ metric: { title, unit, values, others }, intervalMs, fault, onPick }: Props) {

@@ -20,7 +20,10 @@ import './diagnose.css'
 
 const SYSTEMS = SANDBOXES.map(({ system }) => system)
 
-/** It outlives the page, so that the answer is still there after watching the run. */
+/**
+ * The current incident and answer. Stored outside the component, so that they survive leaving the page to watch the
+ * run.
+ */
 const latest = createStore({ incident: null as Incident | null, choice: null as string | null })
 
 const drawSeed = () => String(1 + Math.floor(Math.random() * 99_999))
@@ -40,7 +43,7 @@ export function DiagnosePage({ path }: { readonly path: string }) {
   useEffect(() => player.pause(), [player])
   useEffect(() => {
     if (system === null || seed !== null) return
-    // Replacing the address keeps Back working, and makes the link name this incident.
+    // Put the seed in the URL so that the link identifies this incident. `replaceState` keeps the Back button working.
     history.replaceState(null, '', `${location.href.split('#')[0]}${incidentLink(system, drawSeed())}`)
     dispatchEvent(new HashChangeEvent('hashchange'))
   }, [system, seed])

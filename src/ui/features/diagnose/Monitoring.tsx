@@ -1,4 +1,4 @@
-// What monitoring saw: the clients' requests, and the metrics and log of one node at a time.
+// The monitoring data of an incident: client requests, and the metrics and log of one node at a time.
 
 import { useEffect, useRef, useState } from 'react'
 import { Tab, TabList, TabPanel, Tabs } from 'react-aria-components'
@@ -8,7 +8,7 @@ import { listClientMetrics, listNetworkMetrics, listNodeMetrics, listPeers, type
 
 interface Props {
   readonly evidence: Evidence
-  /** Null until the learner has answered. */
+  /** Null until the user has answered. */
   readonly solution: Solution | null
 }
 

@@ -1,11 +1,11 @@
-// The address of an incident: `#/diagnose/raft?seed=7`.
+// Parses and builds incident URLs: `#/diagnose/raft?seed=7`.
 
 import type { Result } from '../../../kit/util/result.ts'
 import { nearest } from '../../../kit/util/suggestions.ts'
 
 export interface IncidentAddress {
   readonly system: string
-  /** Null if the link leaves it open. */
+  /** Null if the link has no seed. */
   readonly seed: string | null
 }
 
@@ -40,7 +40,7 @@ export function incidentLink(system: string, seed: string): string {
   return `#/diagnose/${system}?seed=${encodeURIComponent(seed)}`
 }
 
-/** Numbered incidents follow each other, so that two people can work through the same ones. */
+/** Increments the seed's trailing number, so that two people can work through the same sequence of incidents. */
 export function nextSeed(seed: string): string {
   return seed.replace(/\d{0,9}$/, (digits) => String(Number(digits) + 1)).slice(-MAX_SEED_LENGTH)
 }

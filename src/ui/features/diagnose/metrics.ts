@@ -11,9 +11,9 @@ import type {
 export interface Metric {
   readonly title: string
   readonly unit: '/s' | ' ms' | '%'
-  /** One per interval; null without a sample. */
+  /** One value per interval. Null for an interval without a sample. */
   readonly values: Timings
-  /** The same for other nodes of its kind, for comparison. */
+  /** The same metric for other nodes of the same kind, for comparison. */
   readonly others: readonly Timings[]
 }
 
@@ -27,7 +27,7 @@ export function listClientMetrics({ clients, intervalMs }: Evidence): Metric[] {
   return [rate('Successful requests', clients.succeeded), rate('Failed requests', clients.failed)]
 }
 
-/** Leaves out what no node of its kind has, such as fsync times without a disk. */
+/** Lists a node's metrics. Omits those that no node of its kind has, such as fsync time for nodes without a disk. */
 export function listNodeMetrics({ nodes, intervalMs }: Evidence, node: NodeEvidence): Metric[] {
   const compare = comparing(nodes, node)
   return [
@@ -39,7 +39,7 @@ export function listNodeMetrics({ nodes, intervalMs }: Evidence, node: NodeEvide
   ].filter(({ values, others }) => [values, ...others].flat().some((value) => value !== null))
 }
 
-/** Of the node's links to `peer`, or of all its links. */
+/** Lists the metrics of the node's links to `peer`, or of all its links if `peer` is null. */
 export function listNetworkMetrics(
   { nodes, links }: Evidence,
   node: NodeEvidence,

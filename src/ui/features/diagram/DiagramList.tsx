@@ -1,5 +1,5 @@
-// What the diagram shows, in words: all of its events in order. The line that keys have come to is lit in the picture,
-// and Enter moves the playhead there. It stands beside the picture when asked for, or as long as it has the focus.
+// The text alternative to the diagram: all of its events in order. The active line is highlighted in the diagram, and
+// Enter moves the playhead there. The list is visible when toggled on or while it has the focus.
 
 import { memo, useState } from 'react'
 import { ask } from '../../actions/why.ts'
@@ -10,7 +10,7 @@ import { useLabPart, useWorkspace } from '../../state/workspace.ts'
 import { EventList } from '../panels/EventList.tsx'
 
 interface Props {
-  /** Events that may be known. */
+  /** Number of events that may be shown. */
   readonly rows: number
   readonly isShown: boolean
   readonly onPoint: (pointed: Pointed | null) => void

@@ -1,10 +1,10 @@
-// The names at the left of their lanes: pressing one selects it, as on the stage.
+// The node names to the left of the diagram's lanes. Pressing one selects the node, as on the stage.
 
 import type { CSSProperties } from 'react'
 import type { DiagramGeometry } from '../../figures/diagram/geometry.ts'
 import { useView, useWorkspace } from '../../state/workspace.ts'
 
-/** As high as a name needs, or as a thumb does, where lanes are that far apart. */
+/** Maximum height of a name button, larger on touch screens. Buttons shrink if the lanes are closer together. */
 const MAX_PX = matchMedia('(pointer: coarse)').matches ? 44 : 28
 
 export function DiagramNames({ geometry }: { geometry: DiagramGeometry }) {

@@ -1,4 +1,4 @@
-// What happened in the event that is pointed at, beside it. The same words are in the list, where they can be heard.
+// The tooltip for the hovered event in the diagram. Screen readers get the same text from the event list.
 
 import { type CSSProperties, useEffect, useState } from 'react'
 import type { FeedLine } from '../../../lab/run/frame.ts'
@@ -9,7 +9,7 @@ import type { DiagramGeometry } from '../../figures/diagram/geometry.ts'
 import type { Model } from '../../figures/diagram/model.ts'
 import { useWorkspace } from '../../state/workspace.ts'
 
-/** Pointing at many events on the way to one asks for none of them. */
+/** Debounce delay, so that moving the pointer across events does not fetch each of them. */
 const WAIT_MS = 60
 
 interface Props {
@@ -48,7 +48,7 @@ export function DiagramTip({ model, geometry, pointed, gutter }: Props) {
   )
 }
 
-/** How many messages are counted in the pixel column, where they are too many to be drawn one by one. */
+/** Returns the number of messages in the pixel column at `x` if messages are aggregated, otherwise 0. */
 function crowdAt({ messages }: DiagramGeometry, x: number): number {
   const { aggregates } = messages
   if (aggregates === null) return 0

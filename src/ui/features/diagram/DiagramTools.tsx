@@ -1,4 +1,4 @@
-// The tools of the diagram: how time is shown, what is left out, how near, and what to take away.
+// The diagram's toolbar: axis mode, filters, zoom and export.
 
 import { ChevronDown, List, Minus, Plus } from 'lucide-react'
 import { memo, type RefObject } from 'react'
@@ -109,7 +109,7 @@ export const DiagramTools = memo(function DiagramTools({ model, handle, set }: P
   )
 })
 
-/** A long run comes in parts: how much of it is here. */
+/** Shows the loading progress of a long run, which arrives in parts. */
 function Reading({ model: { columns } }: Pick<Props, 'model'>) {
   if (columns.isWhole || columns.version === 0) return null
   return (
@@ -119,13 +119,13 @@ function Reading({ model: { columns } }: Pick<Props, 'model'>) {
   )
 }
 
-/** Kinds of messages and lanes, each to be shown or left out. */
+/** The menu that shows or hides message kinds and lanes. */
 function ShownMenu({ model, set }: Pick<Props, 'model' | 'set'>) {
   const { hiddenMarks, hiddenNodes } = useView().diagram
   const { nodes } = model.columns
   const hidden = hiddenMarks.length + hiddenNodes.length
   const shownMarks = MARKS.filter((mark) => !hiddenMarks.includes(mark))
-  // Few runs have the kinds after heartbeats.
+  // The kinds after heartbeats are rare, so offer them only if the run contains them or they are hidden.
   const offered = MARKS.filter(
     (mark, code) =>
       code <= HEARTBEAT || hiddenMarks.includes(mark) || model.columns.messages.mark.includes(code),

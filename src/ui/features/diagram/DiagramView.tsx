@@ -1,5 +1,5 @@
-// The space-time diagram over the lab's state: all of the run, its tools, the names of its lanes, what is said of the
-// event that is pointed at, and the list that says the same in words.
+// Connects the space-time diagram to the lab's state, with its toolbar, lane names, event tooltip and text list of
+// events.
 
 import { useCallback, useMemo, useRef, useState } from 'react'
 import { MARKS } from '../../../lab/run/diagram/part.ts'
@@ -19,10 +19,10 @@ import { DiagramTip } from './DiagramTip.tsx'
 import { DiagramTools } from './DiagramTools.tsx'
 import './diagram.css'
 
-/** Room left of the axis for names. */
+/** Width in pixels reserved left of the axis for lane names. */
 const GUTTER: Readonly<Record<Shape, number>> = { wide: 62, narrow: 62, phone: 44 }
 
-/** Fills the place it is given. */
+/** Fills its container. */
 export function DiagramView() {
   const workspace = useWorkspace()
   const { lab, player, view } = workspace
@@ -82,10 +82,16 @@ export function DiagramView() {
   )
 }
 
-/** In one-way message latencies: a few round trips, so that single messages can be told apart. */
+/**
+ * The length of a page, in one-way message latencies. It spans a few round trips, so individual messages stay
+ * distinguishable.
+ */
 const PAGE = { latencies: 36, minUs: 400_000 }
 
-/** Until the user zooms or pans, the diagram shows a page of time around the playhead. Turning pages draws less than scrolling. */
+/**
+ * Until the user zooms or pans, the diagram shows a page of time around the playhead. Paging needs fewer redraws than
+ * scrolling.
+ */
 function usePlayheadPage({ mode }: DiagramSettings): DiagramSettings['span'] {
   const lengthUs = useLabPart(({ frame }) =>
     Math.max(PAGE.minUs, PAGE.latencies * Number(frame.settings.latencyMinUs ?? 0)),
@@ -100,7 +106,7 @@ function usePlayheadPage({ mode }: DiagramSettings): DiagramSettings['span'] {
 function useModel({ hiddenMarks, hiddenNodes, isCollapsed }: DiagramSettings): Model {
   const { columns, version } = useRunColumns()
   const landmarks = useLabPart(({ run }) => run.landmarks)
-  // Deliberate extra dependency: the columns grow in place
+  // Deliberate extra dependency: the columns are mutated in place, so `version` signals a change.
   return useMemo(
     () =>
       modelOf(columns, landmarks, {

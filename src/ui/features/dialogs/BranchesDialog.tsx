@@ -1,4 +1,4 @@
-// Every branch in a list: shown, put beside the one on show, called by another name, removed.
+// A dialog that lists all branches and lets the user show, compare, rename or remove each one.
 
 import { type MouseEvent, useState } from 'react'
 import type { BranchPicture } from '../../../lab/session/branches.ts'
@@ -8,7 +8,7 @@ import { DialogFrame } from '../../actions/Frame.tsx'
 import { clock } from '../../base/format.ts'
 import { useLab, useWorkspace } from '../../state/workspace.ts'
 
-/** `rename` is the branch whose name is open for writing at first. */
+/** `rename` is the id of the branch whose name is being edited when the dialog opens, or null. */
 export function BranchesDialog({ rename }: { rename: string | null }) {
   const { branches, aside } = useLab()
   const [renaming, setRenaming] = useState(rename)
@@ -34,7 +34,7 @@ export function BranchesDialog({ rename }: { rename: string | null }) {
   )
 }
 
-/** Shown again, one comes back into the list. */
+/** Lists the branches that were set aside. Showing one moves it back to the main list. */
 function Aside({ aside }: Pick<LabState, 'aside'>) {
   const { lab, view } = useWorkspace()
   const show = (id: string) => () => {
@@ -72,7 +72,7 @@ function Row({ branch, onRename }: { branch: BranchPicture; onRename: () => void
     view.set({ dialog: null })
     void verb()
   }
-  // What is removed takes the focus with it, and with it the keys of the dialog, unless the list has it before.
+  // Focus the list first. Otherwise focus is lost with the removed row, and the dialog stops receiving keys.
   const remove = ({ currentTarget }: MouseEvent<HTMLElement>) => {
     currentTarget.closest<HTMLElement>('.branch-list')?.focus()
     void lab.removeBranch(id)

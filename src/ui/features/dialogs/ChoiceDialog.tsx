@@ -1,4 +1,4 @@
-// An order that names several nodes: choose them, then give it.
+// A dialog for a command that takes a set of nodes: the user selects the nodes, then submits it.
 
 import { useState } from 'react'
 import { Checkbox, CheckboxGroup, Label } from 'react-aria-components'

@@ -1,4 +1,5 @@
-// Cuts without dragging: choose nodes, choose the way, read which links will close, cut. The named shapes are here too.
+// A dialog for partitioning the network without dragging: choose nodes and a direction, or a predefined partition
+// shape.
 
 import { useState } from 'react'
 import { Checkbox, CheckboxGroup, Label, Radio, RadioGroup } from 'react-aria-components'

@@ -1,4 +1,5 @@
-// The open dialog. One that is typed into at once must not be lazy: it has to take the focus before the next key press.
+// Renders the open dialog. Dialogs that take typing immediately must not load lazily: they need focus before the next
+// key press.
 
 import { useState } from 'react'
 import { DialogFrame } from '../../actions/Frame.tsx'
@@ -17,7 +18,7 @@ const useFormDialog = lazyValue(async () => (await import('./FormDialog.tsx')).F
 
 export function Dialogs() {
   const { dialog, isInspecting } = useView()
-  // Most forms belong to Inspect, which starts their download before one is opened.
+  // Most forms are opened from Inspect, so prefetch them while it is active.
   if (dialog === null) return isInspecting && <PrefetchForms />
   return <Boundary what="this dialog">{chooseDialog(dialog)}</Boundary>
 }
@@ -43,7 +44,7 @@ function LazyForm({ dialog }: { readonly dialog: OpenDialog }) {
   const FormDialog = useFormDialog(setError)
   if (error !== null) throw error
   if (FormDialog !== null) return <FormDialog dialog={dialog} />
-  // An empty dialog holds the focus, so that keys are not read as shortcuts meanwhile.
+  // While the form loads, an empty dialog holds the focus so that keys are not handled as shortcuts.
   return (
     <DialogFrame title="Loading…" kind="small">
       {null}

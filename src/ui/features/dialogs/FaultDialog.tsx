@@ -1,4 +1,5 @@
-// Asks for the numbers of a fault and puts it in. Each number has a slider and a field; the button says what it does.
+// A dialog that collects a fault's numeric parameters and injects the fault. Each parameter has a slider and a text
+// field.
 
 import { useState } from 'react'
 import { Group, Input, Label, NumberField, Slider, SliderThumb, SliderTrack } from 'react-aria-components'

@@ -1,4 +1,4 @@
-// Go to a time or to an event, typed as it is printed: "1,412 ms", "1.4 s", "event 143".
+// A dialog that seeks to a time or an event, typed in its display format: "1,412 ms", "1.4 s", "event 143".
 
 import { useState } from 'react'
 import { DialogFrame } from '../../actions/Frame.tsx'

@@ -1,4 +1,4 @@
-// The impact of a fault: what it affected, thing by thing. Each leads to the event that shows it.
+// A dialog that lists the effects of a fault. Clicking an effect seeks to its event.
 
 import { useEffect, useState } from 'react'
 import type { ImpactGroup, ImpactPicture } from '../../../lab/explain/impact/picture.ts'
@@ -53,7 +53,10 @@ function Group({ group: { title, lines, rest } }: { group: ImpactGroup }) {
   )
 }
 
-/** Asked for again when the run becomes another. */
+/**
+ * Fetches the fault's impact, and fetches it again when the run changes. `isAsked` is true until the first reply
+ * arrives.
+ */
 function useImpact(fault: string): { readonly impact: ImpactPicture | null; readonly isAsked: boolean } {
   const { lab } = useWorkspace()
   const { run } = useLab()
@@ -61,7 +64,7 @@ function useImpact(fault: string): { readonly impact: ImpactPicture | null; read
     impact: null,
     isAsked: true,
   })
-  // Deliberate extra dependency: another run has another impact
+  // Deliberate extra dependency: the impact depends on `run`.
   useEffect(() => {
     let isStale = false
     void lab.receipt(fault).then((impact) => {

@@ -1,4 +1,4 @@
-// Every command with a key, by what it is for, and the switch that turns single keys off.
+// The keyboard shortcut reference, grouped by purpose, with a switch that disables single-key shortcuts.
 
 import { Switch } from 'react-aria-components'
 import { type Action, GROUPS } from '../../actions/action.ts'
@@ -58,12 +58,12 @@ function KeyGroup({ title, actions }: { title: string; actions: readonly Action[
   )
 }
 
-/** A second key is shown where both fit. */
+/** Returns the first two keys if they fit, otherwise only the first. */
 function shownKeys(keys: readonly string[]): readonly string[] {
   return keys.join('').length > 12 ? keys.slice(0, 1) : keys.slice(0, 2)
 }
 
-/** One line a key: of several actions with the same one, the first has it. */
+/** Keeps one action per key. If several actions share a key, the first wins. */
 function byKey(actions: readonly Action[]): readonly Action[] {
   const taken = new Set<string>()
   return actions.filter(({ keys }) => {

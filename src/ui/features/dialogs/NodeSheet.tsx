@@ -1,4 +1,4 @@
-// On a phone a tap on a node, link or message opens its actions at the thumb's end of the screen.
+// The bottom sheet that lists the actions for a node, link or message tapped on a phone.
 
 import { useEffect, useState } from 'react'
 import type { MenuItem } from '../../../lab/run/frame.ts'

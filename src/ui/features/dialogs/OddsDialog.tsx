@@ -1,4 +1,5 @@
-// Was it luck? Two hundred futures of this moment, run on all cores while one looks; any of them can be opened.
+// The "Was it luck?" dialog. It simulates 200 random futures of the current moment on all cores, and any of them can be
+// opened.
 
 import { useEffect, useState } from 'react'
 import { askOdds } from '../../../lab/tools/batch/askOdds.ts'
@@ -126,7 +127,7 @@ function Row({ title, count, of, number, isBroken = false }: RowProps) {
   )
 }
 
-/** A future is this run with one intervention more, so opening it adds that one. */
+/** Opens a future by injecting the one intervention that distinguishes it from the current run: a change of seed. */
 function OpenButton({ number, label }: { number: number; label: string }) {
   const { lab, view } = useWorkspace()
   const open = () => {
@@ -143,18 +144,18 @@ function OpenButton({ number, label }: { number: number; label: string }) {
 interface Found {
   readonly futures: readonly Future[]
   readonly isDone: boolean
-  /** Why there will be no more of them. */
+  /** The error that stopped the simulation of futures, or null. */
   readonly problem: string | null
 }
 
 const NONE: Found = { futures: [], isDone: false, problem: null }
 
-/** Futures as they come in; closing the dialog stops them, and `again` begins anew. */
+/** Collects futures as they finish. Closing the dialog stops the simulation, and `again` restarts it. */
 function useFutures(): Found & { readonly again: () => void } {
   const { lab, startFutures } = useWorkspace()
   const [found, setFound] = useState(NONE)
   const [turn, setTurn] = useState(0)
-  // Deliberate extra dependency: each turn has futures of its own
+  // Deliberate extra dependency: incrementing `turn` restarts the simulation.
   useEffect(() => {
     let stop = () => {}
     let isClosed = false

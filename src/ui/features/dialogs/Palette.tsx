@@ -1,4 +1,4 @@
-// Find a command: everything that can be done now, filtered by what is typed.
+// The command palette: all currently available actions, filtered by the query.
 
 import { type KeyboardEvent, useRef, useState } from 'react'
 import { Autocomplete, Input, Menu, MenuItem, SearchField } from 'react-aria-components'
@@ -15,13 +15,16 @@ import { type MainLesson, rankActions } from './rankActions.ts'
 
 const useTerms = lazyValue(() => import('./terms.ts'))
 
-/** More than fit. The rest of several hundred commands is listed once one browses, so that typing stays quick. */
+/**
+ * The number of commands rendered initially, enough to overflow the list. The remaining several hundred are rendered
+ * once the user scrolls or navigates, so typing stays fast.
+ */
 const AT_ONCE = 20
 const BROWSING = /^(Arrow|Page)(Up|Down)$|^End$/
 
 export function Palette() {
   const workspace = useWorkspace()
-  // Stories are among the actions.
+  // Subscribe to the catalog, because the actions include opening lessons.
   useCatalogue()
   const terms = useTerms()
   const actions = paletteActions(workspace, useOffers())
@@ -36,7 +39,7 @@ export function Palette() {
   )
 }
 
-/** What this run can be put beside. */
+/** A palette of the runs that the current run can be compared with. */
 export function ComparePalette() {
   return (
     <Finder title="Compare with" hint="A branch, a setting, a rule" all={compareActions(useWorkspace())} />
@@ -47,7 +50,7 @@ interface FinderProps {
   readonly title: string
   readonly hint: string
   readonly all: readonly Action[]
-  /** What there is for these words only. */
+  /** Returns extra actions that exist only for this query. */
   readonly more?: (typed: string) => readonly Action[]
   readonly findLesson?: (typed: string) => MainLesson | undefined
 }
@@ -58,14 +61,15 @@ function Finder({ title, hint, all, more, findLesson }: FinderProps) {
   const [isWhole, setWhole] = useState(false)
   const list = useRef<HTMLDivElement>(null)
   const actions = rankActions([...all, ...(more?.(typed) ?? [])], typed, findLesson?.(typed))
-  // One more for each letter: the menu focuses its first item only when that item or the number of items changes.
+  // List one more item per typed character: the menu focuses its first item only when that item or the item count
+  // changes.
   const listed = isWhole ? actions : actions.slice(0, AT_ONCE + typed.length)
   const type = (text: string) => {
     setTyped(text)
     setWhole(false)
     list.current?.scrollTo(0, 0)
   }
-  // Before the menu hears of the key, so that it wraps around at the real end.
+  // Render the full list before the menu handles the key, so that navigation wraps at the real end.
   const beforeKey = ({ key }: KeyboardEvent) => {
     if (BROWSING.test(key) && actions.length > AT_ONCE) flushSync(() => setWhole(true))
   }

@@ -1,5 +1,5 @@
-// The link to this run, in fields that can be selected where copying is not allowed; the run as a file; and ways to
-// open another one.
+// The Share dialog: links to the run, saving it as a file, and opening another run. Links are in selectable fields in
+// case clipboard access is denied.
 
 import { useEffect, useState } from 'react'
 import { reviewLink } from '../../actions/build.ts'

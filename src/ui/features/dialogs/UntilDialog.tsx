@@ -1,5 +1,5 @@
-// Run until something: a mark of the run, or a field of a node taking a value. What cannot be waited for is said here,
-// and what is found closes the dialog.
+// The "Run until" dialog: searches for a marked event or for a condition on a node's field. Errors appear in the
+// dialog, and a match closes it.
 
 import { useEffect, useState } from 'react'
 import { Label, Radio, RadioGroup } from 'react-aria-components'

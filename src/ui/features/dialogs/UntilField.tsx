@@ -1,5 +1,5 @@
-// The part of "Run until" that names a field of a node, how it is compared, and with what. The node's own fields are
-// offered; any other path can be typed.
+// The inputs for a field condition in "Run until": node, field, operator and value. The node's fields are suggested,
+// but any path can be typed.
 
 import type { Json } from '../../../kit/engineTypes.ts'
 import type { InspectedNode } from '../../../lab/run/frame.ts'
@@ -9,7 +9,7 @@ import { readPath, SIGNS, type Sign } from '../../../lab/session/until/until.ts'
 import { fieldValue } from '../../base/format.ts'
 import { useLab } from '../../state/workspace.ts'
 
-/** As it was typed. */
+/** A field condition as typed, before parsing. */
 export interface Typed {
   readonly node: string
   readonly path: string
@@ -83,7 +83,7 @@ export function UntilField({ typed, onType }: { typed: Typed; onType: (typed: Ty
   )
 }
 
-/** "Now: follower" */
+/** Describes the field's current value, e.g. "Now: follower". */
 function nowText(node: InspectedNode, typed: string): string {
   const path = readPath(typed)
   if (path === null) return ''

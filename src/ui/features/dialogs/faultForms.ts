@@ -1,4 +1,4 @@
-// Faults that come with numbers: which numbers, in which range, and the command they make.
+// Form definitions for faults with numeric parameters: the fields, their ranges, and the resulting command.
 
 import type { Command } from '../../../kit/engineTypes.ts'
 import type { FaultForm } from '../../state/view.ts'
@@ -18,10 +18,10 @@ export type Numbers = Readonly<Record<string, number>>
 export interface FormSpec {
   readonly title: string
   readonly help: string
-  /** On the button that does it: a verb. */
+  /** The label of the submit button, as a verb phrase. */
   readonly verb: string
   readonly fields: readonly Field[]
-  /** Moves other fields so that they stay consistent with the one that was changed. */
+  /** Adjusts the other fields so that they stay consistent with the changed one. */
   readonly adjust?: (numbers: Numbers, changed: number) => Numbers
   readonly make: (numbers: Numbers) => Command
 }
@@ -46,7 +46,7 @@ const share = (start: number): Field => ({
 })
 const us = (n: number | undefined) => Math.round((n ?? 0) * 1000)
 
-/** The links of a form, as a person says them. */
+/** Describes a set of links for a form title, e.g. "between n1 and n2". */
 export function whereOf(links: 'all' | readonly (readonly [string, string])[]): string {
   if (links === 'all') return 'on every link'
   const [first] = links

@@ -1,4 +1,4 @@
-// Commands that only the palette lists. They have no keys, so they are loaded with it.
+// Commands that only the palette lists. They have no shortcuts, so they load with the palette.
 
 import { stockLink } from '../../../document/links/stockLink.ts'
 import { type Action, action } from '../../actions/action.ts'
@@ -15,7 +15,10 @@ import type { Offers } from '../../state/offers.ts'
 import { isCurtained } from '../../state/player.ts'
 import type { Workspace } from '../../state/workspace.ts'
 
-/** The palette shows more: speeds, and every action on every node, whatever is selected. */
+/**
+ * Returns all enabled actions without duplicates, including playback speeds and every action on every node regardless
+ * of the selection.
+ */
 export function paletteActions(workspace: Workspace, offers: Offers): readonly Action[] {
   const all = [
     ...actionsNow(workspace, offers),
@@ -35,7 +38,7 @@ export function paletteActions(workspace: Workspace, offers: Offers): readonly A
   )
 }
 
-/** Settings that are a switch and rules are thrown from the palette too. */
+/** Actions that toggle protocol rules and boolean settings. */
 function settingActions(workspace: Workspace): readonly Action[] {
   const { sim, frame } = workspace.lab.getState()
   const rules = sim.rules.map((rule) => {
@@ -64,7 +67,7 @@ function settingActions(workspace: Workspace): readonly Action[] {
 }
 
 function scenarioActions(workspace: Workspace): readonly Action[] {
-  // What is said of a story in the gallery may answer its question.
+  // A lesson's description could give away the answer to the pending question.
   if (isCurtained(workspace.lab.getState())) return []
   return workspace.catalogue.get().list.flatMap(({ scenarios }) =>
     scenarios.map((card) =>

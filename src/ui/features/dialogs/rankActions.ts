@@ -12,12 +12,15 @@ function searchedText({ full, group, scope = '', id, also = '' }: Action): strin
   return `${full} ${group} ${scope} ${id} ${also}`
 }
 
-/** Case, accents and the kind of apostrophe do not count. */
+/** Normalizes case, accents and apostrophes for matching. */
 function plain(text: string): string {
   return text.normalize('NFD').replace(/\p{M}/gu, '').replaceAll('’', "'").toLowerCase()
 }
 
-/** Commands with all the words in their name come before those that only mention them: "cut n3 off" cuts n3 off. */
+/**
+ * Returns the matching actions. Those whose title contains every query word rank first, so "cut n3 off" finds that
+ * exact command.
+ */
 export function rankActions(all: readonly Action[], typed: string, lesson?: MainLesson): readonly Action[] {
   const words = plain(typed).trim().split(/\s+/)
   const hasWords = (text: string | readonly string[]) => words.every((word) => text.includes(word))

@@ -1,8 +1,8 @@
-// A place in the run as it is typed: a time or an event.
+// Parses a position in the run: a time or an event number.
 
 import type { Target } from '../../../lab/run/timeline/seek.ts'
 
-/** What was typed as a place in the run; null when it is neither a time nor an event. */
+/** Returns null if the text is neither a time nor an event number. */
 export function parseTarget(typed: string): Target | null {
   const text = typed.trim().toLowerCase().replaceAll(',', '')
   const event = /^(?:event|#|e)\s*(\d+)/.exec(text)

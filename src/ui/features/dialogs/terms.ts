@@ -1,4 +1,4 @@
-// The glossary in the palette: terms can be looked up, and stories are found by the terms that they show.
+// Glossary support for the palette: looking up terms, and finding lessons by the terms they cover.
 
 import { LESSON_TOPICS, TERMS } from '../../../catalog/index.ts'
 import { type Action, action } from '../../actions/action.ts'
@@ -36,7 +36,7 @@ export function findMainLesson(typed: string): MainLesson | undefined {
   return { actionId: `open.${term.stories[0]}`, isMisspelled: by === 'guess' }
 }
 
-/** More than these would hide the commands. */
+/** More glossary entries than this would crowd out the commands. */
 const MAX = 3
 
 export function lookUps(typed: string): readonly Action[] {
@@ -48,7 +48,7 @@ export function lookUps(typed: string): readonly Action[] {
         title: `Look up: ${title}`,
         group: 'Page',
         scope: says,
-        // Found as it was typed, with a wrong letter or two.
+        // Add the query as a keyword, so that the entry passes the filter even if the query is misspelled.
         also: typed,
         run: () => goTo(glossaryLink(id)),
       }),

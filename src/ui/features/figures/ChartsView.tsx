@@ -1,4 +1,4 @@
-// Charts over the lab's state: what was measured, what was broken, and the moment.
+// Connects the charts to the lab's state: metrics, faults, guarantee violations and the playhead.
 
 import { useMemo } from 'react'
 import { Charts, type ChartsProps } from '../../figures/charts/Charts.tsx'

@@ -1,11 +1,11 @@
-// The recent past as lanes: client operations against the true value, roles, locks and clocks.
+// Shows recent history as lanes: client operations against the true value, roles, locks and clocks.
 
 import { TimePane, type TimePaneProps } from '../../figures/timePane/TimePane.tsx'
 import { useAskedChain } from '../../state/hooks/useChain.ts'
 import { isAsked, useMoment } from '../../state/player.ts'
 import { useLab, useView, useWorkspace } from '../../state/workspace.ts'
 
-/** The stretch of time the lanes show: the needle keeps its place in it once there is enough past. */
+/** Returns the visible time window. Once there is enough history, the playhead stays at a fixed position in it. */
 function windowAt(atUs: number, spanUs: number): { readonly fromUs: number; readonly untilUs: number } {
   const fromUs = Math.max(0, atUs - spanUs * 0.88)
   return { fromUs, untilUs: fromUs + spanUs }

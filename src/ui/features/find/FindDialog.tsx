@@ -1,4 +1,5 @@
-// The search starts with its defaults as the dialog opens. Changing the target or the faults starts it again.
+// The "Find a failure" dialog. The search starts with its defaults on opening, and restarts when the target or the
+// faults change.
 
 import { useState } from 'react'
 import { Checkbox, CheckboxGroup } from 'react-aria-components'
@@ -80,7 +81,7 @@ export function FindDialog({ subject, rule, onClose }: Props) {
   )
 }
 
-/** The address is brought up to date first, so that Back finds the run as it is now. */
+/** Opens a replay of the failure. The URL is updated first, so that Back returns to the current run. */
 async function watch(workspace: Workspace, { walkthrough, safer }: FailureFound): Promise<void> {
   const link = await linkHere(workspace)
   writeAddress(workspace.lab, link.slice(link.indexOf('#')))

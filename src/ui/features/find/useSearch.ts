@@ -1,4 +1,5 @@
-// Runs a search in workers of its own for as long as a component wants it. Another request starts it again.
+// A hook that runs a failure search in dedicated workers while the component is mounted. A new request restarts the
+// search.
 
 import { useEffect, useRef, useState } from 'react'
 import { askSearch, askSearchOptions } from '../../../lab/tools/pool/askSearch.ts'
@@ -18,16 +19,19 @@ export type SearchState =
   | { readonly status: 'failed'; readonly error: string }
 
 interface Search {
-  /** Null until the first worker has answered. */
+  /** Null until the first worker has replied. */
   readonly options: SearchOptions | null
   readonly state: SearchState
-  /** The result still arrives: what was tried, or a failure as far as it was shrunk. */
+  /** Stops the search. A result still arrives: a summary of what was tried, or a partly shrunk failure. */
   readonly cancel: () => void
 }
 
 const STARTING: SearchState = { status: 'running', progress: null }
 
-/** A design without stored data can only fail by being down. Undefined leaves the target to the rule switch. */
+/**
+ * Picks the search target. A design without stored data defaults to 'outage', its only way to fail. Returns undefined
+ * if the disabled rule should determine the target.
+ */
 export function chooseTarget(
   { subject, target }: SearchRequest,
   { targets }: SearchOptions,

@@ -1,4 +1,4 @@
-// What a search found: glossary terms with their lessons, then other lessons that contain the words.
+// Search results: glossary terms with their lessons, then other lessons that match the query.
 
 import { glossaryLink } from '../../base/glossaryLink.ts'
 import type { Answer, Answers } from './galleryFilter.ts'
@@ -47,7 +47,7 @@ function TermResult({ term, stories, isRelated }: Answer) {
   )
 }
 
-/** For screen readers. */
+/** Summarizes the results for screen readers. */
 export function summarizeResults({ answers, rest }: Answers): string {
   const { size } = new Set([
     ...answers.flatMap(({ stories }) => stories),

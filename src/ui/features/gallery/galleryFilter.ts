@@ -1,5 +1,5 @@
-// What the gallery answers to the words that somebody looks for: the terms they mean, each with the stories that show it, and
-// the other stories that have the words in their title, in what they tell, in their name, or in the name of their system.
+// Gallery search. Finds the glossary terms that match a query, each with its lessons, plus other lessons that match by
+// title, description, id or system name.
 
 import type { Term } from '../../../catalog/term.ts'
 import { isSandboxId } from '../../../document/links/stockLink.ts'
@@ -10,25 +10,25 @@ import { stem, wordsOf } from '../glossary/tokenize.ts'
 export interface Answer {
   readonly term: Term
   readonly stories: readonly ScenarioCard[]
-  /** Only a search keyword led here: neither the term nor its main lesson has that name. */
+  /** True if the query matched only a search keyword, and neither the term's names nor its main lesson. */
   readonly isRelated: boolean
 }
 
 export interface Answers {
   readonly answers: readonly Answer[]
-  /** Further terms that might be meant. */
+  /** Further candidate terms, shown without their lessons. */
   readonly others: readonly Term[]
-  /** Systems with the other stories that match; without any they are left out. */
+  /** The remaining matching lessons, grouped by system. Systems without matches are omitted. */
   readonly rest: readonly GallerySection[]
 }
 
-/** While it is not clear which term is meant, no more than these are told with their stories. */
+/** The maximum number of terms shown with their lessons when the query is not an exact term name. */
 const MAX_UNSURE = 2
 
 export function answersTo(catalogue: readonly GallerySection[], sought: string): Answers {
   const { terms, by } = lookUp(sought)
   const having = matching(catalogue, sought, by === 'name')
-  // What is typed was found as it stands: nothing needs to be guessed.
+  // The query matches lessons as typed, so ignore the fuzzy term matches.
   if (by === 'guess' && having.length > 0) return { answers: [], others: [], rest: having }
   const told = by === 'name' ? terms : terms.slice(0, MAX_UNSURE)
   const cards = new Map(catalogue.flatMap(({ scenarios }) => scenarios.map((card) => [card.id, card])))
@@ -47,7 +47,10 @@ export function answersTo(catalogue: readonly GallerySection[], sought: string):
   }
 }
 
-/** Words may stand anywhere, in any order, and be half typed unless only whole ones count. All, if nothing is sought. */
+/**
+ * Returns the lessons that contain every query word, in any order. Prefixes match unless `isWhole` is set. An empty
+ * query matches everything.
+ */
 export function matching(
   catalogue: readonly GallerySection[],
   sought: string,
@@ -62,7 +65,7 @@ export function matching(
   })
 }
 
-/** A board tells no story, so it has a link and no card. */
+/** Removes sandboxes and blank design canvases. They are not lessons, so they get a link instead of a card. */
 export function withoutBoards(catalogue: readonly GallerySection[]): readonly GallerySection[] {
   return only(
     catalogue,

@@ -4,7 +4,7 @@ import { LESSON_TOPICS } from '../../../catalog/index.ts'
 import type { GallerySection, ScenarioCard } from '../../../lab/session/state.ts'
 
 export interface TopicSection {
-  /** In the address: `#/gallery/raft`. */
+  /** Used in the URL, e.g. `#/gallery/raft`. */
   readonly id: string
   readonly title: string
   readonly question: string

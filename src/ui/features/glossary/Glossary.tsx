@@ -1,4 +1,4 @@
-// The glossary: what each term means, by what else it is called, and the stories that show it.
+// The glossary page: each term's definition, related names and lessons.
 
 import { useState } from 'react'
 import { GLOSSARY } from '../../../catalog/index.ts'
@@ -10,7 +10,7 @@ import { PageBar } from '../header/PageBar.tsx'
 import { lookUp } from './lookUp.ts'
 import './glossary.css'
 
-/** `named`: any name of the term to show, as it stands in an address; null for the top. */
+/** `named` is any name of the term to scroll to, URL-encoded, or null for the top of the page. */
 export function Glossary({ named }: { readonly named: string | null }) {
   const catalogue = useCatalogue()
   const [sought, setSought] = useState('')
@@ -66,7 +66,10 @@ function decoded(text: string): string {
   }
 }
 
-/** Parts of a longer name are there to be found by, not to be read. */
+/**
+ * Returns the related names to display. Keywords that are substrings of a longer name exist only for search and are
+ * omitted.
+ */
 function related({ names, also }: Term): readonly string[] {
   const all = [...names, ...also]
   return also.filter((name) => !all.some((other) => other !== name && other.includes(name)))

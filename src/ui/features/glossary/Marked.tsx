@@ -1,4 +1,5 @@
-// A sentence with its terms underlined: pressed, a term says what it means and leads to the glossary.
+// Renders a sentence with its glossary terms underlined. Clicking a term shows its definition and a link to the
+// glossary.
 
 import { type MouseEvent, useRef, useState } from 'react'
 import { Dialog, Popover } from 'react-aria-components'
@@ -20,7 +21,7 @@ function Word({ words, term }: { readonly words: string; readonly term: Term }) 
   const [isOpen, setOpen] = useState(false)
   const address = glossaryLink(term.id)
   const open = (event: MouseEvent) => {
-    // Into another tab it goes as any link does.
+    // Let the browser handle modified clicks, which open a new tab or window.
     if (event.ctrlKey || event.metaKey || event.shiftKey) return
     event.preventDefault()
     player.pause()

@@ -1,4 +1,4 @@
-// A sentence of a story. The terms in it can be looked up where they stand, as soon as the glossary is there.
+// Renders lesson text: plain at first, then with clickable glossary terms once the glossary has loaded.
 
 import { lazyView, useHasIdled } from '../../base/lazy.ts'
 

@@ -1,21 +1,20 @@
-// Which terms somebody means by what is typed: their names and the other words for them, half typed, in the plural, without
-// a hyphen, or with a letter wrong.
+// Matches a query to glossary terms by name or keyword. Tolerates prefixes, plurals, missing hyphens and typos.
 
 import { TERMS } from '../../../catalog/index.ts'
 import type { Term } from '../../../catalog/term.ts'
 import { stem, wordsOf } from './tokenize.ts'
 
 export interface Found {
-  /** The likeliest first. */
+  /** Best match first. */
   readonly terms: readonly Term[]
-  /** What is typed is a name of theirs, the beginning of one, or only near to one. */
+  /** How the query matched: an exact name, a prefix, or a fuzzy match. */
   readonly by: 'name' | 'beginning' | 'guess'
 }
 
 interface Name {
   readonly term: Term
   readonly words: readonly string[]
-  /** Without spaces, so that `fail-over` is `failover`. */
+  /** The words joined without separators, so that `fail-over` matches `failover`. */
   readonly whole: string
 }
 
@@ -26,7 +25,7 @@ const NAMES: readonly Name[] = TERMS.flatMap((term) =>
   }),
 )
 
-/** Half a word says little before it is this long. */
+/** The minimum query length for prefix matching. Shorter prefixes match too much. */
 const MIN_TYPED = 3
 
 export function lookUp(sought: string): Found {
@@ -41,7 +40,9 @@ export function lookUp(sought: string): Found {
   return { terms: termsOf(near.length > 0 ? near : within(words)), by: 'guess' }
 }
 
-/** Whether the query is one of the term's own names, half typed or misspelled, as opposed to a search keyword. */
+/**
+ * Whether the query matches one of the term's own names, even partly or misspelled, rather than only a search keyword.
+ */
 export function isNameOf({ names }: Term, query: string): boolean {
   const typed = wordsOf(query).map(stem).join('')
   return names
@@ -53,7 +54,7 @@ function termsOf(names: readonly Name[]): readonly Term[] {
   return [...new Set(names.map(({ term }) => term))]
 }
 
-/** Every word begins one of the name's. Names that begin with what is typed come first. */
+/** Returns the names in which every query word is a prefix of some word. Names that start with the query come first. */
 function halfTyped(words: readonly string[], whole: string): readonly Name[] {
   if (whole.length < MIN_TYPED) return []
   const found = NAMES.filter((name) => words.every((word) => name.words.some((own) => own.startsWith(word))))
@@ -61,14 +62,17 @@ function halfTyped(words: readonly string[], whole: string): readonly Name[] {
   return [...found.filter(isBegun), ...found.filter((name) => !isBegun(name))]
 }
 
-/** "what is a split brain": the longest names that stand in what is typed. */
+/** Returns the longest names contained in the query, for queries such as "what is a split brain". */
 function within(words: readonly string[]): readonly Name[] {
   const found = NAMES.filter((name) => name.words.every((own) => words.includes(own)))
   const longest = Math.max(...found.map((name) => name.words.length))
   return found.filter((name) => name.words.length === longest)
 }
 
-/** One letter may be wrong in a short name, two in a long one, none in an abbreviation. */
+/**
+ * Returns the closest names by edit distance. Allows one typo in a short query, two in a long one, and none in an
+ * abbreviation.
+ */
 function misspelt(whole: string): readonly Name[] {
   const most = whole.length < 5 ? 0 : whole.length < 9 ? 1 : 2
   const near = NAMES.filter((name) => name.whole.length >= 5)
@@ -78,7 +82,10 @@ function misspelt(whole: string): readonly Name[] {
   return near.filter(({ apart }) => apart === least).map(({ name }) => name)
 }
 
-/** Letters to add, drop, change or swap with their neighbour to make one of the other; `most` + 1 if there are more. */
+/**
+ * Counts the insertions, deletions, substitutions and adjacent transpositions that turn `a` into `b`. The result is
+ * capped at `most` + 1.
+ */
 export function lettersApart(a: string, b: string, most: number): number {
   if (Math.abs(a.length - b.length) > most) return most + 1
   let before: readonly number[] = []

@@ -1,18 +1,18 @@
-// Where terms of the glossary stand in a sentence.
+// Finds glossary terms in a sentence.
 
 import { TERMS } from '../../../catalog/index.ts'
 import type { Term } from '../../../catalog/term.ts'
 
 export interface Piece {
   readonly text: string
-  /** Null for what stands between the terms. */
+  /** Null for the plain text between terms. */
   readonly term: Term | null
 }
 
-/** More underlined words than this, and the sentence is no longer read as one. */
+/** More underlined terms than this make a sentence hard to read. */
 const MAX = 2
 
-/** On every second line of every story, and clear from what is on the stage. */
+/** Terms that are never underlined: they occur in almost every lesson and are clear from the stage. */
 const PLAIN: ReadonlySet<string> = new Set(['term', 'primary', 'replica', 'committed', 'conflict', 'backup'])
 
 const BY_NAME: ReadonlyMap<string, Term> = new Map(
@@ -25,7 +25,7 @@ const BY_NAME: ReadonlyMap<string, Term> = new Map(
 const LONGEST_FIRST = [...BY_NAME.keys()].sort((a, b) => b.length - a.length)
 const NAMES = new RegExp(`\\b(?:${LONGEST_FIRST.join('|')})s?\\b`, 'gi')
 
-/** The sentence in pieces; each term is marked once. */
+/** Splits a sentence into plain text and glossary terms. Each term is marked at most once. */
 export function marked(text: string): readonly Piece[] {
   const pieces: Piece[] = []
   const seen = new Set<Term>()

@@ -1,4 +1,4 @@
-// Words as they are compared when somebody looks for something: no capitals, no signs between them, no plural.
+// Tokenizes text for search, ignoring case, accents, punctuation and plurals.
 
 export function wordsOf(text: string): readonly string[] {
   return text
@@ -9,7 +9,7 @@ export function wordsOf(text: string): readonly string[] {
     .filter(Boolean)
 }
 
-/** Without the ending of a plural: "replicas", "queries", "losses". */
+/** Strips the plural ending from words such as "replicas", "queries" and "losses". */
 export function stem(word: string): string {
   if (word.length < 4 || /(?:ss|us|is)$/.test(word)) return word
   return word

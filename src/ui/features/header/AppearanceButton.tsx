@@ -1,4 +1,4 @@
-// The menu of themes, for pages without the workspace's menu.
+// The theme menu, for pages that do not have the workspace menu.
 
 import { SunMoon } from 'lucide-react'
 import { lookActions } from '../../actions/appearance.ts'

@@ -11,7 +11,7 @@ import { useWorkspace, type Workspace } from '../../state/workspace.ts'
 import { InspectSwitch } from './InspectSwitch.tsx'
 import { PageBar } from './PageBar.tsx'
 
-/** The rest is in the command palette. */
+/** Ids of the actions in the header menu. All other actions are in the command palette. */
 const MENU = [
   'move.reset',
   'heal.undo',
@@ -30,11 +30,11 @@ const MENU = [
 interface Props {
   readonly section: ComponentProps<typeof PageBar>['section']
   readonly title: ReactNode
-  /** "3 of 8" */
+  /** Progress text such as "3 of 8". */
   readonly progress?: string | null
-  /** This mode's own entries of the menu. */
+  /** Extra menu entries for the current mode. */
   readonly menu?: (workspace: Workspace) => readonly Action[]
-  /** This mode's own buttons. */
+  /** Extra buttons for the current mode. */
   readonly children?: ReactNode
 }
 

@@ -1,4 +1,4 @@
-// The mark: two nodes and the line that is cut between them.
+// The logo: two nodes separated by a slash, representing a partition.
 
 export function Logo() {
   return (

@@ -16,7 +16,7 @@ const SECTIONS = { Learn: '#/gallery', Sandbox: stockLink('raft/sandbox-2'), Des
 interface Props {
   readonly section?: keyof typeof SECTIONS | null
   readonly title?: React.ReactNode
-  /** In place of the search button. */
+  /** Replaces the search button. */
   readonly children?: React.ReactNode
 }
 

@@ -1,4 +1,5 @@
-// Opens under the Sandbox link on hover. Keyboard and touch users pick the system inside the sandbox.
+// The list of sandboxes shown when hovering over the Sandbox link. Keyboard and touch users pick the system inside the
+// sandbox instead.
 
 import { SANDBOXES } from '../../../catalog/index.ts'
 import { stockLink } from '../../../document/links/stockLink.ts'

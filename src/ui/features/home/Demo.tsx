@@ -1,4 +1,4 @@
-// The home page's one button. It crashes the leader, then plays the steps that the run produces.
+// The home page demo. Its single button crashes the leader, then plays the resulting steps.
 
 import { Pause, Play, RotateCcw, Zap } from 'lucide-react'
 import { useEffect, useState } from 'react'
@@ -55,7 +55,7 @@ function useAutoAdvance(workspace: Workspace, isOn: boolean, row: number): void 
   }, [workspace, isOn, isPlaying, row])
 }
 
-/** The home page has asked its question already, so the story's own is skipped. */
+/** Advances one step. Skips the lesson's prediction question, because the home page has already asked its own. */
 async function advance({ lab, player }: Workspace): Promise<void> {
   if (isAsked(lab.getState())) await lab.predict('skip')
   player.seek({ by: 'beat', step: 1 })

@@ -1,4 +1,4 @@
-// Every run of this session as a tree, and the ways to compare one with others.
+// The Branches tab: all runs of the session as a tree, with buttons for comparing them.
 
 import { ChevronDown } from 'lucide-react'
 import { branchActions } from '../../actions/branches.ts'

@@ -14,7 +14,7 @@ import { InspectPanel } from './InspectPanel.tsx'
 import { Splitter } from './Splitter.tsx'
 
 interface Props {
-  /** What the transport below offers. The drawer adds the playback controls that it lacks. */
+  /** The kind of transport bar below the drawer. The drawer adds any playback controls that the bar lacks. */
   readonly transport: 'full' | 'play' | 'steps'
 }
 
@@ -104,7 +104,7 @@ function EventControls({ transport }: Props) {
   )
 }
 
-/** A component of its own, because it changes with every screen frame. */
+/** A separate component, because it re-renders on every animation frame. */
 function Clock() {
   const atUs = useMoment(useWorkspace().player)
   const event = useLabPart(({ frame }) => `event ${count(frame.row + 1)} of ${count(frame.rows)}`)

@@ -28,7 +28,7 @@ import './inspect.css'
 const Placement = lazyView(async () => (await import('./Placement.tsx')).Placement)
 const TransactionsView = lazyView(async () => (await import('./TransactionsView.tsx')).TransactionsView)
 
-/** Each column scrolls by itself. */
+/** Each column scrolls independently. */
 function Columns({ children }: { readonly children: readonly ReactNode[] }) {
   return (
     <div className="drawer-columns">
@@ -55,7 +55,7 @@ function Fitted({ figure: Figure }: { readonly figure: ComponentType<{ readonly 
   )
 }
 
-/** The history is of all clients, which a single node does not know. */
+/** Hides the history while viewing as a single node, because one node cannot know every client's operations. */
 function Clients() {
   const isSeen = useLabPart(({ seen }) => seen !== null)
   if (isSeen) return <Fitted figure={TimeView} />

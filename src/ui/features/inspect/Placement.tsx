@@ -1,4 +1,5 @@
-// The Placement tab: which node owns which keys, as a ring, a ruler, bars or a table. Compared runs stand side by side.
+// The Placement tab: which node owns which keys, as a ring, a ruler, bars or a table. Compared runs appear side by
+// side.
 
 import { type CSSProperties, useMemo, useState } from 'react'
 import type { RingPicture } from '../../../kit/pictures/picture.ts'
@@ -134,7 +135,9 @@ function ViewSwitch({ current }: { readonly current: PlacementView }) {
   )
 }
 
-/** A cache tier has no copies to count. */
+/**
+ * Selects the measure that the ring's bars show. The replica count is omitted for a cache tier, which has no replicas.
+ */
 function BarsSwitch() {
   const { view } = useWorkspace()
   const { bars } = useView()

@@ -1,16 +1,18 @@
-// The top edge of the drawer, after the window splitter of the ARIA practices. Dragging, the arrows, Home and End
-// resize it. Enter or a double click restores its default height.
+// The drawer's resize handle, following the ARIA window splitter pattern. Dragging, the arrow keys, Home and End resize
+// the drawer. Enter or a double click restores the default height.
 
 import { type KeyboardEvent, type RefObject, useEffect, useRef, useState } from 'react'
 import { useDrag } from '../../base/useDrag.ts'
 import { useWorkspace } from '../../state/workspace.ts'
 
 const MIN_PX = 120
-/** The largest height, as in shell.css: this share of the window, less room for the header and the transport. */
+/**
+ * The maximum height, matching shell.css: a share of the window height, minus room for the header and the transport.
+ */
 const MAX = { share: 0.8, lessPx: 200 }
 const STEP_PX = 24
 
-/** Not a layout effect, which would run before the parent's ref is set. */
+/** Tracks the element's height. A layout effect would not work, because it runs before the parent's ref is set. */
 function useHeight(ref: RefObject<HTMLElement | null>): number {
   const [height, setHeight] = useState(MIN_PX)
   useEffect(() => {
@@ -30,7 +32,7 @@ export function Splitter({ drawer }: { readonly drawer: RefObject<HTMLElement | 
   const maxPx = Math.round(Math.max(height, innerHeight * MAX.share - MAX.lessPx))
   const resize = (px: number) => prefs.set({ drawerPx: Math.round(Math.max(MIN_PX, Math.min(maxPx, px))) })
   const onKeyDown = (event: KeyboardEvent) => {
-    // The stored height is ahead of the page while keys repeat.
+    // Prefer the stored height: the rendered height lags behind during key repeat.
     const now = Math.min(maxPx, prefs.get().drawerPx ?? height)
     const wanted = { ArrowUp: now + STEP_PX, ArrowDown: now - STEP_PX, Home: MIN_PX, End: maxPx }[event.key]
     if (wanted !== undefined) resize(wanted)

@@ -1,4 +1,4 @@
-// What a story puts in the transport: its caption, and what Back and Next say and do.
+// A lesson's part of the transport bar: the caption, and the labels and actions of Back and Next.
 
 import { type Ref, useEffect, useState } from 'react'
 import { describeRequests } from '../../../kit/outcome/text.ts'
@@ -99,7 +99,9 @@ const OWN_ENDINGS = {
   audience: { label: 'Start over', run: startOver },
 }
 
-/** A custom story belongs to no course, so it has no next lesson. */
+/**
+ * Returns the final button for a custom or shared story, which has no next lesson. Returns null for a built-in lesson.
+ */
 function findOwnEnding({ isHanded, isOwnStory, run }: LabState) {
   if (isHanded) return run.predict === null ? OWN_ENDINGS.audience : OWN_ENDINGS.candidate
   return isOwnStory ? OWN_ENDINGS.author : null
@@ -127,7 +129,7 @@ function summarize({ run, frame, canUndo, scenario, isOwnStory }: LabState): str
 function StepCaption({ phase, isWhyOpen, onWhy }: CaptionProps) {
   const withLabels = useNodeLabels()
   const isExperiment = useLabPart(({ run }) => run.experiment !== undefined)
-  // The story's captions tell what a single node cannot know.
+  // Lesson captions reveal things that a single node cannot know, so they are replaced while viewing as one node.
   const viewer = useLabPart(({ seen }) => seen?.node ?? null)
   const isTakeaway = phase === 'takeaway' && viewer === null
   const caption = useLabPart((state) => (isTakeaway ? summarize(state) : findCaption(state)))

@@ -1,4 +1,5 @@
-// The lesson's prediction. Choosing an option answers it and plays on. A candidate confirms the choice first.
+// The lesson's prediction question. Choosing an option submits it and continues playback. An interview candidate must
+// confirm first.
 
 import { useEffect, useRef, useState } from 'react'
 import { builtInStoryId, orderOptions } from '../../state/prediction.ts'
@@ -12,7 +13,8 @@ export function LessonQuestion() {
   const { run, isHanded } = state
   const [picked, setPicked] = useState<number | null>(null)
   const heading = useRef<HTMLHeadingElement>(null)
-  // Taking the focus from Next announces the question, and keeps a repeated Enter from skipping it.
+  // Moving focus off the Next button announces the question to screen readers and stops a repeated Enter from skipping
+  // it.
   useEffect(() => {
     if (document.hasFocus()) heading.current?.focus({ preventScroll: true })
   }, [])

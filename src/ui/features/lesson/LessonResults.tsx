@@ -36,7 +36,7 @@ export function LessonResults() {
   )
 }
 
-/** Whoever opens a link that a candidate sent back looks for this first. */
+/** Shows the candidate's answer, which is the first thing an interviewer looks for in a returned link. */
 function GivenAnswer({ state: { prediction, run } }: { readonly state: LabState }) {
   const options = run.predict?.options ?? []
   const answer =

@@ -20,7 +20,10 @@ function describeSince(warmUp: RunOutcome | undefined, harm: Harm, now: RunOutco
   return failed > 0 ? `${grouped(failed)} of ${counted(requests, 'request')} failed` : null
 }
 
-/** A violation between two steps may be over before it is pictured, so it is reported at the last step. */
+/**
+ * Describes a violated guarantee, or returns null. A violation between two steps may never be visible on the stage, so
+ * it is reported only at the last step.
+ */
 function findViolation(state: LabState): string | null {
   const { frame, task } = state
   const steps = listSteps(state)

@@ -1,4 +1,4 @@
-// Carries out Next and Back as the lesson's state machine decides.
+// Handles Next and Back by running the effect that the lesson's state machine selects.
 
 import { findLessonEffect, type LessonEffect, type LessonMove } from '../../../lab/session/lessonFlow.ts'
 import { goTo } from '../../state/hooks/useRoute.ts'
@@ -59,7 +59,10 @@ async function recordExperiment({ lab }: Workspace): Promise<void> {
   await lab.seek({ row: frame.row })
 }
 
-/** Next skips an open question, except for a candidate, who cannot take that back. */
+/**
+ * Moves to the next or previous step. Next skips an unanswered question, except for an interview candidate, who could
+ * not undo the skip.
+ */
 export function moveInLesson(workspace: Workspace, move: LessonMove): void {
   const { lab, view, player } = workspace
   const run = async () => {

@@ -1,4 +1,4 @@
-// Beside a setting or a rule: this run and the same one with it otherwise, side by side.
+// A button beside a setting or rule that compares the current run with one in which it is changed.
 
 import { Columns2 } from 'lucide-react'
 import type { Action } from '../../actions/action.ts'

@@ -1,4 +1,4 @@
-// What came of the difference between two runs: where they part, as each tells it, and both numbers of every consequence.
+// Compares two runs: where they diverge, the first differing event in each, and their metrics.
 
 import type { LabState } from '../../../lab/session/state.ts'
 import { count } from '../../base/format.ts'
@@ -48,7 +48,7 @@ export function Compared() {
   )
 }
 
-/** What came out otherwise stands first. */
+/** Sorts the metrics that differ before those that are equal. */
 function byDifference(all: Consequences): Consequences {
   const isSame = ({ here, there }: Consequences[number]) => here === there
   return [...all.filter((each) => !isSame(each)), ...all.filter(isSame)]

@@ -1,4 +1,4 @@
-// The scenario's one change, put in, taken out, and put beside: at the end of the story, at the rules, in the palette.
+// Buttons that switch to or from the scenario's variant, or show both runs side by side.
 
 import { besideAction, contrastAction } from '../../actions/contrast.ts'
 import { useLab, useWorkspace } from '../../state/workspace.ts'
@@ -14,7 +14,7 @@ export function ContrastButton() {
   )
 }
 
-/** Both runs at once, at the same moment. */
+/** Shows the original run and the variant side by side at the same time position. */
 export function BesideButton() {
   useLab()
   const action = besideAction(useWorkspace())

@@ -1,4 +1,4 @@
-// What can be done to the selected lines of the list of interventions.
+// The toolbar for editing the selected interventions.
 
 import { ArrowDown, ArrowUp, Copy, Trash2 } from 'lucide-react'
 import { type ReactNode, useState } from 'react'
@@ -78,7 +78,7 @@ function Tool(props: { label: string; isOff?: boolean; onPress: () => void; chil
   )
 }
 
-/** The moment, to be written in milliseconds. */
+/** An input for the intervention's time, in milliseconds. */
 function TimeField({ each, onEdit }: { each: ListedIntervention; onEdit: Props['onEdit'] }) {
   const [problem, setProblem] = useState<string | null>(null)
   return (

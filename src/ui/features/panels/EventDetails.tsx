@@ -38,7 +38,7 @@ function Changes({ changes }: { changes: readonly FieldChange[] }) {
   )
 }
 
-/** What changed alike in several fields of a record is one line: "n1 sent index n2, n3 4 → 5". */
+/** Groups sibling fields with the same change into one line, e.g. "n1 sent index n2, n3 4 → 5". */
 function alike(changes: readonly FieldChange[]) {
   const groups = new Map<
     string,
@@ -61,7 +61,7 @@ function alike(changes: readonly FieldChange[]) {
   return [...groups.values()]
 }
 
-/** From the event back to a cause the person knows: their own hand, a timer, or the start. */
+/** Shows the causal chain from the event back to its root: a user action, a timer, or the start of the run. */
 function Why() {
   const { player, view } = useWorkspace()
   const { frame } = useLab()
@@ -125,9 +125,9 @@ function Why() {
 interface LinkProps {
   readonly line: FeedLine
   readonly isHere: boolean
-  /** With its reasons. */
+  /** Whether to show the event's explanation. */
   readonly isTold: boolean
-  /** With the rule of the paper, and the message as it was sent. */
+  /** Whether to also show the rule from the paper and the raw message. */
   readonly isDetailed: boolean
   readonly onGo: () => void
 }

@@ -1,27 +1,27 @@
-// Events as lines of a list that may have a million of them. Only those in the window are in the document; their places
-// in the whole are told to assistive technology. Focus stays on the list, so scrolling never drops it.
+// A virtualized event list that handles up to a million rows. Only visible rows are in the DOM, with their positions
+// exposed through ARIA. Focus stays on the list itself, so scrolling never loses it.
 
 import { type KeyboardEvent, useEffect, useLayoutEffect, useRef, useState } from 'react'
 import type { FeedLine } from '../../../lab/run/frame.ts'
 import { clock } from '../../base/format.ts'
 import { lineAfterKey, rowsInView } from './eventRows.ts'
 
-/** A row is as high as a thumb is wide where there are thumbs. */
+/** Row height in pixels, larger on touch screens. */
 const ROW = matchMedia('(pointer: coarse)').matches ? 44 : 30
 
 export interface EventListProps {
-  /** Lines are called `id-0`, `id-1` and so on. */
+  /** Rows get the DOM ids `${id}-0`, `${id}-1` and so on. */
   readonly id: string
   readonly label: string
   readonly total: number
   readonly lineOf: (i: number) => FeedLine | undefined
-  /** Asks for the lines in [from, to); null when all are here. */
+  /** Requests the rows in [from, to). Null if all rows are already loaded. */
   readonly want: ((from: number, to: number) => void) | null
-  /** The line of the playhead; -1 for none. */
+  /** The index of the row at the playhead, or -1. */
   readonly current: number
   readonly onGo: (i: number) => void
   readonly onWhy: (i: number) => void
-  /** The line that the keyboard is on: -1 for none yet, and null when the focus has left. */
+  /** Called with the index of the keyboard-focused row: -1 if there is none yet, or null when the list loses focus. */
   readonly onActive?: (i: number | null) => void
 }
 
@@ -49,7 +49,7 @@ export function EventList(props: EventListProps) {
     return () => observer.disconnect()
   }, [])
   useLayoutEffect(() => setActive(current), [current])
-  // Again when the list gets another height: a pane that was made lower must not hide where one is
+  // Also runs on resize, so that shrinking the pane does not hide the current row.
   useLayoutEffect(() => {
     if (current >= 0) latestShow.current(current)
   }, [current, height])

@@ -1,4 +1,4 @@
-// What is broken now, each with what it did so far and its way back; and the menu to break more.
+// Lists the active faults, each with its effect and a heal button, plus a menu for injecting more.
 
 import { ChevronDown, X } from 'lucide-react'
 import { inject, tellActions, worldActions } from '../../actions/faults.ts'

@@ -1,4 +1,4 @@
-// Every event of the run as one line, the current one in view, and a filter over them.
+// The event feed: a filterable list of all events that keeps the current one in view.
 
 import { useEffect, useRef, useState } from 'react'
 import type { FeedLine } from '../../../lab/run/frame.ts'
@@ -44,7 +44,7 @@ function List({ filter }: { filter: string }) {
   const state = useLab()
   const { frame, run } = state
   const { lineAt, want } = useFeed()
-  // While a prediction is open, what comes after is nobody's to read.
+  // While a prediction is pending, hide the events after the playhead.
   const rows = isAsked(state) ? frame.row + 1 : run.rows
   const found = useFiltered(filter, rows)
   const total = found === null ? rows : found.length

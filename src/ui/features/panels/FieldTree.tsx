@@ -1,4 +1,4 @@
-// State as a tree of fields: short values in line, longer ones behind a disclosure.
+// Renders node state as a tree of fields. Short values are inline and long ones are collapsible.
 
 import type { Json } from '../../../kit/engineTypes.ts'
 import { counted } from '../../../kit/system/words.ts'
@@ -8,7 +8,7 @@ import { ask } from '../../actions/why.ts'
 import { fieldName, fieldValue, value } from '../../base/format.ts'
 import { useWorkspace } from '../../state/workspace.ts'
 
-/** Where fields stand in a node's state. */
+/** The location of a field: a node id and a path into its state. */
 export type FieldPlace = Extract<Asked, { readonly node: string }>
 
 export function FieldTree({ fields, place }: { fields: Json; place: FieldPlace }) {
@@ -30,7 +30,7 @@ export function FieldTree({ fields, place }: { fields: Json; place: FieldPlace }
   )
 }
 
-/** Of long lists only the end is shown, after a word on how many are left out. */
+/** Maps a displayed index to the real one. A long list shows only its tail, after a "… N before" placeholder. */
 function placeInList(items: readonly Json[], key: string): number {
   const hidden = /^… (\d+) before$/.exec(String(items[0]))?.[1]
   return Number(key) + (hidden === undefined ? 0 : Number(hidden) - 1)
@@ -66,7 +66,7 @@ function Field({ name, path, json, place }: FieldProps) {
   )
 }
 
-/** Asks which event made the field what it is, and goes on to the one that makes it something else. */
+/** Two buttons for a field: "why" finds the event that last set it, and "until" runs until it changes. */
 export function AskField({ title, place }: { title: string; place: FieldPlace }) {
   const workspace = useWorkspace()
   const full = `${place.node} ${title}`

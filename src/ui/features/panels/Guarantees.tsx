@@ -67,7 +67,7 @@ function Promises({ promises, isHarmed }: { promises: readonly PromisePicture[];
   )
 }
 
-/** What the settings do not promise, by the reason. */
+/** Groups the guarantees that the current settings do not offer by reason. */
 function notMade(promises: readonly PromisePicture[]) {
   const groups = new Map<string, string[]>()
   for (const { notMade: why, title, broken } of promises)

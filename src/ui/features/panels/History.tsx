@@ -1,5 +1,5 @@
-// What the clients were promised and what they got: verdicts with their evidence, latency and staleness over time, and
-// every operation with its answer and the truth.
+// The client history: consistency verdicts with evidence, latency and staleness charts, and every operation with its
+// response.
 
 import type { Judgement } from '../../../lab/explain/verdicts/judgement.ts'
 import type { LedgerLine } from '../../../lab/explain/verdicts/ledger.ts'

@@ -1,5 +1,5 @@
-// Everything that is done to the run, by hand and by the scenario, as a list to edit: lines are selected and disabled,
-// moved by milliseconds, copied, put in another order, deleted. What comes of it is a branch.
+// An editable list of the run's interventions, from both the user and the scenario. They can be disabled, retimed,
+// duplicated, reordered or deleted. Editing creates a branch.
 
 import { type KeyboardEvent, useState } from 'react'
 import { Button, Checkbox, GridList, GridListItem, type Key } from 'react-aria-components'
@@ -10,7 +10,7 @@ import { useLab, useWorkspace, type Workspace } from '../../state/workspace.ts'
 import { EditBar } from './EditBar.tsx'
 import { editForKey } from './editKeys.ts'
 
-/** More than a person would go through by hand. */
+/** A longer list would be too long to edit manually. */
 const MAX_LINES = 300
 
 export function Interventions() {
@@ -21,7 +21,7 @@ export function Interventions() {
   const selected = list.filter(({ id }) => chosen.has(id))
   const edit = (wanted: InterventionEdit) => void editAndSelect(workspace, wanted, setChosen)
 
-  // Before the list sees it: there arrows would only move the focus.
+  // Handle the key in the capture phase. Otherwise the list would use the arrow keys to move focus.
   const onKeyDownCapture = (event: KeyboardEvent) => {
     const line = event.target instanceof Element ? event.target.closest('[data-key]') : null
     const wanted = editForKey(event, line?.getAttribute('data-key') ?? null, selected)
@@ -92,7 +92,7 @@ function idsOf(keys: 'all' | Set<Key>, list: readonly ListedIntervention[]): Rea
   return new Set(keys === 'all' ? list.map(({ id }) => id) : [...keys].map(String))
 }
 
-/** Of copies, those that were made are selected: they are what one goes on with. */
+/** Applies the edit and selects any interventions it created, since the user is likely to edit the duplicates next. */
 async function editAndSelect(
   { lab, player }: Workspace,
   edit: InterventionEdit,

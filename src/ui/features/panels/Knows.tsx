@@ -1,4 +1,4 @@
-// What a node knows, in words: itself, and of each other node its last message and how long ago that came.
+// Shows what one node knows: its own state, and the last message from each other node with its age.
 
 import type { Acquaintance } from '../../../lab/explain/localView/picture.ts'
 import { clock } from '../../base/format.ts'

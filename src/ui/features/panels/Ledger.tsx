@@ -1,11 +1,11 @@
-// Every operation in the order it was asked: when, what came back, and, where it was wrong, what was true.
+// A table of client operations, latest first: send time, response, and the correct value where the response was wrong.
 
 import { useState } from 'react'
 import type { LedgerLine } from '../../../lab/explain/verdicts/ledger.ts'
 import { clock, count } from '../../base/format.ts'
 import { useWorkspace } from '../../state/workspace.ts'
 
-/** As many as are read in one go; more are a press away. */
+/** The number of rows shown initially, and added by each "more" click. */
 const PORTION = 60
 
 export function Ledger({ ledger }: { readonly ledger: readonly LedgerLine[] }) {
@@ -102,7 +102,10 @@ function Line({ line }: { readonly line: LedgerLine }) {
   )
 }
 
-/** "stale: the correct value was 7, 2 versions newer, for 140 ms, against read your writes" */
+/**
+ * Describes an incorrect result, e.g. "stale: the correct value was 7, 2 versions newer, for 140 ms, against read your
+ * writes".
+ */
 function wrongSentence(broken: NonNullable<LedgerLine['broken']>): string {
   const { word, truth, versions, behindUs, against } = broken
   const behind = [

@@ -1,5 +1,5 @@
-// One node from inside: what is on its disk, what only in memory, which timers run. Below it stand
-// the role charts with the live states lit.
+// The node inspector: disk state, memory state and running timers, followed by role state charts with the current
+// states highlighted.
 
 import { Eye } from 'lucide-react'
 import type { InspectedNode } from '../../../lab/run/frame.ts'

@@ -1,4 +1,4 @@
-// One request to look at, chosen from those of the last second, and where the time of all of them goes.
+// Shows the trace of one request from the last second, and a latency breakdown over all requests.
 
 import { useState } from 'react'
 import { ToggleButton, ToggleButtonGroup } from 'react-aria-components'
@@ -18,7 +18,7 @@ const KINDS: readonly (readonly [Kind, string, none: string])[] = [
 
 export function OneRequest() {
   const [kind, setKind] = useState<Kind>('typical')
-  // The newest one is followed from then on.
+  // Once "Newest" has picked a request, keep following that request.
   const [followed, setFollowed] = useState<number | null>(null)
   const report = useRequest(followed ?? kind)
   const request = report?.request ?? null
@@ -65,7 +65,7 @@ export function OneRequest() {
   )
 }
 
-/** Less than this is nothing to think about. */
+/** Smaller shares of the total time are negligible and not shown. */
 const MIN_SHARE = 0.001
 
 function Shares({ shares }: { readonly shares: readonly TimeShare[] }) {

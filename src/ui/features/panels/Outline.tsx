@@ -1,5 +1,5 @@
-// The cluster as text: nodes with their role, term, log and timers, the links, the messages in flight, each with its
-// actions. It says everything the picture says and can be used instead of it.
+// A text alternative to the stage: a tree of nodes (role, term, log, timers), links and in-flight messages, each with
+// its actions.
 
 import { ChevronRight, Ellipsis } from 'lucide-react'
 import { Button, Collection, Tree, TreeItem, TreeItemContent } from 'react-aria-components'
@@ -157,7 +157,7 @@ function outline({ frame }: LabState): readonly Branch[] {
   ]
 }
 
-/** " (term 3, committed, applied, not on disk)" */
+/** Formats a log entry's attributes, e.g. " (term 3, committed, applied, not on disk)". */
 function inBrackets(cell: CellPicture, table: TablePicture): string {
   const parts = [
     ...(cell.tag === '' ? [] : [`${table.key?.tag ?? 'term'} ${cell.tag}`]),

@@ -1,4 +1,4 @@
-// What the latest change of a placement comes to, in numbers: keys moved beside the least that had to move.
+// Key figures for the latest placement change: the share of keys moved, against the minimum needed.
 
 import { maxOverMean, type RingModel } from '../../figures/ring/model.ts'
 import { counted, partText, percent, times } from '../../figures/ring/numbers.ts'
@@ -17,7 +17,7 @@ export function PlacementNumbers({ model }: { readonly model: RingModel }) {
   )
 }
 
-/** The first is the one to read. */
+/** Returns [title, value] pairs, with the headline figure first. */
 export function numbersOf({ picture, totals }: RingModel): readonly (readonly [string, string])[] {
   const { moved, ideal, change, nodes } = picture
   if (moved === null || ideal === null || change === null) {

@@ -1,5 +1,4 @@
-// A placement in words and numbers, all of it: what its figures show, and what they must leave out. Two runs that are
-// compared stand in the same rows.
+// The full placement data as tables, including details that the figures omit. Two compared runs share the same rows.
 
 import { type ReactNode, useState } from 'react'
 import { fairShares, maxOverMean, type RingModel } from '../../figures/ring/model.ts'
@@ -120,7 +119,7 @@ function Beside({ here, there, names }: Props & { readonly there: RingModel }) {
   )
 }
 
-/** Of the keys that both have, those that someone else is first to keep in the other. */
+/** Counts the keys present in both runs whose primary owner differs, as "N of M". */
 function elsewhereText(here: RingModel, there: RingModel): string {
   const theirs = new Map(there.picture.keys.map((key) => [key.key, ownerIn(there, key.owners[0])]))
   const both = here.picture.keys.filter(({ key }) => theirs.has(key))
@@ -220,7 +219,7 @@ function Moves({ model: { picture, totals }, title }: { model: RingModel; title:
   )
 }
 
-/** What each scheme would have made of the run's own keys and its latest change. */
+/** Shows how each scheme would place this run's keys and handle its latest change. */
 function SchemesHere({ model: { picture } }: { model: RingModel }) {
   return (
     <Table caption="All schemes, with the same keys and change">

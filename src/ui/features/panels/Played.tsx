@@ -6,7 +6,7 @@ import { outcomeOf } from '../../state/progress/completion.ts'
 import { played } from '../../state/progress/progress.ts'
 import { change } from '../../state/progress/storage.ts'
 
-/** Returning to the end of a run does not complete it again. */
+/** Runs already recorded, so that returning to the last step does not count a second completion. */
 const recorded = new WeakSet<LabState['run']>()
 
 export function Played({ state }: { state: LabState }) {

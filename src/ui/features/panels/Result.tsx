@@ -1,10 +1,10 @@
-// A tick or a cross, alone or with the result of a prediction.
+// A check mark or cross, alone or with the result of a prediction.
 
 import { Check, X } from 'lucide-react'
 import type { PredictionResult } from '../../state/prediction.ts'
 import './result.css'
 
-/** `label` is needed where no text next to the mark says the same. */
+/** Pass `label` for screen readers when no adjacent text conveys the result. */
 export function ResultMark({ isGood, label }: { readonly isGood: boolean; readonly label?: string }) {
   const Icon = isGood ? Check : X
   return (

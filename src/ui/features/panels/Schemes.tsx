@@ -1,5 +1,5 @@
-// All schemes beside each other, on the same keys and the same change, and of the one that is looked at the placement
-// before and after. Clusters and numbers of keys may be larger than any run has.
+// Compares all sharding schemes on the same keys and membership change, and draws the selected scheme's placement. Node
+// and key counts may exceed those of any run.
 
 import { useState } from 'react'
 import type { RingPicture } from '../../../kit/pictures/picture.ts'
@@ -9,7 +9,7 @@ import { type PlacingChoice, type Placings, usePlacings } from '../../state/hook
 
 interface Props {
   readonly ring: RingPicture
-  /** Draws the placement that is looked at. */
+  /** Draws the selected scheme's placement. */
   readonly draw: (ring: RingPicture) => React.ReactNode
 }
 
@@ -50,7 +50,7 @@ function stateText(
   return `${many} placed twice by each of ${schemes.length} schemes, in ${((tookMs ?? 0) / 1000).toFixed(1)} s`
 }
 
-// What is asked for.
+// Input controls.
 
 const NODES = [3, 10, 50, 100, 200]
 const TOKENS = [1, 10, 100, 500]
@@ -59,7 +59,7 @@ const KEYS = [10_000, 100_000, 1_000_000]
 interface ChoicesProps {
   readonly ring: RingPicture
   readonly choice: PlacingChoice
-  /** The one that was asked for in the end. */
+  /** The change that was actually simulated, after applying the default. */
   readonly change: Placings['change']
   readonly onChoose: (choice: PlacingChoice) => void
 }
@@ -67,7 +67,7 @@ interface ChoicesProps {
 function Choices({ ring, choice, change, onChoose }: ChoicesProps) {
   const members = ring.nodes.filter(({ isMember }) => isMember).length
   const set = (more: Partial<PlacingChoice>) => onChoose({ ...choice, ...more })
-  // Only the run's own nodes have a latest change.
+  // "Latest change" applies only to the run's own nodes, so clear it when the node count changes.
   const setNodes = (nodes: number | null) =>
     set({ nodes, change: choice.change === 'latest' ? null : choice.change })
   return (
@@ -135,7 +135,7 @@ function Amount({ label, here, amounts, value, onSet }: AmountProps) {
   )
 }
 
-// What comes of it.
+// Results table.
 
 interface TableProps {
   readonly ring: RingPicture
@@ -194,7 +194,7 @@ function titlesOf(hasHeir: boolean): readonly string[] {
   return ['scheme', 'keys moved', 'share', 'unnecessary', 'max / fair share', 'spread', ...heir]
 }
 
-/** Movement between nodes that stay is what nobody needed. */
+/** Returns a scheme's table cells. "Unnecessary" movement is between nodes that neither joined nor left. */
 function cellsOf(placing: PlacingPicture | undefined): readonly string[] {
   if (placing === undefined) return ['…', '', '', '', '']
   const { ring, keys, needless, maxOverMeanBefore, maxOverMean, sdOverMean, heir } = placing

@@ -1,5 +1,5 @@
-// Transaction status: the steps of each saga with what takes them back, who waits for whom, and the books as anybody
-// could read them now. Two runs that are compared stand beside each other.
+// Transaction status: each saga's steps and compensations, the wait-for graph, and the data currently visible to
+// readers.
 
 import type {
   LedgerPicture,

@@ -1,5 +1,5 @@
-// What this run is made of and may be changed: rules that can be left out, settings, and the list of everything the
-// person did. A change now is an intervention; a change at the start makes another run.
+// The run's configuration: variant, rule switches, settings, seed and model description. Changing a rule or setting
+// adds an intervention; changing the seed starts a new run.
 
 import { switchLink } from '../../../document/links/stockLink.ts'
 import type { RuleSwitch, SettingSpec } from '../../../kit/system/sim.ts'
@@ -25,10 +25,10 @@ export function Tune() {
   )
 }
 
-/** The one change that the scenario was made to be compared with. */
+/** The section for switching to the scenario's variant. */
 function Contrast() {
   const { scenario, isContrast, task } = useLab()
-  // It would give a task away.
+  // The variant would give away the solution to a practice task.
   if (scenario.contrast === null || task !== null) return null
   return (
     <section aria-labelledby="contrast-title">
@@ -65,7 +65,10 @@ function Rules() {
   )
 }
 
-/** Most switches do harm only under a schedule that is made for them. */
+/**
+ * Links to a lesson that shows the failure. Disabling a rule usually causes harm only under a specially constructed
+ * schedule.
+ */
 function RunLink({ rule }: { rule: RuleSwitch }) {
   const { sim, task, isHanded } = useLab()
   const list = useCatalogue()
@@ -130,7 +133,7 @@ function Seed() {
   )
 }
 
-/** What is simulated, what is simplified, what is left out. */
+/** Lists what the model simulates, simplifies and omits. */
 function Sheet() {
   const { sim, frame } = useLab()
   const parts = [

@@ -1,4 +1,5 @@
-// Verdicts on the history: a line each, and under a broken one what shows it, drawn and in words.
+// Consistency verdicts on the client history, one per line. A violated one expands to show its evidence as a diagram
+// and as text.
 
 import type { SaidOf, VerdictPicture } from '../../../lab/explain/verdicts/judgement.ts'
 import type { LedgerLine } from '../../../lab/explain/verdicts/ledger.ts'
@@ -84,7 +85,7 @@ interface OperationsProps {
   readonly title: string
   readonly said: readonly SaidOf[]
   readonly ledger: readonly LedgerLine[]
-  /** The number of the first: they are an order. */
+  /** If set, the operations are shown as an ordered list starting at this number. */
   readonly start?: number
   readonly isMisfit?: boolean
 }
@@ -115,7 +116,7 @@ function Operations({ title, said, ledger, start, isMisfit = false }: Operations
   )
 }
 
-/** Leads to the event with which it was answered, or asked if it never was. */
+/** A button that seeks to the operation's completion, or to its invocation if it never completed. */
 function ToOperation({ line }: { line: LedgerLine }) {
   const { player } = useWorkspace()
   const { client, label, answer, completedUs, completedRow, invokedRow, invokedUs } = line

@@ -1,4 +1,5 @@
-// Questions about what did not happen. Each opens its answer: a sentence, the facts that decide it, and the rule.
+// "Why not?" questions about things that did not happen. Each expands to a short answer, the deciding conditions and
+// the protocol rule.
 
 import type { WhyNotQuestion } from '../../../kit/explain/question.ts'
 import { useNodeLabels } from '../../state/hooks/useNodeLabels.ts'

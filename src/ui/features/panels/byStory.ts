@@ -1,9 +1,9 @@
-// Numbers in the order in which a story speaks of them: what it is about stands first, and stays there from step to step.
+// Orders metrics by relevance to the lesson. The order is stable from step to step.
 
 import type { Metric } from '../../../kit/metrics/metric.ts'
 import type { ScenarioCard } from '../../../lab/session/state.ts'
 
-/** "writes answered" has these two in common with "Half of the clients write, and nobody answers". */
+/** Sorts metrics by the number of word stems their title shares with the lesson's title, description and question. */
 export function byStory(
   metrics: readonly Metric[],
   { title, blurb, question }: Pick<ScenarioCard, 'title' | 'blurb' | 'question'>,

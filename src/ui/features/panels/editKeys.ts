@@ -1,4 +1,5 @@
-// Keys on the list of interventions: arrows sideways move in time, arrows with Alt change the order.
+// Keyboard shortcuts for the intervention list: Left and Right shift the time, and Alt with Up or Down changes the
+// order.
 
 import type { InterventionEdit } from '../../../lab/run/document/interventionEdits.ts'
 import type { ListedIntervention } from '../../../lab/run/frame.ts'
@@ -8,7 +9,10 @@ export const COARSE_US = 10_000
 
 type Pressed = Pick<KeyboardEvent, 'key' | 'shiftKey' | 'altKey' | 'ctrlKey' | 'metaKey'>
 
-/** What a key on a line does to what is selected, or else to that line; null for keys that mean nothing here. */
+/**
+ * Returns the edit for a key press, applied to the selection or else to the focused row. Reordering always applies to
+ * the focused row. Returns null for unbound keys.
+ */
 export function editForKey(
   { key, shiftKey, altKey, ctrlKey, metaKey }: Pressed,
   line: string | null,

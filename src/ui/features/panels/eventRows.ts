@@ -1,19 +1,19 @@
-// Which lines of a very long list are in view, and where they stand. A browser shows nothing that is higher than some
-// ten million pixels, so a longer list is scrolled faster than it is high. Pure.
+// Pure layout for a virtualized list. Browsers limit element height to some ten million pixels, so a taller list scales
+// its scroll position.
 
-/** No browser has trouble with this. */
+/** An element height that all browsers support. */
 const HIGHEST_PX = 12_000_000
-/** Lines drawn above and below what is seen. */
+/** Extra rows rendered above and below the viewport. */
 const OVERSCAN = 8
 
 export interface RowsInView {
-  /** Height of what is scrolled. */
+  /** The height of the scrollable content. */
   readonly heightPx: number
   readonly from: number
   readonly to: number
-  /** Top of a line. */
+  /** Returns a row's top offset in pixels. */
   readonly topOf: (i: number) => number
-  /** Where to scroll to, so that a line is in view; null if it is already. */
+  /** Returns the scroll position that brings a row into view, or null if it is already visible. */
   readonly scrollTo: (i: number) => number | null
 }
 
@@ -35,7 +35,7 @@ export function rowsInView(total: number, rowPx: number, scrollTop: number, boxP
   }
 }
 
-/** Where a key leads from the active line; null for other keys. */
+/** Returns the row that a navigation key moves to from the active row, or null for other keys. */
 export function lineAfterKey(key: string, active: number, total: number, page: number): number | null {
   const steps: Readonly<Record<string, number>> = {
     ArrowDown: 1,

@@ -1,4 +1,4 @@
-// After the end of a story: its first task, if it has one. The others follow from there.
+// The Practice button at the end of a lesson. It starts the lesson's first task, if there is one.
 
 import { useWorkspace } from '../../state/workspace.ts'
 import { usePractice } from './usePractice.ts'

@@ -1,4 +1,4 @@
-// A task on the run on show, in the place of the story's question: what counts, what is missing, and hints one at a time.
+// The panel for the current practice task, shown instead of the lesson's question: allowed actions, progress and hints.
 
 import { useRef, useState } from 'react'
 import type { PracticePicture } from '../../../lab/session/practice/picture.ts'
@@ -49,7 +49,7 @@ function Task({ current, next }: { current: Current; next: string | null }) {
   )
 }
 
-/** A failed attempt often has the right action at the wrong time, so it says when the user acted. */
+/** Reports a failed attempt with the time of the last action, because attempts often fail on timing alone. */
 function Unsolved() {
   const { interventions } = useLab().run
   const last = interventions.findLast(({ isPlanned, isDisabled }) => !isPlanned && !isDisabled)
@@ -80,7 +80,10 @@ interface Open {
   readonly progress: Progress
 }
 
-/** The solid button waits until something was done: until then what is to be pressed is on the stage. */
+/**
+ * The hints and buttons of an unsolved task. "See what happens" is not highlighted until the user has acted, so
+ * attention stays on the stage.
+ */
 function Meanwhile({ current: { id, hints, isUntouched }, next, progress }: Open) {
   const { lab, player } = useWorkspace()
   const [shown, setShown] = useState(0)
@@ -146,7 +149,7 @@ function AfterIt({ next }: { next: string | null }) {
   )
 }
 
-/** The story stands where it was left; what was practised stays in the list of branches. */
+/** Returns to the lesson where it was left. Practice runs stay in the branch list. */
 function BackButton({ classes }: { classes: string }) {
   const { lab, player } = useWorkspace()
   const goBack = () => {

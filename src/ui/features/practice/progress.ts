@@ -1,5 +1,5 @@
-// How far a task is at a moment of its run. The lab knows what the whole run comes to; a learner is told only of what
-// has happened.
+// Computes a task's progress at the playhead. The lab knows the outcome of the whole run, but the user sees only what
+// has happened so far.
 
 import type { PartPicture } from '../../../lab/session/practice/picture.ts'
 
@@ -7,9 +7,9 @@ export type Met = NonNullable<PartPicture['met']>
 
 export interface Progress {
   readonly done: readonly Met[]
-  /** What is missing first; null once nothing is. */
+  /** The first unmet condition, or null if all are met. */
   readonly missing: string | null
-  /** Where to go on to: the next thing that the task waits for, or else the end. Null at the end. */
+  /** The seek target: the next row that meets a condition, or else the end of the run. Null if already at the end. */
   readonly ahead: { readonly row: number } | { readonly to: 'end' } | null
 }
 

@@ -1,16 +1,16 @@
-// What can be practised on the run on show. It is the same for every moment of a run, so it is asked once for each run.
+// Fetches the practice tasks for the current run. They do not depend on the playhead, so they are fetched once per run.
 
 import { useEffect, useState } from 'react'
 import type { PracticePicture } from '../../../lab/session/practice/picture.ts'
 import { useLab, useWorkspace } from '../../state/workspace.ts'
 
-/** Null until the lab has answered for the first time. */
+/** Returns null until the lab's first reply. */
 export function usePractice(): PracticePicture | null {
   const { lab } = useWorkspace()
   const { run, task } = useLab()
   const [picture, setPicture] = useState<PracticePicture | null>(null)
 
-  // Another run, or another task, has another answer.
+  // Deliberate extra dependencies: the result depends on `run` and `task`.
   useEffect(() => {
     let isStale = false
     void lab.practice().then((found) => {

@@ -1,4 +1,4 @@
-// How long the talk has lasted, and which phase of an interview that is.
+// The interview timer: elapsed time and the current interview phase.
 
 import { useEffect, useReducer } from 'react'
 import { speaking, type Talk } from '../../state/presentation/talk.ts'

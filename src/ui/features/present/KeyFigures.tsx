@@ -1,4 +1,4 @@
-// Below the audience's stage: the worst harm so far, the few numbers that a room can take in, and the time.
+// The strip below the audience's stage: the worst harm so far, a few key metrics, and the time.
 
 import { type Metric, metricText, P99_TITLE } from '../../../kit/metrics/metric.ts'
 import { clock } from '../../base/format.ts'

@@ -1,4 +1,4 @@
-// The options of the question, lettered so that a room can call them out.
+// The question's options, lettered so that the audience can call them out.
 
 import { builtInStoryId, orderOptions } from '../../state/prediction.ts'
 import { useLabPart } from '../../state/workspace.ts'
@@ -7,9 +7,9 @@ import type { Move } from './messages.ts'
 interface Props {
   readonly options: readonly string[]
   readonly chosen: number | null
-  /** Null where it is not to be shown. */
+  /** The index of the correct option, or null to hide it. */
   readonly answer: number | null
-  /** Null while there is nothing to choose. */
+  /** Null while choosing is disabled. */
   readonly onMove: ((move: Move) => void) | null
 }
 

@@ -1,5 +1,5 @@
-// The first chart of a system under load, for the audience. Later values are left out and not only covered, so that neither
-// its paths nor its scale tell of them.
+// The audience's view of the first chart of a system under load. Future values are removed rather than masked, so
+// neither the lines nor the scale reveal them.
 
 import { useMemo } from 'react'
 import type { TimeCharts } from '../../../kit/metrics/timeCharts.ts'

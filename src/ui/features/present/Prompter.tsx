@@ -1,4 +1,4 @@
-// What only the speaker reads: this step and its notes, what comes next, and the question with its right answer.
+// The speaker's private script: the current step's notes, the next step, and the question with its correct answer.
 
 import { useEffect, useRef, useState } from 'react'
 import type { Script } from '../../../lab/session/story/script.ts'
@@ -20,7 +20,7 @@ export function Prompter({ onMove }: { onMove: (move: Move) => void }) {
   const isAsking = !isEnd && (isAsked(state) || frame.row === question?.row)
   const afterEnd = nextTitle === null ? 'Nothing: this is the end.' : `The story “${nextTitle}”`
   const pane = useRef<HTMLElement>(null)
-  // Deliberate extra dependency: each step is read from its top
+  // Deliberate extra dependency: scroll back to the top on each step.
   useEffect(() => void pane.current?.parentElement?.scrollTo(0, 0), [beat])
   const next = (
     <section aria-label="Up next">
@@ -74,7 +74,7 @@ function useScript(): Script {
   const { lab } = useWorkspace()
   const { run, story } = useLab()
   const [script, setScript] = useState<Script>({ notes: '', steps: [], question: null })
-  // Deliberate extra dependency: a fault moves the steps and may change the answer
+  // Deliberate extra dependency: injecting a fault shifts the steps and may change the answer.
   useEffect(() => void lab.script().then(setScript), [lab, run, story])
   return script
 }

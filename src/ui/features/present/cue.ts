@@ -1,5 +1,5 @@
-// All that the audience's window is told: which run, which moment of it, and how to show it. Notes have no place in it,
-// and the answer has one only at the end of the story.
+// A cue is the state sent to the audience window: the run, the position in it and the view settings. It never includes
+// notes, and includes the answer only at the end of the story.
 
 import type { LabState } from '../../../lab/session/state.ts'
 import type { Theme } from '../../state/prefs.ts'
@@ -9,17 +9,17 @@ import type { View } from '../../state/view.ts'
 import type { Workspace } from '../../state/workspace.ts'
 
 export interface Cue {
-  /** The audience's version of the run. */
+  /** A link to the audience's version of the run. */
   readonly link: string
   readonly moment: { readonly row: number } | { readonly us: number }
-  /** The speaker has gone on from the question. */
+  /** True once the speaker has moved past the question. */
   readonly isRevealed: boolean
   readonly chosen: number | null
   readonly ending: { readonly learnt: string | null; readonly answer: number | null } | null
   readonly seenBy: string | null
   readonly view: Pick<View, 'isInspecting' | 'inspectTab' | 'placement' | 'key' | 'bars' | 'selection'>
   readonly theme: Theme
-  /** In a set list: "2 of 4". */
+  /** The position in the set list, e.g. "2 of 4", or null if there is no set list. */
   readonly place: string | null
 }
 

@@ -1,4 +1,4 @@
-// The audience's end of a talk: brings a lab of its own to the latest cue.
+// The audience side of a presentation: keeps the audience window's lab in sync with the latest cue.
 
 import { isSameJson } from '../../../kit/util/sameJson.ts'
 import type { LabState } from '../../../lab/session/state.ts'
@@ -8,12 +8,12 @@ import type { Cue } from './cue.ts'
 
 interface Shown {
   readonly cue: Cue | null
-  /** Stays on the screen while another run is opened, so that its opening does not flash up. */
+  /** A frozen state that is displayed while another run loads, so that the new run's first frame does not flash. */
   readonly still: LabState | null
 }
 
 export interface Follower {
-  /** To draw from. */
+  /** The workspace to render. */
   readonly workspace: Workspace
   readonly shown: Store<Shown>
   readonly follow: (cue: Cue) => Promise<void>
@@ -60,7 +60,7 @@ function isNextStep({ run, frame }: LabState, { moment }: Cue): boolean {
   return 'row' in moment ? moment.row === next?.row : moment.us === next?.atUs
 }
 
-/** Plays to the next step. A newer cue cuts it short. */
+/** Plays to the next step and resolves when playback stops. A newer cue interrupts it. */
 function travel({ player }: Workspace): Promise<void> {
   player.seek({ by: 'beat', step: 1 })
   return new Promise((arrived) => {

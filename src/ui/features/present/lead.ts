@@ -1,4 +1,4 @@
-// The speaker's end of a talk: sends a cue whenever something changes, and carries out what the audience's window asks.
+// The speaker side of a presentation: sends a cue on every change, and executes moves requested by the audience window.
 
 import { opened } from '../../state/openLink.ts'
 import { speaking } from '../../state/presentation/talk.ts'
@@ -9,7 +9,7 @@ import { cueOf } from './cue.ts'
 import { HELLO_MS, listen, post } from './messages.ts'
 import { move } from './moves.ts'
 
-/** Gives a function that stops it. */
+/** Starts sending cues and listening for moves. Returns a function that stops both. */
 export function lead(workspace: Workspace, talk: string): () => void {
   const { player, view } = workspace
   const send = cueSender(workspace, talk)
@@ -33,12 +33,12 @@ export function lead(workspace: Workspace, talk: string): () => void {
   }
 }
 
-/** The link is written once for each run, not for each moment. */
+/** Returns a function that sends the current cue. The link is regenerated only when the run changes. */
 function cueSender(workspace: Workspace, talk: string): () => void {
   const { lab } = workspace
   let run = { content: '', link: '' }
   return function send() {
-    // A link may open at the end of its story, before it is wound back.
+    // Send nothing while a story is loading: a link may open at the end of its story before it is rewound.
     if (running.get().isTurning || opened.get().state === null || lab.getState().isHanded) return
     const content = contentOf(lab.getState())
     if (content !== run.content) {

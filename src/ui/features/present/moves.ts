@@ -1,5 +1,5 @@
-// The two buttons of a clicker: through the steps of a story, its question and its ending, and on through a set list.
-// The speaker's window jumps to each step, because browsers do not animate a window that another one covers.
+// Next and Back for a presentation: through a story's steps, question and ending, then through the set list. The
+// speaker's window jumps to each step, because browsers do not animate a covered window.
 
 import { NEXT } from '../../../lab/run/words/next.ts'
 import { isAsked } from '../../state/player.ts'
@@ -10,7 +10,7 @@ import type { Move } from './messages.ts'
 
 let latest: Promise<unknown> = Promise.resolve()
 
-/** Each waits for the one before, since what it does depends on where that one ends. */
+/** Queues a move. Moves run one at a time, because each depends on where the previous one ended. */
 export function move(workspace: Workspace, wanted: Move): Promise<unknown> {
   const make = async () => {
     workspace.player.pause()
@@ -43,7 +43,7 @@ async function back({ lab, view }: Workspace): Promise<unknown> {
   return opening.frame.row < frame.row ? null : turnTo(-1)
 }
 
-/** What going on will do; null at the end of the talk. */
+/** Returns the label of the Next button, or null at the end of the presentation. */
 export function nextLabel({ lab, view }: Workspace): string | null {
   const state = lab.getState()
   if (isSummedUp(state, view.get())) return running.get().place?.nextTitle == null ? null : 'Next story'

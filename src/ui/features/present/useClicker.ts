@@ -1,4 +1,4 @@
-// The keys that a clicker sends. They are heard before any widget, so that they work wherever the focus was left.
+// Handles presentation clicker keys. They are captured before any widget, so they work regardless of focus.
 
 import { useEffect } from 'react'
 import { keyName } from '../../base/keys.ts'
@@ -15,7 +15,7 @@ export function useClicker(keys: ClickerKeys, onMove: (move: Move) => void): voi
       if (kind === undefined || document.activeElement?.closest('[role=dialog],[role=menu]')) return
       event.preventDefault()
       event.stopPropagation()
-      // A button that is held too long must not run past the question.
+      // Ignore key repeat, so that holding the button does not skip the question.
       if (!event.repeat) onMove({ kind })
     }
     addEventListener('keydown', onKey, true)

@@ -1,4 +1,4 @@
-// What became of a story that was played: a small mark, with its words for who cannot see it.
+// A small icon for the outcome of a completed lesson, with a label for screen readers.
 
 import type { Outcome } from '../../state/progress/progress.ts'
 
@@ -14,7 +14,7 @@ export const OUTCOME_SAYS: Readonly<Record<Outcome, string>> = {
   played: 'played',
 }
 
-/** `isSaid`: its words stand beside it already. */
+/** Set `isSaid` if a visible label is already next to the icon. */
 export function OutcomeMark({ outcome, isSaid = false }: { outcome: Outcome; isSaid?: boolean }) {
   return (
     <>

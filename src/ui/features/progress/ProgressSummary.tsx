@@ -1,4 +1,4 @@
-// What this browser remembers of one's progress, and what can be done with it: save, read, erase.
+// Summarizes the progress stored in this browser, with buttons to save, load and erase it.
 
 import { useRef, useState } from 'react'
 import { fileText } from '../../../document/links/fileText.ts'
@@ -10,7 +10,7 @@ import { useWorkspace } from '../../state/workspace.ts'
 import { OUTCOME_SAYS, OutcomeMark } from './OutcomeMark.tsx'
 import './progress.css'
 
-/** All stories there are take a hundredth of this. */
+/** The maximum size of a progress file. Progress for all lessons takes about 1% of this. */
 const MAX_BYTES = 1_000_000
 const OUTCOMES: readonly Outcome[] = ['right', 'wrong', 'played']
 
@@ -56,7 +56,7 @@ export function ProgressSummary() {
   )
 }
 
-/** How many, and at the same time what each mark means. */
+/** Shows the count of each outcome, which doubles as a legend for the icons. */
 function Counts({ outcomes }: { outcomes: readonly Outcome[] }) {
   return (
     <ul>
@@ -71,7 +71,7 @@ function Counts({ outcomes }: { outcomes: readonly Outcome[] }) {
   )
 }
 
-/** `say`: what is wrong with a file; nothing if it could be read. */
+/** `say` is called with an error message, or with an empty string if the file loaded. */
 function ReadButton({ say }: { say: (trouble: string) => void }) {
   const input = useRef<HTMLInputElement>(null)
   return (
@@ -87,7 +87,7 @@ function ReadButton({ say }: { say: (trouble: string) => void }) {
         hidden
         onChange={({ target }) => {
           void troubleWith(target.files?.[0]).then(say)
-          // The same file can be chosen again.
+          // Reset the input so that the same file can be chosen again.
           target.value = ''
         }}
       />
@@ -95,7 +95,7 @@ function ReadButton({ say }: { say: (trouble: string) => void }) {
   )
 }
 
-/** Reads the file into what was played. */
+/** Imports a progress file. Returns an error message, or an empty string on success. */
 async function troubleWith(file: File | undefined): Promise<string> {
   if (file === undefined) return ''
   const bytes = file.size > MAX_BYTES ? new ArrayBuffer(0) : await file.arrayBuffer()

@@ -1,4 +1,4 @@
-// Opens a link with a story in a lab of its own, for as long as a component wants it.
+// A hook that opens a story link in a dedicated lab while the component is mounted.
 
 import { useEffect, useState } from 'react'
 import type { Result } from '../../../kit/util/result.ts'
@@ -19,7 +19,7 @@ export interface Walkthrough {
 const INCOMPLETE = 'The link is incomplete. Copy the whole address, or find the failure again in the sandbox.'
 const NEVER_STOPS = { get: () => false, subscribe: () => () => {} }
 
-/** Null while it loads, and without a link. */
+/** Returns null while loading, or if there is no link. */
 export function useWalkthrough(link: string | null, view: Workspace['view']): Result<Walkthrough> | null {
   const page = useWorkspace()
   const [opened, setOpened] = useState<Result<Walkthrough> | null>(null)

@@ -1,4 +1,4 @@
-// "What clients see": what is true at this moment, a timeline for each client, and the totals so far.
+// The "What clients see" panel: the current status, a timeline for each client, and the totals so far.
 
 import { memo } from 'react'
 import type { OutcomeFigure } from '../../../kit/sandbox/sandbox.ts'

@@ -1,4 +1,5 @@
-// Totals since the start of the run: failed requests, two figures that the system chooses, and the worst harm that those do not cover.
+// Totals since the start of the run: failed requests, two system-specific metrics, and the worst harm that those
+// metrics do not cover.
 
 import type { RunOutcome } from '../../../kit/outcome/outcome.ts'
 import type { OutcomeFigure } from '../../../kit/sandbox/sandbox.ts'
@@ -11,7 +12,7 @@ export const AVAILABILITY: OutcomeFigure = { id: 'availability', title: 'Availab
 const FAILED: OutcomeFigure = { id: 'errors', title: 'Failed requests' }
 const P99 = 'p99Ms'
 const P99_HELP = 'Successful requests since the start of the run. It has no value while every request fails.'
-/** These get a check mark at zero. Other figures, such as keys moved, are not harms in themselves. */
+/** These metrics get a check mark at zero. Others, such as keys moved, are not harms in themselves. */
 const HARM_COUNTS = ['errors', 'lostWrites', 'staleReads', 'duplicateWrites', 'conflictingReads']
 
 export function LiveOutcome({
@@ -68,7 +69,10 @@ function formatFigure(id: string, value: number | null): string {
   return id.endsWith('Ms') ? formatDuration(value * 1000) : count(value)
 }
 
-/** Failed and late requests already show in the timelines and in the account. */
+/**
+ * Returns a violated guarantee or the worst harm not shown elsewhere. Failed and late requests already appear in the
+ * timelines and in "What happened".
+ */
 function findOtherHarm({ frame }: LabState, figures: readonly OutcomeFigure[]): string | null {
   const shown = ['errors', 'slow', 'overdue', 'stalls', ...figures.map(({ id }) => id)]
   const harm = frame.clients?.outcome.harms.find(({ kind }) => !shown.includes(kind))

@@ -1,4 +1,4 @@
-// Shown at the end of a run that can go no further.
+// The notice shown when a run has reached its limit and cannot continue.
 
 import { startOver } from '../../actions/playing.ts'
 import { startSandbox } from '../../state/sandbox.ts'

@@ -1,5 +1,5 @@
-// The figure of the running system, with the layer on which partitions are drawn. Node positions are read from the DOM,
-// so the same gesture works on a cluster, a ring and a design.
+// The sandbox's stage, with an overlay for drawing partitions. Node positions are read from the DOM, so the same
+// gesture works on a cluster, a ring and a design.
 
 import { type RefObject, useMemo, useRef, useState } from 'react'
 import type { Frame } from '../../../lab/run/frame.ts'
@@ -25,7 +25,7 @@ interface Stroke {
   readonly area: readonly Point[]
 }
 
-/** `request` stands for every request tool. */
+/** The hint for each tool. All request tools share the `request` hint. */
 type Hints = Readonly<Partial<Record<Tool, string>> & { request: string }>
 
 const HINTS: Hints = {
@@ -36,7 +36,7 @@ const HINTS: Hints = {
   request: 'Pick the client that sends the request',
 }
 
-/** The database figure has no links or messages, and its lists scroll, so it takes no strokes. */
+/** The database figure has no links or messages, and its lists scroll, so it does not support drawing partitions. */
 const DATABASE_HINTS: Hints = {
   select: 'Choose “By hand” to interleave transactions yourself',
   crash: 'Pick the database or a session to crash or restart',

@@ -107,7 +107,7 @@ interface ToolButtonProps {
   readonly title: string
   readonly Icon: LucideIcon
   readonly isPressed?: boolean
-  /** The button stays focusable, because it disables itself when it is pressed. */
+  /** Uses `aria-disabled` so that the button keeps focus when pressing it disables it. */
   readonly isDisabled?: boolean
   readonly onPress: () => void
 }

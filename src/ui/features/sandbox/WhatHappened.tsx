@@ -28,7 +28,7 @@ export function listLines({ actions, miss }: Account): AccountLine[] {
   return [...lines, ...(miss ? [miss] : [])].sort((a, b) => a.row - b.row)
 }
 
-/** Goes to the next or previous line of the account. Without one, it goes to a key event. */
+/** Moves to the next or previous line of "What happened". If there is none, moves to the next or previous key event. */
 export async function stepThroughAccount({ lab, player, view }: Workspace, step: 1 | -1): Promise<void> {
   // A second press during the animation jumps to its end, instead of starting it again.
   if (step === -1 || !player.getPlaying().isOnJourney) player.pause()
@@ -63,7 +63,7 @@ interface Rows {
 
 const Actions = memo(function Actions({ account, triggers, isDrill, ...rows }: Props & Rows) {
   const list = useRef<HTMLOListElement>(null)
-  // The dependencies are deliberate extras: the newest line scrolls into view.
+  // Deliberate extra dependencies: scroll the newest line into view when they change.
   useEffect(() => showCurrentLine(list.current!), [rows.reachedRow, account.actions.length])
   return (
     <section className="sandbox-account" aria-labelledby="sandbox-account">
@@ -89,7 +89,10 @@ const Actions = memo(function Actions({ account, triggers, isDrill, ...rows }: P
   )
 })
 
-/** Where the stage and the panel scroll together, the stage must stay in view. */
+/**
+ * Scrolls the current line into view, but restores the page's scroll position so that the stage stays visible on narrow
+ * screens.
+ */
 function showCurrentLine(list: HTMLElement): void {
   const page = list.closest('main')
   const top = page?.scrollTop
@@ -163,7 +166,7 @@ function ActionEntry({ action, seenRow, reachedRow }: Rows & { readonly action: 
         {action.consequences
           .filter(({ row }) => row <= seenRow)
           .map((line, i, all) => (
-            // The text of a line counts requests up to the playhead, so it changes when "Why?" seeks.
+            // The key must not use the text: it counts requests up to the playhead, so it changes when "Why?" seeks.
             <li key={`${line.row} ${i - all.findIndex(({ row }) => row === line.row)}`} data-tone={line.tone}>
               <Line
                 line={line}
@@ -211,7 +214,10 @@ function Line({ line, time, reachedRow }: { line: AccountLine; time: string; rea
   )
 }
 
-/** "Why?" explains the event at the playhead. Harms always offer it; other lines do once the playhead rests on them. */
+/**
+ * The "Why?" button, which explains a consequence. It is always shown for harms, and for other lines only while the
+ * playhead is paused on them.
+ */
 function Why({ row, tone }: Consequence) {
   const { player } = useWorkspace()
   const { isPlaying } = usePlaying(player)
@@ -234,12 +240,12 @@ function Why({ row, tone }: Consequence) {
   )
 }
 
-/** The answer arrives later and grows downward, so its line moves to the top of the list. */
+/** Scrolls the line to the top of the list, because its explanation loads later and grows downward. */
 function showAtTop(element: HTMLElement | null): (() => void) | undefined {
   if (element === null) return
   const observer = new ResizeObserver(() => element.parentElement?.scrollIntoView({ block: 'start' }))
   observer.observe(element)
-  // The section grows for it. CSS could see that with :has(), but Firefox 115 lacks it.
+  // This attribute makes the section taller. CSS :has() would do, but Firefox 115 lacks it.
   const section = element.closest('.sandbox-account')
   section?.toggleAttribute('data-is-why-open', true)
   return () => {

@@ -1,4 +1,4 @@
-// What each tool does to a node, a link or a message, and the short menu of each.
+// The sandbox's context menus for nodes, links and messages, and the command that each tool applies to them.
 
 import { split } from '../../../kit/chaos/partitions.ts'
 import type { Command } from '../../../kit/engineTypes.ts'
@@ -7,7 +7,7 @@ import type { SandboxEdit } from '../../../lab/session/sandbox/picture.ts'
 import { areCut, linksBetween, nodeOf } from '../../actions/names.ts'
 import { type LinkThing, listLinks, type Thing } from '../../base/selectable.ts'
 
-/** One entry of a menu. The Crash and Slow tools run the entry that is marked as theirs. */
+/** A menu entry. The Crash and Slow tools run the entry whose `tool` names them. */
 export interface Choice {
   readonly title: string
   readonly tool?: 'crash' | 'slow'
@@ -20,7 +20,7 @@ export interface Scene {
   readonly latencyUs: number
 }
 
-/** Slow is relative to the network, so that it is noticeable in a fast cluster and survivable in a slow one. */
+/** Slowdowns scale with the network latency, so they are noticeable in a fast cluster and survivable in a slow one. */
 const SLOW_NODE = { latencies: 2, minUs: 20_000 }
 const SLOW_LINK = { latencies: 10, minUs: 200_000 }
 
@@ -64,12 +64,12 @@ export function listChoices(scene: Scene, target: Thing, items: readonly MenuIte
     : [...serverFaults(scene, target.id, items), ...own]
 }
 
-/** A system that models service time has its own way to be slow. */
+/** The id of the menu item with which a system that models service time provides its own slowdown. */
 const SYSTEM_SLOW = 'slower'
 
 /**
- * Crashing a client teaches little, except a database session, which may hold locks. That figure draws no links, so the
- * session stands for its link too.
+ * Returns the faults for a client. Only a database session can be crashed, which is instructive because it may hold
+ * locks. The database figure draws no links, so a session's menu also offers slowing its link.
  */
 function clientFaults(scene: Scene, node: string): Choice[] {
   const { database } = scene.frame
@@ -174,7 +174,7 @@ export function findMessage({ cluster }: Frame, id: number) {
   return flight && { ...flight, caption: flight.label, isLost: flight.lost !== null }
 }
 
-/** An arrow covers its link, so its menu has the link's entries too. */
+/** A message arrow covers its link, so the message's menu includes the link's entries. */
 function messageChoices(scene: Scene, id: number): Choice[] {
   const message = findMessage(scene.frame, id)
   if (message === undefined) return []

@@ -1,9 +1,9 @@
-// One sentence on how clients are being served right now.
+// Summarizes in one sentence how clients are currently being served.
 
 import type { ClientStatus, Frame } from '../../../lab/run/frame.ts'
 import { formatSeconds } from '../../base/format.ts'
 
-/** A group that has sent nothing for this many slots has stopped. */
+/** A client group counts as idle after sending nothing for this many slots. */
 const GROUP_IDLE_SLOTS = 6
 
 export function describeClients({
@@ -31,12 +31,12 @@ export function describeClients({
   return { text: isIdle ? 'No recent requests' : 'Requests are succeeding', isHarmed: false }
 }
 
-/** The author of a design names its groups: "users", but also "mobile". */
+/** Group names are chosen by the design's author and may be plural ("users") or singular ("mobile"). */
 function isPlural({ name, isGroup }: ClientStatus): boolean {
   return isGroup === true && name.endsWith('s')
 }
 
-/** With several clients, the duration is the one that holds for all of them. */
+/** With several affected clients, reports the shortest outage, which is true of all of them. */
 function describeOutage(stuck: readonly ClientStatus[], clients: number): string {
   const duration = formatSeconds(Math.min(...stuck.map(({ outage }) => outage!.durationUs)))
   const what = stuck.some(({ outage }) => outage!.hasErrors) ? 'successful reply' : 'reply'

@@ -1,4 +1,4 @@
-// What the sandbox asks the lab for besides frames: its controls, and the account of the run.
+// Hooks that fetch the sandbox's controls and the "What happened" account from the lab.
 
 import { useEffect, useState } from 'react'
 import type { Account } from '../../../lab/explain/account/picture.ts'
@@ -9,14 +9,14 @@ import { useLabPart, useWorkspace } from '../../state/workspace.ts'
 
 const ACCOUNT_INTERVAL_MS = 250
 const NO_ACCOUNT: Account = { actions: [] }
-/** Until the first answer, which takes a while for a long run. */
+/** The placeholder until the lab's first reply, which can take a while for a long run. */
 export const PENDING_ACCOUNT: Account = { actions: [] }
 
 export function useSandboxPicture(): SandboxPicture | null {
   const { lab } = useWorkspace()
   const [picture, setPicture] = useState<SandboxPicture | null>(null)
   const key = useLabPart(({ scenario, line, frame }) => JSON.stringify([scenario.id, line, frame.settings]))
-  // `key` is a deliberate extra dependency: the controls follow the cluster and its settings.
+  // `key` is a deliberate extra dependency: the controls depend on the cluster and its settings.
   useEffect(() => void lab.sandbox().then(setPicture), [lab, key])
   return picture
 }
@@ -35,7 +35,10 @@ export function useAccount(): Account {
   return account
 }
 
-/** Asks at once after an edit or a seek, and a few times a second during playback. Returns a function that stops. */
+/**
+ * Refetches the account immediately after an edit or a seek, and a few times per second during playback. Returns an
+ * unsubscribe function.
+ */
 function followAccount(lab: Lab, player: Player, show: (account: Account) => void): () => void {
   let asked = { tree: undefined as unknown, row: Number.NaN, atMs: 0 }
   let isWaiting = false

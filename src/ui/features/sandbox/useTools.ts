@@ -49,7 +49,7 @@ export function useToolState(actor: Tools): ReturnType<Tools['getSnapshot']> {
   return useSyncExternalStore(subscribe, () => actor.getSnapshot())
 }
 
-/** The state is read before the lab is asked: pausing can move the playhead past a message's arrival. */
+/** Reads the state before querying the lab, because pausing can move the playhead past a message's arrival. */
 async function fetchChoices(
   { lab }: Workspace,
   target: Thing,

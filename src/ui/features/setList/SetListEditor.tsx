@@ -1,4 +1,4 @@
-// Putting a set list together in the gallery, from the shelf and from the stock stories.
+// The gallery's editor for building a set list from saved runs and built-in lessons.
 
 import { ArrowDown, ArrowUp, X } from 'lucide-react'
 import { useRef, useState } from 'react'

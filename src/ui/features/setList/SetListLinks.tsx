@@ -1,4 +1,5 @@
-// The links of a set list: the author's and the candidate's, or the one in which a candidate returns all answers.
+// Share links for a set list: one for the author and one for a candidate, or the link with which a candidate returns
+// all answers.
 
 import { useEffect, useState } from 'react'
 import { LinkField } from '../../actions/LinkField.tsx'
@@ -35,7 +36,7 @@ function AudienceLink({ list }: { list: SetList }) {
   return <LinkField label="For a candidate: no notes, questions open" link={link} isFirst />
 }
 
-/** Empty until it is packed. */
+/** Returns the set list's link, or an empty string until it has been encoded. */
 function useSetLink(list: SetList | null): string {
   const [link, setLink] = useState('')
   useEffect(() => {

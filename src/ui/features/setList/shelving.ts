@@ -1,4 +1,4 @@
-// The ways of a set list between its editor and the shelf. Each gives what to tell the person.
+// Moves set lists between the editor and My runs. Each function returns a notice for the user.
 
 import { isSameJson } from '../../../kit/util/sameJson.ts'
 import { type SetList, writeSetList } from '../../state/setList/setList.ts'
@@ -10,7 +10,7 @@ export async function keepList(list: SetList): Promise<string> {
   return keep({ title: list.title, about: `Set list of ${list.items.length}`, link, content: link })
 }
 
-/** The list that was in the editor goes to the shelf. */
+/** Loads `list` into the editor, first saving the editor's current list to My runs. */
 export async function editList(list: SetList): Promise<string> {
   const before = listOf(shelved.get().shelf)
   if (isSameJson(before, list)) return ''

@@ -1,5 +1,5 @@
-// Going through a set list. A candidate's list takes up their answers and branches as they go, so that its link returns
-// them all. An author's list stays as it was written.
+// Plays through a set list. A candidate's list accumulates their answers and branches, so its link contains them all.
+// An author's list is not modified.
 
 import type { Kept } from '../../../lab/session/kept.ts'
 import type { LabState } from '../../../lab/session/state.ts'
@@ -11,7 +11,7 @@ import { answerIn, type SetList, writeSetList } from '../../state/setList/setLis
 import type { Workspace } from '../../state/workspace.ts'
 
 export interface Tour {
-  /** With what was `kept` before a reload, the story goes on where it was. */
+  /** Opens the story at index `at`. If `kept` holds state saved before a reload, the story resumes from it. */
   readonly enter: (at: number, kept: Kept | null) => Promise<void>
   readonly list: () => Promise<SetList>
   readonly address: () => Promise<string>

@@ -1,4 +1,4 @@
-// The gallery's part for what is one's own: a way to build a cluster of each system, the shelf, and the set list.
+// The gallery section for the user's own work: a sandbox for each system, My runs, and the set list editor.
 
 import { Pencil, Plus, X } from 'lucide-react'
 import { useEffect, useRef, useState } from 'react'
@@ -45,7 +45,7 @@ export function YourOwn() {
   )
 }
 
-/** More would push the stories far down the page. */
+/** The number of saved runs listed before "Show all". More would make the page too long. */
 const SHOWN = 5
 
 function ShelfList() {
@@ -149,7 +149,7 @@ function Row({ entry, remove }: { entry: Entry; remove: () => void }) {
   )
 }
 
-/** What is typed counts when the field is left. */
+/** An inline rename field that commits on blur. */
 function NameField({
   name,
   rename,

@@ -1,4 +1,4 @@
-// Lets a spare node join the sandbox's ring.
+// A button that adds a spare node to the sandbox's ring.
 
 import { Plus } from 'lucide-react'
 import { changeRun } from '../../actions/playback.ts'

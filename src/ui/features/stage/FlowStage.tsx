@@ -1,4 +1,5 @@
-// The stage of a system under load. The playback speed decides whether its wires are streams or single requests.
+// The stage for a system under load. Depending on playback speed, connections show either streams or individual
+// requests.
 
 import { FlowFigure } from '../../figures/flow/FlowFigure.tsx'
 import { isStream } from '../../figures/flow/stream.ts'

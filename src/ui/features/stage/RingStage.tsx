@@ -21,7 +21,7 @@ type Pane = (typeof PANES)[number]
 export function RingStage(props: FigureProps) {
   const ring = props.frame.ring!
   const model = useMemo(() => ringModel(ring), [ring])
-  // A still has room for one figure only.
+  // A static thumbnail has room for only one figure.
   return props.handlers === null ? (
     <QuietRing model={model} isSmall />
   ) : (
@@ -71,7 +71,10 @@ function RingAndCards({ model, ...props }: FigureProps & { readonly model: RingM
   )
 }
 
-/** A node that is already joining is not in the ring yet, and must not be added twice. */
+/**
+ * Returns a running node that can be added to the ring. Skips nodes that are already joining, which are not members
+ * yet.
+ */
 function findSpare({ picture }: RingModel, { nodes }: ClusterPicture): string | undefined {
   return picture.nodes.find(
     ({ id, isMember, isUp }) => !isMember && isUp && nodes.find((node) => node.id === id)?.role !== 'joining',

@@ -7,7 +7,7 @@ import { milliseconds } from '../../figures/shared/time.ts'
 import { nameOpenRun } from '../../state/runName.ts'
 import { useLabPart, useViewPart } from '../../state/workspace.ts'
 
-/** A phone has room for one picture only. */
+/** Whether compared runs are overlaid in one picture. Always true on a phone, which has no room for two. */
 export function useIsOverlaid(): boolean {
   const isPhone = useShape() === 'phone'
   return useViewPart((view) => view.isFolded) || isPhone

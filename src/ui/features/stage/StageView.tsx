@@ -1,4 +1,4 @@
-// The stage of the open run, in every mode: its figure, and below it the legend and what applies to the whole cluster.
+// The stage for the open run in every mode: the figure, with the legend and cluster-wide notes below it.
 
 import { memo, type ReactNode, type Ref, useMemo } from 'react'
 import type { Frame } from '../../../lab/run/frame.ts'
@@ -21,11 +21,11 @@ const FlowStage = lazyView(async () => (await import('./FlowStage.tsx')).FlowSta
 const RingStage = lazyView(async () => (await import('./RingStage.tsx')).RingStage, Waiting)
 const DatabaseStage = lazyView(async () => (await import('./DatabaseStage.tsx')).DatabaseStage, Waiting)
 
-/** The figure follows the playhead, but nothing in it can be pressed. */
+/** Handlers for a figure that follows the playhead but is not interactive. */
 export const WATCH_ONLY: StageHandlers = {}
 
 interface Props {
-  /** Default: a press selects, and a right click opens the menu. */
+  /** By default, a click selects and a right click opens the menu. */
   readonly handlers?: StageHandlers
   readonly ref?: Ref<HTMLDivElement>
   /** The sandbox's active tool, which a figure's styles may depend on. */
@@ -88,7 +88,7 @@ function useSelectingHandlers(): StageHandlers {
 
 function Footnotes() {
   const legend = useLabPart(({ sim, frame }) => (frame.flow || frame.database ? undefined : sim.legend))
-  // Cards that count their keys have no marks to explain.
+  // Cards that show only a key count have no per-key marks for the legend to explain.
   const isCounted = useLabPart(({ frame }) => frame.ring !== null && !hasNamedKeys(frame.ring))
   const hasCache = useLabPart(({ frame }) => frame.flow?.boxes.some(({ shape }) => shape === 'cache'))
   const warnings = useLabPart((state) => listWarnings(state).join('. '))

@@ -1,4 +1,4 @@
-// What every figure on the stage is given.
+// The props shared by all stage figures.
 
 import type { Frame } from '../../../lab/run/frame.ts'
 import type { Thing } from '../../base/selectable.ts'
@@ -8,7 +8,7 @@ export type StageHandlers = Pick<StageProps, 'onSelect' | 'onMenu' | 'onHeal'>
 
 export interface FigureProps {
   readonly frame: Frame
-  /** Null for a still, which is not interactive and does not follow the playhead. */
+  /** Null for a static figure, which is not interactive and does not follow the playhead. */
   readonly handlers: StageHandlers | null
   readonly selected: Thing | null
 }

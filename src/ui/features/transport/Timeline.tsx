@@ -1,4 +1,4 @@
-// The transport's clock and timeline, with leaders, actions and harms marked on the part that has been seen.
+// The transport's clock and timeline. Leaders, actions and harms are marked on the part already played.
 
 import { type CSSProperties, memo, useRef } from 'react'
 import type { Account } from '../../../lab/explain/account/picture.ts'
@@ -30,7 +30,7 @@ export function Timeline({ account = NO_ACCOUNT, hasClock = true }: Props) {
   const { width } = useBox(box)
   const atUs = useMoment(player)
   const seenUs = Math.max(useSeen(), atUs)
-  // A story is short and has an end, so it gets the whole axis and a finer clock.
+  // A story is short and finite, so it fills the whole axis and uses a more precise clock.
   const storyUs = useLabPart(({ isSandbox, run }) => (isSandbox ? null : run.endUs))
   const isLocalView = useLabPart(({ seen }) => seen !== null)
   const format = storyUs === null ? formatSeconds : clock

@@ -1,5 +1,5 @@
-// The transport at the bottom of the workspace. A sandbox has all of it, a story only Back and Next around its caption,
-// and a design only Play.
+// The transport (playback bar) at the bottom of the workspace. A sandbox gets all controls, a story gets Back and Next
+// around its caption, and a design gets only Play.
 
 import { ArrowLeft, ArrowRight, ChevronDown, Pause, Play, Shuffle, StepBack, StepForward } from 'lucide-react'
 import { memo, type ReactNode, type Ref } from 'react'
@@ -60,7 +60,7 @@ export function SpeedButton() {
 }
 
 interface FullProps {
-  /** Its actions and harms are marked on the timeline. */
+  /** The account whose actions and harms are marked on the timeline. */
   readonly account?: Account
   readonly onStep: (step: 1 | -1) => void
 }
@@ -88,10 +88,10 @@ interface StepProps {
   readonly canGoBack?: boolean
   readonly canGoOn?: boolean
   readonly nextLabel: ReactNode
-  /** While a question is open, its options are the main action. */
+  /** De-emphasizes Next. Used while a question is open, when its options are the main action. */
   readonly isNextQuiet?: boolean
   readonly nextRef?: Ref<HTMLButtonElement>
-  /** Further buttons, before Next. */
+  /** Extra buttons shown before Next. */
   readonly followUps?: ReactNode
   /** The caption. */
   readonly children: ReactNode

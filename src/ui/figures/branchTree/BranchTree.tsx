@@ -1,5 +1,4 @@
-// The tree of runs under the transport: every branch a thin line, the run on show a strong one. Pressing a branch
-// shows it.
+// The branch tree. Each branch is a thin line and the current run is bold. Clicking a branch opens it.
 
 import { type CSSProperties, type KeyboardEvent, useEffect, useRef } from 'react'
 import type { BranchPicture } from '../../../lab/session/branches.ts'
@@ -11,7 +10,7 @@ import './branchTree.css'
 
 export interface BranchTreeProps {
   readonly branches: readonly BranchPicture[]
-  /** End of the run on show, as on the scrub bar. */
+  /** The end time of the current run, as on the timeline. */
   readonly endUs: number
   readonly onShow: (id: string) => void
 }

@@ -1,5 +1,5 @@
-// Geometry of the tree of runs: every branch is a line along time that leaves its parent's where the two stop being one
-// run. Pure; positions are pixels from the left of the track, which is as wide as the scrub bar's.
+// Pure geometry of the branch tree. Each branch is a line along the time axis that leaves its parent at the fork time.
+// Positions are pixels from the left edge.
 
 import { scaleLinear } from 'd3-scale'
 import type { BranchPicture } from '../../../lab/session/branches.ts'
@@ -13,11 +13,11 @@ export interface TreeRow {
   readonly y: number
   readonly x: number
   readonly endX: number
-  /** Row of the line it leaves; null for the main line. */
+  /** The y of the parent branch's row, or null for the main line. */
   readonly fromY: number | null
-  /** The run on show goes along this line up to here; null where it does not. */
+  /** The x up to which the current run follows this branch, or null if it does not follow it. */
   readonly shownX: number | null
-  /** The name, beside the line, or on a piece of ground that stops it. */
+  /** The position of the name and its background box, either beside the line or on top of it. */
   readonly label: {
     readonly x: number
     readonly isBefore: boolean
@@ -29,13 +29,13 @@ export interface TreeRow {
 export interface TreeGeometry {
   readonly height: number
   readonly pitch: number
-  /** From the top, a parent above all that grew from it. */
+  /** Ordered top to bottom, with each parent above its descendants. */
   readonly rows: readonly TreeRow[]
 }
 
-/** Least height of a row, which is also what can be hit. */
+/** The minimum row height in pixels, which is also the click target. */
 const PITCH = 24
-/** Controls that are higher than this are made for thumbs and for rooms. */
+/** A hit target larger than this indicates a touch screen or a projector. */
 const COARSE = 40
 const SHORTEST = 16
 
@@ -71,7 +71,7 @@ export function treeGeometry(
   return { height: ordered.length * pitch, pitch, rows }
 }
 
-/** Each followed by what grew from it, the latest fork first: so no line has to cross another. */
+/** Orders branches depth-first with the latest fork first, so that no lines cross. */
 function inRows(branches: readonly BranchPicture[], parent: string | null = null): BranchPicture[] {
   return branches
     .filter((branch) => branch.parent === parent)
@@ -79,7 +79,10 @@ function inRows(branches: readonly BranchPicture[], parent: string | null = null
     .flatMap((branch) => [branch, ...inRows(branches, branch.id)])
 }
 
-/** Lines that the run on show is made of, each up to where it leaves it; null for the last, which it follows to its end. */
+/**
+ * Maps each ancestor of the current branch to the time at which the current run forks off it. The current branch maps
+ * to null.
+ */
 function shownUntil(branches: readonly BranchPicture[]): Map<string, number | null> {
   const shown = new Map<string, number | null>()
   let untilUs: number | null = null
@@ -93,14 +96,14 @@ function shownUntil(branches: readonly BranchPicture[]): Map<string, number | nu
   return shown
 }
 
-/** Behind the line, else before it, else on it. */
+/** Places the label after the line if it fits, otherwise before it, otherwise on top of it. */
 function labelAt(x: number, endX: number, w: number, width: number): TreeRow['label'] {
   if (endX + 8 + w <= width) return { x: endX + 8, isBefore: false, boxX: endX + 5, w: w + 6 }
   if (x >= w + 12) return { x: x - 8, isBefore: true, boxX: x - w - 11, w: w + 6 }
   return { x: x + SHORTEST, isBefore: false, boxX: x + SHORTEST - 4, w: w + 8 }
 }
 
-/** Where a key leads from a row: its neighbour, the first, the last; null for other keys. */
+/** Returns the row that a navigation key moves to, or null for other keys. */
 export function rowAfterKey(key: string, row: number, rows: number): number | null {
   if (key === 'ArrowDown') return Math.min(row + 1, rows - 1)
   if (key === 'ArrowUp') return Math.max(row - 1, 0)

@@ -1,4 +1,5 @@
-// Charts over simulated time on one axis with the playhead: press a moment to go there. What they show is told in words as well.
+// Time-series charts on a shared time axis with the playhead. Clicking seeks to that time. Includes a text summary for
+// screen readers.
 
 import { type ReactNode, useMemo, useRef } from 'react'
 import { Hatched, useHatch } from '../glyphs/Hatch.tsx'
@@ -29,19 +30,19 @@ import './charts.css'
 export interface ChartsProps extends ChartsInput {
   readonly endUs: number
   readonly onSeek: (us: number) => void
-  /** While a prediction is open, what lies ahead of the needle is a blank that says why. */
+  /** True while a prediction is pending. The area after the playhead is then masked and labeled. */
   readonly isFutureHidden: boolean
-  /** Only the first chart, as a low bar. */
+  /** Shows only the first chart, as a compact scrub bar. */
   readonly isBar?: boolean
-  /** Rows of charts are as high as those of the page, but no higher than this. */
+  /** Caps the chart row height, which defaults to the page's row height. */
   readonly rowMost?: number
   /** Rows shrink to fit this height, as long as their values stay readable. */
   readonly maxHeight?: number
 }
 
-/** With less there is no room for titles beside the charts. */
+/** Below this width in pixels, there is no room for titles beside the charts. */
 const MIN_WIDE = 560
-/** The lowest row, in font sizes. */
+/** The minimum row height, in ems. */
 const MIN_ROW_EMS = 1.25
 
 export function Charts(props: ChartsProps) {
@@ -132,7 +133,7 @@ export function Charts(props: ChartsProps) {
   )
 }
 
-/** What is dragged along a scrub bar. */
+/** The draggable thumb of the scrub bar. */
 function Thumb({ ground: { rows, axisY, width }, moment }: Pick<DrawingProps, 'ground' | 'moment'>) {
   const { needleX: x, values } = moment
   const y = rows[0]?.baseY ?? axisY / 2
@@ -178,7 +179,7 @@ function Drawing({ ground, moment, isFutureHidden }: DrawingProps) {
           )}
         </g>
       ))}
-      {/* What lies ahead of the needle is cut off. */}
+      {/* Clips the lines at the playhead. */}
       <svg width={Math.max(0, needleX)} height={height} aria-hidden="true">
         <g transform={`translate(${px(-window.fromUs * pxPerUs)} 0)`}>
           <Lines rows={rows} />
@@ -192,7 +193,7 @@ function Drawing({ ground, moment, isFutureHidden }: DrawingProps) {
   )
 }
 
-/** Titles between the charts are not struck out. */
+/** Returns the path of a vertical guide, with gaps so that it does not cross titles between the charts. */
 function guidePath(x: number, { rows, axisY, headH }: ChartsGround): string {
   if (headH === 0) return `M${px(x)} 12V${px(axisY)}`
   return rows.map(({ top, bottom }) => `M${px(x)} ${px(top)}V${px(bottom)}`).join('')
@@ -210,7 +211,7 @@ function Lines({ rows }: { readonly rows: readonly ChartRow[] }): ReactNode {
   )
 }
 
-/** Second tries have the hue of second tries everywhere. */
+/** Retries use the same hue as everywhere else in the UI. */
 function hueOf(style: ValueView['style']): number | undefined {
   return style === 'again' ? 2 : undefined
 }

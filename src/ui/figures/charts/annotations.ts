@@ -1,4 +1,4 @@
-// What stands above the charts: what was broken and how long, and whether service came back afterwards. Pure.
+// Pure layout of the annotations above the charts: fault spans, the recovery deadline, and the marker for missing it.
 
 import type { ScaleLinear } from 'd3-scale'
 import type { RunInfo } from '../../../lab/run/frame.ts'
@@ -8,9 +8,9 @@ import { seconds } from './window.ts'
 
 export interface AboveInput {
   readonly faultSpans: RunInfo['faultSpans']
-  /** By when service must be back after the last heal; null where nobody says so. */
+  /** The time allowed for recovery after the last heal, or null if there is no deadline. */
   readonly withinUs: number | null
-  /** When it was found not to be; null if it was not. */
+  /** The time at which the recovery guarantee was violated, or null if it was not. */
   readonly brokenUs: number | null
   readonly atUs: number
 }
@@ -24,7 +24,7 @@ export interface AboveView {
     readonly h: number
   }[]
   readonly labels: readonly { readonly text: string; readonly x: number; readonly isEnd: boolean }[]
-  /** Time given to come back. */
+  /** The recovery grace period. */
   readonly grace: {
     readonly x1: number
     readonly x2: number
@@ -32,13 +32,13 @@ export interface AboveView {
     readonly textW: number
   } | null
   readonly brokenX: number | null
-  /** Where a fault begins or ends, through all charts. */
+  /** The x positions of vertical guides at the start and end of each fault. */
   readonly guides: readonly number[]
 }
 
 const HEIGHT = 9
 
-/** `leftX`: so far to the left there is room for names. */
+/** `leftX` is the leftmost x that a label may use. */
 export function placeAbove(
   input: AboveInput,
   x: ScaleLinear<number, number>,
@@ -61,7 +61,7 @@ export function placeAbove(
   })
   const brokenX = brokenUs === null || brokenUs > atUs || x(brokenUs) < 0 ? null : x(brokenUs)
   const labels = labelsOf(faults, leftX, brokenX === null ? end : brokenX - 10, sizes)
-  // A name that stands behind its span is not struck out.
+  // Start the grace line after any label that follows its span, so the line does not cross the text.
   const named = Math.max(
     0,
     ...labels.map(({ text, x: at, isEnd }) => (isEnd ? 0 : at + textWidth(text, sizes.small))),
@@ -77,7 +77,7 @@ export function placeAbove(
   }
 }
 
-/** Spans that overlap in time share the height. */
+/** Assigns each span a row, so that spans that overlap in time are stacked. */
 function rowsOf(spans: RunInfo['faultSpans']): readonly number[] {
   const until: number[] = []
   return spans.map(({ fromUs, untilUs }) => {
@@ -88,7 +88,7 @@ function rowsOf(spans: RunInfo['faultSpans']): readonly number[] {
   })
 }
 
-/** Before its span, or else behind it; left out where another one stands. */
+/** Places each label before its span, or else after it. Omits the label if neither position is free. */
 function labelsOf(
   faults: readonly { readonly title: string; readonly x: number; readonly w: number }[],
   leftX: number,
@@ -109,7 +109,9 @@ function labelsOf(
   })
 }
 
-/** From the last heal on, unless something is broken again. */
+/**
+ * Returns the grace period that starts at the last heal, or null if there is no deadline or a fault is still active.
+ */
 function graceOf(
   { withinUs, brokenUs, atUs }: AboveInput,
   spans: RunInfo['faultSpans'],

@@ -1,10 +1,10 @@
-// The charts in words, for those who listen: what each line is worth now, and where it was highest. Pure.
+// Chart descriptions for screen readers: each line's current value and its peak.
 
 import type { TimeChart, TimeCharts, TimeLine } from '../../../kit/metrics/timeCharts.ts'
 import { milliseconds } from '../shared/time.ts'
 import { valueAt, valueText } from './values.ts'
 
-/** "0/s goodput, 260/s errors" */
+/** Lists the first chart's current values, e.g. "0/s goodput, 260/s errors". */
 export function saysNow({ charts, everyUs }: TimeCharts, atUs: number): string {
   const lines = charts[0]?.lines ?? []
   return lines
@@ -15,7 +15,7 @@ export function saysNow({ charts, everyUs }: TimeCharts, atUs: number): string {
     .join(', ')
 }
 
-/** One sentence a line, of what was measured until now. */
+/** Returns one sentence per chart line, covering the data up to `atUs`. */
 export function saysAll({ charts, everyUs }: TimeCharts, atUs: number): readonly string[] {
   return charts.flatMap((chart) => chart.lines.map((line) => lineSays(chart, line, everyUs, atUs)))
 }

@@ -1,4 +1,4 @@
-// Geometry of charts over simulated time: one axis, one needle, and a row for each chart. Pure.
+// Pure geometry of the time-series charts: a shared axis, the playhead needle, and one row per chart.
 
 import { scaleLinear } from 'd3-scale'
 import type { TimeCharts } from '../../../kit/metrics/timeCharts.ts'
@@ -12,9 +12,9 @@ import { type TimeWindow, ticksIn, windowOf } from './window.ts'
 
 export interface ChartsInput extends AboveInput {
   readonly here: TimeCharts
-  /** The run beside this one. */
+  /** The compared run, or null. */
   readonly there: { readonly charts: TimeCharts; readonly name: string } | null
-  /** How long the story lasts: so much is in sight. */
+  /** The story's duration, which determines the visible time span. */
   readonly lastsUs: number
 }
 
@@ -25,15 +25,15 @@ export interface TitleView {
   readonly isStrong: boolean
 }
 
-/** What stays while time passes. */
+/** The part of the layout that does not depend on the playhead. */
 export interface ChartsGround {
   readonly width: number
-  /** Left of the charts, for their titles. */
+  /** The width reserved for titles left of the charts. */
   readonly gutter: number
   readonly pxPerUs: number
   readonly rows: readonly ChartRow[]
   readonly titles: readonly TitleView[]
-  /** Room above each chart, for its title. */
+  /** The height reserved for the title above each chart. */
   readonly headH: number
   readonly axisY: number
   readonly height: number
@@ -47,15 +47,15 @@ export interface ChartsMoment {
   readonly ticks: readonly (Tick & { readonly x: number; readonly labelDx: number })[]
 }
 
-/** From the needle to the values right of it. */
+/** The gap in pixels between the needle and the value labels to its right. */
 export const BESIDE = 12
 export const GUTTER = 88
 const ABOVE_H = 18
 
-/** Where titles stand. Without any, a chart is a scrub bar. */
+/** The position of chart titles. With 'none', the chart is drawn as a scrub bar. */
 export type Titles = 'beside' | 'above' | 'none'
 
-/** How high a chart is as a scrub bar, of its usual height. Three values must fit in beside it. */
+/** The row height in scrub bar mode, as a fraction of the normal height. Three value labels must still fit. */
 const AS_BAR = 0.62
 const MIN_BAR = 1.25
 

@@ -1,5 +1,5 @@
-// Where each chart stands and what is drawn in it. It depends on what was measured and not on the moment, so that playing
-// only moves the needle. Pure.
+// Pure layout of chart rows and their line paths. It does not depend on the playhead, so playback only moves the
+// needle.
 
 import { line as lineShape } from 'd3-shape'
 import type { TimeChart, TimeCharts, TimeLine } from '../../../kit/metrics/timeCharts.ts'
@@ -15,19 +15,19 @@ export interface ChartRow {
   readonly chart: TimeChart
   readonly top: number
   readonly bottom: number
-  /** The line for nothing. */
+  /** The y of the zero line. */
   readonly baseY: number
   readonly pxPerUnit: number
   readonly lines: readonly LineView[]
   readonly goalY: number | null
-  /** What its name needs. */
+  /** The width of the goal's label. */
   readonly goalW: number
 }
 
-/** Heights in rows of the page, which follow the window and the reader. */
+/** Chart heights as multiples of the page's row height, which depends on the window size and user preferences. */
 const ROWS = { twoWays: 3.5, us: 1.9, other: 1.2 } as const
 const GAP = 0.35
-/** Half a line must not be cut off at the top. */
+/** Top margin in pixels, so that a line's stroke is not clipped at its peak. */
 const MARGIN = 2
 
 export interface RowsInput {
@@ -35,10 +35,10 @@ export interface RowsInput {
   readonly there: TimeCharts | null
   readonly pxPerUs: number
   readonly top: number
-  /** Room above each chart, for its title where there is none beside it. */
+  /** The height reserved above each chart for its title, or 0 if no title goes there. */
   readonly headH: number
   readonly rowH: number
-  /** Size of the text. */
+  /** The font size in pixels. */
   readonly small: number
 }
 
@@ -55,7 +55,7 @@ export function chartRows({ here, there, pxPerUs, top, headH, rowH, small }: Row
     const pxPerUnit = most === 0 ? 0 : (baseY - from - MARGIN) / most
     const draw = (line: TimeLine, everyUs: number) =>
       linePath(line.values, everyUs * pxPerUs, baseY, line.style === 'down' ? -pxPerUnit : pxPerUnit)
-    // Of the other run only what the chart is about.
+    // Draw only the compared run's main lines.
     const main = (other?.lines ?? []).filter(({ style }) => style !== 'plain')
     const others = main.map((line) => ({
       key: `other ${line.id}`,

@@ -1,4 +1,4 @@
-// What the lines are worth at the needle, in words that stand at their ends. Pure.
+// Pure layout of the labels that show each line's value at the playhead.
 
 import type { TimeChart, TimeCharts, TimeLine } from '../../../kit/metrics/timeCharts.ts'
 import type { FigureSizes } from '../shared/sizes.ts'
@@ -8,7 +8,7 @@ import type { ChartRow } from './rows.ts'
 
 export interface ValueView {
   readonly key: string
-  /** "1,119 ms" */
+  /** The formatted value, e.g. "1,119 ms". */
   readonly value: string
   readonly says: string
   readonly style: TimeLine['style'] | 'other'
@@ -29,7 +29,7 @@ export function valueText(value: number, unit: TimeChart['unit']): string {
   }
 }
 
-/** The last value that was measured by then; null where there is nothing to be told. */
+/** Returns the latest sample taken at or before `us`, or null if there is none or it has no value. */
 export function valueAt({ values }: TimeLine, everyUs: number, us: number): number | null {
   return values[Math.floor(us / everyUs) - 1] ?? null
 }
@@ -39,7 +39,7 @@ interface Other {
   readonly name: string
 }
 
-/** Of the run beside this one only the line is told that the charts are about: the first of the first. */
+/** Returns the value labels for one chart. The compared run gets a label only for the main line of its first chart. */
 export function valuesOf(
   row: ChartRow,
   everyUs: number,
@@ -72,7 +72,7 @@ export function valuesOf(
   return spread([...own, ...there], row, sizes)
 }
 
-/** As close to the ends of their lines as they can stand without touching. */
+/** Shifts labels vertically so that they stay near their lines without overlapping. */
 function spread(values: readonly ValueView[], row: ChartRow, { small }: FigureSizes): readonly ValueView[] {
   const pitch = small * 1.2
   const placed = values.map((value) => ({ ...value })).sort((a, b) => a.y - b.y)
@@ -81,7 +81,7 @@ function spread(values: readonly ValueView[], row: ChartRow, { small }: FigureSi
     value.y = Math.max(value.y, least)
     least = value.y + pitch
   }
-  // Not on the line below the chart.
+  // Keep labels clear of the chart's bottom line.
   let most = row.bottom - small * 0.45
   for (const value of placed.slice().reverse()) {
     value.y = Math.min(value.y, most)

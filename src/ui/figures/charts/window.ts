@@ -1,5 +1,5 @@
-// The stretch of time that charts show. The needle wanders from the left until there is just room for the values right of it;
-// then it stands, and time passes under it.
+// The visible time window of the charts. The playhead moves right until only the value labels fit beside it. After that
+// it stays fixed and the window scrolls.
 
 import { type Tick, timeTicks } from '../shared/time.ts'
 
@@ -9,12 +9,12 @@ export interface TimeWindow {
 }
 
 const NEEDLE_AT = 0.71
-/** Ends of an axis that can be read. */
+/** Round multipliers for the window length. */
 const NICE = [1, 1.2, 1.5, 2, 2.5, 3, 4, 5, 6, 7, 8, 9, 10]
-/** From here on times are told in seconds. */
+/** Windows at least this long are labeled in seconds. */
 const LONG_US = 10_000_000
 
-/** All of a run that lasts so long fits in before the needle. */
+/** Returns the window at `atUs`, sized so that a run of `lastsUs` fits without scrolling. */
 export function windowOf(lastsUs: number, atUs: number): TimeWindow {
   const least = Math.max(1000, lastsUs) / NEEDLE_AT
   let unit = 1
@@ -24,12 +24,12 @@ export function windowOf(lastsUs: number, atUs: number): TimeWindow {
   return { fromUs, toUs: fromUs + spanUs }
 }
 
-/** "30 s", "1.5 s" */
+/** Formats a duration, e.g. "30 s" or "1.5 s". */
 export function seconds(us: number): string {
   return `${Math.round(us / 100_000) / 10} s`
 }
 
-/** A moment as the axis tells it: "64.0 s" on a long one, null where milliseconds say it better. */
+/** Formats a time for a long window, e.g. "64.0 s". Returns null for a short window, which uses milliseconds. */
 export function momentIn({ fromUs, toUs }: TimeWindow, us: number): string | null {
   return toUs - fromUs < LONG_US ? null : `${(us / 1_000_000).toFixed(1)} s`
 }

@@ -17,7 +17,7 @@ interface DatabaseProps {
   /** Shows only the table. */
   readonly isCompact?: boolean
   readonly selected?: string | null
-  /** Opens the actions of a node. Without it, the figure is a still. */
+  /** Opens a node's action menu. If omitted, the figure is not interactive. */
   readonly onPress?: (node: string, place: MenuPlace) => void
 }
 

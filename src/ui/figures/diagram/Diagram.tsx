@@ -1,5 +1,5 @@
-// The space-time diagram on two canvases: the run, drawn anew when the window moves, and over it the needle and what is
-// pointed at, which change without it.
+// The space-time diagram, drawn on two canvases. The base shows the run and is redrawn when the viewport moves. The
+// overlay shows the playhead and hover highlights.
 
 import { pointer } from 'd3-selection'
 import {
@@ -32,7 +32,7 @@ import { type Mode, type Span, wholeSpan } from './scale.ts'
 import { useViewport, type Viewport } from './useViewport.ts'
 import { useZoom } from './useZoom.ts'
 
-/** An event that is pointed at, and the message if it is one; -1 for none. */
+/** The hovered event. `message` is the message id, or -1 if the event is not a message. */
 export interface Pointed {
   readonly row: number
   readonly message: number
@@ -41,46 +41,46 @@ export interface Pointed {
 export interface DiagramProps {
   readonly model: Model
   readonly mode: Mode
-  /** The stretch in view; null for all of it. */
+  /** The visible range, or null for the whole run. */
   readonly span: Span | null
-  /** The window has come to rest there. */
+  /** Called with the new range once a pan or zoom ends. */
   readonly onSpan: (span: Span | null) => void
   readonly playhead: () => Playhead
-  /** Calls back whenever the playhead may have moved. */
+  /** Subscribes to possible playhead changes. Returns an unsubscribe function. */
   readonly onMoment: (listener: () => void) => () => void
   readonly isPlaying: boolean
   readonly isFutureHidden: boolean
-  /** Rows of the chain of causes on show. */
+  /** The rows of the displayed causal chain. */
   readonly chain: readonly number[]
   readonly selected: string | null
   readonly pointed: Pointed | null
   readonly onPoint: (pointed: Pointed | null) => void
-  /** An event was picked, or, where there is none, a moment. */
+  /** Called with the clicked event, or with the clicked time if no event is there. */
   readonly onPick: (target: { readonly row: number } | { readonly us: number }) => void
   readonly onAsk: (row: number) => void
-  /** Room for the names, left of the axis. */
+  /** The width reserved for lane names left of the axis. */
   readonly gutter: number
   readonly handle?: Ref<DiagramHandle>
-  /** Stands over the canvas: names, and what is said of the event that is pointed at. */
+  /** Renders content over the canvas, such as lane names and the tooltip. */
   readonly children?: (geometry: DiagramGeometry) => ReactNode
 }
 
-/** For buttons outside. */
+/** Imperative controls for the toolbar. */
 export interface DiagramHandle {
   readonly zoom: (factor: number) => void
   readonly fit: () => void
   readonly geometry: () => DiagramGeometry
 }
 
-/** A finger hits from farther away than a mouse. */
+/** Hit radii in pixels: FINE_PX for a mouse, COARSE_PX for touch. */
 const FINE_PX = 10
 const COARSE_PX = 22
 const KEY_PAN = 0.12
 const KEY_ZOOM = 0.7
-/** While playing the needle stays left of this share of the window. */
+/** During playback, the viewport scrolls to keep the playhead within this fraction of its width. */
 const FOLLOW_AT = 0.85
 const MAX_CAUSES = 400
-/** Effects are looked for among this many events. */
+/** The number of subsequent events searched for an event's effects. */
 const FARTHEST_EFFECT = 20_000
 
 export function Diagram(props: DiagramProps) {
@@ -115,7 +115,7 @@ export function Diagram(props: DiagramProps) {
     },
     props.onSpan,
   )
-  /** Measured anew only when the window, the run or the room for it is another. */
+  /** Returns the geometry, recomputing it only when the viewport, the run or the size has changed. */
   const measure = useCallback((): DiagramGeometry => {
     const [span, sizes] = [viewport.span(), look.sizes]
     const now = [model, mode, span, plotWidth, height, sizes]
@@ -146,11 +146,11 @@ export function Diagram(props: DiagramProps) {
     },
   })
 
-  // The window is set from outside, or the run has grown or become another one.
+  // Sync the viewport when the `span` prop changes, or when the run grows or is replaced.
   useLayoutEffect(() => {
     viewport.take(span, { from: whole.from, to: whole.to }, mode)
   }, [viewport, span, whole.from, whole.to, mode])
-  // Deliberate extra dependency: what is drawn has changed
+  // Deliberate extra dependencies: redraw when any of them changes.
   useLayoutEffect(askBase, [askBase, measure, look, props.selected])
   useLayoutEffect(askOver, [askOver, measure, look, lit, props.chain, props.isFutureHidden])
   useFollowing(latest, viewport, geometry, askOver)
@@ -249,7 +249,7 @@ function keysOf(
   }
 }
 
-/** Keeps the needle in the window: it is followed while playing, and looked for when it was moved elsewhere. */
+/** Keeps the playhead in view: scrolls along during playback, and recenters after a seek outside the viewport. */
 function useFollowing(latest: Latest, viewport: Viewport, drawn: Drawn, askOver: () => void): void {
   const { onMoment } = latest.current
   const seen = useRef(latest.current.playhead())
@@ -275,7 +275,7 @@ function useFollowing(latest: Latest, viewport: Viewport, drawn: Drawn, askOver:
   )
 }
 
-/** The page may be an event ahead of the columns it has. */
+/** Clamps the playhead to the loaded rows, because the UI can be an event ahead of its columns. */
 function within({ columns }: Model, { row, atUs }: Playhead): Playhead {
   return { row: Math.min(row, columns.rowCount - 1), atUs }
 }

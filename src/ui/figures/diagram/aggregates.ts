@@ -1,6 +1,6 @@
-// Messages too many to be drawn one by one: counted by pixel column and pair of lanes. Where a way is shorter than the
-// eye sees, all that cross the space between two lanes in a column are one upright stroke; where ways are still slanted,
-// each pair of lanes has a ribbon. Lost ones are marked apart, whatever hides below.
+// Aggregates messages that are too dense to draw individually, by pixel column and lane pair. Near-vertical messages
+// merge into one stroke per column and lane gap. Slanted ones form a ribbon per lane pair. Lost messages are always
+// marked separately.
 
 import type { Layout } from './layout.ts'
 import type { Model } from './model.ts'
@@ -8,28 +8,28 @@ import type { Scale } from './scale.ts'
 import { LOST, LOST_WAY, LOUD, type Pair, PER_PAIR, QUIET, WHOLE_WAY } from './tallies.ts'
 
 const HUES = 5
-/** A heartbeat is drawn this much fainter than another message. */
+/** The weight of a heartbeat relative to other messages. */
 const QUIET_SHARE = 0.35
-/** Crosses of lost messages that would touch are one. */
+/** Lost-message crosses within one grid cell of this many pixels are merged. */
 const CROSS_APART = 6
 
-/** Upright strokes between neighbouring lanes: `strength` is messages a pixel, for each column and space. */
+/** Vertical strokes between adjacent lanes. `strength` is messages per pixel, for each column and lane gap (space). */
 export interface Ink {
   readonly columnPx: number
   /** Left edge of the first column. */
   readonly x: number
   readonly columns: number
   readonly spaces: number
-  /** Column after column, space after space. */
+  /** Indexed by `column * spaces + space`. */
   readonly strength: Float32Array
   readonly hue: Uint8Array
 }
 
-/** A band from a column of one lane to that of another, as wide as the column. */
+/** A slanted band, one column wide, from one lane to another. */
 export interface Ribbon {
   readonly x: number
   readonly w: number
-  /** How far right it arrives. */
+  /** The horizontal offset in pixels from send to arrival. */
   readonly slant: number
   readonly y1: number
   readonly y2: number
@@ -41,20 +41,20 @@ export interface Aggregates {
   readonly ink: Ink | null
   readonly ribbons: readonly Ribbon[]
   readonly crosses: readonly { readonly x: number; readonly y: number }[]
-  /** Places in the model's list of messages, from and to: those that are counted here and not drawn one by one. */
+  /** The range [from, to) of the model's message list that is aggregated here instead of drawn individually. */
   readonly from: number
   readonly to: number
-  /** How many messages each column counts. */
+  /** The number of messages in each column. */
   readonly counts: Uint32Array
   readonly columnPx: number
   readonly x: number
 }
 
-/** Columns of so many pixels, at places that stay where they are when the window moves. */
+/** Columns of `columnPx` pixels, aligned to the run so that their boundaries stay fixed when panning. */
 export interface Columns {
   readonly columnPx: number
   readonly x: number
-  /** Place of the first message of each column; one more for the end. */
+  /** The index of each column's first message, plus a final entry for the end. */
   readonly places: Int32Array
 }
 
@@ -68,10 +68,12 @@ export function columnsOf(scale: Scale, columnPx: number, placeFrom: (row: numbe
   return { columnPx, x, places }
 }
 
-/** A pan brings few new columns into the window: the others are taken over from the frame before. */
+/** The previous frame's counts. Panning exposes few new columns, so the rest are reused. */
 const lastCounted = new WeakMap<Model, Counter>()
 
-/** `slantPx`: how far right messages arrive; below `uprightPx` they are drawn upright. */
+/**
+ * `slantPx` is the horizontal offset from send to arrival. If it is below `uprightPx`, messages are drawn vertically.
+ */
 export function aggregate(
   model: Model,
   layout: Layout,
@@ -107,11 +109,13 @@ class Counter {
   private readonly slantPx: number
   private readonly spaces: number
   private readonly tally: Uint32Array
-  /** Column after column, space after space, hue after hue. */
+  /** Indexed by `(column * spaces + space) * HUES + hue`. */
   private readonly weights: Float32Array
   private readonly orderOf: readonly number[]
   private readonly crossed = new Set<number>()
-  /** For each column, between which lanes messages were lost, and how far they came. */
+  /**
+   * For each column, the lane pairs with lost messages, and the average fraction of the way those messages traveled.
+   */
   private readonly losses: { readonly pair: Pair; readonly share: number }[][] = []
 
   constructor(model: Model, layout: Layout, columns: Columns, slantPx: number) {
@@ -208,7 +212,7 @@ class Counter {
     this.crosses.push(at)
   }
 
-  /** In each space of a column the hue that most of its messages have. */
+  /** Returns the strokes, each in the dominant hue of its messages. */
   inked(): Ink {
     const { columnPx, x, places } = this.columns
     const [columns, spaces] = [places.length - 1, this.spaces]

@@ -1,4 +1,4 @@
-// Numbers along the axis: milliseconds in true time, numbers of events where each has a column.
+// Axis ticks: milliseconds in time mode, or event numbers in event mode.
 
 import { ticks } from 'd3-array'
 import type { FigureSizes } from '../shared/sizes.ts'
@@ -8,7 +8,7 @@ import type { Scale } from './scale.ts'
 
 export interface AxisTick {
   readonly x: number
-  /** null for the small ones between. */
+  /** Null for minor ticks. */
   readonly label: string | null
 }
 
@@ -23,7 +23,10 @@ function timeAxis({ columns }: Model, { span, perPx }: Scale, about: number): re
   return timeTicks(from, to, about * share).map(({ us, label }) => ({ x: (us - span.from) / perPx, label }))
 }
 
-/** Events are numbered from 1, as in the clock. Where several share a column or are hidden, the next one has the tick. */
+/**
+ * Events are numbered from 1, as in the clock display. A tick for a hidden or collapsed event is drawn at the column it
+ * maps to.
+ */
 function eventAxis({ columns }: Model, scale: Scale, about: number): readonly AxisTick[] {
   const from = scale.rowFrom(0) + 1
   const to = Math.min(columns.rowCount, scale.rowFrom(scale.width))

@@ -1,4 +1,4 @@
-// Logical clocks on the lanes of the diagram, while there is room to read them.
+// Draws logical clock values on the diagram's lanes when there is room for them.
 
 import { firstWhere } from '../../../kit/util/firstWhere.ts'
 import { ground, type Look, type Pen, write } from '../shared/pen.ts'
@@ -9,7 +9,7 @@ import type { Layout } from './layout.ts'
 import type { Model } from './model.ts'
 import type { Scale } from './scale.ts'
 
-/** With more in the window, labels would hide the messages. */
+/** With more clocks than this in view, their labels would hide the messages. */
 const MAX_CLOCKS = 100
 
 export function clocksOf(

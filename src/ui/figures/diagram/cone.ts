@@ -1,23 +1,25 @@
-// What can have brought an event about, and what it can have brought about: Lamport's happened-before, by messages that
-// arrived and by the order of events on a lane. Since the past of an event on a lane is all before one of its events,
-// and the future all behind one, a cone is a border: one row for each lane.
+// Computes an event's causal past and future (Lamport's happened-before relation) from delivered messages and per-lane
+// order. On each lane the past is a prefix and the future is a suffix, so a cone is one boundary row per lane.
 
 import type { RunColumns } from '../../../lab/run/diagram/columns.ts'
 import { DELIVERED, LOST, NO_LANE } from '../../../lab/run/diagram/part.ts'
 
 export interface Cone {
   readonly row: number
-  /** For each lane the last row that happened before the event; -1 where nothing did. */
+  /** For each lane, the last row that happened before the event, or -1 if none. */
   readonly past: Int32Array
-  /** For each lane the first row that happened after it; NEVER where nothing does. */
+  /** For each lane, the first row that happened after the event, or NEVER if none. */
   readonly future: Int32Array
-  /** For each lane the message by which word of the past left it, or word of the event first came; -1 for none. */
+  /**
+   * For each lane, the message sent at its past boundary and the message received at its future boundary, or -1 if
+   * none.
+   */
   readonly carriers: { readonly past: Int32Array; readonly future: Int32Array }
 }
 
 export const NEVER = 0x7fffffff
 
-/** What was lost on its way is no event of any lane. */
+/** Whether the row is an event on some lane. A message loss is not. */
 export function hasLane({ rows }: RunColumns, row: number): boolean {
   return rows.kind[row] !== LOST && rows.lane[row] !== NO_LANE
 }
@@ -28,7 +30,7 @@ export function coneOf(columns: RunColumns, row: number): Cone {
   return { row, past, future, carriers: { past: before, future: after } }
 }
 
-/** Back from the event: an arrival in the cone brings in what its sender did up to the sending. */
+/** Scans backward from the event. Each delivery inside the cone adds the sender's events up to the send. */
 function pastOf(columns: RunColumns, row: number) {
   const { rows, messages, nodes } = columns
   const past = new Int32Array(nodes.length).fill(-1)
@@ -67,27 +69,27 @@ function futureOf(columns: RunColumns, row: number) {
   return { future, carriers }
 }
 
-/** The message that arrived in this row; -1 for other events. */
+/** Returns the id of the message delivered in this row, or -1 for other events. */
 function arrivalAt({ rows, messages }: RunColumns, row: number): number {
   const id = rows.message[row]!
   return id >= 0 && messages.fate[id] === DELIVERED && messages.endRow[id] === row ? id : -1
 }
 
-/** Below this row nothing can raise the border any more. */
+/** Returns the lowest boundary row. Rows at or below it cannot extend the cone. */
 function leastOf(border: Int32Array): number {
   let least = NEVER
   for (const row of border) least = Math.min(least, row)
   return least
 }
 
-/** Rows that led to this one by their causes, from it back; at most so many. */
+/** Returns the chain of causes starting with `row` and going backward, at most `most` rows long. */
 export function causesOf({ rows }: RunColumns, row: number, most: number): readonly number[] {
   const chain = [row]
   for (let at = rows.cause[row]!; at >= 0 && chain.length < most; at = rows.cause[at]!) chain.push(at)
   return chain
 }
 
-/** Rows that this one brought about itself, among so many that follow. */
+/** Returns the rows directly caused by `row`, searching only the next `most` rows. */
 export function effectsOf({ rows, rowCount }: RunColumns, row: number, most: number): readonly number[] {
   const effects: number[] = []
   for (let at = row + 1; at < Math.min(rowCount, row + most); at++)

@@ -1,12 +1,12 @@
-// Which messages are on their way across a moment: an index of their latest ends, by blocks and blocks of blocks, so
-// that a message sent long before the window is found without looking at all that were sent since.
+// An index for finding the messages in flight at a given row. It stores the latest end row per block in a hierarchy, so
+// a message sent long before the viewport is found without a linear scan.
 
 import type { RunColumns } from '../../../lab/run/diagram/columns.ts'
 
 const BLOCK_BITS = 5
 const FOREVER = 0x7fffffff
 
-/** Row of its end; one that has not ended is on its way for ever. */
+/** Returns the row at which the message ends, or FOREVER if it is still in flight. */
 export function endOf({ messages }: RunColumns, id: number): number {
   const end = messages.endRow[id]!
   return end < 0 ? FOREVER : end
@@ -15,7 +15,7 @@ export function endOf({ messages }: RunColumns, id: number): number {
 export class Crossing {
   private readonly endAt: (place: number) => number
   private readonly count: number
-  /** Level 0 has a place for every 32 messages, each further level for every 32 places of the one below. */
+  /** Level 0 has one entry per 32 messages. Each higher level has one entry per 32 entries of the level below. */
   private readonly levels: Int32Array[] = []
 
   constructor(columns: RunColumns, shown: Int32Array) {
@@ -31,7 +31,7 @@ export class Crossing {
     } while (count > 1)
   }
 
-  /** Places below `before` in the list of messages shown, of those whose end is at `row` or later, in order. */
+  /** Returns, in order, the indexes below `before` of the shown messages that end at or after `row`. */
   places(row: number, before: number): number[] {
     const found: number[] = []
     const visit = (level: number, block: number) => {

@@ -1,5 +1,5 @@
-// Draws the diagram with whatever pen it is given. From back to front: what is counted, walls and bands, lanes, messages,
-// single events, the rail and the axis; what was lost and what broke is never covered.
+// Draws the diagram with any pen. From back to front: aggregated messages, faults, lanes, messages, individual events,
+// the rail and the axis. Losses and violations are drawn on top.
 
 import { ALARM, DIAMOND, hatch, type Look, outline, type Pen, write } from '../shared/pen.ts'
 import { drawClocks } from './clocks.ts'
@@ -16,7 +16,7 @@ import type { DiagramGeometry } from './geometry.ts'
 import type { Dot, InterventionMark, RailMark } from './marks.ts'
 
 export interface DrawOptions {
-  /** Id of the selected node or client: its row is washed. */
+  /** The id of the selected node or client, whose lane is highlighted. */
   readonly selected: string | null
 }
 
@@ -41,7 +41,7 @@ export function draw(pen: Pen, geometry: DiagramGeometry, look: Look, { selected
   drawAxis(pen, geometry, look)
 }
 
-/** Names at the left of their lanes, for pictures that have no page around them. */
+/** Draws the lane names into the picture itself, for exported images. */
 export function drawNames(pen: Pen, { layout }: DiagramGeometry, look: Look): void {
   for (const { id, isClient, y } of layout.lanes)
     write(pen, look, id, -14, y, {
@@ -74,7 +74,7 @@ function drawDots(pen: Pen, look: Look, dots: readonly Dot[]): void {
       write(pen, look, `×${count}`, x, y - 12, { colour: look.ink3, isData: true, align: 'center' })
 }
 
-/** A small hatched square: you did this. */
+/** Marks each intervention with a small hatched square. */
 function drawInterventions(pen: Pen, look: Look, interventions: readonly InterventionMark[]): void {
   for (const { x, y } of interventions) {
     if (y === null) continue
@@ -90,7 +90,7 @@ function drawInterventions(pen: Pen, look: Look, interventions: readonly Interve
   }
 }
 
-/** From the alarm on the rail down to the axis: nothing in the picture hides what broke. */
+/** Draws a dashed line from each violation marker on the rail down to the axis, on top of the lanes and messages. */
 function drawViolations(pen: Pen, { rail, layout }: DiagramGeometry, look: Look): void {
   pen.beginPath()
   for (const { x, kind } of rail) {

@@ -1,4 +1,4 @@
-// Lanes on the canvas: the lives of nodes with their gaps, the bars of what clients asked, and faults as bands and walls.
+// Draws the lanes: node roles and downtime, client operation bars, and faults as bands and walls.
 
 import { group } from 'd3-array'
 import { crossAt, ground, hatch, type Look, type Pen, write } from '../shared/pen.ts'
@@ -63,7 +63,7 @@ function strokeStretches(
   pen.setLineDash([])
 }
 
-/** How a stretch begins where that is an event: a cross, two bars, a dashed ring. */
+/** Marks the event that starts a stretch: a cross for a crash, two bars for a pause, a dashed ring for a candidacy. */
 export function drawBeginnings(pen: Pen, look: Look, views: readonly StretchView[]): void {
   let last = Number.NEGATIVE_INFINITY
   for (const { style, hue, x1, y, begins } of views) {
@@ -117,7 +117,7 @@ function ring(pen: Pen, look: Look, colour: string, x: number, y: number): void 
   pen.setLineDash([])
 }
 
-/** Bars with no room between their ends are drawn without these. */
+/** Bars shorter than this are drawn without end caps. */
 const MIN_ENDED_PX = 3
 
 export function drawBars(pen: Pen, look: Look, bars: readonly BarView[]): void {
@@ -138,7 +138,7 @@ function drawBar(pen: Pen, look: Look, { x1, x2, y, isOpen, isBroken, begins, en
   if (ends) pen.fillRect(x2 - w / 2, y - 5, w, 10)
 }
 
-/** Not answered yet. */
+/** Draws the dashed bar of an operation that has no reply yet. */
 function dashes(pen: Pen, x1: number, x2: number, y: number, w: number): void {
   for (let x = x1; x < x2; x += 7) pen.fillRect(x, y - w / 2, Math.min(4, x2 - x), w)
 }
@@ -156,7 +156,7 @@ export function drawFaults(pen: Pen, look: Look, views: readonly FaultView[], ph
   }
 }
 
-/** Their names, over whatever crosses them. */
+/** Draws the fault labels, on top of any lines that cross them. */
 export function drawFaultNames(pen: Pen, look: Look, views: readonly FaultView[]): void {
   for (const { text, title } of views) {
     if (text === null) continue
@@ -165,7 +165,7 @@ export function drawFaultNames(pen: Pen, look: Look, views: readonly FaultView[]
   }
 }
 
-/** Two faces, hatched between; they stop where the fault began and ended. */
+/** Draws a fault as a hatched band, with end caps where it began and ended. */
 function hatched(pen: Pen, look: Look, view: FaultView, phase: number): void {
   const { x1, x2, y, shape, begins, ends } = view
   const h = shape === 'wall' ? WALL_HEIGHT : BAND_HEIGHT
@@ -188,7 +188,7 @@ function hatched(pen: Pen, look: Look, view: FaultView, phase: number): void {
 
 const TEETH_APART = 12
 
-/** One face, with teeth towards the side that cannot get through. */
+/** Draws a one-way partition as a line with teeth pointing at the side whose messages are blocked. */
 function oneWay(pen: Pen, look: Look, { x1, x2, y }: FaultView, towards: -1 | 1): void {
   pen.beginPath()
   pen.moveTo(x1, y)

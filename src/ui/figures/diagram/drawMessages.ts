@@ -1,4 +1,4 @@
-// Messages on the canvas: strokes and ribbons of those that are counted, a line and a mark for each that is not.
+// Draws messages: strokes and ribbons for aggregated ones, and a line with a mark for individual ones.
 
 import { group } from 'd3-array'
 import { MARKS } from '../../../lab/run/diagram/part.ts'
@@ -10,15 +10,15 @@ import type { Layout } from './layout.ts'
 import { type Lines, WITH_CROSS, WITH_MARK } from './lines.ts'
 import type { Messages } from './messages.ts'
 
-/** Strokes get darker in this many steps. */
+/** The number of opacity levels for aggregated strokes. */
 const STEPS = 12
 const DARKEST = 0.86
-/** A lane is left free of ink by this much on either side. */
+/** The gap in pixels between a lane and the aggregated strokes on either side. */
 const OFF_LANE = 4
-/** Marks are smaller where there are more lines than this, and left out where there are more still. */
+/** Message count thresholds. Marks are large up to the first, small up to the second, and omitted beyond that. */
 const LARGE_MARKS = 260
 const SMALL_MARKS = 900
-/** With more lost ones than this, their crosses are small and stand on no ground. */
+/** With more lost messages than this, crosses are drawn small and without a halo. */
 const GROUNDED_CROSSES = 60
 
 const HEARTBEAT = MARKS.indexOf('heartbeat')
@@ -28,7 +28,7 @@ export function drawAggregates(pen: Pen, look: Look, layout: Layout, aggregates:
   drawRibbons(pen, look, aggregates.ribbons)
 }
 
-/** The more messages a pixel, the darker: each doubling is one step. */
+/** Maps messages per pixel to an opacity level, on a logarithmic scale. */
 function stepOf(strength: number): number {
   return strength <= 0 ? 0 : Math.max(1, Math.min(STEPS, Math.round(3 + 1.6 * Math.log2(strength + 0.25))))
 }
@@ -37,7 +37,7 @@ function opacityOf(step: number): number {
   return 0.1 + ((DARKEST - 0.1) * step) / STEPS
 }
 
-/** One path for all strokes of a hue and a darkness; neighbours that are alike are one rectangle. */
+/** Batches strokes by hue and opacity, and merges identical adjacent strokes into one rectangle. */
 function drawInk(pen: Pen, look: Look, layout: Layout, ink: Ink): void {
   const paths = new Map<number, number[]>()
   for (let space = 0; space < ink.spaces; space++) {
@@ -71,7 +71,7 @@ function drawInk(pen: Pen, look: Look, layout: Layout, ink: Ink): void {
   pen.globalAlpha = 1
 }
 
-/** Hue and darkness of a stroke in one number; 0 for none. */
+/** Packs a stroke's hue and opacity level into one number. Returns 0 for no stroke. */
 function keyAt(ink: Ink, column: number, space: number): number {
   const i = column * ink.spaces + space
   const step = stepOf(ink.strength[i]!)
@@ -96,7 +96,10 @@ function drawRibbons(pen: Pen, look: Look, ribbons: readonly Ribbon[]): void {
   pen.globalAlpha = 1
 }
 
-/** Crosses of what was lost among those counted. They lie above all else, so that none is covered. */
+/**
+ * Draws crosses for the aggregated messages that were lost. Called after the other messages are drawn, so none is
+ * covered.
+ */
 export function drawCrosses(pen: Pen, look: Look, { crosses }: Aggregates): void {
   pen.beginPath()
   for (const { x, y } of crosses) crossAt(pen, x, y, 2)
@@ -132,7 +135,7 @@ function strokeLines(pen: Pen, look: Look, lines: Lines, hue: number, isQuiet: b
   pen.globalAlpha = 1
 }
 
-/** Marks of one hue, kind by kind. */
+/** Draws the marks of one hue, batched by kind. */
 function drawMarks(pen: Pen, look: Look, lines: Lines, hue: number, r: number): void {
   const own = MARKS.map(() => [] as number[])
   for (let i = 0; i < lines.count; i++)
@@ -237,7 +240,7 @@ function discs(pen: Pen, colour: string, lines: Lines, places: readonly number[]
   pen.globalAlpha = 1
 }
 
-/** The middle of a mark whose tip touches the lane, and where it looks. */
+/** Returns the center and direction of a mark whose tip touches the destination lane. */
 function tip(lines: Lines, i: number, r: number) {
   const [from, to] = [
     { x: lines.x1[i]!, y: lines.y1[i]! },
@@ -247,7 +250,7 @@ function tip(lines: Lines, i: number, r: number) {
   return { at: { x: to.x - dx * r, y: to.y - dy * r }, dx, dy }
 }
 
-/** A cross where it was lost, on a piece of ground where there is room for one. */
+/** Draws a cross where each message was lost, with a halo if there are few enough. */
 function drawLost(pen: Pen, look: Look, lines: Lines, r: number): void {
   let count = 0
   for (let i = 0; i < lines.count; i++) if (lines.end[i] === WITH_CROSS) count++

@@ -1,5 +1,5 @@
-// What lies over the diagram and changes without it: the needle and what is still ahead of it, a lit chain of causes,
-// and the past and future of the event that is pointed at.
+// Draws the diagram's overlay: the playhead, the dimmed future, the selected causal chain, and the causal past and
+// future of the hovered event.
 
 import { along, type Point } from '../shared/geometry.ts'
 import { type Look, type Pen, write } from '../shared/pen.ts'
@@ -15,28 +15,28 @@ export interface Playhead {
   readonly atUs: number
 }
 
-/** The event that is pointed at, and what is lit for it. */
+/** The highlight for the hovered event. */
 export interface Lit {
   readonly cone: Cone
-  /** Rows from the event back to its root, and those it brought about. */
+  /** `causes` holds the rows from the event back to its root cause, and `effects` the rows it directly caused. */
   readonly causes: readonly number[]
   readonly effects: readonly number[]
-  /** The message that was pointed at; -1 for an event. */
+  /** The id of the hovered message, or -1 if an event is hovered. */
   readonly message: number
 }
 
 export interface Overlay {
   readonly playhead: Playhead
-  /** While a prediction is open, what lies ahead is a blank that says why. */
+  /** True while a prediction is pending. The area after the playhead is then masked and labeled. */
   readonly isFutureHidden: boolean
-  /** Rows of the chain that was asked for. */
+  /** The rows of the causal chain that the user requested with "Why?". */
   readonly chain: readonly number[]
   readonly lit: Lit | null
 }
 
-/** Ahead of the needle everything is drawn, but has not happened yet. */
+/** The opacity of the layer that dims events after the playhead. */
 const AHEAD_OPACITY = 0.62
-/** What is neither cause nor effect of the lit event. */
+/** The opacity of the layer that dims events concurrent with the hovered event. */
 const ELSEWHERE_OPACITY = 0.7
 
 export function drawOverlay(
@@ -75,7 +75,7 @@ function drawHidden(pen: Pen, { width, layout, endX }: DiagramGeometry, look: Lo
     write(pen, look, word, from + 10, layout.top + small * (0.9 + i * 1.35), { colour: look.ink3 })
 }
 
-/** One moment for all lanes, with its time at the axis. */
+/** Draws the playhead across all lanes, with its time on the axis. */
 export function drawNeedle(
   pen: Pen,
   { width, layout }: DiagramGeometry,
@@ -114,7 +114,7 @@ function drawLit(pen: Pen, model: Model, geometry: DiagramGeometry, look: Look, 
   drawPoint(pen, model, geometry, look, lit.cone.row)
 }
 
-/** The borders of past and future, lane by lane; outside the window they stand at its edge. */
+/** Returns the x of the cone's past and future boundaries on each lane, clamped to the viewport. */
 export function borders({ layout, scale, width }: DiagramGeometry, { past, future }: Cone) {
   const inside = (x: number) => Math.max(-1, Math.min(width + 1, x))
   return layout.lanes.map(({ lane, y, pitch }) => ({
@@ -125,7 +125,7 @@ export function borders({ layout, scale, width }: DiagramGeometry, { past, futur
   }))
 }
 
-/** A veil over all that neither led to the event nor came of it. */
+/** Dims everything that is in neither the causal past nor the causal future of the event. */
 function drawElsewhere(pen: Pen, geometry: DiagramGeometry, look: Look, cone: Cone): void {
   const rows = borders(geometry, cone)
   const [first, last] = [rows[0], rows.at(-1)]
@@ -173,7 +173,7 @@ function drawBorder(pen: Pen, look: Look, points: readonly Point[], top: number,
   pen.setLineDash([])
 }
 
-/** The messages by which each lane knew of it, or was known to it. */
+/** Highlights the messages that connect each lane to the event's causal past and future. */
 function drawCarriers(
   pen: Pen,
   model: Model,
@@ -200,7 +200,7 @@ function drawWay(
   strokeWithin(pen, { x: way.x1, y: way.y1 }, { x: way.x2, y: way.y2 }, geometry.width)
 }
 
-/** A chain of causes, from an event back: ink over all else, a dot an event. */
+/** Draws a causal chain as a bold line with a dot per event. `rows` runs from effect to cause. */
 function drawChain(
   pen: Pen,
   model: Model,
@@ -225,7 +225,7 @@ function drawChain(
   pen.fill()
 }
 
-/** null for an event of no lane that is shown. */
+/** Returns an event's position, or null if it is not on a visible lane. */
 export function pointOf({ columns }: Model, { scale, layout }: DiagramGeometry, row: number): Point | null {
   if (row < 0 || row >= columns.rowCount) return null
   const y = layout.yOf[columns.rows.lane[row]!]
@@ -245,7 +245,7 @@ function drawPoint(pen: Pen, model: Model, geometry: DiagramGeometry, look: Look
   pen.stroke()
 }
 
-/** The part of a line, left to right, that is in the window. */
+/** Strokes the part of a left-to-right line that lies within the viewport. */
 function strokeWithin(pen: Pen, from: Point, to: Point, width: number): void {
   if (to.x < 0 || from.x > width) return
   const at = (x: number) => along(from, to, (x - from.x) / (to.x - from.x))

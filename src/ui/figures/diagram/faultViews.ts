@@ -1,6 +1,6 @@
-// Faults of yours that lasted: a cut between neighbouring lanes is a wall in the space between them, a fault of one node
-// a band along its lane, any other a band of its own above all lanes. Of a node that is down or paused only the
-// name is added: its lane has a gap.
+// Lays out injected faults. A partition between adjacent lanes is a wall between them, a node fault is a band along its
+// lane, and any other fault is a band above all lanes. A crash or pause gets only a label, because its lane already
+// shows a gap.
 
 import type { FaultStretch } from '../../../lab/run/diagram/part.ts'
 import type { FigureSizes } from '../shared/sizes.ts'
@@ -14,21 +14,21 @@ export interface FaultView {
   readonly x1: number
   readonly x2: number
   readonly y: number
-  /** A wall between two lanes, a band, or a gap of a lane, which is drawn with that. */
+  /** A wall between two lanes, a band, or a gap in a lane. Gaps are drawn as part of the lane. */
   readonly shape: 'wall' | 'band' | 'gap'
-  /** A wall that stops one way only has teeth towards the side that cannot get through: -1 up, 1 down. */
+  /** For a one-way partition, the direction of the side whose messages are blocked: -1 up, 1 down. Otherwise 0. */
   readonly teeth: -1 | 0 | 1
-  /** Its ends are in the window. */
+  /** Whether the fault's start and end are inside the viewport. */
   readonly begins: boolean
   readonly ends: boolean
   readonly row: number
-  /** Where its name fits; null where it does not. */
+  /** The label position, or null if the label does not fit. */
   readonly text: { readonly x: number; readonly y: number } | null
 }
 
 /** Bands above the lanes use at most this many rows. */
 export const MAX_FAULT_ROWS = 3
-/** Walls in the same space at the same time stand beside each other. */
+/** The vertical offset in pixels between simultaneous walls in the same lane gap. */
 const WALLS_APART = 10
 
 interface Placed {
@@ -38,7 +38,7 @@ interface Placed {
   readonly teeth: -1 | 0 | 1
 }
 
-/** How many rows the faults of a run need above its lanes, wherever the window is. */
+/** Returns the number of rows needed for fault bands above the lanes, independent of the viewport. */
 export function faultRowsOf(model: Model): number {
   const rows = rowsOfBands(bandsIn(model))
   return Math.max(0, ...rows.map((row) => row + 1))
@@ -112,9 +112,11 @@ function placedWalls(model: Model, layout: Layout): readonly Placed[] {
   })
 }
 
-/** Which of two neighbours a cut keeps from speaking to the other: 0 for both, null for neither. */
+/**
+ * Returns which of two adjacent lanes cannot send to the other: -1 the upper, 1 the lower, 0 both, or null for neither.
+ */
 function teethOf({ cut }: FaultStretch, above: Lane, below: Lane): -1 | 0 | 1 | null {
-  // Clients do not speak to each other anyway.
+  // Clients never send messages to each other.
   if (cut === null || (above.isClient && below.isClient)) return null
   const stops = (from: string, to: string) => cut.some(([a, b]) => a === from && b === to)
   const [down, up] = [stops(above.id, below.id), stops(below.id, above.id)]
@@ -122,7 +124,7 @@ function teethOf({ cut }: FaultStretch, above: Lane, below: Lane): -1 | 0 | 1 | 
   return down ? -1 : up ? 1 : null
 }
 
-/** Faults about no single node that are no wall in this order of lanes. */
+/** Returns the faults that affect no single node and are not drawn as a wall in the current lane order. */
 function bandsIn(model: Model): readonly FaultStretch[] {
   const lanes = shownLanes(model.columns.nodes, model.options.hiddenLanes)
   const isWall = (fault: FaultStretch) =>
@@ -138,7 +140,7 @@ function isGap({ kind }: FaultStretch): boolean {
   return kind === 'crash' || kind === 'pause'
 }
 
-/** Those that overlap stand under each other; beyond the last row they share it. */
+/** Assigns each fault a row, stacking those that overlap in time. Any overflow shares the last row. */
 function rowsOfBands(faults: readonly FaultStretch[]): readonly number[] {
   const until: number[] = []
   return faults.map(({ fromRow, untilRow }) => {

@@ -1,13 +1,13 @@
-// What of a run the diagram leaves out: kinds of messages, nodes, and the single events of a run of local ones. And
-// what each event is then: hidden, local to its node, or one that is told in its own right.
+// Applies the diagram's filters for message kinds and nodes, and classifies each event as hidden, local to its node, or
+// notable.
 
 import type { RunColumns } from '../../../lab/run/diagram/columns.ts'
 import { DELIVER, INTERVENTION, LOST } from '../../../lab/run/diagram/part.ts'
 
 export interface Filter {
-  /** Places in MARKS. */
+  /** Indexes into MARKS. */
   readonly hiddenMarks: ReadonlySet<number>
-  /** Lanes, as places in `columns.nodes`. */
+  /** Indexes into `columns.nodes`. */
   readonly hiddenLanes: ReadonlySet<number>
 }
 
@@ -15,7 +15,7 @@ export const HIDDEN = 0
 export const LOCAL = 1
 export const TOLD = 2
 
-/** Numbers of the messages that are drawn, in the order they were sent. */
+/** Returns the ids of the messages that pass the filter, in send order. */
 export function shownMessages(columns: RunColumns, filter: Filter): Int32Array {
   const shown = new Int32Array(columns.messageCount)
   let count = 0
@@ -31,7 +31,7 @@ function isShown({ messages }: RunColumns, filter: Filter, id: number): boolean 
   )
 }
 
-/** For every row what it is. Rows of `landmarks` are told whatever is left out. */
+/** Returns HIDDEN, LOCAL or NOTABLE for each row. Rows in `landmarks` are NOTABLE regardless of the filter. */
 export function classify(
   columns: RunColumns,
   filter: Filter,

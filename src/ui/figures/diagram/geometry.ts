@@ -1,6 +1,6 @@
-// Geometry of the space-time diagram: one lane a client and a node, messages as slanted lines between them, and what you
-// did as bands, walls and gaps. Pure: a run made ready for drawing and a window in, pixels out. Pixels count from the
-// left edge of the plot; what costs a frame depends on the window's pixels and lanes, not on how long the run is.
+// Pure geometry of the space-time diagram: one lane per client and node, messages as slanted lines, and faults as
+// bands, walls and gaps. Positions are pixels from the plot's left edge. The cost per frame depends on the viewport
+// size and lane count, not on the run's length.
 
 import type { FigureSizes } from '../shared/sizes.ts'
 import type { ClockView } from '../timePane/clocks.ts'
@@ -24,7 +24,7 @@ import { type Mode, type Scale, type Span, scaleOf } from './scale.ts'
 export interface Window {
   readonly mode: Mode
   readonly span: Span
-  /** Of the plot, without the names. */
+  /** The width of the plot, excluding the lane names. */
   readonly width: number
   readonly height: number
 }
@@ -43,7 +43,7 @@ export interface DiagramGeometry {
   readonly clocks: readonly ClockView[]
   readonly interventions: readonly InterventionMark[]
   readonly rail: readonly RailMark[]
-  /** Where the run begins, and where what is known of it ends. */
+  /** The x of the run's start, and of the end of its known part. */
   readonly startX: number
   readonly endX: number
 }

@@ -1,5 +1,5 @@
-// What is under the pointer: the nearest mark on the rail, event on a lane or message between lanes. Where messages are
-// only counted, the nearest event of the nearest lane.
+// Hit testing: finds the nearest rail mark, event or message. Where messages are aggregated, it finds the nearest event
+// on the nearest lane.
 
 import { LOST } from '../../../lab/run/diagram/part.ts'
 import type { Point } from '../shared/geometry.ts'
@@ -8,18 +8,18 @@ import { laneAt } from './layout.ts'
 import type { Model } from './model.ts'
 
 export interface Hit {
-  /** The event; for a message what became of it, or what sent it while it is on its way. */
+  /** The event's row. For a message, the row of its delivery or loss, or of its send if it is still in flight. */
   readonly row: number
-  /** The message that was pointed at; -1 for an event. */
+  /** The id of the message that was hit, or -1 for an event. */
   readonly message: number
-  /** Where it is drawn. */
+  /** The position of the hit item. */
   readonly at: Point
   readonly distancePx: number
 }
 
-/** Events are this much easier to hit than the messages that begin and end there. */
+/** Events win over messages by this many pixels, because messages start and end on events. */
 const EVENT_BONUS_PX = 3
-/** Looked at to each side of the pointer, at most. */
+/** The maximum number of rows searched on each side of the pointer. */
 const MAX_ROWS = 3_000
 
 export function hitAt(model: Model, geometry: DiagramGeometry, point: Point, reachPx: number): Hit | null {
@@ -48,7 +48,7 @@ function railHit({ rail, layout }: DiagramGeometry, point: Point): Hit | null {
   return best
 }
 
-/** The event of the nearest lane that is nearest in x. */
+/** Returns the event closest in x on the nearest lane. */
 function eventHit({ columns }: Model, { scale, layout }: DiagramGeometry, point: Point): Hit | null {
   const lane = laneAt(layout, point.y)
   if (lane === null || columns.rowCount === 0) return null
@@ -87,7 +87,7 @@ function messageHit({ columns }: Model, { messages }: DiagramGeometry, point: Po
   return best
 }
 
-/** The point of a segment that is nearest. */
+/** Returns the point on the segment that is closest to `point`. */
 function nearest(point: Point, x1: number, y1: number, x2: number, y2: number): Point {
   const [dx, dy] = [x2 - x1, y2 - y1]
   const length = dx * dx + dy * dy

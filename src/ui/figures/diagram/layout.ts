@@ -1,17 +1,17 @@
-// Where things stand from top to bottom: the rail of marks, faults without a lane, clients, nodes, and the axis.
+// The diagram's vertical layout, from top to bottom: the landmark rail, fault bands, clients, nodes and the axis.
 
 import type { RunColumns } from '../../../lab/run/diagram/columns.ts'
 import type { FigureSizes } from '../shared/sizes.ts'
 
 export interface Lane {
-  /** Place in `columns.nodes`. */
+  /** Index into `columns.nodes`. */
   readonly lane: number
   readonly id: string
   readonly isClient: boolean
 }
 
 export interface LaneRow extends Lane {
-  /** The line itself; half of `pitch` above and below it belongs to the lane. */
+  /** The y of the lane's line. The lane extends half of `pitch` above and below it. */
   readonly y: number
   readonly pitch: number
 }
@@ -20,26 +20,26 @@ export interface Layout {
   readonly railY: number
   readonly faultsY: number
   readonly faultPitch: number
-  /** From top to bottom, without those left out. */
+  /** The visible lanes, from top to bottom. */
   readonly lanes: readonly LaneRow[]
-  /** Line of each node by its place; NaN for one left out. */
+  /** The y of each node's lane by node index, or NaN if it is hidden. */
   readonly yOf: Float64Array
-  /** The lanes reach from here … */
+  /** The top edge of the lanes. */
   readonly top: number
-  /** … to here, where the axis is. */
+  /** The bottom edge of the lanes, where the axis is drawn. */
   readonly axisY: number
   readonly height: number
 }
 
-/** A client's lane is lower than a node's, which carries more. */
+/** The height of a client's lane relative to a node's, which has more to show. */
 const CLIENT_SHARE = 0.68
-/** Between clients and nodes, in rows. */
+/** The gap between clients and nodes, as a fraction of the lane height. */
 const GAP_SHARE = 0.35
-/** In font sizes. Below this, the names of lanes overlap. */
+/** The minimum lane height in ems. Below this, lane names overlap. */
 const MIN_PITCH_EMS = 1.1
 const MAX_PITCH = 104
 
-/** From top to bottom: clients stand above the nodes they ask. */
+/** Returns the visible lanes from top to bottom, with clients first. */
 export function shownLanes(nodes: RunColumns['nodes'], hiddenLanes: ReadonlySet<number>): readonly Lane[] {
   const shown = nodes
     .map(({ id, isClient }, lane) => ({ lane, id, isClient }))

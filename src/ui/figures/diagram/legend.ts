@@ -1,4 +1,4 @@
-// What the marks in a picture mean, beside it: only those that are in it.
+// Draws the legend of an exported diagram, listing only the marks that appear in it.
 
 import type { Mark } from '../../../kit/pictures/picture.ts'
 import { MARKS } from '../../../lab/run/diagram/part.ts'
@@ -85,7 +85,7 @@ function messageEntries({ columns, shown }: Model, { messages }: DiagramGeometry
   ]
 }
 
-/** A line with its mark, drawn as those in the picture are. */
+/** Returns a function that draws a sample message with the same code as the diagram. */
 function sampleOf(mark: number, end: number): Entry['sample'] {
   const lines = {
     count: 1,

@@ -1,4 +1,4 @@
-// Messages drawn one by one: a slanted line each, from the lane and moment it left to where and when it ended.
+// Geometry of individually drawn messages: a slanted line from the send to the delivery or loss.
 
 import { FLYING, LOST_ON_THE_WAY } from '../../../lab/run/diagram/part.ts'
 import type { Layout } from './layout.ts'
@@ -6,7 +6,7 @@ import type { Model } from './model.ts'
 import type { Scale } from './scale.ts'
 import { flyingShare, lostShare } from './share.ts'
 
-/** How a line ends: with its mark, with a cross, or on its way or out of the window, with nothing. */
+/** Line endings: the message's mark if delivered, a cross if lost, or nothing if in flight or clipped. */
 export const WITH_MARK = 0
 export const WITH_CROSS = 1
 export const WITH_NOTHING = 2
@@ -23,7 +23,7 @@ export interface Lines {
   readonly end: Uint8Array
 }
 
-/** Where a message is in the plot, whether or not that is in the window. */
+/** A message's line in plot coordinates, not clipped to the viewport. */
 export interface Way {
   readonly x1: number
   readonly y1: number
@@ -46,7 +46,7 @@ export function wayOf({ columns }: Model, scale: Scale, layout: Layout, id: numb
   return { x1, y1, x2, y2: y1 + (y - y1) * lostShare(columns, id), end: WITH_CROSS }
 }
 
-/** Lines of the messages at these places of the model's list, cut at the edges of the window. */
+/** Returns the lines for the given indexes into `model.shown`, clipped to the viewport. */
 export function linesOf(model: Model, scale: Scale, layout: Layout, places: readonly number[]): Lines {
   const lines = emptyLines(places.length)
   let count = 0
@@ -79,7 +79,7 @@ function emptyLines(room: number) {
   }
 }
 
-/** The part of a way that is in the window; null if it is all outside. */
+/** Clips a line to the viewport. Returns null if it is entirely outside. */
 function cut(way: Way, width: number): Way | null {
   const { x1, y1, x2, y2 } = way
   if (x2 < 0 || x1 > width) return null

@@ -1,5 +1,5 @@
-// The lives of nodes as their lanes: who leads, follows, stands, and the gaps where one is down or paused. And what
-// clients asked, as bars on theirs.
+// Geometry of the lanes: each node's roles over time with gaps for crashes and pauses, and each client's operations as
+// bars.
 
 import type { LanePicture } from '../../../kit/pictures/picture.ts'
 import { STYLES } from '../../../lab/run/diagram/part.ts'
@@ -15,7 +15,7 @@ export interface StretchView {
   readonly x1: number
   readonly x2: number
   readonly y: number
-  /** It begins in the window, with the event in this row. */
+  /** Whether the stretch starts inside the viewport. `row` is the event that starts it. */
   readonly begins: boolean
   readonly row: number
 }
@@ -27,7 +27,7 @@ export interface BarView {
   readonly y: number
   readonly isOpen: boolean
   readonly isBroken: boolean
-  /** Others follow it so closely that they are one bar, which has no words. */
+  /** True if several closely spaced operations are merged into this bar, which then has no labels. */
   readonly isSeveral: boolean
   readonly begins: boolean
   readonly ends: boolean
@@ -45,7 +45,9 @@ export function stretchesOf(model: Model, scale: Scale, layout: Layout): readonl
   return layout.lanes.flatMap((row) => laneStretches(model, scale, row))
 }
 
-/** Stretches of less than half a pixel behind each other are one, but a gap is never lost among them. */
+/**
+ * Returns a lane's stretches. Those under half a pixel are skipped, except crashes and pauses, which are always drawn.
+ */
 function laneStretches({ columns, stretchesOf: places }: Model, scale: Scale, row: LaneRow): StretchView[] {
   const { stretches } = columns.circumstances
   const views: StretchView[] = []
@@ -78,16 +80,16 @@ export function barsOf(model: Model, scale: Scale, layout: Layout, sizes: Figure
   return layout.lanes.flatMap((row) => labelled(laneBars(model, scale, row), model, scale, sizes))
 }
 
-/** Bars shorter than this look the same. */
+/** Bars shorter than this are indistinguishable and may be merged. */
 const TOLD_APART_PX = 2
 
 type Bar = Omit<BarView, 'label' | 'answer'>
 
-/** Short bars that touch are one; a broken one is always drawn. */
+/** Returns a client's operation bars. Short adjacent bars are merged, but open and incorrect operations never are. */
 function laneBars({ columns, operationsOf }: Model, scale: Scale, row: LaneRow): Bar[] {
   const { operations, rowCount, knownUs } = columns
   const firstRow = scale.rowFrom(0)
-  // Of tens of thousands most are made longer, not added.
+  // Mutable for speed: with tens of thousands of operations, most only extend the previous bar.
   const bars: { -readonly [K in keyof Bar]: Bar[K] }[] = []
   for (const operation of operationsOf[row.lane]!) {
     const answeredRow = operations.answeredRow[operation]!
@@ -121,8 +123,8 @@ function laneBars({ columns, operationsOf }: Model, scale: Scale, row: LaneRow):
 }
 
 /**
- * Words where they fit between one bar and the next: the question before its bar or in it, the answer behind. A wrong
- * answer that does not fit there stands above.
+ * Adds labels where they fit: the request before or inside its bar, and the reply after it. An incorrect reply that
+ * does not fit goes above the bar.
  */
 function labelled(bars: readonly Bar[], { columns }: Model, scale: Scale, sizes: FigureSizes): BarView[] {
   let taken = 0

@@ -1,5 +1,5 @@
-// Single events in the window: what is worth stopping at, on the rail above the lanes, and on the lanes what people did
-// and what was local to a node, as long as there is room to tell these apart.
+// Marks for individual events: landmarks on the rail above the lanes, and interventions and local events on the lanes
+// when there is room.
 
 import { firstWhere } from '../../../kit/util/firstWhere.ts'
 import { NO_LANE } from '../../../lab/run/diagram/part.ts'
@@ -17,7 +17,7 @@ export interface RailMark {
   readonly row: number
 }
 
-/** A local event, or a run of them that share a column. */
+/** A local event, or several that share a column. */
 export interface Dot {
   readonly x: number
   readonly y: number
@@ -27,17 +27,17 @@ export interface Dot {
 
 export interface InterventionMark {
   readonly x: number
-  /** null for one that is about no single node. */
+  /** Null if the intervention does not target a single node. */
   readonly y: number | null
   readonly row: number
 }
 
-/** Marks of a kind that are closer than this are one. */
+/** The minimum spacing in pixels between rail marks of the same kind. Closer ones are skipped. */
 const MARK_APART = 7
-/** With more rows in the window, local events are too close to be told apart. */
+/** With more rows than this in view, local events are too dense to draw. */
 const MAX_DOTS = 1_500
 
-/** Those of lesser kinds give way to those of greater ones: a broken promise is never covered. */
+/** Drawing order. Later kinds cover earlier ones, so a violation is never hidden. */
 const RANK: readonly Landmark['kind'][] = [
   'beat',
   'commit',
@@ -55,7 +55,10 @@ export function railMarks({ landmarksOf }: Model, scale: Scale): readonly RailMa
     .sort((a, b) => RANK.indexOf(a.kind) - RANK.indexOf(b.kind))
 }
 
-/** Each is found by halving: there may be hundreds between two that are drawn. */
+/**
+ * Returns marks at least MIN_MARK_SPACING_PX apart. Uses binary search, because hundreds may be skipped between two
+ * marks.
+ */
 function marksApart(landmarks: readonly Landmark[], scale: Scale): readonly RailMark[] {
   const firstFrom = (x: number) =>
     landmarks[firstWhere(landmarks.length, (i) => scale.x(landmarks[i]!.row) >= x)]
@@ -79,7 +82,7 @@ export function dotsOf({ columns, classes }: Model, scale: Scale, layout: Layout
     const y = layout.yOf[columns.rows.lane[row]!] ?? Number.NaN
     if (classes[row] !== LOCAL || Number.isNaN(y)) continue
     const x = scale.x(row)
-    // A column of its own, or the same one on the same lane.
+    // Events at the same x on the same lane share a dot.
     const key = Math.round(x * 8) * 256 + columns.rows.lane[row]!
     const count = (dots.get(key)?.count ?? 0) + 1
     dots.set(key, { x, y, row: dots.get(key)?.row ?? row, count })

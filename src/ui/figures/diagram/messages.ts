@@ -1,5 +1,4 @@
-// Which of the messages in the window are drawn one by one, and which are counted: one by one as long as they are few
-// enough to be told apart.
+// Decides whether the messages in view are drawn individually or aggregated, depending on their number.
 
 import { firstWhere } from '../../../kit/util/firstWhere.ts'
 import { FLYING } from '../../../lab/run/diagram/part.ts'
@@ -9,19 +8,19 @@ import { type Lines, linesOf } from './lines.ts'
 import type { Model } from './model.ts'
 import type { Scale } from './scale.ts'
 
-/** More lines than this in a window are neither told apart nor drawn in time. */
+/** More individual lines than this are unreadable and too slow to draw. */
 const MAX_LINES = 1_600
-/** A way of fewer pixels is upright to the eye. */
+/** A message that spans fewer horizontal pixels than this is drawn vertically. */
 const UPRIGHT_PX = 2
-/** Ribbons are as narrow as this many of them allow. */
+/** Limits the number of ribbons, which determines their minimum width. */
 const MAX_RIBBONS = 2_400
-/** From how many messages the usual way is read off. */
+/** The number of messages sampled to estimate the typical slant. */
 const SAMPLES = 64
 
 export interface Messages {
-  /** How many of the messages shown are in the window. */
+  /** The number of unfiltered messages in the viewport. */
   readonly count: number
-  /** Drawn one by one; where others are counted, those that were sent before the window and reach into it. */
+  /** The individually drawn messages. When aggregating, only those sent before the viewport that reach into it. */
   readonly lines: Lines
   readonly aggregates: Aggregates | null
 }
@@ -31,7 +30,7 @@ export function messagesOf(model: Model, scale: Scale, layout: Layout, mostLines
   const [firstRow, endRow] = [scale.rowFrom(0), scale.rowFrom(scale.width + 0.001)]
   const placeFrom = (row: number) => firstSentFrom(model, row)
   const [from, to] = [placeFrom(firstRow), endRow >= columns.rowCount ? shown.length : placeFrom(endRow)]
-  // Nothing is known to be on its way behind the end of what is known.
+  // If the viewport starts after the known part of the run, no message is known to be in flight.
   const isBehind = scale.xAt(columns.rowCount - 1, columns.knownUs) < 0
   const before = isBehind ? [] : crossing.places(firstRow, from)
   const count = before.length + to - from
@@ -43,17 +42,20 @@ export function messagesOf(model: Model, scale: Scale, layout: Layout, mostLines
   const columnPx = slantPx < UPRIGHT_PX ? 1 : ribbonWidth(model, scale)
   const grid = columnsOf(scale, columnPx, placeFrom)
   const aggregates = aggregate(model, layout, grid, slantPx, UPRIGHT_PX)
-  // A column begins before the window: what it counts is not drawn twice.
+  // The first column starts before the viewport, so exclude the messages that it already counts.
   const uncounted = before.filter((place) => place < aggregates.from)
   return { count, lines: linesOf(model, scale, layout, uncounted), aggregates }
 }
 
-/** Place of the first message shown that was sent in this row or later. */
+/** Returns the index in `shown` of the first message sent at or after `row`. */
 export function firstSentFrom({ columns: { messages }, shown }: Model, row: number): number {
   return firstWhere(shown.length, (place) => messages.sentRow[shown[place]!]! >= row)
 }
 
-/** Pixels to the right that a message usually arrives: the median of some, so that one held for long does not count. */
+/**
+ * Returns the typical horizontal distance from send to arrival, in pixels. It is a sample median, so long-held messages
+ * do not skew it.
+ */
 function usualWay({ columns: { messages }, shown }: Model, scale: Scale, from: number, to: number): number {
   const step = Math.max(1, Math.floor((to - from) / SAMPLES))
   const ways: number[] = []

@@ -1,5 +1,5 @@
-// A run made ready for drawing: what is left out is left out, and what every frame looks up is indexed once. Made anew
-// when the run or what is left out changes, never for panning or zooming.
+// A run prepared for drawing: filtered, and indexed for per-frame lookups. It is rebuilt when the run or the filter
+// changes, never on pan or zoom.
 
 import { group } from 'd3-array'
 import type { RunColumns } from '../../../lab/run/diagram/columns.ts'
@@ -11,7 +11,7 @@ import { type Slots, slotsOf } from './slots.ts'
 import { Tallies } from './tallies.ts'
 
 export interface ModelOptions extends Filter {
-  /** Runs of local events share a column. */
+  /** Whether consecutive local events share a column. */
   readonly isCollapsed: boolean
 }
 
@@ -19,21 +19,21 @@ export interface Model {
   readonly columns: RunColumns
   readonly options: ModelOptions
   readonly landmarksOf: ReadonlyMap<Landmark['kind'], readonly Landmark[]>
-  /** Numbers of the messages drawn. */
+  /** The ids of the messages that pass the filter. */
   readonly shown: Int32Array
   readonly classes: Uint8Array
   readonly slots: Slots
   readonly crossing: Crossing
   readonly tallies: Tallies
-  /** What people and scenarios did. */
+  /** The rows of interventions by the user or the scenario. */
   readonly interventionRows: Int32Array
-  /** For each lane the places of its stretches, in order. */
+  /** For each lane, the indexes of its stretches in order. */
   readonly stretchesOf: readonly Int32Array[]
-  /** For each lane the numbers of its operations, in order. */
+  /** For each lane, the ids of its operations in order. */
   readonly operationsOf: readonly Int32Array[]
 }
 
-/** Landmarks behind what may be known are left out. */
+/** Builds the model. Landmarks beyond the known rows are dropped. */
 export function modelOf(columns: RunColumns, landmarks: readonly Landmark[], options: ModelOptions): Model {
   const known = landmarks.filter(({ row }) => row < columns.rowCount)
   const shown = shownMessages(columns, options)

@@ -1,24 +1,24 @@
-// Panning and zooming as arithmetic on the stretch in view. Nothing leads out of the run, or closer than its grain.
+// Pan and zoom arithmetic on the visible span. Results stay within the run, and zooming stops at MIN_SPAN.
 
 import type { Model } from './model.ts'
 import type { Mode, Scale, Span } from './scale.ts'
 
-/** The shortest stretch: some microseconds, or some events. */
+/** The shortest visible span, in microseconds or in events. */
 export const MIN_SPAN: Readonly<Record<Mode, number>> = { time: 20, event: 6 }
 
-/** `share`: of the window's width, to the right. */
+/** Pans right by `share` of the viewport's width. */
 export function panned(span: Span, share: number, whole: Span): Span {
   return held({ from: span.from + lengthOf(span) * share, to: span.to + lengthOf(span) * share }, whole)
 }
 
-/** `factor` below 1 is closer. What is at that share of the width stays there. */
+/** Zooms around the point at fraction `at` of the width. A `factor` below 1 zooms in. */
 export function zoomed(span: Span, factor: number, at: number, whole: Span, mode: Mode): Span {
   const length = Math.min(lengthOf(whole), Math.max(MIN_SPAN[mode], lengthOf(span) * factor))
   const fixed = span.from + lengthOf(span) * at
   return held({ from: fixed - length * at, to: fixed + length * (1 - at) }, whole)
 }
 
-/** As long as it was, moved so that the place stands at that share of the width. */
+/** Pans so that `place` is at fraction `at` of the width. */
 export function centred(span: Span, place: number, at: number, whole: Span): Span {
   const length = lengthOf(span)
   return held({ from: place - length * at, to: place + length * (1 - at) }, whole)
@@ -28,14 +28,14 @@ export function lengthOf({ from, to }: Span): number {
   return to - from
 }
 
-/** Moved back into the run; no longer than all of it. */
+/** Shifts the span, and shortens it if necessary, so that it lies within `whole`. */
 export function held(span: Span, whole: Span): Span {
   const length = Math.min(lengthOf(span), lengthOf(whole))
   const from = Math.min(Math.max(span.from, whole.from), whole.to - length)
   return { from, to: from + length }
 }
 
-/** The stretch of the other axis that holds the events of this one's window. */
+/** Converts the visible span to another axis mode, so that it covers the same events. */
 export function converted({ columns, slots }: Model, scale: Scale, mode: Mode): Span {
   if (scale.mode === mode) return scale.span
   if (mode === 'time')

@@ -1,5 +1,5 @@
-// The axis of the diagram: where events and moments stand, in true time or one column an event, and back. Pure. Units
-// are microseconds or slots; pixels count from the left edge of the plot.
+// The diagram's horizontal scale, mapping events and times to pixels and back. Units are microseconds in time mode and
+// slots in event mode. Pixels count from the plot's left edge.
 
 import { scaleLinear } from 'd3-scale'
 import type { RunColumns } from '../../../lab/run/diagram/columns.ts'
@@ -8,7 +8,7 @@ import type { Slots } from './slots.ts'
 
 export type Mode = 'time' | 'event'
 
-/** The stretch of the axis in view, in its units. */
+/** The visible range of the axis, in axis units. */
 export interface Span {
   readonly from: number
   readonly to: number
@@ -17,16 +17,16 @@ export interface Span {
 export interface Scale {
   readonly mode: Mode
   readonly width: number
-  /** Units of a pixel. */
+  /** Axis units per pixel. */
   readonly perPx: number
   readonly span: Span
-  /** Pixel of an event; -1 is the start of the run. */
+  /** Returns the x of an event. Row -1 is the start of the run. */
   x(row: number): number
-  /** Pixel of a moment at or behind that event and before the next. */
+  /** Returns the x of time `us`, which lies between event `row` and the next one. */
   xAt(row: number, us: number): number
-  /** The first row that stands at this pixel or to its right. */
+  /** Returns the first row at or to the right of `x`. */
   rowFrom(x: number): number
-  /** The moment at a pixel. */
+  /** Returns the time at `x`. */
   usAt(x: number): number
 }
 
@@ -34,7 +34,7 @@ export function scaleOf(columns: RunColumns, slots: Slots, mode: Mode, span: Spa
   return mode === 'time' ? timeScale(columns, span, width) : eventScale(columns, slots, span, width)
 }
 
-/** All there is, with a little air at both ends. */
+/** Returns the span of the whole run, with a small margin at both ends. */
 export function wholeSpan(columns: RunColumns, slots: Slots, mode: Mode): Span {
   const length = Math.max(1, mode === 'time' ? columns.knownUs : slots.count)
   const air = mode === 'time' ? length * 0.02 : Math.max(1, length * 0.01)

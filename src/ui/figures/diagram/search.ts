@@ -1,4 +1,4 @@
-// Looking things up in columns that are in order.
+// Binary search in sorted columns.
 
 import { firstWhere } from '../../../kit/util/firstWhere.ts'
 
@@ -6,7 +6,7 @@ interface Sorted {
   readonly [index: number]: number
 }
 
-/** The first place in [from, to) whose value is at least `value`; `to` if there is none. */
+/** Returns the first index in [from, to) whose value is at least `value`, or `to` if there is none. */
 export function firstAtLeast(column: Sorted, value: number, from: number, to: number): number {
   return from + firstWhere(to - from, (place) => column[from + place]! >= value)
 }

@@ -1,13 +1,13 @@
-// How much of its way a message came: all of it, up to where it was lost, or up to what is known.
+// Computes the fraction of its path that a lost or in-flight message has traveled.
 
 import type { RunColumns } from '../../../lab/run/diagram/columns.ts'
 
-/** Of one that was lost: 0 at the sender, 1 at the receiver. */
+/** Returns where a message was lost: 0 at the sender, 1 at the receiver. */
 export function lostShare({ rows, messages }: RunColumns, id: number): number {
   return shareAt(messages.wayUs[id]!, rows.atUs[messages.endRow[id]!]! - rows.atUs[messages.sentRow[id]!]!)
 }
 
-/** Of one that is still on its way where the known run ends. */
+/** Returns the progress of a message that is still in flight at the end of the known run. */
 export function flyingShare({ rows, messages, knownUs }: RunColumns, id: number): number {
   return shareAt(messages.wayUs[id]!, knownUs - rows.atUs[messages.sentRow[id]!]!)
 }

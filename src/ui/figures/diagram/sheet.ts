@@ -1,5 +1,5 @@
-// The diagram as a picture to take away: a title, the diagram with its names, what the marks mean, and the link that
-// opens the same moment. The same drawing makes an SVG and, through a canvas, a PNG.
+// Exports the diagram as an image with a title, lane names, a legend and a link to the same moment. The same drawing
+// code produces SVG and, through a canvas, PNG.
 
 import { type Look, type Pen, write } from '../shared/pen.ts'
 import { dataWidth, textWidth } from '../shared/textWidth.ts'
@@ -22,9 +22,9 @@ export interface Sheet {
 
 export interface SheetWords {
   readonly title: string
-  /** Seed, and what else tells the run apart. */
+  /** A subtitle with the seed and other details that identify the run. */
   readonly about: string
-  /** A run with a rule left out says so wherever it goes. */
+  /** The warning for a run with a safety rule disabled, or null. */
   readonly unsafe: string | null
   readonly link: string
 }
@@ -34,7 +34,7 @@ const MARGIN = 40
 const NAMES = 64
 const HEAD = 84
 const FOOT = 92
-/** Links are long: what does not fit on the line is in the link itself. */
+/** The width available for the link's text. A longer link is truncated, but the SVG's hyperlink stays complete. */
 const LINK_PX = SHEET.width - 2 * MARGIN
 
 export function drawSheet(
@@ -74,7 +74,7 @@ function drawHead(pen: Pen, look: Look, { title, about, unsafe }: SheetWords): v
   if (unsafe !== null) drawPlate(pen, look, unsafe)
 }
 
-/** The plate of an unsafe variant: a torn corner and the words. */
+/** Draws the "unsafe variant" label in a box with a clipped corner. */
 function drawPlate(pen: Pen, look: Look, words: string): void {
   const [right, top, h, torn] = [SHEET.width - MARGIN, 22, 26, 9]
   const left = right - textWidth(words, 13) - 20
@@ -96,7 +96,7 @@ function fitted(link: string, roomPx: number): string {
   return link.length <= most ? link : `${link.slice(0, most - 1)}…`
 }
 
-/** A file of its own: nothing in it is loaded from elsewhere. */
+/** Returns a self-contained SVG document with no external resources. */
 export function diagramSvg(sheet: Sheet): string {
   const pen = new SvgPen()
   const { title, about, link } = sheet.words

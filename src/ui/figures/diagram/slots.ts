@@ -1,13 +1,13 @@
-// The axis of "one column an event": which slot each event stands in. Hidden events have none of their own, and runs of
+// Assigns events to columns (slots) for the event-mode axis. Hidden events get no slot of their own, and consecutive
 // local events may share one.
 
 import { HIDDEN, LOCAL } from './filter.ts'
 
 export interface Slots {
   readonly count: number
-  /** Slot of every row; a hidden one has that of the event before it. -1 before the first. */
+  /** Each row's slot. A hidden row has the slot of the preceding event, or -1 if there is none. */
   readonly slotOf: Int32Array
-  /** First row of each slot; one more at the end, behind the last row. */
+  /** The first row of each slot, plus a final entry holding the row count. */
   readonly rowOf: Int32Array
 }
 

@@ -1,5 +1,4 @@
-// A pen that writes SVG: what is drawn with it is drawn as on a canvas, path for path. It knows what the diagram needs of
-// a canvas and nothing else.
+// A Pen that emits SVG. It implements only the subset of the canvas API that the diagram uses.
 
 import { px } from '../shared/geometry.ts'
 import type { Pen } from '../shared/pen.ts'
@@ -37,12 +36,12 @@ export class SvgPen implements Pen {
   private readonly saved: State[] = []
   private readonly parts: string[] = []
 
-  /** Everything drawn so far, to stand in an <svg>. */
+  /** Returns the markup drawn so far, for embedding in an <svg> element. */
   toString(): string {
     return this.parts.join('\n')
   }
 
-  /** Adds markup of one's own around what `inside` draws. */
+  /** Wraps whatever `inside` draws in the `open` and `close` markup. */
   wrap(open: string, close: string, inside: () => void): void {
     const first = this.parts.length
     inside()
@@ -64,7 +63,7 @@ export class SvgPen implements Pen {
   rect(x: number, y: number, w: number, h: number): void {
     this.path += `M${this.at(x, y)}h${px(w)}v${px(h)}h${px(-w)}Z`
   }
-  /** Whole circles only, which begin at their right, as the diagram draws them. */
+  /** Always draws a full circle, which is the only arc that the diagram uses. */
   arc(x: number, y: number, r: number, _from: number, _to: number): void {
     this.path += `M${this.at(x + r, y)}a${px(r)} ${px(r)} 0 1 1 ${px(-2 * r)} 0a${px(r)} ${px(r)} 0 1 1 ${px(2 * r)} 0`
   }

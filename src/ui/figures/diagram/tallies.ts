@@ -1,12 +1,15 @@
-// How many messages were sent between two of them, by sender, receiver, hue and fate, without counting: sums from the
-// beginning are kept at every 64th message, so that any stretch costs the same, be it ten messages or a million.
+// Range counts of messages by sender, receiver, hue and fate. Prefix sums are stored at every 64th message, so a query
+// takes constant time for any range.
 
 import type { RunColumns } from '../../../lab/run/diagram/columns.ts'
 import { HEARTBEAT, LOST_ON_THE_WAY } from '../../../lab/run/diagram/part.ts'
 import { lostShare } from './share.ts'
 
 const HUES = 5
-/** For each pair of lanes: loud ones by hue, quiet ones by hue, lost ones, and how far these came, in 255ths. */
+/**
+ * Offsets within each lane pair's counters: ordinary messages by hue, heartbeats by hue, lost messages, and the total
+ * distance the lost ones traveled in 255ths of a path.
+ */
 export const LOUD = 0
 export const QUIET = HUES
 export const LOST = 2 * HUES
@@ -23,16 +26,16 @@ export interface Pair {
 }
 
 export class Tallies {
-  /** The pairs of lanes that spoke. */
+  /** The lane pairs with at least one message. */
   readonly pairs: readonly Pair[]
   private readonly columns: RunColumns
   private readonly shown: Int32Array
   private readonly pairOf: Int16Array
   private readonly lanes: number
-  /** Row n: the sums over the first 64 n messages. */
+  /** Row n holds the sums over the first 64 × n messages. */
   private readonly sums: Uint32Array
 
-  /** Of the messages in `shown`, which the numbers below are places in. */
+  /** Indexes the messages in `shown`. All ranges passed to this class are indexes into `shown`. */
   constructor(columns: RunColumns, shown: Int32Array) {
     this.columns = columns
     this.shown = shown
@@ -42,12 +45,12 @@ export class Tallies {
     this.sums = this.sumUp()
   }
 
-  /** Room for what `between` counts: PER_PAIR places for each pair. */
+  /** The array length that `between` needs: PER_PAIR counters for each pair. */
   get width(): number {
     return this.pairs.length * PER_PAIR
   }
 
-  /** Counts the messages at the places [from, to) into `into`, which is overwritten. */
+  /** Counts the messages at indexes [from, to) into `into`, overwriting it. */
   between(from: number, to: number, into: Uint32Array): void {
     const first = (from + APART - 1) >> BITS
     const last = to >> BITS

@@ -8,9 +8,11 @@ import type { Mode, Span } from './scale.ts'
 export interface Viewport {
   readonly span: () => Span
   readonly whole: () => Span
-  /** Shows another stretch now, and reports it at rest; `null` is all of it. */
+  /** Shows a new span immediately, and reports it once movement stops. Null shows the whole run. */
   readonly move: (next: Span | null) => void
-  /** Takes a span from outside. A gesture that is not yet reported wins, unless the axis has changed. */
+  /**
+   * Applies a span from props. A gesture that has not been reported yet takes precedence, unless the mode has changed.
+   */
   readonly take: (next: Span | null, whole: Span, mode: Mode) => void
 }
 
@@ -59,7 +61,7 @@ export function useViewport(
         now.mode = mode
         now.whole = whole
         now.span = span
-        // A reported gesture comes back here, and is already drawn.
+        // A reported gesture returns here through props and is already drawn, so skip the redraw.
         if (!isUnchanged) now.onMove()
       },
     }),

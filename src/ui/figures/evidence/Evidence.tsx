@@ -1,4 +1,4 @@
-// The operations that show that a promise broke, drawn over the time they took.
+// Draws the operations that demonstrate a guarantee violation as bars on a time axis.
 
 import { useRef } from 'react'
 import { Hatched, useHatch } from '../glyphs/Hatch.tsx'
@@ -24,7 +24,7 @@ export function Evidence(input: EvidenceInput) {
   return (
     <div ref={box} className="evidence" style={{ height: g.height }}>
       {width > GUTTER && (
-        // The list beside it says the same in words.
+        // Hidden from screen readers, because the adjacent list has the same information.
         <svg className="fig" width={width} height={g.height} aria-hidden="true">
           <Hatched>
             <g transform={`translate(${GUTTER} 0)`}>
@@ -97,7 +97,7 @@ function Row({ row }: { readonly row: EvidenceRow }) {
   )
 }
 
-/** Where it stands in the order. */
+/** A numbered disc that shows an operation's position in the longest valid order. */
 function Place({ number, x, y }: { readonly number: number; readonly x: number; readonly y: number }) {
   return (
     <g transform={`translate(${px(x)} ${y})`}>

@@ -1,5 +1,5 @@
-// Geometry of a piece of evidence: the operations that show that a promise broke, a row each, over the time they took,
-// with their places in the longest order that works. Pure.
+// Pure geometry of the evidence figure: one time bar per operation involved in a violation, numbered by its position in
+// the longest valid order.
 
 import { scaleLinear } from 'd3-scale'
 import type { FigureSizes } from '../shared/sizes.ts'
@@ -9,12 +9,12 @@ import { type Tick, timeTicks } from '../shared/time.ts'
 export interface EvidenceOperation {
   readonly id: number
   readonly client: string
-  /** "x=7: OK" */
+  /** The request and its reply, e.g. "x=7: OK". */
   readonly text: string
   readonly invokedUs: number
-  /** null: no answer ever came. */
+  /** Null if the operation never completed. */
   readonly completedUs: number | null
-  /** Its place in the longest order that works, from 1; null if it is not in it. */
+  /** The 1-based position in the longest valid order, or null if the operation is not in it. */
   readonly place: number | null
   readonly isMisfit: boolean
 }
@@ -33,10 +33,10 @@ export interface EvidenceRow extends EvidenceOperation {
   readonly x1: number
   readonly x2: number
   readonly isOpen: boolean
-  /** The middle of the disc with its place, before the bar. */
+  /** The x of the center of the numbered disc, left of the bar. */
   readonly placeX: number
   readonly textX: number
-  /** Which end of the text stands at `textX`. */
+  /** The end of the text that is anchored at `textX`. */
   readonly anchor: 'start' | 'end'
 }
 
@@ -49,11 +49,11 @@ export interface EvidenceGeometry {
   readonly ticks: readonly (Tick & { readonly x: number })[]
 }
 
-/** Radius of a disc, and what it stands away from the bar. */
+/** The radius of the numbered disc, and its gap from the bar. */
 export const DISC = 7.5
 const DISC_GAP = 5
 
-/** Before the first and after the last operation, as a share of the time between. */
+/** The margin before the first and after the last operation, as a fraction of the time between them. */
 const MARGIN = 0.09
 
 export function evidenceGeometry(

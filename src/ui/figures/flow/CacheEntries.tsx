@@ -1,4 +1,4 @@
-// A line of a cache's hottest entries. A stale one is followed by the version that its database has.
+// A row of a cache's hottest entries. A stale entry is followed by the database's current version.
 
 import type { BoxPicture } from '../../../kit/pictures/flowPicture.ts'
 import { dataWidth } from '../shared/textWidth.ts'
@@ -10,7 +10,7 @@ const FONT_PX = 11
 const CHIP_EXTRA_PX = 9
 const PADDING_PX = 14
 
-/** A group of caches shares one line, which shows a server with a stale entry if there is one. */
+/** A group of caches shares one row, which prefers a server with a stale entry. */
 export function CacheEntries({
   boxes,
   widthPx,

@@ -19,7 +19,7 @@ export function CallEdge({ data }: EdgeProps<CallEdgeType>) {
   const { route } = data!
   const { routes, isStream, editing, selectedKey, press } = useScene()
   const view = routes.get(route.key)
-  // React Flow takes over a new layout one render after the scene does.
+  // React Flow applies a new layout one render after the scene does, so this route may no longer exist.
   if (view === undefined) return null
   const { from, to, role, way, isMain } = route
   const key = editing ? editorKey({ kind: 'link', a: from, b: to }) : thingKey(linkOf(route))

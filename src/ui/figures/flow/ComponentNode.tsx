@@ -31,7 +31,8 @@ const NOUNS = { users: 'users', balancer: 'load balancer', store: 'database', sc
 
 export function ComponentNode({ id }: NodeProps<ComponentNodeType>) {
   const { components, editing, isVertical, press } = useScene()
-  // React Flow takes over a new layout one render after the scene does, so its own data could name other servers.
+  // React Flow applies a new layout one render after the scene does, so read the component from the scene instead of
+  // the node's data.
   const component = components.find(({ name }) => name === id)
   if (component === undefined) return null
   const { name, title, shape, form, body } = component

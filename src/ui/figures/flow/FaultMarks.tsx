@@ -1,4 +1,4 @@
-// Draws the link faults above the components. Presses go through to the lines below.
+// Draws link faults on top of the components. Clicks pass through to the lines below.
 
 import { Hatched } from '../glyphs/Hatch.tsx'
 import { OneWayWall, Wall } from '../glyphs/Wall.tsx'

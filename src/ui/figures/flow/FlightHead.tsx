@@ -54,7 +54,7 @@ export function FlightHead({ view, hands, isSelected }: Props) {
   )
 }
 
-/** A held message waits because you hold it: hatching around the mark. */
+/** A ring around a held message. It is hatched, like every injected fault. */
 function HeldRing({ radius }: { readonly radius: number }) {
   return (
     <>

@@ -1,5 +1,5 @@
-// A design at one moment: the one figure of lessons, the sandbox, Inspect and the editor. React Flow provides the
-// viewport and the connection gesture. Selection and keys are those of every other stage.
+// Renders a design at one moment, for lessons, the sandbox, Inspect and the editor. React Flow provides the viewport
+// and the connection gesture. Selection and keyboard handling are shared with the other stages.
 
 import { Position, ReactFlow, ViewportPortal } from '@xyflow/react'
 import { Maximize, Minus, Plus } from 'lucide-react'
@@ -36,20 +36,20 @@ import './wires.css'
 export interface FlowFigureProps extends GestureHandlers {
   readonly flow: FlowPicture
   readonly cluster: ClusterPicture
-  /** For a design that is not running. Default: that of `flow`. */
+  /** The graph of a design that is not running. Defaults to the graph built from `flow`. */
   readonly graph?: FlowGraph | undefined
   readonly atUs: number
-  /** Simulated time per second on the screen. */
+  /** Simulated microseconds per real second. */
   readonly usPerSecond: number
-  /** Otherwise single messages are drawn. */
+  /** If true, traffic is drawn as streams instead of individual messages. */
   readonly isStream: boolean
-  /** How far it may be enlarged to fill its box. */
+  /** The maximum zoom used when fitting the figure to its container. */
   readonly maxZoom?: number
   /** Dragging and pinching move the viewport. Leave it off where the parent has a drag gesture of its own. */
   readonly canPan?: boolean
   readonly selected?: Thing | null
   readonly editing?: FlowEditing
-  /** Shown in a corner. */
+  /** A caption shown in a corner of the figure. */
   readonly caption?: string | null
 }
 
@@ -58,13 +58,13 @@ const STREAM_PX_PER_S = 50
 const SMALL_ZOOM = 0.7
 const NODE_TYPES = { component: ComponentNode }
 const EDGE_TYPES = { call: CallEdge }
-/** The wrappers are not what is pressed, so screen readers skip them. */
+/** React Flow's wrapper elements are not interactive, so screen readers should skip them. */
 const UNLABELED = {
   ariaRole: 'none',
   domAttributes: { 'aria-roledescription': undefined, 'aria-label': undefined },
 } as const
 
-/** Fills the box it is put in. */
+/** Fills its container. */
 export function FlowFigure(props: FlowFigureProps) {
   const box = useRef<HTMLDivElement>(null)
   const room = useBox(box)
@@ -90,7 +90,10 @@ function useLayout({ flow, cluster, graph, maxZoom = 1 }: FlowFigureProps, room:
   return useMemo(() => layOut(JSON.parse(structure), room, scale), [structure, room, scale])
 }
 
-/** A fault of the whole network is stated once, below the figure. Labels are placed again only when the faults change. */
+/**
+ * Returns the link fault marks, recomputed only when the faults or the layout change. A network-wide fault is omitted,
+ * because it is stated once below the figure.
+ */
 function useFaults(
   layout: Layout,
   { links, databases }: Views,
@@ -111,7 +114,7 @@ function useFaults(
   }, [layout, room, key])
 }
 
-/** Between two frames of the lab, only the streams render. */
+/** Memoized, so that only the streams re-render between two lab frames. */
 const Figure = memo(function Figure(
   props: FlowFigureProps & { box: RefObject<HTMLElement | null>; room: Size },
 ) {
@@ -209,7 +212,7 @@ const Canvas = memo(function Canvas({ layout, port, canPan, isLive, onConnect }:
       nodeTypes={NODE_TYPES}
       edgeTypes={EDGE_TYPES}
       viewport={port.viewport}
-      // Setting the viewport reports a move too, without a real event.
+      // Setting the viewport programmatically also fires `onMove`, but without a DOM event.
       onMove={(event, viewport) => event instanceof Event && port.move(viewport)}
       minZoom={Math.min(0.5, layout.zoom)}
       maxZoom={MAX_ZOOM}

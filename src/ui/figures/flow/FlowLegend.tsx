@@ -1,4 +1,4 @@
-// What the colors and marks of a design's figure mean. It loads before the figure does, so it imports none of it.
+// The legend of a design's figure. It loads before the figure, so it must not import the figure's code.
 
 import { memo } from 'react'
 import './legend.css'

@@ -1,4 +1,4 @@
-// The reasons of a design's servers, in the free room around their components.
+// Callouts that explain each server's state, placed in the free space around its component.
 
 import type { Viewport } from '@xyflow/react'
 import { useMemo } from 'react'
@@ -20,7 +20,7 @@ interface Props {
 export function Reasons({ nodes, layout, faults, viewport, room }: Props) {
   // Causes lie downstream of their effects, so the deepest servers are placed first.
   const explained = nodes.filter(({ reason }) => reason !== undefined).reverse()
-  // Rates change with every frame, and must not move the callouts.
+  // Digits are masked in the key, because rates change every frame and must not move the callouts.
   const key = explained.map(({ id, reason }) => id + reason!.replace(/\d/g, '0')).join()
   const { x, y, zoom } = viewport
   const callouts = useMemo(

@@ -1,4 +1,4 @@
-// One server of a component, and the marks that every form of it shares.
+// One server of a component, and the indicators shared by all component forms.
 
 import type { CSSProperties, ReactNode } from 'react'
 import type { BoxPicture } from '../../../kit/pictures/flowPicture.ts'
@@ -17,9 +17,9 @@ interface ServerProps {
   readonly id: string
   readonly place: Box
   readonly className: string
-  /** In a replicated database: "replica, 70 ms behind". */
+  /** The server's role in a replicated database, e.g. "replica, 70 ms behind". */
   readonly duty?: string
-  /** Its tooltip. Default: its id. */
+  /** The tooltip. Defaults to `id`. */
   readonly title?: string
   readonly children?: ReactNode
 }

@@ -27,9 +27,9 @@ interface Props {
 }
 
 const GAP_PX = 14
-/** A pixel of distance from the server is as bad as hiding this many square pixels. */
+/** The placement cost of one pixel of distance from the server, in square pixels of covered area. */
 const COST_PER_PX = 150
-/** The sandbox opens a server's menu above or below it, from its left edge. */
+/** The width to keep free for the sandbox's server menu, which opens above or below the server's left edge. */
 const MENU_WIDTH_PX = 236
 
 export function ServerCard({ node, layout, viewport: { x, y, zoom }, room, onClose }: Props) {
@@ -66,7 +66,7 @@ export function ServerCard({ node, layout, viewport: { x, y, zoom }, room, onClo
   )
 }
 
-/** Near the server, where it hides the least. */
+/** Places the card near the server, where it covers the least. */
 function placeCard({ width: w, height: h }: Size, server: Box, components: readonly Box[], room: Size): Box {
   const frame = grown({ x: 0, y: 0, w: room.width, h: room.height }, -4)
   const menu = { x: server.x, y: 0, w: MENU_WIDTH_PX, h: room.height }

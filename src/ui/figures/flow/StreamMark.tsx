@@ -1,4 +1,4 @@
-// Traffic on a wire: as wide as its rate, with retries in their own hue and the failing share dashed.
+// Draws the traffic on a wire. Its width shows the rate, retries have their own hue, and the failing share is dashed.
 
 import { px } from '../shared/geometry.ts'
 import { beside, lengthOf, type Polyline, spotAt } from './polyline.ts'
@@ -18,7 +18,7 @@ export function StreamMark({
   readonly movedPx: number
 }) {
   const { width, first, again, failing } = stripes
-  // Gaps lead on as well; among them chevrons would not be seen on a narrow stream.
+  // Moving dashes also show the direction, and would obscure chevrons on a narrow stream.
   const hasChevrons = width >= (failing.width > 0 ? 10 : 4) && failing.width < width
   return (
     <>
@@ -47,7 +47,7 @@ export function StreamMark({
   )
 }
 
-/** They say where it leads, and go with it. */
+/** Chevrons that point and move in the direction of the traffic. */
 function Chevrons({
   way,
   width,

@@ -1,5 +1,5 @@
-// Link faults as marks on the figure. A fault of a whole route or replication link is drawn on that line. Any other one
-// gets a wire of its own between the servers that it affects.
+// Lays out link fault marks. A fault that affects a whole route or replication link is drawn on that line. Any other
+// fault gets its own wire between the affected servers.
 
 import type { DatabasePicture } from '../../../kit/pictures/flowPicture.ts'
 import type { LinkPicture } from '../../../kit/pictures/picture.ts'
@@ -30,11 +30,11 @@ import { listLinksBetween } from './views.ts'
 
 export interface FaultMark {
   readonly text: string
-  /** In the direction of `angle`. */
+  /** The cut direction, relative to `angle`. */
   readonly cut: LinkPicture['cut']
   readonly at: Point
   readonly angle: number
-  /** Empty if it lies on a line that the figure already has. */
+  /** Extra wires to draw. Empty if the mark lies on an existing line. */
   readonly wires: readonly (readonly Point[])[]
   /** Null if there are too many faults to label them all. */
   readonly label: Box | null
@@ -98,7 +98,10 @@ function markRoute(layout: Layout, route: Route, links: readonly LinkPicture[]):
   })
 }
 
-/** The nth own wire of a route runs beside it, on alternating sides, because the route avoids every component. */
+/**
+ * Traces the nth extra wire of a route. Extra wires run parallel to the route on alternating sides, because the route
+ * already avoids every component.
+ */
 function traceWire(
   layout: Layout,
   route: Route,
@@ -139,7 +142,10 @@ function clampPoint(point: Point, box: Box): Point {
   return { x, y }
 }
 
-/** The servers of a shard and its manager talk to each other, and caches invalidate each other. Other peers do not. */
+/**
+ * Marks faults between servers of one component. Only a shard's servers and manager, or a group's caches, communicate
+ * with each other.
+ */
 function markInside(
   component: PlacedComponent,
   links: readonly LinkPicture[],
@@ -162,7 +168,10 @@ function markInside(
     })
 }
 
-/** In a ring it bends inward, away from the captions, but a manager's wire passes outside the replication links. */
+/**
+ * Returns a bent wire between two servers. In a ring it bends inward, away from the captions, except that a manager's
+ * wire passes outside the replication links.
+ */
 function bendWire(component: PlacedComponent, link: LinkPicture, a: Point, b: Point): [Point, Point, Point] {
   const { form, body, shards } = component
   const isRing = form === 'ring'
@@ -175,7 +184,7 @@ function bendWire(component: PlacedComponent, link: LinkPicture, a: Point, b: Po
   return [moved(a, direction(a, at), insetPx), at, moved(b, direction(b, at), insetPx)]
 }
 
-/** Labels keep clear of components and of each other, as near to their marks as that allows. */
+/** Places each label as near to its mark as possible without overlapping components or other labels. */
 function placeLabels({ components, routes }: Layout, marks: readonly Unlabeled[], area: Box): FaultMark[] {
   const ground = newGround(area)
   ground.boxes.push(...components, ...marks.map(({ at }) => boxAt(at, 20, 20)))
@@ -189,7 +198,7 @@ function placeLabels({ components, routes }: Layout, marks: readonly Unlabeled[]
       box: clampInto(boxAt(moved(mark.at, offset, 1), w, h), grown(area, -2)),
       is: null,
     }))
-    // A leader that crosses another component would seem to label that one.
+    // A leader line that crosses another component would appear to label that component.
     const others = components.filter((each) => overlap(each, boxAt(mark.at, 2, 2)) === 0)
     const isClear = ({ box }: { box: Box }) =>
       !others.some((each) => meetsBox({ from: mark.at, to: centre(box) }, each))

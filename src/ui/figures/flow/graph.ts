@@ -11,7 +11,7 @@ export interface FlowServer {
 
 export interface FlowComponent {
   readonly name: string
-  /** "api ×3", "db, 4 shards" */
+  /** The display title, e.g. "api ×3" or "db, 4 shards". */
   readonly title: string
   readonly shape: BoxShape
   readonly servers: readonly FlowServer[]
@@ -74,7 +74,7 @@ export function formatTitle(name: string, count: number, isSharded: boolean): st
   return isSharded ? `${name}, ${count} shards` : `${name} ×${count}`
 }
 
-/** A failover manager does not count. */
+/** Returns the distinct regions of a component's servers, ignoring failover managers. */
 export function listRegions({ servers, shards }: FlowComponent): (string | null)[] {
   const members = shards === null ? servers : servers.filter(({ id }) => shards[0]!.includes(id))
   return [...new Set(members.map(({ region }) => region))]

@@ -7,7 +7,7 @@ import type { RouteView, ServerView } from './views.ts'
 
 const formatCount = (value: number): string => withCommas(Math.round(value))
 
-/** What matters most comes first: small servers show one line. */
+/** Returns a server's status lines, most important first, because small servers show only one. */
 export function listServerLines({ box, out, breaker }: ServerView): string[] {
   const { status, says, waiting, bucket, shape } = box
   if (status !== 'up') return [status === 'off' ? says[0]! : status]
@@ -23,7 +23,10 @@ export function listServerLines({ box, out, breaker }: ServerView): string[] {
   ].filter((line): line is string => Boolean(line))
 }
 
-/** "64% busy, 14 waiting", then "1 crashed, 2 ejected" or else its regions. */
+/**
+ * Returns two lines for a group: its load ("64% busy, 14 waiting"), then its unusual states ("1 crashed, 2 ejected") or
+ * else its regions.
+ */
 export function listGroupLines({ servers, shape }: FlowComponent, views: readonly ServerView[]): string[] {
   const up = views.filter(({ box }) => box.status === 'up' && !box.isStandby)
   const loads = up.flatMap(({ box }) => box.load ?? [])
@@ -44,7 +47,7 @@ export function listGroupLines({ servers, shape }: FlowComponent, views: readonl
   return [figures.filter(Boolean).join(', '), second]
 }
 
-/** Servers without workers lead with a rate, which adds up, or a hit rate, which is averaged. */
+/** Combines the headline figures of servers without workers: rates are summed and hit ratios are averaged. */
 function summarize(views: readonly ServerView[]): string {
   const parts = views.map(({ box }) => /^(\d+)(.*)$/.exec(box.says[0] ?? ''))
   const unit = parts.find((part) => part?.[2]?.startsWith('%'))?.[2] ?? parts[0]?.[2]
@@ -59,7 +62,7 @@ function tally(words: readonly string[]): string {
     .join(', ')
 }
 
-/** "db, store, 100% busy, 1 of 1 workers busy, 600 waiting, slow" */
+/** Describes a server for screen readers, e.g. "db, store, 100% busy, 1 of 1 workers busy, 600 waiting, slow". */
 export function describeServer({ box, badges, out }: ServerView, role?: string): string {
   const { node, shape, status, says, workers, waiting, bucket, cached } = box
   return [
@@ -85,12 +88,12 @@ export function labelRoute({ role, isMain, hasRate }: Route, view: RouteView): s
   return `${role === 'fallback' ? 'fallback ' : ''}${formatCount(view.callPerS)}/s`
 }
 
-/** The names of its two ends: a server, or a component for all of its servers. */
+/** Names a route's two ends: the server id if there is only one, otherwise the component name. */
 export function nameEnds({ from, to, senders, receivers }: Route): readonly [string, string] {
   return [senders.length > 1 ? from : senders[0]!, receivers.length > 1 ? to : receivers[0]!]
 }
 
-/** "users calls db 284 times per second, 141 retries, 280 failures" */
+/** Describes a route for screen readers, e.g. "users calls db 284 times per second, 141 retries, 280 failures". */
 export function describeRoute(route: Route, { sum, cut, partly, disturbed }: RouteView): string {
   const [from, to] = nameEnds(route)
   if (route.role === 'scaling') return `${from} starts and stops ${to}`

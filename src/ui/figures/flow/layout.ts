@@ -1,5 +1,5 @@
-// Lays out a design for the room that it has. Dagre assigns the columns and the positions within them; the gaps between
-// columns then take the spare width. A vertical layout is the same one transposed.
+// Lays out a design for the available space. Dagre assigns the columns and the positions within them, and spare width
+// goes to the gaps between columns. A vertical layout is the transposed horizontal one.
 
 import { type EdgeLabel, Graph, type GraphLabel, layout, type NodeLabel } from '@dagrejs/dagre'
 import { type Box, centre, type Size } from '../shared/geometry.ts'
@@ -10,7 +10,7 @@ import { measure, type Shape, type Style } from './shapes.ts'
 export interface PlacedComponent extends FlowComponent, Omit<Shape, 'servers'> {
   readonly x: number
   readonly y: number
-  /** Relative to the component, as is its `body`. */
+  /** Each server's box, relative to the component like `body`. */
   readonly places: Shape['servers']
 }
 
@@ -19,7 +19,7 @@ export interface Layout extends Style {
   readonly regions: readonly (Box & { readonly name: string })[]
   readonly routes: readonly Route[]
   readonly bounds: Box
-  /** At which all of it fits. */
+  /** The zoom at which the whole layout fits. */
   readonly zoom: number
 }
 
@@ -28,7 +28,7 @@ const GAP_PX = { vertical: 24, horizontal: 44, max: 190 }
 const LABEL_PX = { vertical: 20, horizontal: 36 }
 const REGION_PX = 14
 const REGION_TITLE_PX = 14
-/** Below this, a more compact style is worth its loss of detail. */
+/** Below this zoom, a more compact style is tried. */
 const READABLE_ZOOM = 0.78
 const NARROW_PX = 620
 
@@ -68,7 +68,7 @@ export function layOutIn(graph: FlowGraph, style: Style, room: Size, maxZoom: nu
   return { ...style, components, regions, routes, bounds, zoom }
 }
 
-/** In the coordinates of the whole figure. */
+/** Returns a server's box in figure coordinates. */
 export function locateServer({ x, y, places }: PlacedComponent, id: string): Box {
   const place = places.get(id)!
   return { ...place, x: x + place.x, y: y + place.y }
@@ -80,7 +80,7 @@ interface Ranked {
   readonly width: number
 }
 
-/** `crossings` has, for each call, its height in every column that it passes. */
+/** Runs Dagre. For each call, `crossings` holds its y in every column that it passes through. */
 function rank(
   { components, calls }: FlowGraph,
   shapes: readonly { size: Box; body: Box }[],
@@ -89,7 +89,7 @@ function rank(
   const regions = components.map(findRegion)
   const graph = new Graph<GraphLabel, NodeLabel, EdgeLabel>({ compound: regions.some(Boolean) })
   graph.setGraph({ rankdir: 'LR', nodesep: 22, edgesep: isVertical ? 50 : 26 })
-  // Graphlib keeps ids as object keys, so they are prefixed.
+  // Graphlib uses ids as object keys, so they are prefixed to avoid collisions.
   const nodes = components.map(({ name }, i) => {
     const { size, body } = shapes[i]!
     const { y } = centre(body)

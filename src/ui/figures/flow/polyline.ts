@@ -2,7 +2,7 @@
 
 import { angleDeg, direction, distance, dot, moved, normal, type Point, pathOf } from '../shared/geometry.ts'
 
-/** A point of a way, and where it leads there. */
+/** A point on the path and the path's direction there. */
 export interface Knot {
   readonly at: Point
   readonly towards: Point
@@ -10,12 +10,15 @@ export interface Knot {
 
 export interface Polyline {
   readonly points: readonly Point[]
-  /** How far each point is from the start. */
+  /** The cumulative length at each point. */
   readonly lengths: readonly number[]
 }
 
 const PIECES = 18
-/** Sharp enough to leave a box straight, round enough to follow with the eye. */
+/**
+ * The Bézier control point distance, as a fraction of the step. Curves leave a component straight and still look
+ * smooth.
+ */
 const ROUND = 0.5
 
 export function buildPolyline(knots: readonly Knot[]): Polyline {
@@ -56,7 +59,7 @@ export interface Spot {
   readonly angle: number
 }
 
-/** After a share of the way: 0 is its start, 1 its end. */
+/** Returns the position and angle at a fraction of the length, from 0 (start) to 1 (end). */
 export function spotAt(way: Polyline, share: number): Spot {
   const { points, lengths } = way
   const goal = Math.max(0, Math.min(1, share)) * lengthOf(way)
@@ -70,7 +73,7 @@ export function spotAt(way: Polyline, share: number): Spot {
   return { at, angle: angleDeg(a, b) }
 }
 
-/** The line that runs beside a way, so many pixels to its right. */
+/** Returns the SVG path of a parallel line `by` pixels to the right. */
 export function beside(way: Polyline, by: number): string {
   return pathOf(...shiftPoints(way, by))
 }

@@ -13,9 +13,9 @@ export interface Column {
 export interface Route extends FlowCall {
   readonly key: string
   readonly senders: readonly string[]
-  /** One server where the callee shows each of its own, otherwise all of them. */
+  /** A single server if the callee draws its servers separately, otherwise all of them. */
   readonly receivers: readonly string[]
-  /** Of the routes of one call, this one carries the label. */
+  /** True for the one route of each call that carries the label. */
   readonly isMain: boolean
   readonly hasRate: boolean
   readonly way: Polyline
@@ -27,7 +27,7 @@ interface End {
   readonly column: number
 }
 
-/** A route from left to right, whichever way its call leads. */
+/** A route normalized to run left to right, regardless of the call's direction. */
 interface Strand {
   readonly call: FlowCall
   readonly receivers: readonly string[]
@@ -35,13 +35,16 @@ interface Strand {
   readonly isBackward: boolean
   readonly columns: readonly [number, number]
   readonly boxes: readonly [Box, Box]
-  /** In each column from the first to the last. */
+  /** The y in each column, from first to last. */
   readonly heights: number[]
 }
 
 const PORT_PITCH_PX = 16
 
-/** A rate is news only where a caller's traffic splits. Elsewhere the caller or the callee shows it. */
+/**
+ * Whether a call gets a rate label: only for a fallback, or where the caller's traffic splits. Elsewhere the caller or
+ * callee already shows the rate.
+ */
 export function isLabeled({ from, role }: FlowCall, { calls }: FlowGraph): boolean {
   return role === 'fallback' || calls.filter((call) => call.from === from && call.role === 'call').length > 1
 }
@@ -70,7 +73,7 @@ export function routeCalls(
       receivers,
       isMain,
       hasRate: isLabeled(call, graph),
-      // In the first column that it passes, or else in its only gap.
+      // The label goes in the first column that the route passes through, or else in the gap between its ends.
       labelAt: points.length > 4 ? along(points[2]!, points[3]!, 0.5) : along(points[1]!, points[2]!, 0.5),
       way: buildPolyline((isBackward ? points.reverse() : points).map((at) => ({ at, towards }))),
     }
@@ -85,7 +88,7 @@ function listStrands(
   isVertical: boolean,
 ): Strand[] {
   const locate = ({ component }: End, { x, y, w, h }: Box): Box => {
-    // Wires leave a triangle from under its middle.
+    // Start wires under the middle of the users triangle, so that they meet its slanted side.
     const inset = component.form === 'users' && !isVertical ? w / 2 : 0
     return isVertical
       ? { x: component.y + y, y: component.x + x, w: h, h: w }
@@ -107,7 +110,7 @@ function listStrands(
   })
 }
 
-/** Strands that share the side of a box attach next to each other, in the order of where they lead. */
+/** Spreads out strands that attach to the same side of a component, ordered by where they go next. */
 function spreadPorts(strands: readonly Strand[]): void {
   for (const side of [0, 1] as const) {
     const keyOf = ({ boxes }: Strand) => `${boxes[side].x} ${boxes[side].y}`
@@ -122,7 +125,7 @@ function spreadPorts(strands: readonly Strand[]): void {
   }
 }
 
-/** Two points in each column. */
+/** Returns a strand's entry and exit point in each column. */
 function trace(
   { columns: [first, last], boxes: [start, end], heights }: Strand,
   columns: readonly Column[],

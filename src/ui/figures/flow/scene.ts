@@ -1,4 +1,4 @@
-// What the nodes and edges of the figure read at each moment. It comes by context, so that React Flow's own lists change
+// The per-frame state that the figure's nodes and edges read. It is passed by context, so React Flow's own lists change
 // only with the layout.
 
 import { createContext, use } from 'react'
@@ -8,10 +8,13 @@ import type { PlacedComponent } from './layout.ts'
 import type { Style } from './shapes.ts'
 import type { Views } from './views.ts'
 
-/** In an editor, the things to press are whole components (as nodes) and calls (as links from `a` to `b`). */
+/**
+ * Editor state. In the editor, the selectable items are whole components (as nodes) and calls (as links from `a` to
+ * `b`).
+ */
 export interface FlowEditing {
   readonly problems: ReadonlyMap<string, 'warning' | 'error'>
-  /** What a component that is being dragged would be dropped on. */
+  /** The drop target under the component being dragged, or null. */
   readonly dropTarget: Thing | null
   readonly onConnect: (from: string, to: string) => void
 }
@@ -27,7 +30,9 @@ export interface Scene extends Views, Style {
   readonly isStream: boolean
   readonly editing: FlowEditing | null
   readonly selectedKey: string | null
-  /** The attributes that make an element the button for this key; none if it is not one in this mode. */
+  /**
+   * Returns the attributes that make an element the button for `key`, or none if it is not interactive in this mode.
+   */
   readonly press: (key: string, label: () => string) => Pressable
 }
 

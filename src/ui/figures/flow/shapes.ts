@@ -7,9 +7,9 @@ import { textWidth } from '../shared/textWidth.ts'
 import type { FlowComponent } from './graph.ts'
 
 export interface Style {
-  /** Calls lead down instead of to the right. */
+  /** Calls point down instead of to the right. */
   readonly isVertical: boolean
-  /** Small groups show each server with its own figures, and components have two lines of them. */
+  /** Small groups show each server with its own metrics, and components show two lines of metrics. */
   readonly isExpanded: boolean
 }
 
@@ -25,7 +25,7 @@ export interface Shape {
 
 const PLATE = { w: 156, h: 80, compactH: 58 }
 const STACKED = { w: 144, h: 54, gap: 8 }
-/** A cache has a line for its entries. */
+/** The extra height of a cache's row of entries. */
 const ENTRIES_PX = 18
 const TITLE_PX = 26
 const CAPTION_PX = 58
@@ -116,7 +116,7 @@ function measureSlots(
   )
 }
 
-/** Replicas keep their places in a ring, so that arrows can start at whichever one leads. */
+/** Replicas have fixed positions in a ring, so that replication arrows can start at whichever one is the leader. */
 function measureRing(ids: readonly string[], managers: readonly string[], titlePx: number): Shape {
   // Each replica has its name and role centered below it.
   const inset = Math.max(48, ...ids.map((id) => Math.ceil(textWidth(`${id} primary`, 12) / 2) + 6))

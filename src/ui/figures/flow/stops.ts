@@ -1,4 +1,4 @@
-// What can be pressed in the figure, and where the arrow keys find it.
+// Lists the figure's focusable items and their positions, for arrow-key navigation.
 
 import type { DatabasePicture } from '../../../kit/pictures/flowPicture.ts'
 import { type Thing, thingKey } from '../../base/selectable.ts'
@@ -41,7 +41,7 @@ export function linkOf(route: Route): Thing {
   return { kind: 'link', a, b, ...(senders.length * receivers.length > 1 && { ends: [senders, receivers] }) }
 }
 
-/** From each leader to its followers. Only a ring has room for them. */
+/** Lists the links from each leader to its followers. Only the ring form has room to draw them. */
 export function listReplicationLinks(
   { name, form }: PlacedComponent,
   databases: readonly DatabasePicture[],

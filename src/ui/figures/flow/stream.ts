@@ -1,12 +1,13 @@
-// When a wire is a stream, and how one is drawn. Form and width are functions of speed and rate; nothing is animated.
+// Decides when a wire is drawn as a stream, and computes its stripes. Both are pure functions of playback speed and
+// request rate.
 
 import type { WirePicture } from '../../../kit/pictures/flowPicture.ts'
 
-/** Under this, nobody sees a message fly. */
+/** A hop that takes less screen time than this is too fast to see. */
 const SEEN_MS = 150
-/** Slow enough to follow one with the eye. */
+/** A hop that takes at least this much screen time is easy to follow. */
 const FOLLOWED_MS = 500
-/** The scale is the same for all wires of all runs, so that widths can be compared. */
+/** Requests per second per pixel of width. The scale is fixed, so widths are comparable across wires and runs. */
 const PER_S_A_PX = 33
 const THINNEST_PX = 2
 const THICKEST_PX = 20
@@ -19,7 +20,10 @@ export function isStream(hopUs: number, usPerSecond: number): boolean {
   return hopMs(hopUs, usPerSecond) < SEEN_MS
 }
 
-/** The fastest of some speeds, slowest first, at which single messages can be followed; else the slowest. */
+/**
+ * Returns the index of the fastest speed at which individual messages can be followed, or 0 if none. `speeds` must be
+ * sorted slowest first.
+ */
 export function speedToFollow(hopUs: number, speeds: readonly { readonly usPerSecond: number }[]): number {
   const slow = speeds.filter(({ usPerSecond }) => hopMs(hopUs, usPerSecond) >= FOLLOWED_MS)
   return Math.max(0, slow.length - 1)
@@ -29,7 +33,7 @@ export function widthOf(perS: number): number {
   return perS <= 0 ? 0 : Math.max(THINNEST_PX, Math.min(THICKEST_PX, perS / PER_S_A_PX))
 }
 
-/** A part of a stream: how wide, and how far its middle is beside the way. */
+/** One stripe of a stream: its width, and the offset of its center from the wire. */
 export interface Stripe {
   readonly width: number
   readonly aside: number
@@ -38,9 +42,9 @@ export interface Stripe {
 export interface Stripes {
   readonly width: number
   readonly first: Stripe
-  /** Those that were tried before. */
+  /** Retries. */
   readonly again: Stripe
-  /** The share that fails is broken, whichever try it is. */
+  /** Failing requests, whether first attempts or retries. Drawn dashed. */
   readonly failing: Stripe
 }
 
@@ -59,13 +63,16 @@ export function stripesOf({ perS, againPerS, failedPerS }: Rates): Stripes {
   }
 }
 
-/** Answers fail a while after they were asked for, so nearly all is all; and what is drawn at all can be seen. */
+/**
+ * Returns the width of the failing stripe. Failures lag behind requests, so over 90% counts as all. Under 5% is not
+ * drawn, and anything more gets a visible minimum width.
+ */
 function failingOf(width: number, share: number): number {
   if (share < 0.05) return 0
   return share > 0.9 ? width : Math.min(width, Math.max(THINNEST_PX, width * share))
 }
 
-/** Several wires as one, such as those of a group. */
+/** Combines several wires, such as those of a group, into one. */
 export function together(
   wires: readonly WirePicture[],
 ): Rates & Pick<WirePicture, 'breaker' | 'out' | 'isOptional'> {

@@ -1,4 +1,4 @@
-// The figure fits its box until the user pans or zooms, and again whenever the layout changes.
+// The figure's viewport. It fits the container until the user pans or zooms, and resets whenever the layout changes.
 
 import type { Viewport } from '@xyflow/react'
 import { useMemo, useState } from 'react'

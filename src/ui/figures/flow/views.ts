@@ -1,4 +1,4 @@
-// What is on each route and in each server at one moment.
+// Computes the displayed state of each route and server at one moment.
 
 import type {
   BoxPicture,
@@ -16,23 +16,23 @@ import { together } from './stream.ts'
 
 export interface ServerView {
   readonly box: BoxPicture
-  /** Faults besides its status: "five times slower", "cut off". */
+  /** Faults other than the server's status, e.g. "five times slower" or "cut off". */
   readonly badges: readonly string[]
-  /** Why no caller uses it: "ejected, back in 9 s". */
+  /** The reason that no caller uses this server, e.g. "ejected, back in 9 s", or null. */
   readonly out: string | null
-  /** The state of the circuit breakers in front of it, unless they are closed. */
+  /** The state of the circuit breakers in front of this server, or null if they are closed. */
   readonly breaker: string | null
   readonly retriesPerS: number
 }
 
 export interface LinkFault extends Pick<LinkPicture, 'cut' | 'disturbed'> {
-  /** "1 of 3 cut", if some of the links that it stands for still work. */
+  /** Text such as "1 of 3 cut" if only some of the underlying links are cut, otherwise null. */
   readonly partly: string | null
 }
 
 export interface RouteView extends LinkFault {
   readonly sum: ReturnType<typeof together>
-  /** Of every route of the call. */
+  /** The total rate over all routes of the same call. */
   readonly callPerS: number
 }
 
@@ -40,7 +40,7 @@ export interface Views {
   readonly servers: ReadonlyMap<string, ServerView>
   readonly routes: ReadonlyMap<string, RouteView>
   readonly databases: readonly DatabasePicture[]
-  /** Only those with a fault. */
+  /** Only the links that have a fault. */
   readonly links: readonly LinkPicture[]
 }
 
@@ -90,7 +90,7 @@ function groupWires(wires: readonly WirePicture[], end: 'from' | 'to'): Map<stri
 
 const REVERSED = { none: 'none', both: 'both', forth: 'back', back: 'forth' } as const
 
-/** Each link is turned so that `a` is the sender. */
+/** Returns the links between the two sets, each oriented so that `a` is the sender. */
 export function listLinksBetween(
   senders: readonly string[],
   receivers: readonly string[],
@@ -103,7 +103,7 @@ export function listLinksBetween(
   })
 }
 
-/** As seen from the senders. */
+/** Summarizes the faults on the links between the two sets. The cut direction is relative to the senders. */
 export function findLinkFault(
   senders: readonly string[],
   receivers: readonly string[],
@@ -119,7 +119,7 @@ export function findLinkFault(
   }
 }
 
-/** Responses pass requests at this distance. */
+/** Replies are offset by this distance, so that they do not overlap requests. */
 const ASIDE_PX = 6
 
 export function placeFlights(layout: Layout, flights: readonly FlightPicture[], atUs: number): FlightView[] {
@@ -152,7 +152,7 @@ function findRoute(routes: readonly Route[], from: string, to: string): Route | 
   return routes.find(({ senders, receivers }) => receivers.includes(to) && senders.includes(from))
 }
 
-/** Between two servers of one component, such as replicas. */
+/** Returns a straight path between two servers of the same component, such as replicas, or null. */
 function findWayInside({ components }: Layout, { from, to }: FlightPicture): Polyline | null {
   const owner = components.find(({ places }) => places.has(from) && places.has(to))
   if (owner === undefined) return null

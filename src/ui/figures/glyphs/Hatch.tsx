@@ -1,12 +1,12 @@
-// Hatching means: you did this. Stippling means: it gave its word and may not move. A pattern needs an id, and a page holds many figures, so each figure makes its own
-// and hands it down.
+// SVG fill patterns. Hatching marks an injected fault. Stippling marks locks held by an in-doubt transaction. Patterns
+// need unique ids, so each figure defines its own and provides them by context.
 
 import { createContext, type ReactNode, useContext, useId } from 'react'
 import type { Hue } from '../../../kit/pictures/picture.ts'
 
 const HatchContext = createContext('')
 
-/** Wraps the drawing of one <svg>: defines its patterns. */
+/** Wraps the contents of one <svg> and defines its patterns. */
 export function Hatched({ children }: { readonly children: ReactNode }) {
   const id = `hatch${useId()}`
   return (
@@ -34,7 +34,7 @@ export function Hatched({ children }: { readonly children: ReactNode }) {
   )
 }
 
-/** A pattern takes its colour from where it is defined, not from where it is used. */
+/** One stipple pattern per hue, because a pattern takes its color from where it is defined, not where it is used. */
 const HUES = [0, 1, 2, 3, 4] as const
 
 export function useStipple(hue: Hue): string {

@@ -1,4 +1,4 @@
-// A lock: what is held may not be changed by others. Centred on the origin; `size` is half its width.
+// A padlock icon centered on the origin. `size` is half its width.
 
 export function Lock({ size }: { readonly size: number }) {
   const bow = size * 0.64

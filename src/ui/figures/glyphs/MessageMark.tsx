@@ -1,4 +1,4 @@
-// The mark of a message, pointing along the x axis and centred on the origin: its shape says what it is, its hue whose.
+// A message's mark, centered on the origin and pointing along the x axis. Its shape indicates the kind of message.
 
 import type { Mark } from '../../../kit/pictures/picture.ts'
 import { arrowHead, CORNERS, cross, diamond } from './paths.ts'
@@ -26,7 +26,7 @@ export function MessageMark({ mark, radius }: { readonly mark: Mark; readonly ra
   }
 }
 
-/** Where a message was lost. The cross is in ink: losing a message breaks no promise. */
+/** The cross that marks a lost message. It uses the neutral color, because a loss is not a guarantee violation. */
 export function LostMark({ radius }: { readonly radius: number }) {
   const x = cross(radius * 0.72)
   return (

@@ -1,4 +1,5 @@
-// A node in a thumbnail: its role by shape and letter, its term by hue, its health by hatching. Centred on the origin.
+// A node in a thumbnail, centered on the origin. Shape and letter show its role, hue its term, and hatching a crash or
+// pause.
 
 import type { CSSProperties } from 'react'
 import type { Glyph, Hue, NodePicture } from '../../../kit/pictures/picture.ts'
@@ -11,14 +12,14 @@ export interface NodeGlyphProps {
   readonly hue: Hue
   readonly status?: NodePicture['status']
   readonly radius: number
-  /** Size of the letter in pixels; the token's when left out. */
+  /** The letter's font size in pixels. Defaults to the theme's size. */
   readonly letterPx?: number
 }
 
 /** Clients are drawn smaller than servers: they are outside the system. */
 export const CLIENT_SHARE = 0.63
 
-/** A card is wider than it is high. */
+/** The half-width and half-height of the payment card glyph, in radii. */
 const CARD_WIDTH = 1.02
 const CARD_HEIGHT = 0.7
 
@@ -84,7 +85,7 @@ function Role({
   )
 }
 
-/** A payment card: lying, with the stripe across it. */
+/** A payment card with a magnetic stripe. */
 function Card({ radius }: { readonly radius: number }) {
   const [x, y] = [radius * CARD_WIDTH, radius * CARD_HEIGHT]
   return (

@@ -1,10 +1,10 @@
-// The plate of an unsafe variant: a torn corner and the words. It stands wherever a run with a rule left out is shown.
+// The "unsafe variant" label, shown on any run with a safety rule disabled.
 
 import { type FigureSizes, SIZES } from '../shared/sizes.ts'
 import { tornPlate } from './paths.ts'
 import { PLATE_WORDS, plateSize } from './plate.ts'
 
-/** Its left top corner is the origin. `says` adds which rules are left out, for those who listen. */
+/** The origin is the top left corner. `says` is the accessible title, which can name the disabled rules. */
 export function Plate({
   sizes = SIZES,
   says = PLATE_WORDS,

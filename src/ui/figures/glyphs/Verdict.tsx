@@ -1,4 +1,4 @@
-// What became of a promise: a tick in ink while it holds, a dashed ring while nobody knows, red when it broke.
+// The status icon of a guarantee: a check mark if it holds, a dashed ring if unknown, and a red triangle if violated.
 
 import { alarm } from './paths.ts'
 

@@ -1,4 +1,4 @@
-// A wall: two faces, hatched between, as on a plan. Lies along the x axis from 0 to `length`, centred on it.
+// A network partition drawn as a hatched wall along the x axis, from 0 to `length`.
 
 import { useHatch } from './Hatch.tsx'
 
@@ -26,7 +26,10 @@ export function Wall({
   )
 }
 
-/** One face, with teeth towards the side that cannot get through. `towards` 1: teeth on the +y side. */
+/**
+ * A one-way partition: a line with teeth on the side whose messages are blocked. If `towards` is 1, that is the +y
+ * side.
+ */
 export function OneWayWall({ length, towards }: { readonly length: number; readonly towards: 1 | -1 }) {
   const pitch = 12
   const count = Math.max(1, Math.floor(length / pitch))

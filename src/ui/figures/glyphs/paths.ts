@@ -1,13 +1,13 @@
-// Outlines of the marks as path data, all centred on the origin, so that one drawing serves every size.
+// SVG path data for the marks, parameterized by size. Most are centered on the origin.
 
 import { px } from '../shared/geometry.ts'
 
-/** A cross, `r` from its middle to each end along an axis. */
+/** A diagonal cross that extends `r` from the center along each axis. */
 export function cross(r: number): string {
   return `M${px(-r)} ${px(-r)}L${px(r)} ${px(r)}M${px(r)} ${px(-r)}L${px(-r)} ${px(r)}`
 }
 
-/** The client: a triangle whose circumscribed circle has radius `r`. */
+/** The client glyph: a triangle with a radius of about `r`. */
 export function triangle(r: number): string {
   return `M0 ${px(-r * 0.92)}L${px(r * 0.92)} ${px(r * 0.66)}L${px(-r * 0.92)} ${px(r * 0.66)}Z`
 }
@@ -20,7 +20,10 @@ export function diamond(r: number): string {
   return `M${px(-r)} 0L0 ${px(-r)}L${px(r)} 0L0 ${px(r)}Z`
 }
 
-/** Corners of a mark that points along the x axis, in radii: a block for a snapshot, two heads for a leadership transfer. */
+/**
+ * Polygon corners in radii, pointing along the x axis: a block for a snapshot, and a double arrowhead for a leadership
+ * transfer.
+ */
 export const CORNERS = {
   snapshot: [
     [-1, -0.85],
@@ -39,12 +42,12 @@ export const CORNERS = {
   ],
 } as const
 
-/** A solid triangle for a broken promise. */
+/** The solid triangle that marks a guarantee violation. */
 export function alarm(r: number): string {
   return `M0 ${px(-r)}L${px(r)} ${px(r * 0.8)}H${px(-r)}Z`
 }
 
-/** An arc from the top, clockwise, over a share of the circle; the whole circle from 1 on. */
+/** A clockwise arc from the top that covers `share` of the circle. A share of 1 or more gives a full circle. */
 export function arc(r: number, share: number): string {
   if (share <= 0) return ''
   if (share >= 1) return `M0 ${px(-r)}A${px(r)} ${px(r)} 0 1 1 0 ${px(r)}A${px(r)} ${px(r)} 0 1 1 0 ${px(-r)}`
@@ -53,13 +56,13 @@ export function arc(r: number, share: number): string {
   return `M0 ${px(-r)}A${px(r)} ${px(r)} 0 ${share > 0.5 ? 1 : 0} 1 ${end}`
 }
 
-/** A plate with one corner torn off, `w` by `h`. */
+/** A `w` by `h` rectangle with its top right corner clipped. */
 export function tornPlate(w: number, h: number): string {
   const tear = Math.min(10, h / 2.4)
   return `M0 0H${px(w - tear)}L${px(w)} ${px(tear)}V${px(h)}H0Z`
 }
 
-/** A spring between two points on the x axis: zigzag in the middle third, `turns` times up and down. */
+/** A spring along the x axis: a straight line with `turns` zigzags in the middle. */
 export function spring(length: number, swing: number, turns: number): string {
   const body = Math.min(length * 0.5, turns * swing * 2.4)
   const start = (length - body) / 2

@@ -1,4 +1,4 @@
-// The size of the plate that marks an unsafe variant, for layouts that must leave room for it.
+// The size of the "unsafe variant" label, for layouts that must leave room for it.
 
 import type { FigureSizes } from '../shared/sizes.ts'
 import { textWidth } from '../shared/textWidth.ts'

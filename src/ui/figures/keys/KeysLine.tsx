@@ -1,10 +1,10 @@
-// The keys that nodes do not agree on, in words: each with what is shown of it and where, in the hues of the figures.
+// Lists the keys on which nodes disagree, with each value and the nodes that have it.
 
 import { byDisagreement, isAgreed } from '../../../kit/pictures/agreement.ts'
 import type { KeyPicture } from '../../../kit/pictures/picture.ts'
 import './keysLine.css'
 
-/** More are counted; the outline has them all. */
+/** The maximum number of keys listed. The rest are only counted; the cluster outline lists them all. */
 const MAX = 2
 
 export function KeysLine({ keys }: { readonly keys: readonly KeyPicture[] }) {

@@ -1,4 +1,5 @@
-// Logs aligned across nodes: one row a node, one column an index. A real table, so that it can be read without eyes.
+// Logs aligned across nodes, with one row per node and one column per index. It is an HTML table, so screen readers can
+// read it.
 
 import { type CSSProperties, useLayoutEffect, useMemo, useRef } from 'react'
 import type { TablePicture } from '../../../kit/pictures/tablePicture.ts'
@@ -10,7 +11,7 @@ import './logTable.css'
 
 export interface LogTableProps {
   readonly table: TablePicture
-  /** The selected node: its row is washed. */
+  /** The selected node, whose row is highlighted. */
   readonly selected?: string | null
   readonly onSelect?: (node: string) => void
   readonly showKey?: boolean
@@ -23,7 +24,7 @@ export function LogTable({ table, selected = null, onSelect, showKey = true }: L
   const sizes = useSizes()
   const lastIndex = table.firstIndex + table.columns
 
-  // The newest entries are what the story is about: keep them in view when columns are added.
+  // Keep the newest entries in view when columns are added.
   useLayoutEffect(() => {
     const element = scroller.current
     if (!element || width === 0) return
@@ -56,7 +57,7 @@ export function LogTable({ table, selected = null, onSelect, showKey = true }: L
   )
 }
 
-/** Widens the last column until what is scrolled away is whole columns: no entry is cut in half. */
+/** Widens the last column until the overflow is a whole number of columns, so that no entry is cut in half. */
 function showWholeColumns(element: HTMLElement): void {
   element.style.removeProperty('--end-more')
   const widthOf = (part: string) => element.querySelector(part)?.getBoundingClientRect().width ?? 0

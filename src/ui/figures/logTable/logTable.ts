@@ -1,25 +1,25 @@
-// What each cell of the log table says, in words and in class names, so that the drawing is a plain table.
+// Computes the accessible text and CSS classes of each log table cell.
 
 import type { CellPicture, TablePicture, TableRowPicture } from '../../../kit/pictures/tablePicture.ts'
 
 export interface CellView {
-  /** Index of the column, from the table's first. */
+  /** The log index of this column. */
   readonly index: number
   readonly cell: CellPicture | null
   readonly classes: string
-  /** The caret stands under the last applied entry only. */
+  /** True for the last applied entry, which gets a caret below it. */
   readonly isLastApplied: boolean
   readonly hasBar: boolean
-  /** Read out: "entry 5, x=7, term 3, committed". */
+  /** The screen reader label, e.g. "entry 5, x=7, term 3, committed". */
   readonly words: string
 }
 
 export interface RowView {
   readonly row: TableRowPicture
-  /** So many columns lie in its snapshot; the cells are those after them. */
+  /** The number of leading columns covered by the row's snapshot. `cells` holds the rest. */
   readonly gone: number
   readonly cells: readonly CellView[]
-  /** The commit bar stands before the first column shown: everything shown comes after it. */
+  /** True if the commit index bar goes just before the first visible cell. */
   readonly hasBarBefore: boolean
 }
 
@@ -72,7 +72,7 @@ function wordsOf(cell: CellPicture | null, table: TablePicture, index: number): 
   return parts.join(', ')
 }
 
-/** "x: 7, version 3, newest" */
+/** The screen reader label for a table with named columns, e.g. "x: 7, version 3, newest". */
 function namedWords(cell: CellPicture | null, table: TablePicture, i: number): string {
   const name = table.names?.[i] ?? ''
   if (!cell) return `no ${name}`
@@ -86,7 +86,7 @@ function namedWords(cell: CellPicture | null, table: TablePicture, i: number): s
   return parts.join(', ')
 }
 
-/** Marks that occur in this table, for the key under it: what is not there needs no explaining. */
+/** Returns the marks to explain in the table's legend. Optional marks are listed only if they occur. */
 export function keyOf(table: TablePicture): readonly (keyof typeof KEY_WORDS)[] {
   const cells = table.rows.flatMap((row) => row.cells).filter((cell) => cell !== null)
   const has: Record<keyof typeof KEY_WORDS, boolean> = {
@@ -102,7 +102,7 @@ export function keyOf(table: TablePicture): readonly (keyof typeof KEY_WORDS)[] 
   return (Object.keys(KEY_WORDS) as (keyof typeof KEY_WORDS)[]).filter((key) => has[key])
 }
 
-/** What a mark means in this table. */
+/** Returns a mark's legend text, which the table may override. */
 export function keyWord({ key }: TablePicture, mark: keyof typeof KEY_WORDS): string {
   const own: Partial<Record<keyof typeof KEY_WORDS, string | undefined>> = key ?? {}
   return own[mark] ?? KEY_WORDS[mark]
@@ -119,7 +119,7 @@ const KEY_WORDS = {
   members: 'configuration',
 } as const
 
-/** Width of a cell that holds the longest entry, in characters. */
+/** Returns the cell width in characters: that of the longest entry, clamped to between 5 and 14. */
 export function cellChars(table: TablePicture): number {
   const lengths = table.rows
     .flatMap((row) => row.cells)
@@ -127,7 +127,7 @@ export function cellChars(table: TablePicture): number {
   return Math.max(5, Math.min(14, ...[Math.max(0, ...lengths)]))
 }
 
-/** Is there a column before the entries, for those that are left out or in a snapshot? */
+/** Whether the table needs a leading column for omitted or snapshotted entries. */
 export function hasFront({ hidden, rows }: TablePicture): boolean {
   return hidden > 0 || rows.some(({ snapshot }) => snapshot !== undefined)
 }

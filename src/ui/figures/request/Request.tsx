@@ -1,4 +1,5 @@
-// One request, as bars by box. Filled: it waits. Dashed: it waits, but for nobody. Solid: it is worked on.
+// A waterfall of one request, with bars per component: filled while queued, dashed while queued but abandoned, and
+// solid while being processed.
 
 import { type ReactNode, useRef } from 'react'
 import type { RequestPicture } from '../../../kit/pictures/requestPicture.ts'
@@ -86,7 +87,7 @@ interface TryProps {
   readonly isOnly: boolean
 }
 
-/** From the second on tries wear their hue. */
+/** One attempt. Retries are colored by attempt number. */
 function Try({ view: { number, title, y, rows, goneX }, left, isOnly }: TryProps) {
   return (
     <g data-hue={number > 1 ? ((number - 1) % 4) + 1 : undefined}>

@@ -1,5 +1,5 @@
-// Geometry of one request: a bar for the user, and below it each try with a row for every box that kept it. Time begins when the user
-// wanted it. Pure.
+// Pure geometry of a request waterfall: a bar for the user, then each attempt with a row for every component that held
+// it. Time starts when the user issued the request.
 
 import { scaleLinear } from 'd3-scale'
 import type {
@@ -13,7 +13,7 @@ import { textWidth } from '../shared/textWidth.ts'
 import { milliseconds, type Tick, timeTicks } from '../shared/time.ts'
 
 export interface BarView {
-  /** `waits` is for the user, `late` for nobody. */
+  /** `waits` is queueing time, `late` is queueing after the caller gave up, and `works` is processing time. */
   readonly style: 'waits' | 'late' | 'works'
   readonly x: number
   readonly w: number
@@ -25,7 +25,7 @@ export interface RowView {
   readonly name: string
   readonly y: number
   readonly bars: readonly BarView[]
-  /** Beside its last bar: how long it was worked on, or why it was turned away. */
+  /** The label beside the last bar: the processing time, or the reason for the rejection. */
   readonly says: {
     readonly text: string
     readonly x: number
@@ -39,7 +39,7 @@ export interface TryView {
   readonly title: string
   readonly y: number
   readonly rows: readonly RowView[]
-  /** Nobody waits for it from here on. */
+  /** The x at which the caller abandoned this attempt, or null. */
   readonly goneX: number | null
 }
 
@@ -50,12 +50,12 @@ export interface RequestGeometry {
   readonly user: { readonly y: number; readonly w: number; readonly isOver: boolean }
   readonly tries: readonly TryView[]
   readonly ticks: readonly (Tick & { readonly x: number })[]
-  /** Boxes that found no room. */
+  /** The number of rows omitted for lack of room. */
   readonly leftOut: number
 }
 
 const MAX_ROWS = 9
-/** What happens for nobody is shown for so long, of the time that the user waited. */
+/** To show abandoned work, the axis extends to at most this multiple of the time that the user waited. */
 const AFTERWARDS = 1.5
 const MIN_BAR = 3
 
@@ -70,7 +70,7 @@ export function requestGeometry(
   const names = [users, ...shown.flatMap(({ stops }) => stops.map(({ node }) => node))]
   const left = Math.min(width / 3, Math.max(...names.map((name) => textWidth(name, sizes.medium))) + 12)
   const toUs = endOf(request, nowUs)
-  // What is said at the end of a bar needs room.
+  // Leave room for the label at the end of a bar.
   const room = textWidth('gives up', sizes.small) + 14
   const x = scaleLinear([wantedUs, toUs], [0, width - left - room])
   const place = { x, nowUs: Math.min(nowUs, toUs), width: width - left }
@@ -113,7 +113,7 @@ export function requestGeometry(
   }
 }
 
-/** Called again and again with the same end, a box has one row. */
+/** A visit to a component. Consecutive identical rejections are merged, and counted in `times`. */
 interface Stop extends RequestStop {
   readonly times: number
 }
@@ -134,7 +134,7 @@ function isOnlyRefused({ refusal, waits, works }: RequestStop): boolean {
   return refusal !== null && waits === null && works === null
 }
 
-/** A balancer that only passes it on kept it no time. */
+/** A component that only forwarded the request, such as a load balancer, gets no row. */
 function isWorthARow({ waits, works, refusal, way }: RequestStop): boolean {
   return waits !== null || works !== null || refusal !== null || way.untilUs === null
 }
@@ -193,7 +193,10 @@ function barsOf(
   return bars
 }
 
-/** How long it was worked on, or why it was turned away: behind the last bar, or before it where it ends at the edge. */
+/**
+ * Returns the row's label: the processing time or the rejection reason. It goes after the last bar, or before it if
+ * there is no room.
+ */
 function sayingOf(
   { way, works, refusal, times }: Stop,
   bars: readonly BarView[],
@@ -213,7 +216,7 @@ function sayingOf(
 
 type Whole = { readonly fromUs: number; readonly untilUs: number }
 
-/** Before and after that moment. */
+/** Splits a time range into the parts before and after `us`. An empty part is null. */
 function cutAt(
   { fromUs, untilUs }: Stretch,
   us: number | null,
@@ -237,7 +240,7 @@ function ticksOf(spanUs: number, width: number, { small }: FigureSizes): Request
   }))
 }
 
-/** What became of it, in a sentence or two. */
+/** Summarizes the request's outcome and any wasted work in a sentence or two. */
 export function requestSays({ wantedUs, endedUs, failure, tries }: RequestPicture, nowUs: number): string {
   const waited = milliseconds((endedUs ?? nowUs) - wantedUs, {
     tenths: (endedUs ?? nowUs) - wantedUs < 10_000,

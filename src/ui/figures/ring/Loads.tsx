@@ -1,4 +1,4 @@
-// How much each node has, as bars: the mean and, where there is one, the bound are lines over them.
+// Bar charts of each node's load, with lines for the fair share and the load bound, if any.
 
 import { useRef } from 'react'
 import { useSizes } from '../shared/sizes.ts'
@@ -101,7 +101,7 @@ function Ticks({ bar, barH, hasFair }: { bar: LoadBar; barH: number; hasFair: bo
   )
 }
 
-/** One line through all bars, with its name. */
+/** A labeled fair-share line through all bars. */
 function Mean({ column, geometry }: { column: LoadColumn; geometry: LoadsGeometry }) {
   const x = column.bars.find(({ fair }) => fair !== null)?.fair ?? 0
   const { headPx, footPx, panelH } = geometry

@@ -1,4 +1,4 @@
-// With too many keys to name, bars compare the nodes: how many keys each owns, and how many requests it served lately.
+// Bars that compare nodes by keys owned and recent requests. Used when there are too many keys to name.
 
 import type { RingPicture } from '../../../kit/pictures/picture.ts'
 import { colorOf } from './nodeColor.ts'

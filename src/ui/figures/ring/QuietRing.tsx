@@ -1,4 +1,4 @@
-// The ring as the stage shows it: colored nodes, their arcs, the copies of each key, and the lookup in progress.
+// The hash ring on the stage: colored nodes, their arcs, the replicas of each key, and the lookup in progress.
 
 import { useRef } from 'react'
 import type { ArcsPicture, RingPicture } from '../../../kit/pictures/picture.ts'
@@ -26,14 +26,14 @@ interface QuietRingProps {
   readonly model: RingModel
   /** A small ring has no room for the names of its keys, so they are listed beside it. */
   readonly isSmall?: boolean
-  /** A shortcut for the pointer. The keyboard reaches each node through its card. */
+  /** Called when a node is clicked. Keyboard users reach each node through its card instead. */
   readonly onPress?: ((node: string) => void) | undefined
 }
 
 export function QuietRing(props: QuietRingProps) {
   const { picture } = props.model
   const { arcs, lookup, rule } = picture
-  // A circle has its rule below it, where a lookup does not replace it.
+  // With a circle, the second line of the placement rule goes in the notes below, so a lookup does not replace it.
   const [step, result] = lookup?.steps ?? (arcs === null ? rule : rule?.slice(0, 1)) ?? []
   const explanation = (
     <p className="quiet-ring-rule">
@@ -80,7 +80,7 @@ export function QuietRing(props: QuietRingProps) {
   )
 }
 
-/** Replicas and virtual nodes both stand inside the ring, and leave little room for text. */
+/** Whether replicas and virtual nodes are both drawn inside the ring, which leaves little room for text. */
 function isCrowded(picture: RingPicture, arcs: ArcsPicture): boolean {
   const { length } = arcs.until
   return (

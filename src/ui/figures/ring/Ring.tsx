@@ -1,5 +1,5 @@
-// The ring on two canvases: what stands still between two changes, and over it the keys, which move with simulated time.
-// Keys of the keyboard walk along nodes, points and keys; the one they have come to is said in words.
+// The interactive hash ring, drawn on two canvases: a static base, and an overlay of keys that move with simulated
+// time. Arrow keys navigate nodes, tokens and keys, and a caption describes the current one.
 
 import { type ReactNode, useMemo, useRef } from 'react'
 import type { Measure } from '../../state/view.ts'
@@ -16,24 +16,24 @@ import { useLayers } from './useLayers.ts'
 import { type Pointing, usePointing } from './usePointing.ts'
 import { Walk } from './Walk.tsx'
 
-/** What all figures of a placement are given. */
+/** The props shared by all placement figures. */
 export interface PlacementProps {
   readonly model: RingModel
-  /** Id of the node that is selected. */
+  /** The id of the selected node. */
   readonly selected: string | null
   readonly onSelect: (id: string | null) => void
   readonly onMenu: (id: string, at: { readonly x: number; readonly y: number }) => void
-  /** The key whose way is shown, wherever the pointer is. */
+  /** The pinned key, which stays highlighted while nothing else is hovered or focused. */
   readonly pinned: string | null
   readonly onPin: (key: string | null) => void
-  /** The moment to draw, and when it is another one. */
+  /** `nowUs` returns the time to draw, and `onMoment` subscribes to its changes. */
   readonly nowUs: () => number
   readonly onMoment: (listener: () => void) => () => void
 }
 
 export interface RingProps extends PlacementProps {
   readonly measure: Measure
-  /** What is printed in the middle. */
+  /** Content shown in the center of the ring. */
   readonly children?: ReactNode
 }
 
@@ -87,11 +87,11 @@ export function Ring(props: RingProps) {
 interface SaidProps {
   readonly model: RingModel
   readonly pointing: Pointing
-  /** While nothing is pointed at. */
+  /** Shown while nothing is highlighted. */
   readonly hint: string
 }
 
-/** One sentence under the figure: rooms and thumbs cannot hover. */
+/** Describes the highlighted item below the figure. A tooltip would not work on projectors and touch screens. */
 export function Said({ model, pointing: { lit }, hint }: SaidProps) {
   return (
     <figcaption className="said" data-hint={lit === null || undefined}>
@@ -108,7 +108,7 @@ function ringLabel(model: RingModel): string {
   return `${scheme}: ${members} members, ${circle}, ${countOf(model, 'key')} keys. Left and right arrows move; up and down switch between nodes, points and keys`
 }
 
-/** Index of the node that is pointed at, else of the one that is selected. */
+/** Returns the index of the highlighted node, or else of the selected node, or null. */
 export function litNode(model: RingModel, { lit }: Pointing, selected: string | null): number | null {
   if (lit?.kind === 'node') return lit.index
   if (lit?.kind === 'token') return model.picture.arcs?.owner[lit.index] ?? null

@@ -1,4 +1,4 @@
-// The keys on the ring: a dot for every copy, in the color of the node that holds it, and marks for keys in trouble.
+// The keys on the ring: a dot per replica in its node's color, and marks for lost or unavailable keys.
 
 import type { RingKeyPicture, RingPicture } from '../../../kit/pictures/picture.ts'
 import type { Point } from '../shared/geometry.ts'
@@ -18,7 +18,7 @@ function crossPath({ x, y }: Point, r: number): string {
   return `M${(x - r).toFixed(1)} ${(y - r).toFixed(1)}l${2 * r} ${2 * r}m0 ${-2 * r}l${-2 * r} ${2 * r}`
 }
 
-/** Hundreds of keys share a few paths, one per color and mark. */
+/** Batches hundreds of keys into a few SVG paths, one per color and mark. */
 function tracePaths({ picture, dots }: Props) {
   const paths = { nodes: picture.nodes.map(() => ({ held: '', absent: '' })), lost: '', unavailable: '' }
   for (const key of picture.keys) {
@@ -73,7 +73,7 @@ function KeyName({ entry, picture, radius, labelPx }: Props & { readonly entry: 
 
 const SAMPLES = { copy: 4, down: 4, absent: 3.5, unavailable: 6 }
 
-/** A mark as the legend shows it. */
+/** A sample mark for the legend. */
 export function KeySample({ mark }: { readonly mark: keyof typeof SAMPLES | 'lost' }) {
   const center = { x: 0, y: 0 }
   return (

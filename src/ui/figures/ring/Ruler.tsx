@@ -1,4 +1,4 @@
-// The ruler on two canvases, as the ring is.
+// The ruler, a linear view of the ring. Like the ring, it is drawn on two canvases.
 
 import { useMemo, useRef } from 'react'
 import { useLook } from '../shared/canvasTheme.ts'

@@ -1,5 +1,4 @@
-// The hands on a figure of a placement: pointer and keyboard in, things out. To those who listen it is a list of which
-// one line is read at a time, however many there are.
+// Pointer and keyboard input for a placement figure. Screen readers see a listbox that renders only the current item.
 
 import { type KeyboardEvent, type MouseEvent, useId, useRef } from 'react'
 import type { Point } from '../shared/geometry.ts'

@@ -1,24 +1,24 @@
-// The circle of hashes as arithmetic: whose a place is, and which stretches changed hands. Places run from 0 to 2^32;
-// an arc ends at its point and begins after the point before, so that the first one also has what lies after the last.
+// Hash ring arithmetic: who owns a position, and which ranges changed owner. Positions run from 0 to 2^32. An arc
+// starts after the previous token and ends at its own, so the first arc wraps around.
 
 import type { ArcsPicture } from '../../../kit/pictures/picture.ts'
 import { firstWhere } from '../../../kit/util/firstWhere.ts'
 
 export const CIRCLE = 4_294_967_296
 
-/** From a place, up to and with another, without going over the end of the circle. */
+/** A range of positions [from, until) that does not wrap around. */
 export interface Stretch {
   readonly from: number
   readonly until: number
 }
 
 export interface MovedArc extends Stretch {
-  /** Indices of the nodes. */
+  /** The indexes of the previous and the current owner. */
   readonly was: number
   readonly now: number
 }
 
-/** Index of the arc that a place lies in. */
+/** Returns the index of the arc that contains position `at`. */
 export function arcAt({ until }: ArcsPicture, at: number): number {
   const arc = firstWhere(until.length, (index) => until[index]! >= at)
   return arc === until.length ? 0 : arc
@@ -28,7 +28,7 @@ export function ownerAt(arcs: ArcsPicture, at: number): number {
   return arcs.owner[arcAt(arcs, at)]!
 }
 
-/** All arcs in order from 0; the one that goes over the end comes as two. */
+/** Visits all arcs in order from 0. The arc that wraps around is visited in two parts. */
 export function eachArc(
   { until, owner }: ArcsPicture,
   visit: (from: number, until: number, owner: number) => void,
@@ -41,7 +41,7 @@ export function eachArc(
   if (from < CIRCLE) visit(from, CIRCLE, owner[0]!)
 }
 
-/** What share of the circle each node owns. */
+/** Returns the fraction of the ring that each node owns. */
 export function sharesOf(arcs: ArcsPicture, nodes: number): readonly number[] {
   const shares = new Array<number>(nodes).fill(0)
   eachArc(arcs, (from, until, owner) => {
@@ -50,14 +50,14 @@ export function sharesOf(arcs: ArcsPicture, nodes: number): readonly number[] {
   return shares
 }
 
-/** How many arcs end at a point of each node. */
+/** Returns each node's number of tokens. */
 export function tokensOf({ owner }: ArcsPicture, nodes: number): readonly number[] {
   const tokens = new Array<number>(nodes).fill(0)
   for (let i = 0; i < owner.length; i++) tokens[owner[i]!]!++
   return tokens
 }
 
-/** Every stretch with another owner than before, as long as it is from one node to one. */
+/** Returns the ranges whose owner changed. Adjacent ranges with the same old and new owner are merged. */
 export function movedArcs(before: ArcsPicture, now: ArcsPicture): readonly MovedArc[] {
   const moved: MovedArc[] = []
   let [from, i, j] = [0, 0, 0]

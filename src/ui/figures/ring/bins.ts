@@ -1,9 +1,8 @@
-// What is under a pixel is counted, not dropped: the circle, or a ruler, in pieces of a pixel each, and how much of each
-// piece something covers.
+// Bins the ring or ruler by pixel, so that sub-pixel detail is aggregated instead of dropped.
 
 import { CIRCLE } from './arcs.ts'
 
-/** Adds a stretch to what covers each piece, as shares of a piece. */
+/** Adds the range's fractional coverage to each bin that it overlaps. */
 export function cover(pieces: Float32Array, from: number, until: number): void {
   const perPiece = pieces.length / CIRCLE
   const [first, end] = [from * perPiece, until * perPiece]
@@ -11,7 +10,7 @@ export function cover(pieces: Float32Array, from: number, until: number): void {
     pieces[piece]! += Math.min(end, piece + 1) - Math.max(first, piece)
 }
 
-/** How many of the places lie in each piece. */
+/** Counts the positions in each of `pieces` equal bins. */
 export function counted(pieces: number, places: ArrayLike<number>): Uint32Array {
   const counts = new Uint32Array(pieces)
   const perPiece = pieces / CIRCLE
@@ -19,7 +18,7 @@ export function counted(pieces: number, places: ArrayLike<number>): Uint32Array 
   return counts
 }
 
-/** The largest of many, at least 1, so that it can be divided by. */
+/** Returns the largest count, or at least 1 so that it is safe to divide by. */
 export function most(counts: ArrayLike<number>): number {
   let largest = 1
   for (let i = 0; i < counts.length; i++) largest = Math.max(largest, counts[i]!)

@@ -1,4 +1,4 @@
-// Over the ring: the keys at a moment, and of the one that is pointed at the way to its copies.
+// Draws the ring's overlay: the keys at the current time, and the path from the highlighted key to its replicas.
 
 import type { Point } from '../shared/geometry.ts'
 import { ARROW, type Look, outline, type Pen, write } from '../shared/pen.ts'
@@ -72,7 +72,7 @@ function drawPiles(pen: Pen, { piles, most }: KeyMarks, geometry: RingGeometry, 
   }
 }
 
-// The way from a key to its copies.
+// The path from a key to its replicas.
 
 function drawWay(pen: Pen, model: RingModel, key: number, geometry: RingGeometry, look: Look): void {
   const { centre, radii } = geometry
@@ -97,12 +97,12 @@ function drawWay(pen: Pen, model: RingModel, key: number, geometry: RingGeometry
   pen.fill()
 }
 
-/** The middle of a bar's end. */
+/** Returns the midpoint of a bar's outer end. */
 function endOf({ end, from, until }: BarMark, centre: Point): Point {
   return onCircle(centre, end, (from + until) / 2)
 }
 
-/** Round the circle to the last copy, as the rule has it. */
+/** Draws the clockwise walk from the key to its last replica. */
 function drawWalk(pen: Pen, from: number, until: number, geometry: RingGeometry, look: Look): void {
   const { centre, radii } = geometry
   const start = angleOf(from)
@@ -120,7 +120,7 @@ function drawWalk(pen: Pen, from: number, until: number, geometry: RingGeometry,
   pen.fill()
 }
 
-/** To the node's bar: nothing on the circle says where the copy is. */
+/** Draws a straight line to the node's bar, for schemes that do not find replicas by walking the ring. */
 function drawChord(
   pen: Pen,
   from: Point,

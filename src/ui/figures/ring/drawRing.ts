@@ -1,5 +1,5 @@
-// The ring as it is between two events: arcs, points, what changed hands, and the bars in the middle. Keys are drawn over
-// it, for they move with time.
+// Draws the ring's static layer: arcs, tokens, moved ranges and the load bars in the center. Keys move with time and
+// are drawn in a separate layer.
 
 import type { RingNodePicture } from '../../../kit/pictures/picture.ts'
 import { type Look, type Pen, write } from '../shared/pen.ts'
@@ -11,7 +11,7 @@ import type { RimLabel } from './rimLabels.ts'
 import { type BarMark, hueIndex, type Pieces, type RingGeometry } from './ringGeometry.ts'
 
 const TURN = 2 * Math.PI
-/** The hundredth of a degree by which neighbours overlap, so that nothing shows between them. */
+/** The overlap in radians between adjacent arcs, which avoids visible seams. */
 const SEAM = 0.0006
 
 export function drawRing(
@@ -61,7 +61,7 @@ function drawBand(
   if (geometry.pieces !== null) drawPieces(pen, geometry, geometry.pieces, look)
 }
 
-/** Nobody owns any of the circle. */
+/** Draws an empty band, for schemes that do not use a ring. */
 function drawEmptyBand(pen: Pen, geometry: RingGeometry, look: Look): void {
   pen.strokeStyle = look.line
   pen.lineWidth = 1
@@ -105,7 +105,7 @@ function spoke(pen: Pen, { centre }: RingGeometry, from: number, to: number, ang
   pen.lineTo(b.x, b.y)
 }
 
-/** In each pixel's piece: points as a spoke from outside, the selected node's share from inside. */
+/** Draws each pixel bin's token count from the outer edge, and the selected node's share from the inner edge. */
 function drawPieces(pen: Pen, geometry: RingGeometry, { count, tokens, selected }: Pieces, look: Look): void {
   const { inner, outer } = geometry.radii
   const [full, width] = [most(tokens), outer - inner]
@@ -114,7 +114,7 @@ function drawPieces(pen: Pen, geometry: RingGeometry, { count, tokens, selected 
   columns(pen, geometry, count, look.ink2, (i) => [inner, inner + 0.6 * width * selected[i]!])
 }
 
-/** One spoke a pixel, between two radii. */
+/** Draws one radial line per pixel bin, between the two radii that `radii` returns. */
 function columns(
   pen: Pen,
   geometry: RingGeometry,
@@ -132,7 +132,7 @@ function columns(
   pen.stroke()
 }
 
-// What changed hands.
+// Ranges that changed owner.
 
 function drawMoved(pen: Pen, { picture }: RingModel, geometry: RingGeometry, look: Look): void {
   const { rim, rimWidth, outer } = geometry.radii
@@ -148,10 +148,10 @@ function drawMoved(pen: Pen, { picture }: RingModel, geometry: RingGeometry, loo
   if (geometry.rimPieces !== null) drawRimPieces(pen, geometry, geometry.rimPieces, look)
 }
 
-/** Small shares are drawn larger than they are, all by as much, but not more than so many times. */
+/** The maximum factor by which small moved shares are uniformly scaled up. */
 const MAX_ENLARGED = 8
 
-/** As high as the share of the piece that moved, one hue upon the other. */
+/** Draws the moved share of each pixel bin as a bar, stacked by hue. */
 function drawRimPieces(pen: Pen, geometry: RingGeometry, hues: readonly Float32Array[], look: Look): void {
   const { rim, rimWidth } = geometry.radii
   const count = hues[0]!.length
@@ -181,7 +181,7 @@ function drawLabels(pen: Pen, { picture }: RingModel, labels: readonly RimLabel[
 
 const QUARTERS = ['0', '¼', '½', '¾']
 
-/** Where on the circle of hashes one is. */
+/** Labels the quarter positions of the ring, if there is room. */
 function drawQuarters(pen: Pen, geometry: RingGeometry, look: Look): void {
   const { keys, bars } = geometry.radii
   const radius = keys - look.sizes.small

@@ -1,5 +1,5 @@
-// The ruler: whose each stretch is, and over it the keys. A key that moves leaves its row for another at the same place;
-// none goes anywhere else.
+// Draws the ruler: the ranges that each node owns, with the keys on top. A moved key changes row but keeps its
+// horizontal position.
 
 import { type Look, type Pen, write } from '../shared/pen.ts'
 import { progressOf } from './keyMarks.ts'
@@ -77,7 +77,7 @@ function drawSegments(
   }
 }
 
-/** A range ends where the next one begins. */
+/** Draws a vertical line at each range boundary. */
 function drawBounds(
   pen: Pen,
   { rowH }: RulerGeometry,
@@ -109,7 +109,7 @@ function drawTicks(
   }
 }
 
-// Keys, at a moment.
+// Keys at the current time.
 
 export function drawRulerKeys(
   pen: Pen,
@@ -139,7 +139,7 @@ function drawKey(
   const { owners, ownersBefore } = picture.keys[key]!
   const { isMoved, isAwaited } = states[key]!
   const progress = progressOf(picture, isMoved, key, atUs)
-  // By key the cells say whose it is; only what moves is drawn over them.
+  // In the by-key strip the cells already show ownership, so only moved keys are drawn.
   if (strip.id === 'key' && !isMoved) return
   const to = rowY(geometry, strip, owners[0]!)
   const from = isMoved ? rowY(geometry, strip, ownersBefore[0]!) : to
@@ -156,7 +156,7 @@ function drawKey(
   pen.stroke()
 }
 
-/** The way it has come. */
+/** Draws the trail of a moved key. */
 function thread(pen: Pen, x: number, from: number, to: number, colour: string): void {
   pen.beginPath()
   pen.moveTo(x, from)
@@ -168,7 +168,7 @@ function thread(pen: Pen, x: number, from: number, to: number, colour: string): 
   pen.globalAlpha = 1
 }
 
-/** The same key in both orders, with its copies. */
+/** Highlights a key and its replicas in both strips, joined by a dotted line. */
 function drawLit(pen: Pen, { picture }: RingModel, geometry: RulerGeometry, look: Look, key: number): void {
   const owners = picture.keys[key]?.owners ?? []
   const places = geometry.strips.flatMap((strip) => {

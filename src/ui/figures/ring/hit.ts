@@ -1,4 +1,4 @@
-// What lies under the pointer on the ring: a key before an arc, an arc before nothing.
+// Hit testing on the ring: finds the arc, key or node bar under the pointer.
 
 import type { Point } from '../shared/geometry.ts'
 import { arcAt, CIRCLE } from './arcs.ts'
@@ -26,7 +26,7 @@ function arcUnder({ picture: { arcs } }: RingModel, place: number): RingThing | 
   return arcs === null ? null : { kind: 'token', index: arcAt(arcs, place) }
 }
 
-/** The nearest key within reach. */
+/** Returns the key nearest to `place` within `reach`, or null. */
 function keyNear({ picture, byPlace }: RingModel, place: number, reach: number): RingThing | null {
   let best: number | null = null
   let least = reach

@@ -1,4 +1,5 @@
-// Where keys really are, as opposed to where the cluster map puts them: the dots of each key, and the totals in words.
+// Shows where keys are actually stored, as opposed to where the cluster map assigns them: each key's dots, and summary
+// text.
 
 import type { RingKeyPicture, RingPicture } from '../../../kit/pictures/picture.ts'
 import { counted } from '../../../kit/system/words.ts'
@@ -23,7 +24,10 @@ export function hasNewPrimary(picture: RingPicture, { owners, ownersBefore }: Ri
   return isRebalance(picture) && owners[0] !== ownersBefore[0]
 }
 
-/** The keys of the table under a ring: all if they have replicas, otherwise those that the latest change moved. */
+/**
+ * Returns the keys listed in the table under a ring: all keys if they are replicated, otherwise those that the latest
+ * change moved.
+ */
 export function listTableKeys(picture: RingPicture): readonly RingKeyPicture[] {
   if (!hasNamedKeys(picture)) return []
   return hasReplicas(picture) ? picture.keys : picture.keys.filter((key) => hasNewPrimary(picture, key))
@@ -36,7 +40,7 @@ export interface KeyNote {
   readonly text: string
 }
 
-/** The legend of the ring, with counts. A mark that no key has is left out. */
+/** Returns the ring's legend entries with counts. Marks that no key has are omitted. */
 export function listKeyNotes(picture: RingPicture): KeyNote[] {
   const { keys, nodes, keyBytes, outageReason } = picture
   const absent = keys.filter(
@@ -58,7 +62,7 @@ export function listKeyNotes(picture: RingPicture): KeyNote[] {
   ]
 }
 
-/** How to read the table, and why a node's share of the ring is not its share of the keys. */
+/** Returns hints that explain the table, and why a node's share of the ring differs from its share of the keys. */
 export function listHints(picture: RingPicture): string[] {
   const { arcs, keys, nodes } = picture
   if (!hasNamedKeys(picture)) return []
@@ -80,19 +84,22 @@ function describeRewritten({ keys }: RingPicture): KeyNote[] {
   return [{ mark: 'lost', text: `${subject}: old value lost, written anew by a client` }]
 }
 
-/** The headline counts keys whose primary changes. With replicas, this counts another unit and says so. */
+/**
+ * Describes the copies still to be made. With replication it counts replicas, whereas the headline counts keys whose
+ * primary changes.
+ */
 function describeMoving(picture: RingPicture, moving: readonly RingKeyPicture[]): KeyNote[] {
   const copies = moving.flatMap((key) => listTargets(picture, key)).length
   const text = `${counted(copies, hasReplicas(picture) ? 'replica' : 'key')} still to copy`
   return copies === 0 ? [] : [{ mark: 'absent', text: text + describeRoute(picture, moving) }]
 }
 
-/** New owners that are still to receive the key. */
+/** Returns the new owners that have not received the key yet. */
 function listTargets({ isMoving }: RingPicture, { owners, ownersBefore, held }: RingKeyPicture): number[] {
   return isMoving ? owners.filter((node) => !ownersBefore.includes(node) && !held.includes(node)) : []
 }
 
-/** " from B to D", naming each end only if all keys share it. */
+/** Returns text such as " from B to D", naming each end only if all moving keys share it. */
 function describeRoute(picture: RingPicture, moving: readonly RingKeyPicture[]): string {
   const name = (word: string, ends: readonly number[]) =>
     new Set(ends).size === 1 ? ` ${word} ${picture.nodes[ends[0]!]!.id}` : ''

@@ -1,6 +1,5 @@
-// Where each key is drawn at a moment. A key never leaves its place on the circle: its hash stays what it is. What moves
-// is who keeps it, so a key that moves goes outwards from the arcs as they were to the rim, where what changed hands is,
-// and no farther. How far it has come follows from the messages that carry it.
+// Positions keys on the ring at a given time. A key's angle is fixed by its hash. A key that changes owner moves
+// outward to the rim, following the progress of the message that carries it.
 
 import type { RingFlightPicture, RingPicture } from '../../../kit/pictures/picture.ts'
 import { counted, most } from './bins.ts'
@@ -8,7 +7,7 @@ import type { RingModel } from './model.ts'
 import { angleOf } from './polar.ts'
 import type { RingGeometry } from './ringGeometry.ts'
 
-/** How much of its way a key has come: 0 has not left, 1 is there; null for one that stays. */
+/** Returns a moved key's progress, from 0 (not sent) to 1 (arrived), or null if the key does not move. */
 export function progressOf(
   { keys, flights, keyBytes }: RingPicture,
   isMoved: boolean,
@@ -17,7 +16,7 @@ export function progressOf(
 ): number | null {
   if (!isMoved) return null
   const { owners, held } = keys[key]!
-  // Where nothing is moved, it is looked up at its new place at once.
+  // If no data is transferred (a cache tier), the key belongs to its new owner immediately.
   if (keyBytes === null || held.includes(owners[0]!)) return 1
   const flight = flights.find((one) => one.key === key && one.to === owners[0])
   return flight === undefined ? 0 : flown(flight, atUs)
@@ -32,28 +31,28 @@ export interface KeyMark {
   readonly key: number
   readonly angle: number
   readonly radius: number
-  /** Index of the node whose hue it wears; null for one that is at rest. */
+  /** The index of the node whose hue the mark uses, or null for a key that is not moving. */
   readonly whose: number | null
-  /** It is to be somewhere where it is not yet. */
+  /** True if one of the key's owners has not received it yet. */
   readonly isAwaited: boolean
 }
 
-/** Keys of a piece of the circle, where they are too many to be told apart. */
+/** A bin of keys, used when keys are too dense to draw individually. */
 export interface KeyPile {
   readonly angle: number
   readonly count: number
-  /** Of them, those that change hands. */
+  /** The number of keys in the bin that change owner. */
   readonly moved: number
 }
 
 export interface KeyMarks {
   readonly marks: readonly KeyMark[]
   readonly piles: readonly KeyPile[] | null
-  /** Keys of the fullest pile. */
+  /** The key count of the largest bin. */
   readonly most: number
 }
 
-/** Each key needs so much of the circle. */
+/** The circumference in pixels that each key needs to be drawn individually. */
 const KEY_PX = 4
 const PILE_PX = 3
 
@@ -63,7 +62,7 @@ export function keyMarks(model: RingModel, geometry: RingGeometry, atUs: number)
   if (keys.length * KEY_PX <= around)
     return { marks: keys.map((_, key) => markOf(model, geometry, key, atUs)), piles: null, most: 1 }
   const piles = pilesOf(model, Math.max(1, Math.floor(around / PILE_PX)))
-  // Those that are under way are few, and are drawn one by one all the same.
+  // Keys in transit are few, so they are still drawn individually.
   const flying = [...new Set(model.picture.flights.map(({ key }) => key))]
   return {
     marks: flying.map((key) => markOf(model, geometry, key, atUs)),

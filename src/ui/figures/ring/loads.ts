@@ -1,5 +1,5 @@
-// Nodes beside each other as bars, for each of the things that they can be measured by. Bars of one measure have one
-// scale; what would be fair, what may not be passed, and what was before are ticks on them.
+// Geometry of the per-node load bars, with one panel and scale per measure. Ticks mark the fair share, the load bound
+// and the previous value.
 
 import { scaleLinear } from 'd3-scale'
 import type { Measure } from '../../state/view.ts'
@@ -19,9 +19,9 @@ export interface LoadBar {
 export interface LoadColumn {
   readonly id: 'share' | Measure
   readonly title: string
-  /** "fullest 1.33 × its fair share" */
+  /** The subtitle, e.g. "fullest 1.33 × fair". */
   readonly summary: string
-  /** Its left top corner; bars stand below its head. */
+  /** The panel's top left corner. The bars start below its heading. */
   readonly x: number
   readonly y: number
   readonly width: number
@@ -31,10 +31,10 @@ export interface LoadColumn {
 export interface LoadsGeometry {
   readonly rowH: number
   readonly barH: number
-  /** Names stand here; null where rows are too low for them. */
+  /** The column of node names, or null if the rows are too short for text. */
   readonly names: { readonly width: number } | null
   readonly columns: readonly LoadColumn[]
-  /** Of one measure. */
+  /** The height of one measure's panel. */
   readonly panelH: number
   readonly headPx: number
   readonly footPx: number
@@ -51,11 +51,11 @@ interface Values {
   readonly print: (value: number) => string
 }
 
-/** In heights of small letters: above the rows a title and what it comes to, below them the name of the line. */
+/** The heights of a panel's heading and footer, in ems of the small font. */
 const HEAD = 3.7
 const FOOT = 1.8
 const ROW = { least: 2, most: 34 }
-/** A second row of measures needs rows at least so high, and a second column so much width. */
+/** In ems: the minimum row height for stacking a second row of panels, and the minimum panel width. */
 const NAMED = 1.65
 const MIN_COLUMN = 16
 const GAP_PX = 36
@@ -94,13 +94,13 @@ export function loadsGeometry(model: RingModel, { width, height }: Size, labelPx
   }
 }
 
-/** Index of the node whose row is there; null between rows. */
+/** Returns the index of the node whose row is at `y`, or null outside the rows. */
 export function nodeAt({ rowH, panelH, headPx }: LoadsGeometry, y: number, nodes: number): number | null {
   const index = Math.floor((y - Math.floor(y / panelH) * panelH - headPx) / rowH)
   return index >= 0 && index < nodes ? index : null
 }
 
-/** What matters most first: keys, then what is bounded. */
+/** Returns the measures by importance: keys first, then the ring share if it is bounded. */
 function valuesOf(model: RingModel): readonly Values[] {
   const { picture, shares } = model
   const { nodes, keyBytes } = picture

@@ -1,37 +1,36 @@
-// A placement as its figures need it: what follows from the picture and does not depend on any figure's size. The sums
-// that people read are made here, once for all of them.
+// The size-independent model shared by all placement figures. Displayed totals are computed once here.
 
 import type { RingKeyPicture, RingNodePicture, RingPicture } from '../../../kit/pictures/picture.ts'
 import type { Measure } from '../../state/view.ts'
 import { arcAt, type MovedArc, movedArcs, sharesOf, tokensOf } from './arcs.ts'
 
 export interface KeyState {
-  /** Who is first to keep it is another node than before. */
+  /** True if the key's primary owner changed. */
   readonly isMoved: boolean
-  /** A node that is to keep it has not got it yet. */
+  /** True if one of the key's owners has not received it yet. */
   readonly isAwaited: boolean
 }
 
 export interface Totals {
   readonly keys: number
-  /** Keys whose first owner is another after the latest change. */
+  /** The number of keys whose primary owner changed in the latest change. */
   readonly moved: number
-  /** Copies that have to be made for it, and those that have been. */
+  /** The number of copies that the change requires, and the number made so far. */
   readonly copies: number
   readonly made: number
-  /** Bytes of those; null where nothing is moved. */
+  /** The same two figures in bytes, or null if the system transfers no data. */
   readonly bytes: { readonly all: number; readonly made: number } | null
 }
 
 export interface RingModel {
   readonly picture: RingPicture
-  /** Stretches of the circle with another owner than before. */
+  /** The ranges of the ring that changed owner. */
   readonly movedArcs: readonly MovedArc[]
-  /** Shares of the circle; null where the scheme knows none. */
+  /** Each node's share of the ring, or null if the scheme has no ring. */
   readonly shares: readonly number[] | null
   readonly tokens: readonly number[] | null
   readonly states: readonly KeyState[]
-  /** Indices of the keys, by where they lie on the circle. */
+  /** Key indexes, sorted by position on the ring. */
   readonly byPlace: readonly number[]
   readonly totals: Totals
 }
@@ -65,7 +64,7 @@ function totalsOf({ nodes, keys, moves, keyBytes }: RingPicture): Totals {
     }
   }
   return {
-    // Keys may be counted on their nodes only.
+    // The picture may have only per-node counts and no key list.
     keys: keys.length || nodes.reduce((sum, node) => sum + node.keys, 0),
     moved: moves.reduce((sum, { keys: count }) => sum + count, 0),
     copies,
@@ -74,19 +73,18 @@ function totalsOf({ nodes, keys, moves, keyBytes }: RingPicture): Totals {
   }
 }
 
-/** What a node has of what it is measured by. */
 export function measured(node: RingNodePicture, measure: Measure): number {
   return node[measure]
 }
 
-/** What each node should have of the whole, for its weight; 0 for one that is no member. */
+/** Returns each node's weighted fair share of the total. Non-members get 0. */
 export function fairShares({ nodes }: RingPicture, measure: Measure): readonly number[] {
   const total = nodes.reduce((sum, node) => sum + measured(node, measure), 0)
   const weights = nodes.reduce((sum, { isMember, weight }) => sum + (isMember ? weight : 0), 0)
   return nodes.map(({ isMember, weight }) => (isMember && weights > 0 ? (total * weight) / weights : 0))
 }
 
-/** The fullest member over its fair share; null while there is nothing. */
+/** Returns the highest ratio of a member's load to its fair share, or null if there is no load. */
 export function maxOverMean(picture: RingPicture, measure: Measure): number | null {
   const fair = fairShares(picture, measure)
   const ratios = picture.nodes.flatMap((node, i) =>
@@ -95,7 +93,10 @@ export function maxOverMean(picture: RingPicture, measure: Measure): number | nu
   return ratios.length === 0 ? null : Math.max(...ratios)
 }
 
-/** Where a key's owners are met on the way round the circle from it; null where they are found in another way. */
+/**
+ * Returns the tokens at which a clockwise walk from the key meets its owners, or null if the scheme does not walk the
+ * ring.
+ */
 export function walkOf({ arcs }: RingPicture, { at, owners }: RingKeyPicture) {
   if (arcs === null || !arcs.isWalked) return null
   const stops: { readonly node: number; readonly at: number }[] = []

@@ -2,7 +2,7 @@
 
 import type { ClusterPicture, Hue, NodePicture, RingPicture } from '../../../kit/pictures/picture.ts'
 
-/** Two more than other figures have, because color alone tells whose an arc is. */
+/** Two more hues than other figures use, because color is the only indication of an arc's owner. */
 const RING_HUES = 6
 
 function hueAt(index: number): number {

@@ -1,20 +1,20 @@
-// Numbers of placement as they are printed, everywhere alike.
+// Number formats shared by all placement views.
 
 import { withCommas } from '../shared/time.ts'
 
-/** "18.9 %" */
+/** Formats a fraction, e.g. "18.9 %". */
 export function percent(share: number): string {
   return `${(share * 100).toFixed(1)} %`
 }
 
-/** "240 kB", "1.2 MB" */
+/** Formats a size, e.g. "240 kB" or "1.2 MB". */
 export function bytesText(bytes: number): string {
   if (bytes < 1_000) return `${bytes} B`
   if (bytes < 1_000_000) return `${withCommas(Math.round(bytes / 100) / 10)} kB`
   return `${withCommas(Math.round(bytes / 100_000) / 10)} MB`
 }
 
-/** "60 of 250 kB", and "250 kB" when that is all. */
+/** Formats progress, e.g. "60 of 250 kB", or just "250 kB" when complete. */
 export function partText(bytes: number, of: number): string {
   const all = bytesText(of)
   if (bytes === of) return all
@@ -23,7 +23,7 @@ export function partText(bytes: number, of: number): string {
   return `${withCommas(Math.round((10 * bytes) / units[unit]!) / 10)} of ${all}`
 }
 
-/** "1.23": times the fair share. */
+/** Formats a multiple of the fair share, e.g. "1.23". */
 export function times(ratio: number): string {
   return ratio.toFixed(2)
 }
@@ -32,7 +32,7 @@ export function counted(value: number): string {
   return withCommas(value)
 }
 
-/** "+12", "−3", "0" */
+/** Formats a difference, e.g. "+12", "−3" or "0". */
 export function signed(value: number): string {
   return value > 0 ? `+${withCommas(value)}` : withCommas(value)
 }

@@ -1,16 +1,17 @@
-// Places on the circle of hashes as angles and points of a figure: 0 is at the top, and hashes grow clockwise.
+// Converts between hash ring positions and canvas coordinates. Position 0 is at the top, and positions increase
+// clockwise.
 
 import type { Point } from '../shared/geometry.ts'
 import { CIRCLE } from './arcs.ts'
 
 const TURN = 2 * Math.PI
 
-/** The angle of a place as a canvas counts it. */
+/** Converts a ring position to a canvas angle in radians. */
 export function angleOf(at: number): number {
   return (at / CIRCLE) * TURN - TURN / 4
 }
 
-/** The place under an angle as a canvas counts it. */
+/** Converts a canvas angle in radians to a ring position. */
 export function placeAt(angle: number): number {
   const turns = (angle + TURN / 4) / TURN
   return Math.min(CIRCLE - 1, Math.floor((turns - Math.floor(turns)) * CIRCLE))
@@ -20,7 +21,7 @@ export function onCircle(centre: Point, radius: number, angle: number): Point {
   return { x: centre.x + radius * Math.cos(angle), y: centre.y + radius * Math.sin(angle) }
 }
 
-/** How far apart two places are, going the shorter way. */
+/** Returns the shortest distance around the ring between two positions. */
 export function apart(a: number, b: number): number {
   const way = Math.abs(a - b)
   return Math.min(way, CIRCLE - way)

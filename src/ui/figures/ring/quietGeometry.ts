@@ -12,7 +12,7 @@ const MIN_LABELED_PX = 180
 
 export interface Badge {
   readonly node: number
-  /** The hash of its position. The badge may be drawn to one side of it, to clear its neighbors. */
+  /** The token's ring position. The badge may be shifted from it to avoid its neighbors. */
   readonly at: number
   readonly center: Point
 }
@@ -21,7 +21,7 @@ export interface QuietGeometry {
   readonly radius: number
   /** 0 if keys are not labeled. */
   readonly labelPx: number
-  /** A key's first dot is at the distance `first` from the center, and each further copy one `step` on. */
+  /** A key's first dot is at distance `first` from the center, and each further replica is offset by `step`. */
   readonly dots: { readonly radius: number; readonly first: number; readonly step: number }
   readonly badgeRadius: number
   readonly badges: readonly Badge[]
@@ -39,7 +39,7 @@ export function arcPath(radius: number, from: number, until: number): string {
   return `M${points.map(({ x, y }) => `${x.toFixed(1)} ${y.toFixed(1)}`).join(`A${radius} ${radius} 0 0 1 `)}`
 }
 
-/** Whether the latest change was a join, a departure or a new weight, rather than another scheme. */
+/** Whether the latest change was a join, a departure or a weight change, rather than a change of scheme. */
 export function isRebalance({ ideal, scheme, schemeBefore }: RingPicture): boolean {
   return (ideal ?? 0) > 0 && scheme === schemeBefore
 }
@@ -83,7 +83,7 @@ function placeBadges(
     return { badgeRadius: nodeRadius, badges: spread(tokens, radius, nodeRadius) }
   const badgeRadius = Math.max(8, nodeRadius / 2)
   const inside = radius - badgeRadius - clearancePx
-  // All positions or none: one badge per node would suggest that it has one position.
+  // Draw all tokens or none: a single badge per node would suggest that the node has only one token.
   const allFit = tokens.length <= MAX_BADGES && tokens.length * (badgeRadius + 1) < Math.PI * inside
   return { badgeRadius, badges: allFit ? spread(tokens, inside, badgeRadius) : [] }
 }

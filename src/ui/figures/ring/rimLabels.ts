@@ -1,5 +1,5 @@
-// What stands beside the ring: whose the larger stretches became, and from whom. Only what has room is printed; the
-// table has them all.
+// Places labels beside the ring that name the new and old owner of the larger moved ranges. Labels that do not fit are
+// omitted; the table lists them all.
 
 import type { Box, Point } from '../shared/geometry.ts'
 import { costOf, newGround, UNFIT } from '../shared/labelPlacement.ts'
@@ -11,7 +11,7 @@ import type { RimMark, RingGeometry } from './ringGeometry.ts'
 export interface RimLabel {
   readonly now: number
   readonly was: number
-  /** The near end of the text, its middle in height. */
+  /** The text anchor: the end nearest the ring, vertically centered. */
   readonly at: Point
   readonly isLeft: boolean
 }
@@ -42,7 +42,7 @@ function labelOf({ from, until, moved }: RimMark, { centre, radii }: RingGeometr
   return { now: moved.now, was: moved.was, at, isLeft: at.x < centre.x }
 }
 
-/** Of "n6" and "from n5" beside it. */
+/** Returns the bounding box of a label such as "n6 from n5". */
 export function boxOf({ picture }: RingModel, { now, was, at, isLeft }: RimLabel, labelPx: number): Box {
   const name = dataWidth(picture.nodes[now]!.id, labelPx + 1)
   const w = name + 6 + textWidth(`from ${picture.nodes[was]!.id}`, labelPx)

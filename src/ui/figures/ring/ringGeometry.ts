@@ -1,6 +1,5 @@
-// The ring as a radial chart: from outside to inside what changed hands, the arcs with their points, the keys, and in the
-// middle how much each node has, as a bar of its own. Arcs are drawn one by one as long as they can be told apart; then
-// each pixel of the circle says how many points lie in it, and how much of it is whose.
+// Geometry of the ring. From outside to inside: moved ranges, arcs with their tokens, keys, and a load bar per node.
+// When arcs are too narrow to draw individually, they are binned by pixel.
 
 import type { Hue, RingPicture } from '../../../kit/pictures/picture.ts'
 import type { Measure } from '../../state/view.ts'
@@ -12,14 +11,14 @@ import { fairShares, measured, type RingModel } from './model.ts'
 import { angleOf, onCircle } from './polar.ts'
 
 export interface Radii {
-  /** What changed hands is drawn around this. */
+  /** The radius of the rim, on which moved ranges are drawn. */
   readonly rim: number
   readonly rimWidth: number
-  /** The band of arcs. */
+  /** The outer and inner radius of the band of arcs. */
   readonly outer: number
   readonly inner: number
   readonly keys: number
-  /** Bars grow from the first to the second; null where there is no room for them. */
+  /** The radial extent of the load bars, or null if there is no room for them. */
   readonly bars: { readonly from: number; readonly to: number } | null
 }
 
@@ -27,16 +26,16 @@ export interface ArcMark {
   readonly owner: number
   readonly from: number
   readonly until: number
-  /** Its owner's name, where it fits. */
+  /** The position of the owner's name, or null if it does not fit. */
   readonly name: Point | null
 }
 
-/** A piece of the circle as wide as a pixel, where arcs are narrower than that. */
+/** Pixel-wide bins of the ring, used when arcs are too narrow to draw individually. */
 export interface Pieces {
   readonly count: number
-  /** Points in each. */
+  /** The number of tokens in each bin. */
   readonly tokens: Uint32Array
-  /** How much of each the selected node owns; null while none is selected. */
+  /** The fraction of each bin that the selected node owns, or null if no node is selected. */
   readonly selected: Float32Array | null
 }
 
@@ -50,7 +49,7 @@ export interface BarMark {
   readonly node: number
   readonly from: number
   readonly until: number
-  /** Radii at which it ends now, ended before, and should end; null where there is nothing to say. */
+  /** The radii of the current value, the previous value and the fair share. The last two are null if not drawn. */
   readonly end: number
   readonly before: number | null
   readonly fair: number | null
@@ -61,29 +60,32 @@ export interface RingGeometry {
   readonly size: Size
   readonly centre: Point
   readonly radii: Radii
-  /** One by one, or null where they are too many. */
+  /** The individual arcs, or null if there are too many. */
   readonly arcs: readonly ArcMark[] | null
   readonly pieces: Pieces | null
   readonly rim: readonly RimMark[] | null
-  /** Per hue, ink first: how much of each pixel's piece has another owner now. Where arcs are too many. */
+  /**
+   * For each hue, starting with the neutral one, the fraction of each bin that changed owner. Null if arcs are drawn
+   * individually.
+   */
   readonly rimPieces: readonly Float32Array[] | null
   readonly bars: readonly BarMark[]
 }
 
-/** On average an arc must be so wide to be drawn as one. */
+/** The minimum average arc width for drawing arcs individually. */
 const MIN_ARC_PX = 3
-/** What bars and their names must leave free in the middle, for a number. */
+/** The radius that bars and their names must leave free in the center, for the headline number. */
 const MIN_FREE_PX = 36
-/** Names stand inside the bars: so much of the middle is theirs, in heights of their letters. */
+/** The room reserved for node names inside the ring of bars, in ems. */
 const NAME_ROOM = 2.1
-/** Names of that many nodes are printed at their bars. */
+/** With more nodes than this, bars are not labeled. */
 const MAX_NAMED = 24
 const GAP = 0.24
 
 export interface RingAsked {
   readonly size: Size
   readonly measure: Measure
-  /** Index of the node that is selected, or null. */
+  /** The index of the selected node, or null. */
   readonly selected: number | null
   readonly labelPx: number
 }
@@ -111,10 +113,10 @@ function circumference({ outer, inner }: Radii): number {
   return Math.PI * (outer + inner)
 }
 
-/** Room beside it for the names of what moved; above and below it they are left out. */
+/** Margins around the ring. Only the side margins are wide enough for rim labels. */
 const BESIDE_PX = 84
 const ABOVE_PX = 22
-/** Where nothing is printed beside it, it takes all there is. */
+/** Below this size, the ring uses a minimal margin. */
 const SMALL_PX = 300
 const SMALL_MARGIN_PX = 10
 
@@ -203,7 +205,7 @@ function barMarks(
   })
 }
 
-/** The colour of a node's own things. */
+/** Returns the index into the theme's hues. A null hue maps to the neutral color. */
 export function hueIndex(hue: Hue): number {
   return hue ?? 0
 }

@@ -1,5 +1,5 @@
-// The circle cut open and laid flat, with a row for each node: once in the order of hashes, once in the order of the keys
-// themselves. A scheme that hashes scatters neighbours over all rows below; one that keeps ranges scatters them above.
+// Geometry of the ruler: the ring unrolled into two strips with a row per node, one in hash order and one in key order.
+// Hash partitioning looks scattered in key order, and range partitioning looks scattered in hash order.
 
 import { scaleLinear } from 'd3-scale'
 import type { RingPicture } from '../../../kit/pictures/picture.ts'
@@ -8,7 +8,9 @@ import { CIRCLE, eachArc } from './arcs.ts'
 import { cover } from './bins.ts'
 import type { RingModel } from './model.ts'
 
-/** A stretch of a row that a node owns, in pixels; `share` is how much of it, where arcs are narrower than a pixel. */
+/**
+ * A range that a node owns, in pixels. `share` is the owned fraction if arcs are narrower than a pixel, otherwise 1.
+ */
 export interface Segment {
   readonly node: number
   readonly x: number
@@ -24,18 +26,18 @@ export interface KeyPlace {
 export interface Strip {
   readonly id: 'hash' | 'key'
   readonly title: string
-  /** The top of its first row. */
+  /** The top of the strip's first row. */
   readonly y: number
   readonly segments: readonly Segment[]
   readonly keys: readonly KeyPlace[]
   readonly ticks: readonly { readonly x: number; readonly text: string }[]
-  /** Where ranges begin, if keys are kept in their order. */
+  /** The x of each range boundary, for range partitioning. */
   readonly bounds: readonly number[]
 }
 
 export interface RulerGeometry {
   readonly size: Size
-  /** Where the rows begin, after the names. */
+  /** The x at which rows start, after the node names. */
   readonly left: number
   readonly width: number
   readonly rowH: number
@@ -43,7 +45,7 @@ export interface RulerGeometry {
   readonly strips: readonly Strip[]
 }
 
-/** Above the rows of a strip, its title; below them, its ticks. */
+/** The room for a strip's title above its rows, and for its ticks below them. */
 const HEAD_PX = 24
 const FOOT_PX = 20
 const ROW = { least: 0.5, most: 30 }
@@ -68,12 +70,12 @@ export function rulerGeometry(model: RingModel, size: Size, labelPx: number): Ru
   }
 }
 
-/** The middle of a node's row in a strip. */
+/** Returns the vertical center of a node's row in a strip. */
 export function rowY({ rowH }: RulerGeometry, strip: Strip, node: number): number {
   return strip.y + (node + 0.5) * rowH
 }
 
-// In the order of hashes.
+// The strip in hash order.
 
 function hashStrip({ picture }: RingModel, width: number, y: number): Strip {
   const x = scaleLinear([0, CIRCLE], [0, width])
@@ -97,7 +99,7 @@ function arcSegments({ arcs, nodes }: RingPicture, width: number): readonly Segm
   return segments
 }
 
-/** Under a pixel: how much of each is whose. */
+/** Bins arcs by pixel, giving each node's share of each pixel. */
 function pieces({ arcs, nodes }: Pick<RingPicture, 'arcs' | 'nodes'>, count: number): readonly Segment[] {
   const rows = nodes.map(() => new Float32Array(count))
   eachArc(arcs!, (from, until, node) => cover(rows[node]!, from, until))
@@ -106,7 +108,7 @@ function pieces({ arcs, nodes }: Pick<RingPicture, 'arcs' | 'nodes'>, count: num
   )
 }
 
-// In the order of the keys.
+// The strip in key order.
 
 function keyStrip({ picture }: RingModel, width: number, y: number): Strip {
   const { keys } = picture
@@ -130,7 +132,7 @@ function keyStrip({ picture }: RingModel, width: number, y: number): Strip {
   }
 }
 
-/** Before which key, by its place in the order, each range but the first begins. */
+/** Returns the index in the sorted `names` at which each range after the first starts. */
 function boundsOf({ ranges }: RingPicture, names: readonly string[]): readonly number[] {
   const starts = ranges?.starts.slice(1) ?? []
   const places = starts.map((start) => names.findIndex((name) => name >= start))

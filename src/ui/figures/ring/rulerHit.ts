@@ -1,4 +1,4 @@
-// What lies under the pointer on the ruler: a key that is near, else whose the stretch is.
+// Hit testing on the ruler: finds a nearby key, or else the arc or node row under the pointer.
 
 import type { Point } from '../shared/geometry.ts'
 import { arcAt, CIRCLE } from './arcs.ts'

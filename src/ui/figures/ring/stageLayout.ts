@@ -1,4 +1,4 @@
-// How the ring and the cards share the stage, and which nodes get a card.
+// Decides how the ring and the node cards share the stage, and which nodes get a card.
 
 import type { ClusterPicture, RingPicture } from '../../../kit/pictures/picture.ts'
 import type { Size } from '../shared/geometry.ts'
@@ -12,7 +12,7 @@ export type RingLayout =
   | { readonly kind: 'single' }
 
 export interface LayoutNeeds {
-  /** In the sandbox, the tools work on the cards, so the ring gives way to them. */
+  /** Set in the sandbox, where tools act on the cards, so the cards take priority over the ring. */
   readonly prefersCards: boolean
   readonly isLarge: boolean
 }
@@ -35,7 +35,7 @@ export function chooseRingLayout(
       ? { kind: 'single' }
       : { kind: 'above', ringPx: Math.round(height * ABOVE_SHARE) }
   }
-  // Bars stand beside a low ring, which then needs more width.
+  // Without named keys, load bars go beside the ring, which then needs more width.
   const usefulPx = height * RING_WIDTH.perHeight * (isNamed ? 1 : 2)
   const widePx = Math.round(Math.max(RING_WIDTH.minPx, Math.min(width * RING_WIDTH.share, usefulPx)))
   if (!isNamed) return { kind: 'beside', ringPx: widePx }
@@ -51,7 +51,10 @@ export function chooseRingLayout(
   return { kind: 'beside', ringPx: ringPx ?? widePx }
 }
 
-/** A spare keeps its card while it has a fault, and after it gave up its keys in the latest change. */
+/**
+ * Removes the cards of idle spare nodes. A spare keeps its card while it has a fault, or if it gave up keys in the
+ * latest change.
+ */
 export function withoutIdleSpares(cluster: ClusterPicture, ring: RingPicture): ClusterPicture {
   const involved = ring.nodes.filter(
     ({ isMember, keysBefore }) => isMember || (isRebalance(ring) && keysBefore),

@@ -1,5 +1,4 @@
-// The numbers of a key's copies on the ring: each stands outside its point, and where points are close together the
-// numbers are spread so that each can be read.
+// Places the numbered tags of a key's replicas outside their tokens, spread apart so that they do not overlap.
 
 import type { Point } from '../shared/geometry.ts'
 import { angleOf, onCircle } from './polar.ts'
@@ -11,7 +10,7 @@ export interface StopTag {
   readonly tag: Point
 }
 
-/** `stops` in their order round the circle from the key. */
+/** `stops` must be in clockwise order from the key. */
 export function stopTags(
   stops: readonly { readonly node: number; readonly at: number }[],
   { centre, radii }: RingGeometry,
@@ -19,7 +18,7 @@ export function stopTags(
 ): readonly StopTag[] {
   const least = (labelPx * 1.6) / radii.rim
   const first = stops[0]?.at ?? 0
-  // Going round, so that the circle's end does not matter.
+  // Unwrap the angles, so that they keep increasing past the ring's origin.
   const angles = stops.map(({ at }) => angleOf(at) + (at < first ? 2 * Math.PI : 0))
   const spread = [...angles]
   for (let i = 1; i < spread.length; i++) spread[i] = Math.max(spread[i]!, spread[i - 1]! + least)

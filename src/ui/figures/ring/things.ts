@@ -1,11 +1,11 @@
-// What on the ring, or on the ruler, can be pointed at and walked along by keys; and the sentences that say the same.
+// The items on the ring and the ruler that can be hovered or reached by keyboard, and their text descriptions.
 
 import type { RingPicture } from '../../../kit/pictures/picture.ts'
 import { CIRCLE } from './arcs.ts'
 import type { RingModel } from './model.ts'
 import { percent } from './numbers.ts'
 
-/** Indices: of nodes, of arcs in their order on the circle, of keys in the order of the picture. */
+/** `index` refers to `picture.nodes`, to the arcs in ring order, or to `picture.keys`. */
 export type RingThing =
   | { readonly kind: 'node'; readonly index: number }
   | { readonly kind: 'token'; readonly index: number }
@@ -19,7 +19,7 @@ export const KIND_NAMES: Readonly<Record<ThingKind, string>> = {
   key: 'keys',
 }
 
-/** The kinds that there are, in the order in which the up and down arrows go through them. */
+/** Returns the kinds of item present, in the order that the Up and Down keys cycle through them. */
 export function kindsOf({ picture }: RingModel): readonly ThingKind[] {
   return [
     'node',
@@ -33,7 +33,7 @@ export function countOf({ picture }: RingModel, kind: ThingKind): number {
   return kind === 'token' ? (picture.arcs?.until.length ?? 0) : picture.keys.length
 }
 
-/** The thing at a place in the order in which arrows go: keys by where they lie, the rest by their index. */
+/** Returns the item at a position in navigation order. Keys are ordered by ring position, and other items by index. */
 export function thingAt({ byPlace }: RingModel, kind: ThingKind, place: number): RingThing {
   return { kind, index: kind === 'key' ? byPlace[place]! : place }
 }
@@ -42,7 +42,7 @@ export function positionOf({ byPlace }: RingModel, { kind, index }: RingThing): 
   return kind === 'key' ? byPlace.indexOf(index) : index
 }
 
-/** What arrows make of where one is; null for a key that means nothing here. */
+/** Returns the navigation position after a key press, or null for an unbound key. */
 export function afterKey(
   model: RingModel,
   name: string,
@@ -77,7 +77,10 @@ export function afterKey(
   }
 }
 
-/** Of another kind, the thing that lies at or after the one that is left. */
+/**
+ * Returns the position of the corresponding item of kind `wanted`: the owner node, or the next token or key on the
+ * ring.
+ */
 function nearest(
   model: RingModel,
   { kind, place }: { readonly kind: ThingKind; readonly place: number },
@@ -100,9 +103,9 @@ function firstPointOf({ picture: { arcs } }: RingModel, node: number): number {
   return i < 0 ? 0 : arcs!.until[i]!
 }
 
-// In words.
+// Text descriptions.
 
-/** "0.371" of the circle. */
+/** Formats a position as a fraction of the ring, e.g. "0.371". */
 export function placeText(at: number): string {
   return (Math.floor((at / CIRCLE) * 1000) / 1000).toFixed(3)
 }
@@ -145,7 +148,7 @@ function keySentence({ picture, states }: RingModel, index: number): string {
   ].join('')
 }
 
-/** Who goes by something older, and where it takes the key. */
+/** Describes the nodes whose stale routing table sends this key to another owner. */
 function elsewhere({ keys, nodes, behind }: RingPicture, index: number): readonly string[] {
   return behind
     .filter(({ owners }) => owners[index] !== keys[index]!.owners[0])

@@ -1,5 +1,5 @@
-// A figure of a placement on two canvases: what stands still until the placement changes, and over it what moves with
-// simulated time or is pointed at.
+// Manages a placement figure's two canvases: a base that changes only with the placement, and an overlay for animation
+// and highlights.
 
 import { useEffect, useLayoutEffect, useRef } from 'react'
 import { useLook } from '../shared/canvasTheme.ts'
@@ -10,12 +10,12 @@ interface Layers {
   readonly size: Size
   readonly base: (pen: CanvasRenderingContext2D) => void
   readonly over: (pen: CanvasRenderingContext2D) => void
-  /** What the drawing below follows from: another one of these is another drawing. */
+  /** The dependencies of both layers. A change in any of them triggers a redraw. */
   readonly drawn: readonly unknown[]
-  /** What the drawing above follows from besides. */
+  /** The index of the highlighted key, an extra dependency of the overlay. */
   readonly lit: number | null
   readonly onMoment: (listener: () => void) => () => void
-  /** Something is under way that moves with time. */
+  /** True while keys are in transit, so that the overlay redraws as time passes. */
   readonly isMoving: boolean
 }
 
@@ -25,7 +25,7 @@ export function useLayers({ size, base, over, drawn, lit, onMoment, isMoving }: 
   const above = useRef<HTMLCanvasElement>(null)
   const askBase = useCanvas({ element: below, ...size, ground: paper, draw: base })
   const askOver = useCanvas({ element: above, ...size, ground: null, draw: over })
-  // Run again by more than they read: what is drawn has changed
+  // Deliberate extra dependencies: redraw when the drawn data changes.
   useLayoutEffect(askBase, [askBase, ...drawn])
   useLayoutEffect(askOver, [askOver, lit, ...drawn])
   useEffect(() => (isMoving ? onMoment(askOver) : undefined), [onMoment, askOver, isMoving])

@@ -1,5 +1,5 @@
-// What of a placement is pointed at: by the pointer, else by the keyboard while it is here, else by a key that was
-// pinned. All figures of a placement share it.
+// Tracks the highlighted item of a placement figure: the hovered item, or else the keyboard's item while focused, or
+// else the pinned key.
 
 import { useCallback, useState } from 'react'
 import type { PlacementProps } from './Ring.tsx'
@@ -12,11 +12,11 @@ interface Place {
 
 export interface Pointing {
   readonly lit: RingThing | null
-  /** Where the keyboard is, among how many. */
+  /** The keyboard position, and the number of items of that kind. */
   readonly here: Place & { readonly thing: RingThing; readonly count: number }
   readonly hover: (thing: RingThing | null) => void
   readonly setFocus: (hasFocus: boolean) => void
-  /** True if the key meant something. */
+  /** Handles a key press. Returns true if the key was used. */
   readonly press: (name: string) => boolean
   readonly pick: (thing: RingThing | null) => void
   readonly menu: (thing: RingThing | null, at: { readonly x: number; readonly y: number }) => boolean
@@ -27,7 +27,7 @@ export function usePointing({ model, pinned, onPin, onSelect, onMenu, selected }
   const [hasFocus, setFocus] = useState(false)
   const [asked, setAsked] = useState<Place>({ kind: 'node', place: 0 })
   const count = countOf(model, asked.kind)
-  // Another placement has other things.
+  // Clamp the stored position, because the placement may have changed.
   const place: Place =
     count === 0 ? { kind: 'node', place: 0 } : { ...asked, place: Math.min(asked.place, count - 1) }
   const thing = thingAt(model, place.kind, place.place)

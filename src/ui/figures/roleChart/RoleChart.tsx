@@ -1,4 +1,5 @@
-// A role chart (Raft's Figure 4, the states of a breaker): which node is in which state now, and what just happened.
+// A state chart (such as Raft's Figure 4 or a circuit breaker) that shows each node's current state and the latest
+// transition.
 
 import { useMemo, useRef } from 'react'
 import type { ChartPicture } from '../../../kit/pictures/picture.ts'
@@ -77,7 +78,7 @@ function State({ view: { state, box }, sizes }: { readonly view: StateView; read
   )
 }
 
-/** All names if they fit, else how many. */
+/** Returns all node names if they fit, otherwise their count. */
 function namesOf(nodes: readonly string[], width: number, sizes: FigureSizes): string {
   const all = nodes.join(', ')
   return textWidth(all, sizes.small) < width - 8 ? all : `${nodes.length} nodes`

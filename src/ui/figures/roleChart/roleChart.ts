@@ -1,6 +1,5 @@
-// Layout of a role chart: states side by side in the order the chart gives them, arrows forward above the line, arrows
-// back below it, one level each, as Raft's Figure 4 has them. Where words do not fit on the arrows, the arrows are
-// numbered and the words stand in a list under the chart. Pure.
+// Pure layout of a role chart. States are in a row, with forward arrows above and backward arrows below, as in Raft's
+// Figure 4. If the labels do not fit, arrows are numbered and the labels are listed under the chart.
 
 import type { ChartPicture, ChartState } from '../../../kit/pictures/picture.ts'
 import { type Box, type Point, px } from '../shared/geometry.ts'
@@ -16,9 +15,9 @@ export interface ArrowView {
   readonly key: string
   readonly number: number
   readonly path: string
-  /** Tip and direction of the head. */
+  /** The position and angle of the arrowhead. */
   readonly tip: Point & { readonly angle: number }
-  /** Middle of the level stretch: where its words or its number stand. */
+  /** The midpoint of the horizontal segment, where the label or number goes. */
   readonly at: Point
   readonly label: string
   readonly labelW: number
@@ -30,7 +29,7 @@ export interface ChartGeometry {
   readonly height: number
   readonly isNumbered: boolean
   readonly states: readonly StateView[]
-  /** In the order of the chart. */
+  /** In the same order as the chart's arrows. */
   readonly arrows: readonly ArrowView[]
 }
 
@@ -62,14 +61,14 @@ export function chartGeometry(chart: ChartPicture, width: number, sizes: FigureS
 
 const NEAREST = 14
 
-/** Beyond the outermost level, half a line of words. */
+/** Returns the height needed for `levels` levels of arrows, including half a line for the outermost label. */
 function roomFor(levels: number, pitch: number): number {
   return levels === 0 ? 2 : NEAREST + (levels - 1) * pitch + pitch / 2
 }
 
 type Place = (arrow: Arrow) => { readonly from: number; readonly to: number }
 
-/** Short arrows stand next to the states; those whose stretches overlap stand on different levels. */
+/** Assigns each arrow a level. Short arrows are closest to the states, and overlapping arrows get different levels. */
 function stack(arrows: readonly Arrow[], place: Place) {
   const span = (arrow: Arrow) => Math.abs(place(arrow).to - place(arrow).from)
   const taken: [number, number][][] = []
@@ -100,7 +99,7 @@ function statesOf(
   return states.map((state, i) => ({ state, box: { x: 2 + i * (w + gap), y: top, w, h } }))
 }
 
-/** Can every arrow carry its own words? */
+/** Whether every label fits on its arrow. */
 function fits(chart: ChartPicture, width: number, place: Place, sizes: FigureSizes): boolean {
   const [first] = statesOf(chart.states, width, 0, false, sizes)
   const w = first?.box.w ?? 0
@@ -111,7 +110,10 @@ function fits(chart: ChartPicture, width: number, place: Place, sizes: FigureSiz
   })
 }
 
-/** Out of one state, across on its level, and into the other. Arrows that arrive and leave use different ports. */
+/**
+ * Routes an arrow out of one state, along its level, and into the other. Incoming and outgoing arrows attach at
+ * different points.
+ */
 function arrowOf(
   arrow: Arrow,
   number: number,

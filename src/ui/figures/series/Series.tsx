@@ -1,4 +1,4 @@
-// A small chart over simulated time, with what it shows in words.
+// A small scatter chart over simulated time.
 
 import { useRef } from 'react'
 import { alarm } from '../glyphs/paths.ts'
@@ -9,7 +9,7 @@ import { useBox } from '../shared/useBox.ts'
 import { type SeriesInput, seriesGeometry } from './series.ts'
 
 export interface SeriesProps extends SeriesInput {
-  /** What it shows, as a sentence: the figure's name for those who listen. */
+  /** The chart's accessible name. */
   readonly label: string
 }
 

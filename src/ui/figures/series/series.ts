@@ -1,5 +1,5 @@
-// Geometry of a small chart over simulated time: a mark per value, the axis from zero, the typical value as a dotted
-// line with its name on it. Pure.
+// Pure geometry of a small scatter chart over simulated time: a mark per value, a zero-based axis, and labeled
+// percentile lines.
 
 import { scaleLinear } from 'd3-scale'
 import { percentile } from '../../../kit/metrics/metric.ts'
@@ -10,7 +10,7 @@ import { milliseconds, type Tick, timeTicks } from '../shared/time.ts'
 export interface SeriesPoint {
   readonly atUs: number
   readonly valueUs: number
-  /** It tells of a broken promise: red, and never covered. */
+  /** True if the point is a guarantee violation. It is drawn in red, on top of the others. */
   readonly isBroken: boolean
 }
 
@@ -52,7 +52,7 @@ export function seriesGeometry(input: SeriesInput, width: number, sizes: FigureS
   }
 }
 
-/** Half of the values, and all but a hundredth of them, lie at or below; one name where the two would touch. */
+/** Returns the p50 and p99 lines, or only p99 if their labels would overlap. */
 function levelsOf(points: readonly SeriesPoint[], y: (us: number) => number, { small }: FigureSizes) {
   const values = points.map(({ valueUs }) => valueUs)
   const levels = (

@@ -1,4 +1,4 @@
-// A time axis: large ticks with their numbers, small ones between.
+// A time axis with labeled major ticks and unlabeled minor ticks.
 
 import { px } from './geometry.ts'
 import type { Tick } from './time.ts'

@@ -1,4 +1,4 @@
-// The needle: the one moment all views show, with its time under the axis.
+// The playhead needle, with its time under the axis.
 
 import { px } from './geometry.ts'
 import type { FigureSizes } from './sizes.ts'

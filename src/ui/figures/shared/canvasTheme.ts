@@ -1,4 +1,5 @@
-// The tokens of the page's look as a canvas needs them: plain colours and fonts, read anew whenever the theme changes.
+// Resolves the theme's CSS variables to plain colors and fonts for canvas drawing, and updates them when the theme
+// changes.
 
 import { useMemo, useSyncExternalStore } from 'react'
 import type { Look } from './pen.ts'
@@ -26,13 +27,13 @@ function lookFrom(read: Read, sizes: FigureSizes): Look {
   }
 }
 
-/** The look of an element: of the page, or of one in another theme. */
+/** Reads the theme that applies to `element`, which may differ from the page's. */
 export function lookOf(element: Element, sizes: FigureSizes): Look {
   const style = getComputedStyle(element)
   return lookFrom((token) => style.getPropertyValue(token).trim(), sizes)
 }
 
-/** Pictures to take away are light, whatever the page is. */
+/** Returns a light theme for exported images, regardless of the page's theme. */
 export function lightLook(): Look {
   const sample = document.createElement('div')
   sample.dataset.theme = 'projector'
@@ -58,7 +59,7 @@ function subscribe(listener: () => void): () => void {
   }
 }
 
-/** Changes whenever a colour may have. */
+/** Returns a key that changes whenever the colors may have changed. */
 function themeNow(): string {
   const { theme, scale } = document.documentElement.dataset
   return [theme, scale, ...MEDIA.map((query) => matchMedia(query).matches)].join()
@@ -67,6 +68,6 @@ function themeNow(): string {
 export function useLook(): Look {
   const sizes = useSizes()
   const theme = useSyncExternalStore(subscribe, themeNow)
-  // Deliberate extra dependency: another theme has other colours
+  // Deliberate extra dependency: the colors depend on `theme`.
   return useMemo(() => lookOf(document.documentElement, sizes), [sizes, theme])
 }

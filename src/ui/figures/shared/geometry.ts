@@ -1,4 +1,4 @@
-// Plane geometry for all figures: points, boxes and segments, in figure pixels. Nothing here knows what is drawn.
+// 2D geometry shared by all figures: points, boxes and segments, in figure pixels.
 
 import { line } from 'd3-shape'
 
@@ -7,7 +7,7 @@ export interface Point {
   readonly y: number
 }
 
-/** A box by its left top corner. */
+/** A rectangle. (x, y) is its top left corner. */
 export interface Box {
   readonly x: number
   readonly y: number
@@ -26,22 +26,22 @@ export interface Size {
 }
 
 export function distance(a: Point, b: Point): number {
-  // Math.hypot guards against overflow, at many times the cost.
+  // Math.hypot guards against overflow but is many times slower.
   return Math.sqrt((b.x - a.x) ** 2 + (b.y - a.y) ** 2)
 }
 
-/** The point a share of the way from `a` to `b`; 0 is `a`, 1 is `b`. */
+/** Interpolates linearly from `a` (share 0) to `b` (share 1). */
 export function along(a: Point, b: Point, share: number): Point {
   return { x: a.x + (b.x - a.x) * share, y: a.y + (b.y - a.y) * share }
 }
 
-/** Unit vector from `a` to `b`; to the right when they coincide. */
+/** Returns the unit vector from `a` to `b`, or (1, 0) if they coincide. */
 export function direction(a: Point, b: Point): Point {
   const length = distance(a, b)
   return length === 0 ? { x: 1, y: 0 } : { x: (b.x - a.x) / length, y: (b.y - a.y) / length }
 }
 
-/** A quarter turn clockwise on the screen. */
+/** Rotates a vector 90 degrees clockwise on the screen. */
 export function normal(v: Point): Point {
   return { x: -v.y, y: v.x }
 }
@@ -70,7 +70,7 @@ export function boxAt(middle: Point, w: number, h: number): Box {
   return { x: middle.x - w / 2, y: middle.y - h / 2, w, h }
 }
 
-/** Moves a box the shortest way into a frame. */
+/** Moves a box by the shortest distance that puts it inside `frame`. */
 export function clampInto({ x, y, w, h }: Box, frame: Box): Box {
   return {
     x: Math.max(frame.x + 1, Math.min(x, frame.x + frame.w - w - 1)),
@@ -103,7 +103,7 @@ export function meetsCircle(box: Box, at: Point, radius: number): boolean {
   return distance(nearestIn(box, at), at) < radius
 }
 
-/** Does the segment touch the box? Liang and Barsky's clipping. */
+/** Whether the segment intersects the box, using Liang–Barsky clipping. */
 export function meetsBox(segment: Segment, box: Box): boolean {
   const dx = segment.to.x - segment.from.x
   const dy = segment.to.y - segment.from.y
@@ -123,7 +123,7 @@ export function meetsBox(segment: Segment, box: Box): boolean {
   return enter < leave
 }
 
-/** Numbers in paths, to a hundredth of a pixel. */
+/** Formats a coordinate for an SVG path, rounded to a hundredth of a pixel. */
 export function px(value: number): string {
   return String(Math.round(value * 100) / 100)
 }

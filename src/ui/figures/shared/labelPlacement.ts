@@ -1,5 +1,5 @@
-// Placing labels: a ground remembers what is already there, and says what a further box would cost. Greedy and in
-// order, so the same figure always gets the same labels.
+// Greedy, deterministic label placement. A `LabelSpace` records the occupied areas, from which the cost of each
+// candidate box is computed.
 
 import {
   type Box,
@@ -12,7 +12,7 @@ import {
   type Segment,
 } from './geometry.ts'
 
-/** From this cost on, a place is not fit: it would cover something. */
+/** A cost of at least this means that the label would cover something. */
 export const UNFIT = 1000
 
 export interface Ground {
@@ -43,7 +43,7 @@ export interface Choice<T> {
   readonly is: T
 }
 
-/** The cheapest choice, the earlier of equals. */
+/** Returns the lowest-cost choice, preferring earlier ones, or null if there are none. */
 export function cheapest<T>(
   ground: Ground,
   choices: readonly Choice<T>[],

@@ -1,5 +1,5 @@
-// What dense figures are drawn with: the part of a canvas that they use, so that the same drawing can also be written down
-// as SVG; the colours and sizes of the page's look; and a few strokes that all of its parts share.
+// Drawing support for dense figures: the subset of the canvas API they use (so it can also emit SVG), the theme's
+// colors and sizes, and shared primitives.
 
 import type { FigureSizes } from './sizes.ts'
 
@@ -28,7 +28,7 @@ export type Pen = Pick<
   | 'textBaseline'
 >
 
-/** Colours as the theme has them, and sizes as the scale has them. */
+/** The current theme's colors, fonts and sizes. */
 export interface Look {
   readonly paper: string
   readonly wash: string
@@ -41,7 +41,7 @@ export interface Look {
   readonly onInk: string
   readonly hatch: string
   readonly broken: string
-  /** Ink for nobody's, then the cycle of four. */
+  /** The neutral color, followed by the four cycling hues. */
   readonly hues: readonly string[]
   readonly textFont: string
   readonly dataFont: string
@@ -56,7 +56,7 @@ export interface TextStyle {
   readonly sizePx?: number
 }
 
-/** A text whose middle is at `y`. */
+/** Draws text vertically centered on `y`. */
 export function write(pen: Pen, look: Look, text: string, x: number, y: number, style: TextStyle): void {
   const { colour, isData = false, weight = 400, align = 'left', sizePx = look.sizes.small } = style
   pen.font = `${weight} ${sizePx}px ${isData ? look.dataFont : look.textFont}`
@@ -66,7 +66,7 @@ export function write(pen: Pen, look: Look, text: string, x: number, y: number, 
   pen.fillText(text, x, y)
 }
 
-/** A piece of ground that stops the lines behind a text of that width. */
+/** Fills a background box that hides the lines behind a text of the given width. */
 export function ground(pen: Pen, look: Look, x: number, y: number, width: number): void {
   pen.fillStyle = look.paper
   pen.fillRect(x - 4, y - look.sizes.small * 0.7, width + 8, look.sizes.small * 1.4)
@@ -74,7 +74,7 @@ export function ground(pen: Pen, look: Look, x: number, y: number, width: number
 
 const HATCH_APART = 6
 
-/** Hatching at 45 degrees between two edges. `phase` keeps it still while the window moves. */
+/** Draws 45-degree hatching from `x1` to `x2`. `phase` keeps the pattern fixed to the content while panning. */
 export function hatch(pen: Pen, look: Look, x1: number, x2: number, y: number, h: number, phase = 0): void {
   pen.beginPath()
   const first = x1 - h + ((((phase - x1 + h) % HATCH_APART) + HATCH_APART) % HATCH_APART)
@@ -96,7 +96,7 @@ export function crossAt(pen: Pen, x: number, y: number, r: number): void {
   pen.lineTo(x - r, y + r)
 }
 
-/** A closed outline of corners given in radii, turned to look along (dx, dy). */
+/** Adds a closed polygon to the path. `corners` are in radii, and the shape is rotated to point along (dx, dy). */
 export function outline(
   pen: Pen,
   corners: readonly (readonly [number, number])[],

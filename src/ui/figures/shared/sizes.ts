@@ -1,22 +1,22 @@
-// The token sizes that geometry needs as numbers. The stylesheet decides; this reads what it decided, again whenever
-// the theme, the scale or the layout on <html> changes, and when the window does.
+// Reads the CSS size variables that figure geometry needs as numbers. They are re-read when the theme, scale or layout
+// attributes on <html> change, and on window resize.
 
 import { useSyncExternalStore } from 'react'
 
 export interface FigureSizes {
-  /** Message labels, ticks. */
+  /** The font size of message labels and axis ticks. */
   readonly small: number
-  /** Role and term beside a node. */
+  /** The font size of the role and term beside a node. */
   readonly medium: number
-  /** Node names. */
+  /** The font size of node names. */
   readonly name: number
-  /** The role letter in a node. */
+  /** The font size of the role letter inside a node. */
   readonly letter: number
   readonly row: number
   readonly clientRow: number
-  /** Least height of what can be hit: more under a thumb. */
+  /** The minimum height of a click target, larger on touch screens. */
   readonly hit: number
-  /** Weight of a line, the unit of marks that must grow with it. */
+  /** The standard stroke width. Marks scale with it. */
   readonly line: number
 }
 
@@ -55,7 +55,7 @@ const TOKENS: Readonly<Record<keyof FigureSizes, string>> = {
 
 const listeners = new Set<() => void>()
 let current: FigureSizes = SIZES
-/** Asking the browser for a style makes it work out all styles: only when one of these can have changed. */
+/** `getComputedStyle` forces a style recalculation, so sizes are re-read only when they may have changed. */
 let isStale = true
 
 function read(): FigureSizes {
@@ -73,7 +73,7 @@ function read(): FigureSizes {
 }
 
 function watch(): void {
-  // What changed before this was seen by nobody.
+  // Changes made before the observer was attached were missed, so re-read.
   isStale = true
   const changed = () => {
     isStale = true

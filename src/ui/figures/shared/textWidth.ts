@@ -1,5 +1,5 @@
-// How wide a text will be, without asking the browser: labels are placed by pure functions. The widths are those of
-// IBM Plex Sans in classes, a little generous, so that a fallback face still fits.
+// Estimates text width without the DOM, so that label placement can be pure. Widths approximate IBM Plex Sans by
+// character class, rounded up so that a fallback font still fits.
 
 const NARROW = new Set("iljtfrI1.,:;'|!()[] ")
 const WIDE = new Set('mwMW@%→—')
@@ -16,15 +16,15 @@ export function textWidth(text: string, sizePx: number): number {
   return em * sizePx
 }
 
-/** The monospace is exact: 0.6 em a letter. */
+/** Returns the width of monospace text, at about 0.6 em per character. */
 export function dataWidth(text: string, sizePx: number): number {
   return [...text].length * 0.602 * sizePx
 }
 
-/** Keeps the end, where names of one kind differ. */
+/** Shortens a name with an ellipsis in the middle. The end is preserved, because similar names usually differ there. */
 export function shortened(name: string, letters: number): string {
   return name.length <= letters ? name : `${name.slice(0, letters - 3)}…${name.slice(-2)}`
 }
 
-/** Of a name at the head of a lane or of a row of the log. */
+/** The maximum length of a name at the start of a lane or log row. */
 export const ROW_NAME_LETTERS = 11

@@ -1,15 +1,15 @@
-// Simulated time as it is printed: whole microseconds in, milliseconds with a thousands comma out.
+// Formats simulated time: integer microseconds in, milliseconds with thousands separators out.
 
 import { ticks } from 'd3-array'
 
-/** "1,412" from 1412: no Intl, so that every browser prints the same. */
+/** Formats 1412 as "1,412". Avoids Intl, so that the output is the same in every browser. */
 export function withCommas(value: number): string {
   const [whole = '0', part] = String(Math.abs(value)).split('.')
   const grouped = whole.replace(/\B(?=(\d{3})+$)/g, ',')
   return (value < 0 ? '−' : '') + grouped + (part === undefined ? '' : `.${part}`)
 }
 
-/** "1,412 ms"; a tenth only when the moment is not a whole millisecond and `tenths` asks for it. */
+/** Formats a time, e.g. "1,412 ms". With `tenths`, a fractional millisecond gets one decimal. */
 export function milliseconds(us: number, options: { readonly tenths?: boolean } = {}): string {
   const value = options.tenths ? Math.round(us / 100) / 10 : Math.round(us / 1000)
   return `${withCommas(value)} ms`
@@ -17,11 +17,11 @@ export function milliseconds(us: number, options: { readonly tenths?: boolean } 
 
 export interface Tick {
   readonly us: number
-  /** "1,200"; null for the small ones between. */
+  /** Text such as "1,200", or null for a minor tick. */
   readonly label: string | null
 }
 
-/** Ticks of a time axis: some `about` labelled ones at round milliseconds, four small ones between. */
+/** Returns roughly `about` labeled ticks at round millisecond values, with four minor ticks between each pair. */
 export function timeTicks(fromUs: number, toUs: number, about: number): readonly Tick[] {
   if (!(toUs > fromUs)) return []
   const large = ticks(fromUs / 1000, toUs / 1000, Math.max(1, about))

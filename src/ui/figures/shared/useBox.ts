@@ -1,4 +1,4 @@
-// The size of the place a figure was given, in CSS pixels, kept current.
+// A hook that tracks an element's size in CSS pixels.
 
 import { type RefObject, useLayoutEffect, useState } from 'react'
 import type { Size } from './geometry.ts'

@@ -1,4 +1,4 @@
-// A canvas that is drawn once a frame at most, however often it is asked for, and as sharp as the screen is.
+// A hook that redraws a canvas at most once per animation frame, at the device's pixel ratio.
 
 import { type RefObject, useCallback, useEffect, useLayoutEffect, useRef } from 'react'
 
@@ -6,13 +6,13 @@ interface Canvas {
   readonly element: RefObject<HTMLCanvasElement | null>
   readonly width: number
   readonly height: number
-  /** Its ground; null lets through what lies below. An opaque canvas is quicker to show. */
+  /** The background color, or null for a transparent canvas. An opaque canvas composites faster. */
   readonly ground: string | null
-  /** Gets a pen whose units are CSS pixels. */
+  /** Draws the content. The context's units are CSS pixels. */
   readonly draw: (pen: CanvasRenderingContext2D) => void
 }
 
-/** Gives a function that asks for a drawing at the next frame. */
+/** Returns a function that schedules a redraw on the next animation frame. */
 export function useCanvas(canvas: Canvas): () => void {
   const { element, width, height } = canvas
   const latest = useRef(canvas)

@@ -1,4 +1,4 @@
-// What makes a figure over time a slider: press or drag to go to a moment, or use the keys.
+// Makes a time-based figure act as a slider: click, drag or use the keyboard to seek.
 
 import { type KeyboardEvent, type RefObject, useRef } from 'react'
 import { useDrag } from '../../base/useDrag.ts'
@@ -6,9 +6,9 @@ import { useDrag } from '../../base/useDrag.ts'
 export interface SliderInput {
   readonly atUs: number
   readonly endUs: number
-  /** What one press of an arrow moves. */
+  /** The time step of one arrow key press. */
   readonly stepUs: number
-  /** The moment at so many pixels from the left. */
+  /** Returns the time at `x` pixels from the left edge. */
   readonly timeAt: (x: number) => number
   readonly onSeek: (us: number) => void
 }
@@ -38,7 +38,10 @@ export function useSlider(
   }
 }
 
-/** Where a key on the slider leads, or null for other keys. Page keys are the clicker's: they step by beats. */
+/**
+ * Returns the time that a key seeks to, or null for other keys. Page Up and Page Down are left to presentation
+ * clickers.
+ */
 export function afterKey(key: string, atUs: number, endUs: number, stepUs: number): number | null {
   const clamp = (us: number) => Math.max(0, Math.min(endUs, Math.round(us)))
   switch (key) {

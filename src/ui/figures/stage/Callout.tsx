@@ -1,4 +1,5 @@
-// A node's reasons, beside its card. Screen readers get them from the card's label.
+// A callout beside a node's card that explains its state and recent decisions. Screen readers get this from the card's
+// label.
 
 import { type CSSProperties, use } from 'react'
 import { type Box, direction, moved, normal, pathOf } from '../shared/geometry.ts'

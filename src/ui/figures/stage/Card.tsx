@@ -10,7 +10,7 @@ interface Props {
   readonly density: Density
 }
 
-/** Every frame brings new objects, but most cards are unchanged. */
+/** Memoized by content: every frame brings new objects, but most cards are unchanged. */
 export const CardContents = memo(
   function CardContents({ node, density }: Props) {
     if (density === 'tiny') return <Tiny node={node} />
@@ -89,7 +89,7 @@ function Compact({ node }: NodeProps) {
   )
 }
 
-/** The roles that stand out from the others. */
+/** The roles whose letter is shown on a tiny card. */
 const LETTERED: readonly NodePicture['glyph'][] = ['leader', 'candidate']
 
 function Tiny({ node }: NodeProps) {

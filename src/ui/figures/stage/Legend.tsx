@@ -1,4 +1,4 @@
-// What the marks on the stage mean in this system, and the facts that belong to no single card or link.
+// The stage's legend, with the system's own label for each mark.
 
 import { memo } from 'react'
 import { type Legend as LegendTexts, type PartValue, RETRY_MARK } from '../../../kit/pictures/nodeParts.ts'
@@ -21,7 +21,7 @@ interface Props {
 }
 
 export const Legend = memo(function Legend({ texts, hasSamples = true }: Props) {
-  // A phone has room for one line. What scrolls must be reachable by keyboard.
+  // On a phone the legend is one scrolling line, which must be reachable by keyboard.
   const scrolls = useShape() === 'phone'
   return (
     <ul

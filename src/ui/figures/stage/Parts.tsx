@@ -47,7 +47,7 @@ export function Part({ part }: { readonly part: NodePart }) {
   }
 }
 
-/** The part on one line. */
+/** Renders a part on a single line. */
 export function CompactPart({ part }: { readonly part: NodePart }) {
   const widthPx = contentWidth('compact')
   if (part.kind === 'counter' || part.kind === 'timer') return <Part part={part} />
@@ -133,7 +133,7 @@ function Queue({ title, lines, items, total, widthPx }: QueuePart & { readonly w
   )
 }
 
-/** At least one, which is shortened if it is too long. */
+/** Returns how many items fit. The first always counts, and is truncated if it is too long. */
 function countFitting(
   items: readonly PartValue[],
   widthPx: number,

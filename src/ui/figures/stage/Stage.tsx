@@ -1,5 +1,5 @@
-// The stage: a cluster at one moment. It draws the picture that it is given and reports what was pressed. It knows no
-// protocol, and keeps no state except the focus.
+// The stage: renders a cluster at one moment and reports clicks. It is protocol-independent and holds no state except
+// the focus.
 
 import { memo, type RefObject, useMemo, useRef } from 'react'
 import type { ClusterPicture, NodePicture } from '../../../kit/pictures/picture.ts'
@@ -20,14 +20,14 @@ import { Wires } from './Wires.tsx'
 import './stage.css'
 import './cards.css'
 
-/** Without `onSelect`, nothing on the stage can be pressed. */
+/** Without `onSelect`, the stage is not interactive. */
 export interface StageProps extends GestureHandlers {
   readonly cluster: ClusterPicture
   readonly atUs: number
   readonly selected?: Thing | null
   readonly isStill?: boolean
   readonly isPlaying?: boolean
-  /** A wall was pressed. */
+  /** Called when the user clicks a partition's wall. */
   readonly onHeal?: ((fault: string) => void) | undefined
 }
 

@@ -19,7 +19,7 @@ interface Props {
   readonly plan: StagePlan
   readonly scene: Scene
   readonly selected: Thing | null
-  /** Null where links and messages cannot be pressed. */
+  /** Null if links and messages are not interactive. */
   readonly handlersOf: ((thing: Thing) => ThingProps) | null
   readonly onHeal: ((fault: string) => void) | undefined
 }

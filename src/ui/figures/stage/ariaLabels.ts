@@ -1,4 +1,4 @@
-// The stage in words, for screen readers and the outline.
+// Text descriptions of the stage, for screen readers and the cluster outline.
 
 import type { LossPicture } from '../../../kit/pictures/losses.ts'
 import type { NodePart, PartValue } from '../../../kit/pictures/nodeParts.ts'
@@ -14,7 +14,7 @@ export function nameIn({ nodes }: Pick<ClusterPicture, 'nodes'>, id: string): st
   return nodes.find((node) => node.id === id)?.label ?? id
 }
 
-/** "n2, candidate, term 4, has 1 vote, needs 3" */
+/** Describes a node, e.g. "n2, candidate, term 4, has 1 vote, needs 3". */
 export function nodeWords(node: NodePicture): string {
   const words = [node.id, node.label, node.caption]
   if (node.status !== 'up' && !node.caption.includes(node.status)) words.push(node.status)
@@ -25,7 +25,10 @@ export function nodeWords(node: NodePicture): string {
     .join(', ')
 }
 
-/** "log: 4 x=2 (committed), 5 x=3 (pending)". Timers change too often to be read out. */
+/**
+ * Describes a card part, e.g. "log: 4 x=2 (committed), 5 x=3 (pending)". Timers are omitted, because they change too
+ * often.
+ */
 export function partWords(part: NodePart): string {
   const list = (values: readonly string[]) => `${part.title}: ${values.join(', ') || 'empty'}`
   switch (part.kind) {
@@ -74,7 +77,7 @@ export function linkWords(link: LinkPicture): string {
   return `link between ${link.a} and ${link.b}${cut}${link.disturbed ? `, ${link.disturbed}` : ''}`
 }
 
-/** "Cluster: 3 nodes. n1 holds x=2. Alice to n1: write x=2" */
+/** Describes the cluster, e.g. "Cluster: 3 nodes. n1 holds x=2. Alice to n1: write x=2". */
 export function clusterWords(cluster: ClusterPicture): string {
   const { nodes, walls, arrows = [] } = cluster
   const name = (id: string) => nameIn(cluster, id)

@@ -1,5 +1,5 @@
-// Decides which node stands where. Each promising shape is improved by swapping nodes, and the clearest result wins:
-// large cards, short arrows that pass no card, regions together, and the sides of each partition apart.
+// Arranges nodes on the stage. Each candidate shape is improved by swapping nodes, and the lowest cost wins. The cost
+// favors large cards, short arrows that cross no card, grouped regions, and separable partition sides.
 
 import { least, sort } from 'd3-array'
 import { type Box, centre, distance, meetsBox, type Point } from '../shared/geometry.ts'
@@ -17,7 +17,7 @@ export interface LayoutProblem {
   readonly pairs: readonly (readonly [number, number])[]
   readonly partitions: readonly (readonly [Group, Group])[]
   readonly regions: readonly Group[]
-  /** Where the cluster's text places each node, from 0 to 100. */
+  /** Each node's position from the cluster definition, in coordinates from 0 to 100, or null. */
   readonly places: readonly (Point | null)[]
 }
 
@@ -37,11 +37,11 @@ const COST = {
   moved: 1.5,
 }
 const MAX_PASSES = 3
-/** Larger clusters stand in the order of their regions and partitions. */
+/** Larger clusters are not optimized, only ordered by partition and region. */
 const MAX_OPTIMIZED_NODES = 12
-/** Where most nodes talk to each other, lines cross in any arrangement. */
+/** With more communicating pairs than this, crossings are unavoidable and are not counted. */
 const MAX_UNCROSSED_PAIRS = 12
-/** The height that the Inspect drawer leaves, as a fraction. */
+/** The fraction of the stage's height that remains when the Inspect drawer is open. */
 const DRAWER_SHARE = 0.62
 
 export function arrangeNodes(problem: LayoutProblem): Arrangement {
@@ -95,7 +95,10 @@ function groupedOrder({ kinds, partitions, regions }: LayoutProblem): number[] {
   )
 }
 
-/** A second start, for lines that fit only if they hold both narrow clients. Single swaps would not find it. */
+/**
+ * Returns an extra starting order with both clients in the first line, which may fit only because clients are narrow.
+ * Single swaps would not find it.
+ */
 function withClientsAtEnds(
   nodes: readonly number[],
   { counts }: Shape,

@@ -1,4 +1,5 @@
-// The reasons beside the cards: which ones are shown, and where. They take only free room, so no card moves for them.
+// Chooses which callouts to show beside the cards, and places them. They use only free space, so cards never move for
+// them.
 
 import { cross, least, range, sort, sum } from 'd3-array'
 import type { ClusterPicture, Decision, NodePicture } from '../../../kit/pictures/picture.ts'
@@ -25,7 +26,7 @@ export interface Callout {
   /** `atUs` is null for a reason that still holds. */
   readonly lines: readonly (Pick<Decision, 'text'> & { readonly atUs: number | null })[]
   readonly box: Box
-  /** From the card to the box. Empty if they are far apart: a long line would look like a link. */
+  /** The tail from the card to the box. Empty if they are far apart, because a long line would look like a link. */
   readonly stem: readonly Point[]
 }
 
@@ -36,21 +37,21 @@ interface Surroundings {
   readonly reserved: readonly Box[]
   /** Links, which a callout covers only if it has to. */
   readonly routes: readonly Route[]
-  /** Messages. Pass none during playback, or the callouts would jump with each one. */
+  /** Message arrows. Pass none during playback, or the callouts would move with every message. */
   readonly arrows?: readonly Route[]
   readonly walls: readonly Route[]
 }
 
 const MAX_CALLOUTS = 4
 const MAX_LINES = 2
-/** Only the most important callout may hide more. */
+/** The maximum number of links that a callout may cover. The most important callout is exempt. */
 const MAX_COVERED_LINKS = 8
 const WIDTHS_PX = [250, 340, 180, 130]
 const GAPS_PX = [8, 34, 70]
 const MAX_STEM_PX = 110
 const GRID_PX = 50
 const WALL_HALF_WIDTH_PX = 5
-/** These match stage.css. */
+/** Text metrics, which must match the `.stage-callout` styles. */
 const TEXT = { px: 12, lineHeightPx: 15, paddingXPx: 7, paddingYPx: 4, gapPx: 3, titlePx: 12 }
 export const TITLE_OVERHANG_PX = 8
 /** The widest age, which precedes the sentence of a decision. */
@@ -66,7 +67,7 @@ const COST = {
   distance: 0.15,
 }
 
-/** Placing them takes a few milliseconds, and they change far less often than frames arrive. */
+/** Caches the last placement. It takes a few milliseconds, and callouts change far less often than frames arrive. */
 const latest = new WeakMap<StagePlan, { readonly key: string; readonly callouts: Callout[] }>()
 
 export function calloutsOf(
@@ -114,7 +115,10 @@ function listLines({ reason, decisions = [] }: NodePicture): Callout['lines'] {
   return [...decisions, ...(reason ? [{ text: reason, atUs: null }] : [])].slice(-MAX_LINES)
 }
 
-/** Standing reasons first, those of harmed nodes foremost, then decisions by rank. A node that only repeats others comes last. */
+/**
+ * Orders nodes for callouts: ongoing reasons first, then decisions by rank, with harmed nodes winning ties. Nodes that
+ * only repeat earlier ones go last.
+ */
 function byImportance(nodes: readonly NodePicture[]): { node: NodePicture; isRepeat: boolean }[] {
   const explained = sort(
     nodes.filter(({ reason, decisions }) => reason || decisions),
@@ -135,7 +139,10 @@ interface Spot extends Omit<Callout, 'node' | 'title'> {
   readonly cost: number
 }
 
-/** To cover fewer links, a callout may stand apart from its card, or drop its older line. */
+/**
+ * Places one callout, or returns null if there is no room. To cover fewer links, it may move away from its card or drop
+ * its older line.
+ */
 function place(
   node: NodePicture,
   taken: readonly Box[],

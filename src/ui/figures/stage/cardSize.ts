@@ -16,7 +16,7 @@ const CLIENT: Readonly<Record<Density, Size>> = {
   mini: { width: 96, height: 64 },
   tiny: { width: 62, height: 38 },
 }
-/** Padding, border, header and status line. */
+/** The combined height of the padding, border, header and status line. */
 const FRAME_HEIGHT = 54
 const LINE_HEIGHT = { log: 42, title: 17, row: 21, text: 18 }
 const PADDING_X = 20
@@ -33,7 +33,10 @@ export function isPlainClient({ glyph, parts = [] }: NodePicture): boolean {
   return glyph === 'client' && parts.length === 0
 }
 
-/** On the top edge: the node's faults, and log entries that it has just discarded. Empty where there are none. */
+/**
+ * Returns the tags on a card's top edge: the node's faults, and the log entries it just discarded. Each is an empty
+ * string if there are none.
+ */
 export function describeTags({ status, badges, parts = [] }: NodePicture) {
   const entries = parts.flatMap((part) => (part.kind === 'log' ? (part.discarded ?? []) : []))
   const shown = entries.slice(0, MAX_DISCARDED).map(({ text }) => text)

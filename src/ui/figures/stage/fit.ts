@@ -9,7 +9,7 @@ export interface Room {
   readonly size: Size
   readonly sizes: Readonly<Record<Density, readonly Size[]>>
   readonly hasRegions: boolean
-  /** Large text, or presenting. */
+  /** True with large text or while presenting. */
   readonly isLarge: boolean
 }
 
@@ -18,7 +18,7 @@ export interface Fit {
   readonly zoom: number
   /** The zoom at which every arrow would have room for its label. */
   readonly comfortableZoom: number
-  /** Where cards may be, before zooming. */
+  /** The area available for cards, in unzoomed coordinates. */
   readonly area: Box
 }
 

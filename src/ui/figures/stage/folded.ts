@@ -1,4 +1,4 @@
-// Two runs in one picture: each card whose state differs in the other run says what it is there.
+// Overlays two runs in one picture: a card whose state differs in the other run also shows that run's state.
 
 import type { ClusterPicture, NodePicture } from '../../../kit/pictures/picture.ts'
 

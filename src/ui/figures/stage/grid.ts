@@ -1,5 +1,5 @@
-// Turns an arrangement of cards into boxes. Cards stand in rows or columns, so they cannot overlap, and inner lines
-// hold at most two, so the middle of the stage stays free for messages.
+// Converts an arrangement of cards to boxes. Cards are laid out in rows or columns, so they cannot overlap. Inner lines
+// hold at most two, which keeps the middle of the stage free for messages.
 
 import { max, sum } from 'd3-array'
 import type { Box, Size } from '../shared/geometry.ts'
@@ -72,7 +72,7 @@ export function placeCards(arrangement: Arrangement, sizes: readonly Size[], are
       room.along,
       isInset,
     )
-    // Bending a long line toward the middle lets its ends see each other.
+    // Curve a long line toward the middle, so that the link between its end cards does not cross the ones between.
     const bow = line.length < 3 ? 0 : Math.max(0, Math.min(MAX_BOW_PX, spare)) * (i === 0 ? 1 : -1)
     line.forEach((node, j) => {
       const along = middles[j]!
@@ -86,7 +86,7 @@ export function placeCards(arrangement: Arrangement, sizes: readonly Size[], are
   return boxes
 }
 
-/** The middle of each item, with equal gaps between them, and at both ends too if `isInset`. */
+/** Returns the center of each item, with equal gaps between items, and also at both ends if `isInset`. */
 function spread(lengths: readonly number[], room: number, isInset: boolean): number[] {
   const gap = (room - sum(lengths)) / (lengths.length + (isInset ? 1 : -1))
   let start = isInset ? gap : 0
@@ -96,7 +96,7 @@ function spread(lengths: readonly number[], room: number, isInset: boolean): num
   })
 }
 
-/** Every shape for so many cards. Large clusters get only full rings. */
+/** Lists the candidate shapes for this many cards. Large clusters get only full rings. */
 export function listShapes(cards: number): Shape[] {
   const lists: number[][] = cards <= 4 ? [[cards]] : []
   const inner =

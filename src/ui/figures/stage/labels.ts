@@ -1,4 +1,4 @@
-// Places labels along routes, one after the other: clear of the cards and of each other, and where possible of other routes.
+// Places labels along routes one at a time, avoiding cards, other labels and, where possible, other routes.
 
 import { sum } from 'd3-array'
 import {
@@ -17,12 +17,15 @@ import { findCrossing, pointAt, type Route, touches } from './routes.ts'
 export interface Label {
   readonly text: string
   readonly box: Box
-  /** The point of its route that it belongs to. A label that stands beside the route is tied to it. */
+  /** The point on the route that the label refers to. A label placed beside the route is connected to it by a line. */
   readonly anchor: Point
 }
 
 export interface Labeler {
-  /** Without a free spot on the route, a required label moves beside it. Any other is left out. */
+  /**
+   * Places a label on or near the route. If there is no room, a required label moves farther away. Returns null if the
+   * label is omitted.
+   */
   along(
     route: Route,
     text: string,
@@ -33,7 +36,7 @@ export interface Labeler {
 }
 
 const SHARES = [0.5, 0.38, 0.62, 0.27, 0.73, 0.18, 0.82]
-/** In half label widths and label heights. */
+/** Candidate offsets from the route: x in half label widths, y in label heights. */
 const NEAR = [
   [0, 0],
   [0, -0.85],
@@ -41,18 +44,18 @@ const NEAR = [
   [-1.2, 0],
   [1.2, 0],
 ] as const
-/** Clear of a short, upright arrow and of its reply. */
+/** Offsets that clear a short vertical arrow and its reply. */
 const BESIDE = [-1.6, 1.6].map((x) => [x, 0] as const)
 const FAR = [-1.3, 1.3, -2.3, 2.3, -3.3, 3.3, -4.3, 4.3].flatMap((y) =>
   [0, -1, 1].map((x) => [x, y] as const),
 )
-/** For a second label in a narrow gap between two cards. */
+/** Offsets for a second label in a narrow gap between two cards. */
 const ASIDE = [-2.5, 2.5, -3.5, 3.5].map((x) => [x, 0] as const)
 const MAX_SHORT_TIE_PX = 26
 /** In covered routes. */
 const LONG_TIE_COST = 1.5
 
-/** A label that lies on one of the `routes` other than its own would seem to belong to that one. */
+/** Labels avoid the other `routes`, because a label on another route would appear to belong to it. */
 export function createLabeler(
   cards: readonly Box[],
   stage: Box,
@@ -101,7 +104,7 @@ export function createLabeler(
 
 type Offsets = readonly (readonly [number, number])[]
 
-/** A label must not hide a short route. */
+/** Returns the preferred offsets. A short route gets none that would put the label on top of it. */
 function listNearOffsets(route: Route, { w, h }: Pick<Box, 'w' | 'h'>): Offsets {
   const [from, to] = [route[0]!, route.at(-1)!]
   const [dx, dy] = [Math.abs(from.x - to.x), Math.abs(from.y - to.y)]

@@ -1,11 +1,14 @@
-// The moment that the stage draws. Only timers and messages read it, so playback renders nothing else between events.
+// The simulated time that the stage draws. Only timers, callouts and messages read it, so playback re-renders nothing
+// else between events.
 
 import { createContext } from 'react'
 import type { FlightPicture } from '../../../kit/pictures/picture.ts'
 
 export const MomentContext = createContext(0)
 
-/** How far a message has come: linear in time, up to where it is lost. A held message waits halfway. */
+/**
+ * Returns a message's progress from 0 to 1, linear in time until it arrives or is lost. A held message stops halfway.
+ */
 export function shareAt(flight: FlightPicture, atUs: number): number {
   const endUs = flight.lost ? flight.lost.atUs : flight.arrivesUs
   if (endUs <= flight.sentUs) return flight.isHeld ? 0.5 : 1

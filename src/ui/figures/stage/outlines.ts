@@ -12,18 +12,18 @@ import {
   type Segment,
 } from '../shared/geometry.ts'
 
-/** Directions across a wall, the plainest first: a vertical wall, a horizontal one, then slanted ones. */
+/** Candidate wall normals in order of preference: a vertical wall, a horizontal one, then slanted ones. */
 const DIRECTIONS: readonly Point[] = [0, 90, 15, -15, 75, 105, 30, -30, 60, 120, 45, -45].map((degrees) => ({
   x: Math.cos((degrees * Math.PI) / 180),
   y: Math.sin((degrees * Math.PI) / 180),
 }))
 const MIN_DIVIDER_GAP_PX = 14
-/** A wider enclosure leaves room for the messages that it stops. */
+/** Paddings to try, widest first. A wider enclosure leaves room to draw the messages that it blocks. */
 const ENCLOSURE_PADDINGS_PX = [48, 36, 26, 17]
 const MIN_PADDING_PX = 9
 const FAR_PX = 10_000
 
-/** A straight line with one group on each side; null if there is none. It extends far beyond the stage. */
+/** Returns a straight line that separates the two groups, or null if there is none. It extends far beyond the stage. */
 export function findDivider(a: readonly Box[], b: readonly Box[]): Segment | null {
   for (const direction of DIRECTIONS) {
     const [one, other] = [project(a, direction), project(b, direction)]
@@ -88,7 +88,10 @@ export function segmentsOf(points: readonly Point[]): Segment[] {
   return points.slice(1).map((to, i) => ({ from: points[i]!, to }))
 }
 
-/** One straight wall across the stage if possible, else a wall around one side, else around each of its cards. */
+/**
+ * Returns a partition's wall: a straight line across the stage if possible, otherwise an outline around one side,
+ * otherwise one around each card of the smaller side.
+ */
 export function traceWall(a: readonly Box[], b: readonly Box[], stage: Box): Point[][] {
   const divider = findDivider(a, b)
   if (divider !== null) {
@@ -102,7 +105,7 @@ export function traceWall(a: readonly Box[], b: readonly Box[], stage: Box): Poi
     : small.map((box) => surround([box], [...large, ...small.filter((other) => other !== box)]))
 }
 
-/** At most halfway to the nearest other card. */
+/** Outlines the cards, with padding that reaches at most halfway to the nearest other card. */
 function surround(inside: readonly Box[], others: readonly Box[]): Point[] {
   const paddingPx = ENCLOSURE_PADDINGS_PX.find((px) => canEnclose(inside, others, 2 * px))
   return enclose(inside, paddingPx ?? MIN_PADDING_PX)

@@ -1,4 +1,4 @@
-// What stays fixed while a run plays: the size and position of each card, the walls, and the route of each link.
+// The part of the stage layout that stays fixed during playback: card sizes and positions, walls, and link routes.
 
 import { group } from 'd3-array'
 import type { ClusterPicture, NodePicture, WallPicture } from '../../../kit/pictures/picture.ts'
@@ -19,11 +19,11 @@ export interface WallView {
 export interface RegionView {
   readonly name: string
   readonly outline: readonly Point[]
-  /** Where its name stands: on the left end of its top edge. */
+  /** The box of the region's name, at the left end of its top edge. */
   readonly label: Box
 }
 
-/** All positions are before zooming. */
+/** All positions are in unzoomed coordinates. */
 export interface StagePlan {
   readonly density: Density
   readonly zoom: number
@@ -37,11 +37,13 @@ export interface StagePlan {
 
 export interface PlanOptions {
   readonly isLarge: boolean
-  /** A still never changes size, so its nodes are arranged for the size that it has. */
+  /** A static figure never resizes, so its nodes are arranged for its actual size. */
   readonly isStill: boolean
 }
 
-/** Nodes are arranged for the first of these that is narrow enough, so they keep their order when a panel opens. */
+/**
+ * Nodes are arranged for the first of these sizes whose `minWidth` fits, so they keep their order when a panel opens.
+ */
 const TYPICAL_SIZES: readonly (Size & { readonly minWidth: number })[] = [
   { minWidth: 820, width: 940, height: 440 },
   { minWidth: 520, width: 640, height: 480 },
@@ -72,7 +74,9 @@ export function planStage(cluster: ClusterPicture, size: Size, options: PlanOpti
   )
 }
 
-/** The box of a full card over a smaller one. It stays readable however far a crowded stage is zoomed out. */
+/**
+ * Returns the box of a card expanded to full detail. It is scaled to stay readable however far the stage is zoomed out.
+ */
 export function expandCard(node: NodePicture, { boxes, stage, zoom }: StagePlan): Box {
   const { width, height } = cardSize(node, 'full')
   const area = grown(stage, -TAG_OVERHANG_PX / Math.min(1, zoom))
@@ -80,7 +84,9 @@ export function expandCard(node: NodePicture, { boxes, stage, zoom }: StagePlan)
   return clampInto(boxAt(centre(boxes.get(node.id)!), width * scale, height * scale), area)
 }
 
-/** A wall would misplace a cut that leaves out a server or works in one direction. Those are drawn on their links. */
+/**
+ * Whether a cut can be drawn as a wall. One-way cuts and cuts that leave out a server are drawn on their links instead.
+ */
 function isPartition(
   { sides, isOneWay }: Pick<WallPicture, 'sides' | 'isOneWay'>,
   nodes: readonly NodePicture[],
@@ -139,7 +145,7 @@ function listRegions({ map }: ClusterPicture): (readonly [string, string[]])[] {
   return [...group(placed, ({ region }) => region!)].map(([name, nodes]) => [name, nodes.map(({ id }) => id)])
 }
 
-/** Nodes move for a partition only if no wall could otherwise stand between its sides. */
+/** Nodes are rearranged for a partition only if no wall would otherwise fit between its sides. */
 function chooseArrangement(cluster: ClusterPicture, walls: readonly WallPicture[], room: Room): Arrangement {
   const { nodes, hints, links, map } = cluster
   const indices = (ids: readonly string[]) =>

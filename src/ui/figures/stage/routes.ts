@@ -19,7 +19,10 @@ export type Route = readonly Point[]
 
 const BENDS_PX = [0, ...[25, 50, 90, 140, 200, 270].flatMap((px) => [px, -px])]
 const SAMPLES = 24
-/** In samples behind a card. A message that crosses a wall looks wrong, and one that passes behind a card only untidy. */
+/**
+ * The cost of crossing a wall, where each sample point behind a card costs 1. Crossing a wall is misleading, while
+ * passing behind a card is only untidy.
+ */
 const WALL_COST = 7
 const CARD_CLEARANCE_PX = 5
 
@@ -27,7 +30,9 @@ function contains({ x, y, w, h }: Box, point: Point): boolean {
   return point.x > x && point.x < x + w && point.y > y && point.y < y + h
 }
 
-/** `walls` are those that the link does not have to cross. */
+/**
+ * Returns the bend in pixels that best avoids the other cards. `walls` are the walls that the link should not cross.
+ */
 export function findBend(
   from: Box,
   to: Box,
@@ -81,7 +86,7 @@ export function cutShort(route: Route, share: number): Route {
     : [...route.slice(0, Math.floor(share * (route.length - 1)) + 1), pointAt(route, share)]
 }
 
-/** How far along the route it first meets one of the lines; null if it never does. */
+/** Returns the fraction of the route at which it first crosses one of the lines, or null if it never does. */
 export function findCrossing(route: Route, lines: readonly (readonly Point[])[]): number | null {
   const edges = lines.flatMap(segmentsOf)
   const side = (a: Point, b: Point, p: Point) => (b.x - a.x) * (p.y - a.y) - (b.y - a.y) * (p.x - a.x)
@@ -94,7 +99,9 @@ export function findCrossing(route: Route, lines: readonly (readonly Point[])[])
   return null
 }
 
-/** Checks every few points only: routes are smooth, and this runs for many boxes. */
+/**
+ * Whether the route intersects the box. For speed it checks only every few points, which is enough for smooth routes.
+ */
 export function touches(route: Route, box: Box): boolean {
   const step = route.length > 12 ? 4 : 1
   for (let i = 0; i < route.length - 1; i += step)

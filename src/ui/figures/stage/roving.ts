@@ -1,4 +1,4 @@
-// One tab stop for the whole stage: which thing has the focus, and where an arrow key takes it. Pure.
+// Pure logic for the stage's roving tabindex: lists the focusable items and finds the target of an arrow key.
 
 import { type Thing, thingKey } from '../../base/selectable.ts'
 import { centre, type Point } from '../shared/geometry.ts'
@@ -12,7 +12,7 @@ export interface Stop {
   readonly at: Point
 }
 
-/** In reading order: nodes first, then messages, then links. */
+/** Lists the focusable items in reading order: nodes, then messages, then links. */
 export function stopsOf({ boxes }: StagePlan, { arrows, dots, links }: Scene): readonly Stop[] {
   const stop = (thing: Thing, at: Point): Stop => ({ key: thingKey(thing), thing, at })
   return [
@@ -36,7 +36,10 @@ export function isArrow(key: string): boolean {
   return key in ARROWS
 }
 
-/** The nearest thing in the direction of the arrow: nodes alone, or with Shift all things. */
+/**
+ * Returns the nearest node in the arrow key's direction, or the nearest item of any kind if `all` is set. Returns
+ * `from` if there is none.
+ */
 export function afterArrow(
   key: string,
   from: Stop,

@@ -1,4 +1,4 @@
-// What is drawn between the cards in one frame: links, their faults, messages, and the labels of each.
+// Lays out everything between the cards for one frame: links, link faults, messages and their labels.
 
 import type {
   ArrowPicture,
@@ -23,16 +23,16 @@ export interface LinkView {
   readonly route: Route
   /** For a one-way cut, the direction that still works. It runs beside `route`, clear of the cross. */
   readonly openRoute?: Route
-  /** It has a fault that neither a wall nor the whole network shows. */
+  /** True if the link has a fault that is not already shown by a wall or as a network-wide fault. */
   readonly isFaulty: boolean
-  /** Where the cross of its cut stands, from `a` to `b`. */
+  /** The position of the cut marker as a fraction from `a` to `b`, or null if the link is not cut. */
   readonly cutShare: number | null
   readonly label: Label | null
 }
 
 export interface ArrowView {
   readonly arrow: ArrowPicture
-  /** It ends where the message was dropped, or will be. */
+  /** For a dropped message, the route ends at the point of the drop. */
   readonly route: Route
   readonly isDropped: boolean
   readonly label: Label | null
@@ -55,7 +55,7 @@ export interface Scene {
 
 export interface SceneOptions {
   readonly selected?: Thing | null
-  /** During playback, callouts stay where they are instead of making way for messages. */
+  /** During playback, callouts stay in place instead of moving to avoid messages. */
   readonly isPlaying?: boolean
 }
 
@@ -138,7 +138,7 @@ function annotate(
   }
 }
 
-/** Each card, with the strip above it if it has tags there. */
+/** Returns each card's box, extended upward if it has tags on its top edge. */
 function listCardBoxes({ nodes }: ClusterPicture, { boxes, density }: StagePlan): Map<string, Box> {
   const boxOf = (node: NodePicture) => {
     const box = grown(boxes.get(node.id)!, 2)
@@ -159,7 +159,10 @@ function findLink(links: readonly LinkView[], { from, to }: Ends): LinkView | un
   return links.find(({ link: { a, b } }) => (a === from && b === to) || (a === to && b === from))
 }
 
-/** At a wall, at the mark of a cut link, in front of a crashed node, or else on the way. */
+/**
+ * Returns the fraction of the route at which a message is dropped: at a wall, at a link's cut marker, just before a
+ * crashed node, or otherwise partway.
+ */
 function findDrop(
   ends: Ends,
   route: Route,
@@ -176,7 +179,10 @@ function findDrop(
   return findCrossing(route, lines) ?? (view?.link.a === ends.from ? share : 1 - share)
 }
 
-/** Most idle links are left out. Selecting a node shows all of its own, so that each can still be picked. */
+/**
+ * Whether the link is selected or touches the selected node. Most idle links are hidden, so this keeps each one
+ * reachable.
+ */
 function isPicked({ a, b }: LinkPicture, selected: Thing | null): boolean {
   if (selected?.kind === 'node') return selected.id === a || selected.id === b
   return isSame({ kind: 'link', a, b }, selected)
@@ -208,7 +214,7 @@ function routeLink({ a, b, cut }: LinkPicture, plan: StagePlan): Pick<LinkView, 
   return { route: plan.route(a, b, asidePx), openRoute: plan.route(a, b, -asidePx) }
 }
 
-/** A cross where two links meet would seem to cut both. */
+/** Places each cut marker clear of healthy links. A cross on an intersection would appear to cut both links. */
 function withCutMarks(links: readonly LinkView[]): LinkView[] {
   const healthy = links.filter(({ link }) => link.cut === 'none').map(({ route }) => route)
   return links.map((view) => {
@@ -226,7 +232,7 @@ function labelFault(view: LinkView, cluster: ClusterPicture, place: Labeler): Li
   return { ...view, label: place.along(view.route, text, labelSize(textWidth(text, FONT_PX)), true, shares) }
 }
 
-/** A disturbance that every link has is stated once. */
+/** Returns the disturbance shared by every link, so that it can be stated once, or null if there is none. */
 export function findNetworkFault({ links }: ClusterPicture): string | null {
   const first = links[0]?.disturbed ?? null
   return links.length > 1 && links.every(({ disturbed }) => disturbed === first) ? first : null
@@ -244,7 +250,7 @@ function labelSize(textWidthPx: number): Pick<Box, 'w' | 'h'> {
   return { w: Math.ceil(textWidthPx) + 12, h: LABEL_HEIGHT_PX }
 }
 
-/** The first arrow of each caption always gets a label. Its copies get one where there is room. */
+/** The first arrow with each caption has priority for a label. Duplicates get one only if there is room. */
 function labelArrows(views: readonly ArrowView[], place: Labeler): ArrowView[] {
   const firsts = views.filter(
     (view, i) => views.findIndex(({ arrow }) => arrowText(arrow) === arrowText(view.arrow)) === i,

@@ -1,4 +1,5 @@
-// Turns a freehand stroke into a partition: a loop takes the nodes inside it, and a swipe the smaller side.
+// Converts a freehand stroke to a partition. A loop cuts off the nodes inside it, and a swipe cuts off the smaller
+// side.
 
 import { polygonContains } from 'd3-polygon'
 import { direction, distance, moved, type Point } from '../shared/geometry.ts'
@@ -17,11 +18,11 @@ export interface StrokeSide {
 }
 
 const NOTHING: StrokeSide = { nodes: [], area: [] }
-/** A shorter stroke is a slip of the hand during a click. */
+/** A shorter stroke is treated as accidental movement during a click. */
 const MIN_LENGTH_PX = 40
-/** A straight line winds less than half a turn around any point. */
+/** A stroke that winds this many turns around a node is a loop. A straight line always winds less than half a turn. */
 const LOOP_TURNS = 0.62
-/** Beyond the edge of any screen. */
+/** A distance beyond the edge of any screen. */
 const FAR_PX = 20_000
 
 export function findSide(stroke: readonly Point[], nodes: readonly StrokeNode[]): StrokeSide {
@@ -50,7 +51,7 @@ function turnsAround(center: Point, stroke: readonly Point[]): number {
     .reduce((sum, angle, i) => sum + (angle - angles[i]! - Math.round(angle - angles[i]!)), 0)
 }
 
-/** Extends both ends off the screen, and joins them on one side. */
+/** Turns a swipe into a polygon by extending both ends off the screen and joining them on one side. */
 function closeSwipe(stroke: readonly Point[], side: 1 | -1): Point[] {
   const [first, last] = [stroke[0]!, stroke.at(-1)!]
   const forward = direction(first, last)

@@ -34,7 +34,7 @@ export interface ThingProps {
   readonly onBlur: () => void
 }
 
-/** A function that gives each thing on the stage its handlers. */
+/** Returns a function that gives the event handlers for each item on the stage, by key. */
 export function useStageGestures(
   box: RefObject<HTMLElement | null>,
   stops: readonly Stop[],
@@ -44,7 +44,7 @@ export function useStageGestures(
   const press = useRef<{ timer: number; x: number; y: number } | null>(null)
   const wasLong = useRef(false)
   const focused = useRef<Stop | null>(null)
-  // Who points with a mouse has no use for arrows on the stage: they are the run's then.
+  // True when focus comes from a pointer. Arrow keys then control playback instead of moving the focus.
   const isPointing = useRef(false)
   const currentKey = stops.some((stop) => stop.key === current) ? current : (stops[0]?.key ?? null)
 
@@ -64,7 +64,8 @@ export function useStageGestures(
     setCurrent(stop.key)
     box.current?.querySelector<SVGElement>(`[data-key="${stop.key}"]`)?.focus()
   }
-  // A message that arrives takes the focus with it; a node near by has it then, so that keys go on working.
+  // A delivered message disappears and loses the focus. Move it to the nearest node, so that the keyboard keeps
+  // working.
   useLayoutEffect(() => {
     const had = focused.current
     if (had === null || stops.some(({ key }) => key === had.key)) return

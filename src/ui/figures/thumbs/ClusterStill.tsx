@@ -1,4 +1,4 @@
-// A still of a cluster, at half the stage's size.
+// A cluster thumbnail, at half the stage's size.
 
 import { NODE_RADIUS, type ClusterStill as Still, THUMB } from '../../../catalog/thumbnail.ts'
 import { NodeGlyph } from '../glyphs/NodeGlyph.tsx'

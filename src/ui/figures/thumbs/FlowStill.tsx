@@ -1,4 +1,4 @@
-// A still of a system under load, drawn as on the stage, at half its size.
+// A thumbnail of a system under load, drawn as on the stage at half size.
 
 import { FLOW_SIZES as SIZES, type FlowStill as Still } from '../../../catalog/thumbnail.ts'
 import { buildPolyline } from '../flow/polyline.ts'
@@ -14,7 +14,7 @@ const CELL = { pitch: 4, w: 2.7, h: 16 }
 const SLOT = 7
 const RIGHT = { x: 1, y: 0 }
 
-/** Boxes stand with their left edge at their place, and with their middle at its height. */
+/** Each component's (x, y) is the middle of its left edge. */
 export function FlowStill({ still: { boxes, streams, notes } }: { readonly still: Still }) {
   return (
     <>

@@ -1,4 +1,4 @@
-// A still of lanes: the lives of a few nodes and the messages between them.
+// A thumbnail of time lanes: a few nodes' roles and the messages between them.
 
 import { LANES, type LanesStill as Still } from '../../../catalog/thumbnail.ts'
 import { Hold } from '../timePane/Holds.tsx'

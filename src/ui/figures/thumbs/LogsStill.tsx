@@ -1,4 +1,4 @@
-// A still of logs: one row a server, one cell an entry, and in it the term it was written in.
+// A thumbnail of logs, with one row per server and one cell per entry showing its term.
 
 import { type LogsStill as Still, type StillCell, THUMB } from '../../../catalog/thumbnail.ts'
 

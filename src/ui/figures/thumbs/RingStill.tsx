@@ -1,4 +1,4 @@
-// A still of a ring and of what each node has.
+// A thumbnail of a hash ring and each node's load.
 
 import { arc as arcShape } from 'd3-shape'
 import type { RingStill as Still } from '../../../catalog/thumbnail.ts'

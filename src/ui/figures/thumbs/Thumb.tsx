@@ -1,4 +1,4 @@
-// A still figure: the thumbnail of a scenario. Decoration beside a title that says it in words.
+// A scenario's thumbnail. It is decorative and hidden from screen readers, because a title accompanies it.
 
 import { THUMBNAILS } from '../../../catalog/coreThumbnails.generated.ts'
 import { type Still, THUMB } from '../../../catalog/thumbnail.ts'

@@ -1,4 +1,4 @@
-// A chain of causes lit in the lanes: ink over what else is drawn there.
+// Highlights a causal chain on top of the lanes.
 
 import { pathOf, px } from '../shared/geometry.ts'
 import { type ChainMark, chainGeometry } from './chain.ts'

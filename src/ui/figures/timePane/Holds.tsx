@@ -1,5 +1,5 @@
-// Locks as bars on the lanes, stippled while their node is in doubt; records of the log under them, solid where nobody
-// was told before they were on disk.
+// Draws locks as bars on the lanes, stippled while their node is in doubt. Log records appear below them, solid if the
+// write was forced to disk.
 
 import { useStipple } from '../glyphs/Hatch.tsx'
 import { Lock } from '../glyphs/Lock.tsx'

@@ -1,4 +1,4 @@
-// What stands on the rows of the time pane: truth, operations, faults, the lives of nodes, messages between them.
+// The elements of the time pane's rows: true values, operations, faults, node roles and messages.
 
 import { LostMark, MessageMark } from '../glyphs/MessageMark.tsx'
 import { cross } from '../glyphs/paths.ts'
@@ -24,7 +24,7 @@ export function Truth({ view, y }: { readonly view: TruthView; readonly y: numbe
   )
 }
 
-/** A text on a piece of ground that stops the line. */
+/** Text with a background that hides the lines behind it. */
 export function OnGround({
   text,
   x,
@@ -86,7 +86,7 @@ export function Clock({ view: { clock, at, textAt } }: { readonly view: ClockVie
   )
 }
 
-/** How long a fault of yours lasts. */
+/** A bar that shows the duration of an injected fault. */
 export function Span({ view }: { readonly view: SpanView }) {
   return (
     <>
@@ -129,7 +129,7 @@ function Line({ view: { style, x1, x2 } }: { readonly view: LaneView }) {
   }
 }
 
-/** How a stretch begins, where that is an event: a crash, a pause, a node that stands. */
+/** Marks the event that starts a stretch: a crash, a pause or a candidacy. */
 export function LaneBeginning({ view: { style, hue, x1, y } }: { readonly view: LaneView }) {
   const at = `translate(${px(x1)} ${y})`
   if (style === 'down') {
@@ -156,7 +156,7 @@ export function LaneBeginning({ view: { style, hue, x1, y } }: { readonly view: 
   )
 }
 
-/** Messages that have ended: part of the pattern now, not of the moment. */
+/** Draws past messages, batched into a few paths. */
 export function Trail({ paths }: { readonly paths: TrailPaths }) {
   return (
     <g data-hue={paths.hue ?? undefined} className={paths.isQuiet ? 'hair' : undefined}>

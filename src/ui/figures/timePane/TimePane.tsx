@@ -1,4 +1,4 @@
-// The time pane: what was true, what each client asked and was told, and the past of every node, up to the needle.
+// The time pane: the true value, each client's requests and replies, and each node's history, up to the playhead.
 
 import { useRef } from 'react'
 import { Hatched } from '../glyphs/Hatch.tsx'
@@ -31,17 +31,17 @@ export interface TimePaneProps extends TimePaneInput {
   /** The selected node or client. */
   readonly selected?: string | null
   readonly onSelect?: (id: string) => void
-  /** Pressed on the lanes: the moment there. */
+  /** Called with the time at which the lanes were clicked. */
   readonly onSeek?: (us: number) => void
-  /** Room for the names, left of the axis. */
+  /** The width reserved for lane names left of the axis. */
   readonly gutter?: number
-  /** No log table stands beside it, so its lanes may be taller to make room for clocks. */
+  /** True if there is no log table beside the pane, so lanes may be taller to make room for clocks. */
   readonly isAlone?: boolean
   /** Rows shrink to fit this height, as long as their names stay readable. */
   readonly maxHeight?: number
-  /** While a prediction is open, what lies ahead of the needle is a blank that says why. */
+  /** True while a prediction is pending. The area after the playhead is then masked and labeled. */
   readonly isFutureHidden?: boolean
-  /** A chain of causes to light, from an event back to its root. */
+  /** A causal chain to highlight, from an event back to its root. */
   readonly chain?: readonly ChainMark[]
 }
 
@@ -209,7 +209,7 @@ function Ahead({
   )
 }
 
-/** The same in words, for those who listen. */
+/** The pane's content as text, for screen readers. */
 function Twin({ operations, holds, clocks = [], atUs }: TimePaneProps) {
   const told = operations.filter((op) => op.invokedUs <= atUs).slice(-20)
   const held = holds.filter(({ fromUs, untilUs }) => fromUs <= atUs && (untilUs ?? atUs) >= atUs)

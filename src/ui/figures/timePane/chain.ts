@@ -1,4 +1,4 @@
-// Where a chain of causes runs through the lanes: a dot an event, a line from each to what it brought about. Pure.
+// Pure geometry of a causal chain in the lanes: a dot per event, and a line from each cause to its effect.
 
 import { scaleLinear } from 'd3-scale'
 import type { TimePaneGeometry } from './timePane.ts'
@@ -18,7 +18,7 @@ export interface ChainView {
   readonly lines: readonly (readonly [Point, Point])[]
 }
 
-/** Events of no node in particular have no lane: the line ends before them. */
+/** Events that belong to no node have no lane, so the chain has a gap there. */
 export function chainGeometry(
   marks: readonly ChainMark[],
   { rows, width }: Pick<TimePaneGeometry, 'rows' | 'width'>,
@@ -42,7 +42,7 @@ export function chainGeometry(
   }
 }
 
-/** The part of a line, left to right, that is inside the pane. */
+/** Clips a left-to-right line to the pane. Returns null if it is entirely outside. */
 function within(from: Point, to: Point, width: number): readonly [Point, Point] | null {
   if (to.x < 0 || from.x > width) return null
   const at = (x: number): Point => ({ x, y: from.y + ((x - from.x) / (to.x - from.x)) * (to.y - from.y) })

@@ -9,16 +9,19 @@ export const CLOCK_KEY = 'L: Lamport clock, [ ]: vector clock'
 
 export interface ClockView {
   readonly clock: ClockPicture
-  /** The event on its lane. */
+  /** The event's position on its lane. */
   readonly at: Point
-  /** The left end of the text, at its middle height. */
+  /** The left end of the text, vertically centered. */
   readonly textAt: Point
 }
 
 interface Plot {
-  /** Labels stay left of this. */
+  /** The right edge that labels must stay within. */
   readonly right: number
-  /** Messages run between the lanes, so labels prefer the side that faces away from this height. */
+  /**
+   * The vertical center of the lanes. Labels prefer the side facing away from it, because messages run between the
+   * lanes.
+   */
   readonly middleY: number
   readonly locate: (clock: ClockPicture) => Point
 }

@@ -1,5 +1,5 @@
-// What transactions hold of a node, as bars on its lane, and the records that came to its log, as marks under it. Those
-// of several transactions at once share the height of the lane, each in a line of its own for as long as it lasts.
+// Geometry of transaction locks and waits (bars on a node's lane) and log records (marks under it). Concurrent
+// transactions split the lane's height, each keeping its own line.
 
 import type { Hue } from '../../../kit/pictures/picture.ts'
 import type { HoldPicture, RecordPicture } from '../../../kit/pictures/transactionsPicture.ts'
@@ -12,10 +12,10 @@ export interface HoldView {
   readonly hue: Hue
   readonly x1: number
   readonly x2: number
-  /** The middle of the bar. */
+  /** The vertical center of the bar. */
   readonly y: number
   readonly h: number
-  /** Its beginning is in the window, with room for a lock. */
+  /** True if the bar starts inside the window and has room for a lock icon. */
   readonly hasLock: boolean
   readonly text: { readonly text: string; readonly x: number } | null
 }
@@ -37,7 +37,7 @@ export interface HoldsInput {
 type Scale = (us: number) => number
 type Middles = ReadonlyMap<string, number>
 
-/** Of the height of a row. */
+/** The height available for bars, as a fraction of the row height. */
 const BAR_SHARE = 0.5
 const MIN_BAR = 4
 const LOCK_ROOM = 16
@@ -69,7 +69,7 @@ export function placeHolds(
   })
 }
 
-/** Transactions that overlap in time stand in different lines; how many there are at the most. */
+/** Assigns transactions that overlap in time to different lines. Also returns the number of lines used. */
 function linesOf(holds: readonly HoldPicture[]) {
   const spans = new Map<string, { fromUs: number; untilUs: number }>()
   for (const { of, fromUs, untilUs } of holds) {
@@ -89,7 +89,7 @@ function linesOf(holds: readonly HoldPicture[]) {
   return { lineOf, lines: Math.max(1, until.length) }
 }
 
-/** On the bar, in its middle, where it fits with ground on both sides. */
+/** Centers the text on the bar if it fits with a margin on both sides. Lock bars get no text. */
 function placeText(
   { text, style }: HoldPicture,
   x1: number,

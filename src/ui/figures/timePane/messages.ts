@@ -1,4 +1,4 @@
-// Messages between lanes: those on their way, up to where they are now, and those that have ended.
+// Geometry of messages between lanes: in-flight ones up to their current position, and past ones.
 
 import type { Hue } from '../../../kit/pictures/picture.ts'
 import { along, direction, moved, type Point } from '../shared/geometry.ts'
@@ -12,18 +12,21 @@ export interface LaneFlightView {
   readonly from: Point
   readonly at: Point
   readonly isLost: boolean
-  /** It left, and nothing more is known of it. */
+  /** True if the message was sent but its fate is unknown. */
   readonly isOpen?: true
 }
 
 type Scale = (us: number) => number
 type Middles = ReadonlyMap<string, number>
 
-/** A mark ends where its lane begins, not on it. */
+/** A message's mark is pulled back by this radius, so that it touches the lane instead of covering it. */
 const MARK = 4.5
-/** Of a message whose fate is not known, so much of the way is drawn. */
+/** The fraction of the path drawn for a message whose fate is unknown. */
 const OPEN_SHARE = 0.4
-/** Quiet messages steeper than this say nothing: so much time is shown that they would be a fence. */
+/**
+ * Heartbeats that span fewer horizontal pixels than this are omitted, because they would form a dense row of vertical
+ * lines.
+ */
 const MIN_SLANT = 2.5
 
 export function placeFlights(input: TimePaneInput, x: Scale, middle: Middles): readonly LaneFlightView[] {
@@ -42,7 +45,7 @@ export function placeFlights(input: TimePaneInput, x: Scale, middle: Middles): r
   })
 }
 
-/** A message that has just been lost is drawn as a flight. */
+/** Places past messages. One that was just lost is still drawn as a flight, so it is skipped here. */
 export function placeTrails(
   input: TimePaneInput,
   x: Scale,
@@ -70,7 +73,7 @@ export function placeTrails(
   })
 }
 
-/** The part of the way that lies right of the window's beginning. */
+/** Clips a line at the window's left edge. Returns null if it ends before that. */
 function inWindow(from: Point, at: Point): { readonly from: Point; readonly at: Point } | null {
   if (at.x < 0) return null
   return { from: from.x >= 0 ? from : along(from, at, -from.x / (at.x - from.x)), at }

@@ -1,4 +1,4 @@
-// What clients asked and were told, as bars on their lanes, with the words that fit between them.
+// Geometry of client operations: bars on each client's lane, with request and reply labels where they fit.
 
 import type { OperationPicture } from '../../../kit/pictures/picture.ts'
 import type { FigureSizes } from '../shared/sizes.ts'
@@ -12,12 +12,12 @@ export interface OperationView {
   readonly x2: number
   readonly isOpen: boolean
   readonly isBroken: boolean
-  /** Its ends are inside the window. */
+  /** Whether the bar's start and end are inside the window. */
   readonly begins: boolean
   readonly ends: boolean
   readonly label: { readonly text: string; readonly x: number } | null
   readonly answer: { readonly text: string; readonly x: number; readonly width: number } | null
-  /** Where the thread to the truth hangs. */
+  /** For an incorrect result, the x of the line that connects it to the true value. Otherwise null. */
   readonly judgeX: number | null
 }
 
@@ -60,9 +60,9 @@ interface Lane {
   readonly x: Scale
   readonly atX: number
   readonly atUs: number
-  /** Words and bars to the left end here. */
+  /** The x at which the previous bar or its label ends. */
   readonly taken: number
-  /** The next bar begins here. */
+  /** The x at which the next bar begins. */
   readonly room: number
   readonly width: number
   readonly sizes: FigureSizes
@@ -92,7 +92,7 @@ function place(op: OperationPicture, lane: Lane): OperationView | null {
 function placeLabel(op: OperationPicture, lane: Lane, x1: number, x2: number): OperationView['label'] {
   const w = dataWidth(op.label, lane.sizes.small)
   if (x1 - w - 7 > lane.taken + 4) return { text: op.label, x: x1 - w - 7 }
-  // No room before the bar: inside it, if it is long.
+  // There is no room before the bar, so put the label inside it if it is long enough.
   return x2 - x1 > w + 24 ? { text: op.label, x: x1 + 10 } : null
 }
 

@@ -1,5 +1,5 @@
-// Geometry of the time pane: one row for the truth, one a client, one a node, and time to the right. Pure. The rows
-// of nodes are as high as those of the log table, so that a row is one node: its name, its past, its log.
+// Pure geometry of the time pane: a row for the true value, one per client and one per node, with time running to the
+// right. Node rows match the log table's row height, so the two line up.
 
 import { scaleLinear } from 'd3-scale'
 import type { ClockPicture } from '../../../kit/pictures/clockPicture.ts'
@@ -28,12 +28,12 @@ export interface TimePaneInput extends HoldsInput {
   readonly truth: readonly TruthPicture[]
   /** Messages in flight now. */
   readonly flights: readonly FlightPicture[]
-  /** Messages that have ended. */
+  /** Messages that are no longer in flight. */
   readonly trails: readonly TrailPicture[]
-  /** Only for a system with logical clocks. Their key then takes the row of the truth. */
+  /** Set only for a system with logical clocks. The clock legend then replaces the true-value row. */
   readonly clocks?: readonly ClockPicture[] | undefined
   readonly faultSpans: RunInfo['faultSpans']
-  /** The stretch of time shown. */
+  /** The visible time range. */
   readonly fromUs: number
   readonly toUs: number
 }
@@ -45,9 +45,9 @@ export interface LaneView {
   readonly x1: number
   readonly x2: number
   readonly y: number
-  /** It begins inside the window: its beginning is marked. */
+  /** True if the stretch starts inside the window, so its start is marked. */
   readonly begins: boolean
-  /** As another node was told. */
+  /** True if this state is known only second-hand, from another node's view. */
   readonly isHearsay?: true
 }
 
@@ -69,7 +69,7 @@ export interface SpanView {
   readonly textX: number | null
 }
 
-/** What happened to a node, beside its lane. */
+/** A fault label beside a node's lane. */
 export interface LaneWord {
   readonly key: string
   readonly text: string
@@ -83,7 +83,7 @@ export interface TimePaneGeometry {
   readonly truthY: number
   readonly axisY: number
   readonly needleX: number
-  /** The needle is inside the window. */
+  /** True if the playhead is inside the window. */
   readonly hasNeedle: boolean
   readonly rows: readonly {
     readonly id: string
@@ -115,16 +115,19 @@ function spanPitch(sizes: FigureSizes): number {
   return sizes.small * 1.25
 }
 
-/** From the top of the pane to the first node row: where a log table beside it must begin its rows. */
+/** Returns the distance from the top of the pane to the first node row, for aligning an adjacent log table. */
 export function timePaneHead(clients: number, faultSpans: RunInfo['faultSpans'], sizes: FigureSizes): number {
   const room = Math.max(sizes.clientRow, spanRows(barred(faultSpans)).count * spanPitch(sizes) + 10)
   return sizes.clientRow * (1 + clients) + room
 }
 
-/** The lowest row, in font sizes. */
+/** The minimum row height, in ems. */
 const MIN_ROW_EMS = 1.3
 
-/** Clocks are written between the lanes, so rows that carry them keep their height. */
+/**
+ * Shrinks the rows to fit `maxHeight`. Rows with clocks keep their height, because the clock labels go between the
+ * lanes.
+ */
 export function fitRows(
   input: TimePaneInput,
   sizes: FigureSizes,
@@ -221,12 +224,14 @@ function placeTruth(input: TimePaneInput, x: Scale, width: number, sizes: Figure
   })
 }
 
-/** What hatches a lane needs no bar of its own. */
+/** Returns the faults that need their own bar. A single node's fault is already shown on its lane. */
 function barred(spans: RunInfo['faultSpans']): RunInfo['faultSpans'] {
   return spans.filter(({ node }) => node === null)
 }
 
-/** Spans that overlap in time stand under each other; which row depends on the whole run, so that none jumps. */
+/**
+ * Stacks spans that overlap in time. Rows are assigned over the whole run, so spans do not jump as the window moves.
+ */
 function spanRows(spans: RunInfo['faultSpans']): {
   readonly rows: readonly number[]
   readonly count: number
@@ -264,14 +269,14 @@ function placeSpans(input: TimePaneInput, x: Scale, width: number, sizes: Figure
   })
 }
 
-/** Said where it happened, just above the lane; left out where there is no room before the next or the edge. */
+/** Places each node fault's label just above the lane at its start. Labels that do not fit are omitted. */
 function placeWords(input: TimePaneInput, x: Scale, middle: Middles, width: number, sizes: FigureSizes) {
   const taken = new Map<number, number>()
   return input.faultSpans.flatMap((span): LaneWord[] => {
     const y = span.node === null ? undefined : middle.get(span.node)
     const at = x(span.fromUs)
     const needs = textWidth(span.title, sizes.small)
-    // The future is no place for words: while the lane is short they stand before the mark.
+    // A label must not extend past the playhead, so it goes before the mark until there is room after it.
     const left = at + 14 + needs > Math.min(width, x(input.atUs)) ? at - 12 - needs : at + 10
     const isShown = y !== undefined && at >= 0 && left >= 0 && span.fromUs <= input.atUs
     if (!isShown || left < (taken.get(y) ?? 0)) return []
@@ -280,7 +285,7 @@ function placeWords(input: TimePaneInput, x: Scale, middle: Middles, width: numb
   })
 }
 
-/** Numbers under the axis, but none under the tag of the needle. */
+/** Returns the axis ticks, without labels under the playhead's time tag or at the edges. */
 function placeTicks(input: TimePaneInput, x: Scale, width: number, needleX: number, sizes: FigureSizes) {
   const ticks = timeTicks(input.fromUs, input.toUs, width / (sizes.small * 10))
   return ticks.map((tick) => {

@@ -1,5 +1,5 @@
-// Many messages as few paths: all lines of one hue are one path, and so are all marks of one kind. Playing draws the
-// past anew sixty times a second, and an element a message would cost more than the rest of the page.
+// Batches messages into a few SVG paths, by hue and kind of mark. Playback redraws them 60 times per second, and one
+// element per message would cost more than the rest of the page.
 
 import type { Hue } from '../../../kit/pictures/picture.ts'
 import { CORNERS } from '../glyphs/paths.ts'
@@ -9,10 +9,10 @@ import type { LaneFlightView } from './messages.ts'
 export interface TrailPaths {
   readonly key: string
   readonly hue: Hue
-  /** Heartbeats: drawn thinner. */
+  /** True for heartbeats, which are drawn thinner. */
   readonly isQuiet: boolean
   readonly lines: string
-  /** Ways that are known to have begun, and no more. */
+  /** Path data for messages that were sent but whose fate is unknown. */
   readonly open: string
   readonly solid: string
   readonly hollow: string
@@ -98,7 +98,7 @@ function closed(p: Point, d: Point, corners: readonly (readonly [number, number]
   return `${pathOf(...corners.map(([x, y]) => turned(p, d, x, y)))}Z`
 }
 
-/** A point of a mark that looks along `d`, in radii from its middle. */
+/** Converts a mark's corner (x, y), given in radii, to pixels for a mark at `p` that points along `d`. */
 function turned(p: Point, d: Point, x: number, y: number): Point {
   return { x: p.x + RADIUS * (x * d.x - y * d.y), y: p.y + RADIUS * (x * d.y + y * d.x) }
 }

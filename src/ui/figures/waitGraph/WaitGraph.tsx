@@ -1,4 +1,4 @@
-// Who waits for whom, drawn; and the same as a list, which also says for what.
+// The wait-for graph, as a drawing and as a list that also names the lock each transaction waits for.
 
 import { useRef } from 'react'
 import type { WaitPicture } from '../../../kit/pictures/transactionsPicture.ts'

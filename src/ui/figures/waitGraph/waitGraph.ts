@@ -1,5 +1,5 @@
-// Geometry of a wait-for graph: transactions on a circle, in the order of their names, and an arrow from each to the one
-// it waits for. Pure. Where several wait for each other all round, that round is found and told by the picture.
+// Pure geometry of a wait-for graph: transactions on a circle in name order, with an arrow from each to the one it
+// waits for. Also extracts a deadlock cycle for the caption.
 
 import type { Hue } from '../../../kit/pictures/picture.ts'
 import type { WaitPicture } from '../../../kit/pictures/transactionsPicture.ts'
@@ -21,7 +21,7 @@ export interface WaitGraphGeometry {
   readonly radius: number
 }
 
-/** Of what stands around a transaction: its name is written in it. */
+/** The radius of a transaction's circle, which contains its name. */
 const RADIUS = 18
 const MIN_RADIUS = 9
 
@@ -50,7 +50,7 @@ export function waitGraphGeometry(waits: readonly WaitPicture[], { width, height
   }
 }
 
-/** From the top, clockwise; one alone stands in the middle. */
+/** Positions items clockwise from the top. A single item goes in the center. */
 function onCircle(centre: Point, radius: number, i: number, count: number): Point {
   if (count === 1) return centre
   const angle = (i / count) * 2 * Math.PI - Math.PI / 2
@@ -61,7 +61,9 @@ function byName(a: string, b: string): number {
   return a.localeCompare(b, 'en', { numeric: true })
 }
 
-/** The transactions of one cycle in the order in which they wait, the first again at the end. */
+/**
+ * Returns the transactions of one cycle in wait order, with the first repeated at the end. Empty if there is no cycle.
+ */
 export function roundOf(waits: readonly WaitPicture[]): readonly string[] {
   const next = new Map(waits.filter(({ isInCycle }) => isInCycle).map(({ from, to }) => [from, to]))
   const [first] = next.keys()

@@ -32,14 +32,14 @@ import '../../features/design/design.css'
 import '../../features/design/properties.css'
 import '../../features/challenge/scorecard.css'
 
-/** On a phone the properties of the whole design open on request too. */
+/** The open panel. 'details' is for phones, where the properties of the whole design are hidden until requested. */
 type Panel = 'text' | 'details' | null
 
 export function DesignMode() {
   const editor = useOpenEditor()
   const { player } = useWorkspace()
   useDesignKeys(editor)
-  // A design must not keep running behind another page.
+  // Pause on unmount, so that the design does not keep running behind another page.
   useEffect(() => player.pause, [player])
   return (
     <EditorContext value={editor}>

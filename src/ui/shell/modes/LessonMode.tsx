@@ -136,7 +136,10 @@ function useWhy(page: string): readonly [boolean, () => void] {
   return [isOpen, toggle]
 }
 
-/** With something selected, E asks about that instead of the step. */
+/**
+ * Registers the lesson's keyboard shortcuts. While something is selected, E is left to explain the selection instead of
+ * the step.
+ */
 function useLessonKeys(isActive: boolean, toggleWhy: () => void): void {
   const workspace = useWorkspace()
   const list = useCallback(() => {
@@ -152,7 +155,7 @@ function useLessonKeys(isActive: boolean, toggleWhy: () => void): void {
   useModeCommands(list)
 }
 
-/** When a question, a task or a lesson ends, the focused control disappears with it. Next takes over. */
+/** Moves focus to the Next button when the focused control disappears at the end of a question, task or lesson. */
 function useFocusReturn(next: RefObject<HTMLButtonElement | null>): void {
   const screen = useLabPart((state) => `${state.scenario.id} ${state.task} ${isAsked(state)}`)
   const previous = useRef(screen)

@@ -26,7 +26,7 @@ interface Props {
   /** Completes "Back to …". Null if the page was opened by its link. */
   readonly origin: string | null
   readonly isSafer: boolean
-  /** Goes to the other run; null if there is only one. */
+  /** Switches between the failing run and the safer run. Null if there is only one run. */
   readonly onSwitch: (() => void) | null
 }
 
@@ -132,7 +132,7 @@ export function ReplayMode({ walkthrough, origin, isSafer, onSwitch }: Props) {
   )
 }
 
-/** The button that led here is gone. */
+/** Focuses the button on mount, because the button that opened this page no longer exists. */
 function takeFocus(button: HTMLButtonElement | null): void {
   button?.focus()
 }
@@ -153,7 +153,7 @@ function useSandboxOnChange(): void {
   }, [workspace, isChanged])
 }
 
-/** These switch to another mode of the page's own workspace. */
+/** Commands that are disabled during a replay, because they switch the mode of the main workspace. */
 const UNAVAILABLE = {
   'story.write': 'Edit the story',
   'page.present': 'Present in two windows',

@@ -45,7 +45,7 @@ export function SandboxMode() {
   const id = useLabPart(({ scenario }) => scenario.id)
   const sandbox = useSandboxPicture()
   const isComparing = useViewPart((view) => view.isComparing)
-  // A sandbox must not keep running behind another page.
+  // Pause on unmount, so that the sandbox does not keep running behind another page.
   useEffect(() => player.pause, [player])
   if (sandbox === null) return <Loading text="Loading the sandbox…" />
   return isComparing ? (
@@ -201,7 +201,7 @@ function Keys({ tools, onStep }: { readonly tools: Tools; readonly onStep: (by: 
       tools.send({ type: 'CANCEL' })
       view.set({ selection: null })
     })
-    // Escape first ends a search, or the view of one node.
+    // While a search or a single node's view is open, Escape closes that instead of cancelling the tool.
     return lab.getState().seen === null && view.get().search === null ? [...steps, cancel] : steps
   }, [lab, view, tools, onStep])
   useModeCommands(list)

@@ -37,7 +37,7 @@ export function SpeakerMode() {
   )
 }
 
-/** Above the workspace, in every mode. It keeps the audience's window up to date. */
+/** The bar above the workspace in every mode while presenting. It keeps the audience's window in sync. */
 export function SpeakerBar({ talk }: { talk: Talk }) {
   const workspace = useWorkspace()
   useEffect(() => lead(workspace, talk.id), [workspace, talk.id])

@@ -1,5 +1,5 @@
-// The audience's window: the workspace, enlarged. It has no timeline, events or menu, which would tell of what
-// is to come, and it writes nothing into its address or history.
+// The audience's window: an enlarged workspace. It has no timeline, events or menu, which would reveal later steps, and
+// it never writes to its URL or history.
 
 import { Maximize } from 'lucide-react'
 import { useCallback, useEffect, useState } from 'react'
@@ -34,9 +34,9 @@ const InspectPanel = lazyView(
   async () => (await import('../../features/inspect/InspectPanel.tsx')).InspectPanel,
 )
 
-/** The tabs of the speaker's drawer that show nothing of the future. */
+/** The tabs of the speaker's drawer that are mirrored to the audience, because they reveal no future events. */
 const MIRRORED_TABS: readonly (InspectTab | null)[] = ['placement', 'transactions', 'logs']
-/** Some clickers send arrows. */
+/** Some presentation clickers send arrow keys. */
 const KEYS: ClickerKeys = { ...PAGE_KEYS, ArrowRight: 'next', ArrowLeft: 'back' }
 const ALONE =
   'The speaker’s window is closed. Open a story and choose “Present in two windows” from the menu.'
@@ -150,7 +150,7 @@ function Clients() {
   return <ClientStatus figures={useSandboxPicture()?.figures ?? []} />
 }
 
-/** Where the story asks it, and once more at the end, with the answer. */
+/** The prediction question. Shown at the step that asks it, and again at the end with the answer. */
 function Question({ cue: { chosen, ending }, onMove }: Props) {
   const predict = useLabPart(({ run }) => run.predict)
   const isLong = useLabPart(isQuestionLong)

@@ -1,5 +1,5 @@
-// A generated run in the lesson view: a found failure and then its safer setting, or an incident. Each run has a lab of
-// its own, so the user's run, with its branches and undo, stays as it is.
+// A generated run in the lesson view: a found failure and then its safer setting, or an incident. Each run has its own
+// lab, so the user's run, branches and undo history are unaffected.
 
 import { useEffect, useState } from 'react'
 import { Boundary } from '../../base/Boundary.tsx'

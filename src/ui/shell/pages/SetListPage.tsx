@@ -1,4 +1,4 @@
-// The lab under a line that says where one is in a set list, and leads on and back.
+// The set list page: the lab, below a bar with the current position in the list and previous/next buttons.
 
 import { ChevronLeft, ChevronRight } from 'lucide-react'
 import { useEffect, useState } from 'react'
@@ -17,7 +17,7 @@ import { LabPage } from '../LabPage.tsx'
 import { Loading } from '../Loading.tsx'
 import '../../features/setList/setList.css'
 
-/** `route` is another object whenever somebody goes to an address, also to the same one. */
+/** `route` is a new object on every navigation, even to the same URL. */
 export function SetListPage({ route }: { route: { readonly link: string } }) {
   const workspace = useWorkspace()
   const [read, setRead] = useState<Result<{ tour: Tour; title: string }> | null>(null)

@@ -1,4 +1,4 @@
-// Everything that can be opened. To list it the worker loads every system, so it is asked for only when it is wanted.
+// The catalogue of all scenarios. It is fetched on demand, because the worker must load every system to build it.
 
 import { useEffect } from 'react'
 import type { Lab } from '../../../lab/remote/lab.ts'
@@ -8,7 +8,7 @@ import { useLabPart, useWorkspace, type Workspace } from '../workspace.ts'
 
 const asked = new WeakSet<Lab>()
 
-/** The lab itself reports a failure; whoever wants the list next asks again. */
+/** Fetches the catalogue once per lab. The lab reports a failure itself, and the next call retries. */
 export function fetchCatalogue({ lab, catalogue }: Workspace): void {
   if (asked.has(lab)) return
   asked.add(lab)
@@ -18,10 +18,10 @@ export function fetchCatalogue({ lab, catalogue }: Workspace): void {
   )
 }
 
-/** Empty until the lab has answered. */
+/** Empty until the catalogue has loaded. */
 export function useCatalogue(): readonly GallerySection[] {
   const workspace = useWorkspace()
-  // Asking begins a session, which would take the place of the one that a set list is about to resume.
+  // Fetching starts a session, which would replace the one that a set list is about to resume.
   const isReady = useLabPart(({ status }) => status === 'ready')
   useEffect(() => {
     if (isReady) fetchCatalogue(workspace)

@@ -1,5 +1,5 @@
-// The chain of causes on show: of what was asked about, as long as the playhead walks along it, and otherwise of the
-// current event. The lab decides; this only keeps its answer.
+// The causal chain to display: the chain the user requested while the playhead stays on it, otherwise the chain of the
+// current event. The lab computes the chain, and this hook only caches it.
 
 import { useEffect, useState } from 'react'
 import type { FeedLine } from '../../../lab/run/frame.ts'
@@ -10,7 +10,7 @@ import { useLab, useLabPart, useViewPart, useWorkspace } from '../workspace.ts'
 
 export interface ShownChain {
   readonly lines: readonly FeedLine[]
-  /** What was asked about, when that is not the current event. */
+  /** The chain the user requested, or null if the current event's chain is shown. */
   readonly asked: AskedChain | null
 }
 
@@ -21,7 +21,7 @@ export function useChain(): ShownChain {
   const { now, fingerprint } = useLab().frame
   const [chain, setChain] = useState<readonly FeedLine[]>([])
 
-  // Deliberate extra dependency: a run with another past has another fingerprint
+  // Deliberate extra dependency: the fingerprint changes when the run's history does
   useEffect(() => {
     if (now === null || isPlaying) return
     let isStale = false
@@ -38,19 +38,22 @@ export function useChain(): ShownChain {
   return { lines: chain[0]?.row === now.row ? [now, ...chain.slice(1)] : [now], asked: null }
 }
 
-/** What was asked about, while the playhead walks along it. It asks the lab nothing. */
+/** The chain the user requested, or null once the playhead has left it. Makes no request to the lab. */
 export function useAskedChain(): AskedChain | null {
   const asked = useViewPart((view) => view.asked)
   return useLabPart((state) => (asked !== null && isAlong(asked, state) ? asked : null))
 }
 
-/** The playhead stands where it was asked, or on the chain, and what was done to the run is the same. */
+/**
+ * Whether the playhead is at the row where the chain was requested or on the chain, and the interventions are
+ * unchanged.
+ */
 export function isAlong(asked: AskedChain, { frame, run }: LabState): boolean {
   const isOnIt = frame.row === asked.fromRow || asked.lines.some(({ row }) => row === frame.row)
   return isOnIt && asked.past === pastOf(run)
 }
 
-/** Tells runs apart by what was done to them. */
+/** A string that identifies a run's interventions, for equality checks. */
 export function pastOf({ interventions }: LabState['run']): string {
   return interventions.map(({ id, atUs, isDisabled }) => `${id} ${atUs} ${isDisabled}`).join()
 }

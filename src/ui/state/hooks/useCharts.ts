@@ -1,11 +1,14 @@
-// What was measured over the time of the run: asked for again when the run has become another, or when more of it may be known.
+// Chart data for the run. Refetched when the run changes or when more of it may be revealed.
 
 import { useEffect, useState } from 'react'
 import type { ChartsPicture } from '../../../lab/run/charts/charts.ts'
 import type { LabState } from '../../../lab/session/state.ts'
 import { useLabPart, useWorkspace } from '../workspace.ts'
 
-/** Before a question is answered, what lies behind it may not be known, unless somebody has gone there all the same. */
+/**
+ * The time up to which results may be shown. An unanswered question hides everything after it, unless the playhead has
+ * already moved further.
+ */
 function knownUntil({ run: { predict }, prediction, frame }: LabState): number {
   const isAnswered = prediction === null || prediction.chosen !== null || prediction.skipped
   return isAnswered || predict === null ? Number.POSITIVE_INFINITY : Math.max(predict.atUs, frame.atUs)
@@ -20,7 +23,7 @@ export function useCharts(): ChartsPicture | null {
   )
   const [picture, setPicture] = useState<ChartsPicture | null>(null)
 
-  // Deliberate extra dependency: another run, or more of it, was measured anew
+  // Deliberate extra dependency: refetch when the run or its revealed range changes
   useEffect(() => {
     let isStale = false
     void lab.charts().then((found) => {

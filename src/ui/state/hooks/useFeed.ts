@@ -1,4 +1,4 @@
-// Lines of the feed around what is in view, fetched in blocks and kept as long as the run stays the same.
+// Event feed lines near the viewport, fetched in blocks and cached until the run changes.
 
 import { useEffect, useMemo, useRef, useState } from 'react'
 import type { FeedLine } from '../../../lab/run/frame.ts'
@@ -17,7 +17,7 @@ export function useFeed(): FeedLines {
   const [, setVersion] = useState(0)
   const blocks = useRef(new Map<number, readonly FeedLine[] | 'asked'>())
 
-  // Deliberate extra dependency: another run has other lines
+  // Deliberate extra dependency: clear the cache when the run changes
   useEffect(() => {
     blocks.current = new Map()
     setVersion((version) => version + 1)
@@ -44,12 +44,15 @@ export function useFeed(): FeedLines {
   }, [lab])
 }
 
-/** Lines that hold the text, among the first `rows`, block by block; null while there is no filter. */
+/**
+ * The lines among the first `rows` that match the filter, updated as each block is searched. Null if the filter is
+ * empty.
+ */
 export function useFiltered(filter: string, rows: number): readonly FeedLine[] | null {
   const { lab } = useWorkspace()
   const run = useLabPart((state) => state.run)
   const [found, setFound] = useState<readonly FeedLine[] | null>(null)
-  // Deliberate extra dependency: another run has other lines
+  // Deliberate extra dependency: search again when the run changes
   useEffect(() => {
     const wanted = filter.trim().toLowerCase()
     if (wanted === '') return setFound(null)

@@ -1,11 +1,12 @@
-// The history up to the playhead and what is said of it. Asked while time stands still: judging may take a while.
+// The checker's verdict on the client history up to the playhead. Requested only while paused, because checking can be
+// slow.
 
 import { useEffect, useState } from 'react'
 import type { Judgement } from '../../../lab/explain/verdicts/judgement.ts'
 import { usePlaying } from '../player.ts'
 import { useLab, useWorkspace } from '../workspace.ts'
 
-/** The latest judgement, and whether it is of this very moment. */
+/** The latest judgement, and whether it applies to the current frame. */
 export function useJudgement(): { readonly judgement: Judgement | null; readonly isCurrent: boolean } {
   const { lab, player } = useWorkspace()
   const { frame } = useLab()

@@ -1,5 +1,5 @@
-// All schemes on the same keys and the same change: asked of a second lab that stands at the same moment, one scheme after
-// the other, so that the run on show can be played meanwhile. Another question ends the one before at once.
+// Compares all placement schemes on the same keys and the same change. The schemes run one at a time in a second lab
+// opened at the same moment, so the displayed run can keep playing. A new request cancels the previous one immediately.
 
 import { useEffect, useState } from 'react'
 import type { RingPicture } from '../../../kit/pictures/picture.ts'
@@ -7,19 +7,19 @@ import type { PlacingAsk, PlacingPicture } from '../../../kit/pictures/placement
 import { unlessStopped } from '../../../lab/remote/unlessStopped.ts'
 import { type SpareLab, useWorkspace } from '../workspace.ts'
 
-/** Without a change that was chosen: the run's latest or, where it has none of nodes, one more node. */
+/** If `change` is null, the run's latest node change is used, or a node join if the run has none. */
 export type PlacingChoice = Omit<PlacingAsk, 'scheme' | 'change'> & {
   readonly change: PlacingAsk['change'] | null
 }
 
 export interface Placings {
-  /** By scheme, as they come. */
+  /** Results by scheme, added as they arrive. */
   readonly found: ReadonlyMap<string, PlacingPicture>
   readonly isDone: boolean
-  /** How long all of them took; null until all are here. */
+  /** The total time for all schemes, or null until all have finished. */
   readonly tookMs: number | null
   readonly change: PlacingAsk['change']
-  /** The run has no such change. */
+  /** True if the requested change does not apply to this run. */
   readonly isImpossible: boolean
 }
 
@@ -37,7 +37,7 @@ export function usePlacings(ring: RingPicture, choice: PlacingChoice): Placings 
   const [problem, setProblem] = useState<unknown>(null)
   const asked = JSON.stringify([choice, placedLike(ring)])
 
-  // Deliberate extra dependency: another choice, or another layout of the run, has other answers
+  // Deliberate extra dependency: recompute when the choice or the run's layout changes
   useEffect(() => {
     let spare: SpareLab | null = null
     let isStale = false
@@ -76,12 +76,12 @@ export function usePlacings(ring: RingPicture, choice: PlacingChoice): Placings 
   return placings
 }
 
-/** The run's own scheme first: it is what one looks at. */
+/** Sorts the run's own scheme first, because the user looks at that one first. */
 function schemesFirst({ schemes }: RingPicture): RingPicture['schemes'] {
   return [...schemes].sort((a, b) => Number(b.isChosen) - Number(a.isChosen))
 }
 
-/** What of a run's placement its answers depend on. */
+/** The parts of the run's placement that the results depend on. */
 function placedLike({ scheme, schemeBefore, change, nodes, arcs }: RingPicture): unknown {
   const members = nodes.map(({ id, weight, isMember }) => [id, weight, isMember])
   return [scheme, schemeBefore, change, members, arcs?.until.length]

@@ -1,5 +1,5 @@
-// What did not happen and can be asked about here: of the selected node, or what matters most. Asked while time stands
-// still; nothing is shown of a moment that has passed.
+// The "why not" questions available at the playhead: those about the selected node, or the most relevant ones if no
+// node is selected. Fetched only while paused, and cleared during playback so that none are stale.
 
 import { useEffect, useState } from 'react'
 import type { WhyNotQuestion } from '../../../kit/explain/question.ts'
@@ -14,7 +14,7 @@ export function useQuestions(): readonly WhyNotQuestion[] {
   const node = selection?.kind === 'node' ? selection.id : null
   const [questions, setQuestions] = useState<readonly WhyNotQuestion[]>([])
 
-  // Deliberate extra dependency: another moment has other questions
+  // Deliberate extra dependency: refetch when the playhead moves
   useEffect(() => {
     if (isPlaying) return setQuestions([])
     let isStale = false

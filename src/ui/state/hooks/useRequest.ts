@@ -1,5 +1,5 @@
-// One request of the moment on show, and where the time of all goes. While time passes it is asked for now and then: each answer
-// takes the lab some milliseconds.
+// The report on one request at the playhead, with the latency breakdown of all requests. During playback it is polled
+// at an interval, because each report takes the lab a few milliseconds.
 
 import { useEffect, useState } from 'react'
 import type { RequestReport, WhichRequest } from '../../../kit/pictures/requestPicture.ts'
@@ -9,7 +9,7 @@ import { useLab, useWorkspace } from '../workspace.ts'
 const EVERY_MS = 500
 
 export interface ReportedRequest extends RequestReport {
-  /** The moment that it is of. */
+  /** The simulated time of the report. */
   readonly atUs: number
 }
 
@@ -20,7 +20,7 @@ export function useRequest(which: WhichRequest): ReportedRequest | null {
   const [report, setReport] = useState<ReportedRequest | null>(null)
   const moment = isPlaying ? null : `${frame.fingerprint} ${frame.atUs}`
 
-  // Deliberate extra dependency: another moment has other requests
+  // Deliberate extra dependency: refetch when the playhead moves
   useEffect(() => {
     let isStale = false
     const ask = async () => {

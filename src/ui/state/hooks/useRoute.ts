@@ -1,5 +1,6 @@
-// The address: which page is open, and the link of the run written back as the playhead moves. Moving replaces the
-// address at most once a second; another scenario is a new entry, so that Back goes there and not to every stop.
+// Routing: derives the open page from the URL, and writes the run's link back as the playhead moves. Moving replaces
+// the URL at most once a second. Opening another scenario adds a history entry, so Back returns to the previous
+// scenario and not to every playhead position.
 
 import { useEffect, useLayoutEffect, useState } from 'react'
 import type { Lab } from '../../../lab/remote/lab.ts'
@@ -12,14 +13,14 @@ import { fetchCatalogue } from './useCatalogue.ts'
 
 export type Route =
   | { readonly page: 'lab'; readonly text: string | null }
-  /** `system`: the one to begin at; null for the top. */
+  /** `system`: the system to scroll to, or null for the top. */
   | { readonly page: 'gallery'; readonly system: string | null }
-  /** `term`: any name of the one to show; null for the top. */
+  /** `term`: any name of the term to show, or null for the top. */
   | { readonly page: 'glossary'; readonly term: string | null }
   | { readonly page: 'audience'; readonly talk: string }
   | { readonly page: 'set'; readonly link: string }
   | { readonly page: 'replay'; readonly query: string }
-  /** `path`: what follows the page's name. */
+  /** `path`: the rest of the URL after the page name. */
   | { readonly page: 'diagnose'; readonly path: string }
 
 export function routeOf(hash: string): Route {
@@ -34,13 +35,16 @@ export function routeOf(hash: string): Route {
   return { page: 'lab', text: hash === '' || hash === '#' || hash === '#/' ? null : hash }
 }
 
-/** The address as this page last wrote it: going back to it opens nothing anew. */
+/** The URL hash that this page last wrote. Navigating back to it does not reopen the run. */
 let written = ''
-/** The address that the page has acted on. Any other one is a navigation in progress, which must not be written over. */
+/**
+ * The URL hash that the page last handled. Any other value means a navigation is in progress, and must not be
+ * overwritten.
+ */
 let handled = ''
 let isReturningToLab = false
 
-/** Shows the lab with the run that is open in it; `link` is that run's. */
+/** Shows the lab page with its current run. `link` must be the link to that run. */
 export function goToLab(link: string): void {
   written = link
   isReturningToLab = true
@@ -49,8 +53,8 @@ export function goToLab(link: string): void {
 }
 
 /**
- * Browsers let no file lead anywhere from inside a sandbox, not even to itself. There the address is written, and the page
- * told.
+ * Navigates to `hash`. Browsers block navigation from a sandboxed file, even to itself, so in that case this pushes the
+ * URL and dispatches the hashchange event manually.
  */
 export function goTo(hash: string): void {
   if (window.origin !== 'null') {
@@ -68,7 +72,7 @@ function followLink(event: MouseEvent): void {
   goTo(link.getAttribute('href')!)
 }
 
-/** Opens in the lab whatever the address names, now and whenever it changes by hand. */
+/** Returns the current route, and opens the run that the URL names, on load and whenever the user changes the URL. */
 export function useRoute(workspace: Workspace, home: string): Route {
   const [route, setRoute] = useState(() => routeOf(location.hash))
   const { page } = route
@@ -76,11 +80,12 @@ export function useRoute(workspace: Workspace, home: string): Route {
     const onHash = () => {
       const next = routeOf(location.hash)
       const text = next.page === 'lab' ? next.text : null
-      // A link may name the last address of a run that has moved on since. Unlike Back, it brings no history state.
+      // A link may match the last written URL although the run has changed since. Unlike Back, following a link carries
+      // no history state.
       const isOpen = text === written && (isReturningToLab || keptHere() !== null)
       isReturningToLab = false
       if (page === 'lab' || page === 'set' || text === null || isOpen) return setRoute(next)
-      // The page that led here stays until the run is there: no other one flashes up.
+      // Keep the previous page visible until the run has opened, so that the old run does not flash up.
       written = text
       const here = location.hash
       const show = () => location.hash === here && setRoute(next)
@@ -103,7 +108,7 @@ export function useRoute(workspace: Workspace, home: string): Route {
     if (route.page !== 'lab' || route.text === null || route.text === written) return
     void openLink(workspace, route.text, keptHere())
   }, [workspace, route])
-  // Deliberate extra dependency: the effects above have acted on this route.
+  // Deliberate extra dependency: the effects above have handled this route.
   useEffect(() => {
     handled = location.hash
   }, [route])
@@ -119,28 +124,28 @@ function after(ms: number): Promise<void> {
   return new Promise((over) => setTimeout(over, ms))
 }
 
-/** What the browser's history holds for this address beside it. */
+/** The session stored in the current browser history entry, or null. */
 export function keptHere(): Kept | null {
   return (history.state as { readonly kept?: Kept } | null)?.kept ?? null
 }
 
-/** Safari takes a hundred changes of the address in half a minute. */
+/** Safari allows only 100 URL changes per 30 seconds. */
 const MIN_APART_MS = 500
 let writtenMs = Number.NEGATIVE_INFINITY
 
-/** Writes an address with all that was done, so that neither a reload nor a visit elsewhere loses any of it. */
+/** Writes the URL and stores the session in its history entry, so that it survives a reload or navigating away. */
 function write(lab: Lab, address: string, isNew = false): void {
   const to = (state: unknown) =>
     isNew ? history.pushState(state, '', address) : history.replaceState(state, '', address)
   writtenMs = performance.now()
-  // Null where all that was done is more than this browser takes: the link still holds the run and what it came from.
+  // Fall back to null if the session exceeds the browser's size limit. The link still contains the run and its origin.
   for (const state of [{ kept: keptOf(lab.getState()) }, null]) {
     try {
       to(state)
       handled = location.hash
       return
     } catch {
-      // At last it stays as it is: some browsers let no framed page write an address.
+      // If both attempts fail, leave the URL unchanged: some browsers do not let a framed page write it.
     }
   }
 }
@@ -156,16 +161,16 @@ export async function addHistoryEntry(workspace: Workspace): Promise<void> {
   const link = await linkHere(workspace)
   const address = link.slice(link.indexOf('#'))
   writeAddress(workspace.lab, address)
-  // The addresses must differ, or going back would not be noticed.
+  // The URLs must differ, or going back would not fire hashchange.
   written = `${address}&`
   write(workspace.lab, written, true)
 }
 
 const APART_MS = 1000
-/** For a reload the second comes too late; phones know only the second. */
+/** On a reload `pagehide` fires too late, but it is the only one of the two that phones fire. */
 const LEAVING = ['beforeunload', 'pagehide']
 
-/** Keeps the address true to the run, so that what is copied from there is what is on the screen. */
+/** Keeps the URL in sync with the run, so that a copied URL reproduces what is on screen. */
 export function useAddress(workspace: Workspace, isLab: boolean, linkOf = linkHere): void {
   const state = useLab()
   const { frame, run, trouble, status, tree, story } = state
@@ -180,12 +185,12 @@ export function useAddress(workspace: Workspace, isLab: boolean, linkOf = linkHe
   ])
   const isTrue =
     isLab && trouble === null && status === 'ready' && (!isPlaying || (state.isSandbox && isEdited))
-  // A sandbox may never rest, so while it plays its address follows the edits, though not the playhead.
+  // A sandbox may never pause, so during playback its URL tracks edits but not the playhead.
   const moment = isPlaying ? tree : run
   const restingUs = isPlaying ? null : frame.atUs
   const restingRow = isPlaying ? null : frame.row
-  // Deliberate extra dependency. What was done is kept at once, as the link to its moment takes a while;
-  // at the latest when the page is left.
+  // Deliberate extra dependency. Store the session right away, because generating the link takes a while, and at the
+  // latest when the page unloads.
   useEffect(() => {
     if (!isLab || tree === null) return
     const keep = () => {
@@ -206,7 +211,7 @@ export function useAddress(workspace: Workspace, isLab: boolean, linkOf = linkHe
       () => {
         void linkOf(workspace).then((link) => {
           const at = link.indexOf('#')
-          // Who changed the address in the meantime means to go there.
+          // If the URL changed in the meantime, a navigation is in progress and must not be overwritten.
           if (isStale || at < 0 || location.hash !== handled) return
           writeAddress(workspace.lab, link.slice(at))
         })

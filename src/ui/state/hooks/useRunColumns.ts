@@ -1,5 +1,5 @@
-// The run in columns, kept up with what the lab has: each part is drawn as it comes, and only what is new is asked for
-// when the run grows or is edited.
+// The run in columnar form, kept in sync with the lab. Each chunk is rendered as it arrives, and only new data is
+// fetched when the run grows or is edited.
 
 import { useEffect, useReducer, useState } from 'react'
 import { flushSync } from 'react-dom'
@@ -9,7 +9,7 @@ import { useLabPart, useWorkspace } from '../workspace.ts'
 
 export interface ShownColumns {
   readonly columns: RunColumns
-  /** Another number whenever they have changed. */
+  /** Changes whenever the columns change. */
   readonly version: number
 }
 
@@ -19,12 +19,12 @@ export function useRunColumns(): ShownColumns {
   const columns = keptColumns(useLabPart((state) => state.scenario))
   const [, rerender] = useReducer((count: number) => count + 1, 0)
   const [problem, setProblem] = useState<unknown>(null)
-  // An answer lifts the horizon without changing the run.
+  // Answering the prediction reveals more of the run without changing it.
   const isAnswered = useLabPart(
     ({ prediction }) => prediction !== null && (prediction.chosen !== null || prediction.skipped),
   )
 
-  // Deliberate extra dependency: another run, or more of it, has other columns
+  // Deliberate extra dependency: refetch when the run changes or more of it is revealed
   useEffect(() => {
     let isStale = false
     let shown = columns.version

@@ -1,5 +1,5 @@
-// How far into this run a person has looked. What lies ahead of that is not painted, so that a question asked of the
-// future is not answered by the scrub bar.
+// The furthest time that the user has reached in this run. The scrub bar draws nothing beyond it, so that it does not
+// reveal the answer to a prediction question.
 
 import { useRef } from 'react'
 import { useLab, useViewPart } from '../workspace.ts'
@@ -9,7 +9,7 @@ export function useSeen(): number {
   const { frame, run } = useLab()
   const begun = useViewPart((view) => view.begun)
   const seen = useRef({ past: '', us: 0 })
-  // Another list of interventions is another future; playing on only makes the same one longer.
+  // Reset when the interventions change. Playing on only extends the same run.
   const past = `${begun} ${pastOf(run)}`
   const before = seen.current.past === past ? seen.current.us : 0
   seen.current = { past, us: Math.max(before, frame.atUs) }

@@ -1,15 +1,15 @@
-// Goes to the place of a page that its address names.
+// Scrolls to the heading that the URL names.
 
 import { useEffect } from 'react'
 
-/** `id`: of the heading to begin at, or null for the top. It is gone to once it is there. */
+/** Scrolls to and focuses the heading with this `id` once `isThere` is true. Does nothing if `id` is null. */
 export function useShownAt(id: string | null, isThere = true): void {
   useEffect(() => {
     if (!isThere || id === null) return
     const heading = document.getElementById(id)
     heading?.scrollIntoView({ block: 'start' })
     heading?.focus({ preventScroll: true })
-    // Once the faces are there, lines break elsewhere and all is higher or lower.
+    // Scroll again after the fonts load, because they change the line breaks and shift the layout.
     void document.fonts.ready.then(() => heading?.scrollIntoView({ block: 'start' }))
   }, [id, isThere])
 }

@@ -1,5 +1,5 @@
-// Beginning and ending a talk. This window becomes the speaker's, and opens the audience's. It is part of the first load,
-// because browsers open a window only in the same moment as the click.
+// Starts and ends a presentation. This window becomes the speaker's and opens the audience's. The module is in the
+// initial bundle, because browsers allow a pop-up only in direct response to a click.
 
 import { createStore } from '../../base/store.ts'
 import { OPENING_VIEW } from '../view.ts'
@@ -7,7 +7,7 @@ import type { Workspace } from '../workspace.ts'
 import type { Timer } from './timer.ts'
 
 export interface Talk {
-  /** Only the two windows know it, and every message between them carries it. */
+  /** A secret shared by the two windows. Every message between them carries it. */
   readonly id: string
   readonly timer: Timer
 }
@@ -24,7 +24,7 @@ speaking.subscribe(() => {
   try {
     sessionStorage.setItem(KEY, JSON.stringify(speaking.get().talk))
   } catch {
-    // The talk then ends with a reload.
+    // Without session storage, the presentation does not survive a reload.
   }
 })
 
@@ -36,7 +36,7 @@ function stored(): Talk | null {
   }
 }
 
-/** From the opening of the story, with its question open. */
+/** Starts presenting from the beginning of the story, with its question unanswered. */
 export function present({ lab, player, view }: Workspace): void {
   player.pause()
   const { placement, draft, designView } = view.get()

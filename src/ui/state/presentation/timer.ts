@@ -1,12 +1,12 @@
-// The speaker's clock, and the phases of a system design interview that it runs through.
+// The speaker's timer, and the phases of a system design interview.
 
 export const LENGTHS = [45, 60] as const
 
 export interface Timer {
   readonly minutes: (typeof LENGTHS)[number]
-  /** What had passed when it was last started or paused. */
+  /** The elapsed time when the timer was last started or paused. */
   readonly beforeMs: number
-  /** When it was last started; null while it is paused. */
+  /** The wall-clock time of the last start, or null while paused. */
   readonly sinceMs: number | null
 }
 
@@ -28,7 +28,7 @@ export function toggled(timer: Timer, nowMs: number): Timer {
   return { ...timer, beforeMs: elapsedMs(timer, nowMs), sinceMs: timer.sinceMs === null ? nowMs : null }
 }
 
-/** `at` is past the last phase once the time is up. */
+/** The current phase index and its label. `at` equals `PHASES.length` once the time is up. */
 export function phaseOf(timer: Timer, nowMs: number): { readonly at: number; readonly says: string } {
   let left = -Math.floor(elapsedMs(timer, nowMs) / MINUTE_MS)
   for (const [at, { title, minutes }] of PHASES.entries()) {

@@ -1,9 +1,12 @@
-// Whether somebody has just played a story to its end, and what became of their prediction.
+// Determines the result to record when the user finishes a story.
 
 import type { LabState } from '../../../lab/session/state.ts'
 import type { Outcome } from './progress.ts'
 
-/** null for who has not answered a question on the way: they came by a link. The run with a change is no story of its own. */
+/**
+ * Null if the story's question was neither answered nor skipped, as when the user arrived by a link. Also null for
+ * variants and custom stories, which are not tracked.
+ */
 export function outcomeOf({ run, prediction, isContrast, isOwnStory }: LabState): Outcome | null {
   if (isContrast || isOwnStory) return null
   if (run.predict === null || prediction?.skipped) return 'played'

@@ -1,13 +1,13 @@
-// What somebody has played to its end, as plain data: how it grows, and how it is written and read. What is read may be
-// anything: of that, what can be used is kept.
+// The user's progress through the stories, as plain data: merging, serializing and parsing. Parsing accepts any input
+// and drops invalid entries.
 
 /** How a story ended: with a prediction that was right or wrong, or without one. */
 export type Outcome = 'right' | 'wrong' | 'played'
 
 export interface Progress {
-  /** The course through which the last story was entered. */
+  /** The course from which the last story was opened. */
   readonly course: string | null
-  /** By the id of the scenario. */
+  /** Keyed by scenario id. */
   readonly stories: Readonly<Record<string, Outcome>>
 }
 
@@ -16,7 +16,7 @@ export const NOTHING_PLAYED: Progress = { course: null, stories: {} }
 const VERSION = 1
 const OUTCOMES: readonly unknown[] = ['right', 'wrong', 'played'] satisfies readonly Outcome[]
 
-/** What is newer counts, but who skips the question the next time does not lose the answer. */
+/** Newer outcomes win, except that skipping the question on a later visit does not erase an earlier answer. */
 export function merge(older: Progress, newer: Progress): Progress {
   const stories = { ...older.stories }
   for (const [id, outcome] of Object.entries(newer.stories))
@@ -36,7 +36,7 @@ export function serialize(progress: Progress): string {
   return JSON.stringify({ netsplit: 'progress', version: VERSION, ...progress })
 }
 
-/** null if the text is something else. */
+/** Returns null if the text is not a progress file of this version. */
 export function parse(text: string): Progress | null {
   const value = parseJson(text)
   if (value?.netsplit !== 'progress' || value.version !== VERSION) return null

@@ -1,4 +1,4 @@
-// Keeps progress in this browser, for all of its tabs. Where the browser keeps nothing, it lasts as long as the page.
+// Persists progress in localStorage, shared by all tabs. If storage is blocked, progress lasts until the page closes.
 
 import { createStore } from '../../base/store.ts'
 import { merge, NOTHING_PLAYED, type Progress, parse, serialize } from './progress.ts'
@@ -7,9 +7,9 @@ const KEY = 'netsplit.progress'
 
 export interface StoredProgress {
   readonly progress: Progress
-  /** This browser keeps it. */
+  /** Whether the browser is persisting the progress. */
   readonly isKept: boolean
-  /** What was erased since the page was opened, for taking it back. */
+  /** The progress last erased on this page, for undo. */
   readonly erased: Progress | null
 }
 
@@ -19,7 +19,7 @@ window.addEventListener('storage', ({ key }) => {
   if (key === KEY || key === null) progressStore.set(load(progressStore.get().progress))
 })
 
-/** Another tab may have changed it since: what is changed is what is there now. */
+/** Applies `how` to the progress and saves it. Reloads first, because another tab may have changed it. */
 export function change(how: (progress: Progress) => Progress): void {
   const before = progressStore.get()
   const progress = how(before.isKept ? load(before.progress).progress : before.progress)
@@ -37,7 +37,7 @@ export function undoErase(): void {
   progressStore.set({ erased: null })
 }
 
-/** `unkept`: what counts where nothing can be read. */
+/** `unkept` is the fallback if storage cannot be read. */
 function load(unkept: Progress): Pick<StoredProgress, 'progress' | 'isKept'> {
   try {
     return { progress: parse(localStorage.getItem(KEY) ?? '') ?? NOTHING_PLAYED, isKept: true }
@@ -55,7 +55,7 @@ function store(progress: Progress): boolean {
   }
 }
 
-/** Adds what a file says was played; false if it says nothing of the kind. */
+/** Merges the progress from an exported file. Returns false if the text is not a progress file. */
 export function importProgress(text: string): boolean {
   const found = parse(text)
   if (found !== null) change((progress) => merge(progress, found))

@@ -1,19 +1,20 @@
-// Where one is in a set list, for what goes on from the end of a story. The set list itself is loaded apart.
+// The current position in a set list, used to continue from the end of a story. The set list code itself is loaded
+// separately.
 
 import { createStore } from '../../base/store.ts'
 
 export interface Place {
-  /** From 0. */
+  /** Zero-based. */
   readonly at: number
   readonly count: number
   readonly nextTitle: string | null
   readonly go: (at: number) => Promise<void>
 }
 
-/** `place` is null outside a set list. `isTurning`: another of its stories is being opened. */
+/** `place` is null outside a set list. `isTurning` is true while another story of the list is being opened. */
 export const running = createStore({ place: null as Place | null, isTurning: false })
 
-/** To the next story or the one before; null where there is none. */
+/** Goes to the next or previous story. Returns null if there is none. */
 export function turnTo(step: 1 | -1): Promise<void> | null {
   const { place } = running.get()
   if (place === null) return null

@@ -1,4 +1,4 @@
-// A set list: stories in order, each as its own link, and all of them packed into one: `#/set?at=2&x=z…&v=1`.
+// A set list: an ordered list of story links, packed into a single link: `#/set?at=2&x=z…&v=1`.
 
 import * as v from 'valibot'
 import {
@@ -17,10 +17,10 @@ import type { LabState } from '../../../lab/session/state.ts'
 const VERSION = '1'
 export const MAX_STORIES = 20
 
-/** Within this page: what comes from outside leads nowhere else. */
+/** Only in-page links are valid, so that untrusted input cannot navigate elsewhere. */
 export const PageLink = v.pipe(v.string(), v.startsWith('#/'))
 
-/** `answer`: what a candidate said, for the overview. Their link holds it too. */
+/** `answer` is the candidate's answer, for the overview. It is also encoded in the item's link. */
 const Item = v.object({ title: v.string(), link: PageLink, answer: v.optional(v.string()) })
 const Schema = v.object({
   title: v.string(),
@@ -30,7 +30,7 @@ const Schema = v.object({
 export type SetItem = v.InferOutput<typeof Item>
 export type SetList = v.InferOutput<typeof Schema>
 
-/** `at`: the story to open, from 0. */
+/** `at` is the zero-based index of the story to open. */
 export async function writeSetList(list: SetList, at = 0): Promise<string> {
   const packed = toBase64Url(await pack(textToBytes(JSON.stringify(list))))
   return `#/set?${at === 0 ? '' : `at=${at + 1}&`}x=z${packed}&v=${VERSION}`
@@ -63,7 +63,10 @@ async function unpacked(text: string): Promise<unknown> {
   }
 }
 
-/** Without notes, and with every question open. Each story is opened in `lab` for it. */
+/**
+ * Returns a copy of the list without private notes and with every question unanswered. Opens each story in `lab` to
+ * build its link.
+ */
 export async function forAudience(lab: Lab, list: SetList): Promise<Result<SetList>> {
   const items: SetItem[] = []
   for (const item of list.items) {
@@ -71,7 +74,7 @@ export async function forAudience(lab: Lab, list: SetList): Promise<Result<SetLi
     const problem = stopped ?? trouble?.sentence
     if (problem !== undefined)
       return { ok: false, error: `“${item.title}” cannot be handed over. ${problem}` }
-    // Its name on the author's shelf may give the answer away.
+    // Use the scenario's title, because the author's name for it in My runs may give the answer away.
     items.push({ title: scenario.title, link: await lab.link({ for: 'audience' }) })
   }
   return { ok: true, value: { title: list.title, items } }

@@ -1,5 +1,5 @@
-// Puts runs on the shelf: a cluster or story of one's own with every edit, always into the same entry, and any other run
-// on request.
+// Saves runs to My runs. A custom cluster or story is saved on every edit, always to the same entry. Any other run is
+// saved on request.
 
 import { useEffect } from 'react'
 import { isSandboxId } from '../../../document/links/stockLink.ts'
@@ -14,12 +14,12 @@ import { contentOf, documentOf } from './content.ts'
 import { newId } from './shelf.ts'
 import { idOf, keep, saveEdit, shelved } from './storage.ts'
 
-/** Work on one run, from when it was opened. */
+/** The autosave state of one run, since it was opened. */
 interface Work {
-  /** Its entry, as this tab last read or wrote it; null until it has one. */
+  /** The run's entry in My runs, as this tab last read or wrote it. Null until the run has one. */
   entry: { id: string; content: string } | null
   content: string
-  /** Undo leads back beyond this version into another run, which must not take the entry over. */
+  /** Undoing past this version leads to a different run, which must not overwrite the entry. */
   firstVersion: number
 }
 
@@ -47,12 +47,13 @@ export function isWorthSaving(state: LabState): boolean {
   return line?.isOwn === true && (documentOf(state)?.line !== undefined || !isSandboxId(scenario.id))
 }
 
-/** Is on the page while the run is one's own. */
+/** Autosaves every edit. Mounted while the open run is a custom cluster or story. */
 export function Keeper(): null {
   const workspace = useWorkspace()
   const tree = useLabPart((state) => state.tree)
   const { state: asOpened } = useStore(opened)
-  // Deliberate extra dependencies: every edit makes another tree, and a run must find its entry as soon as it opens
+  // Deliberate extra dependencies: every edit creates a new tree, and a run must be matched to its entry as soon as it
+  // opens
   useEffect(() => void keepEdits(workspace), [workspace, tree, asOpened])
   return null
 }
@@ -63,7 +64,7 @@ export async function keepEdits({ lab, view }: Workspace): Promise<void> {
   const work = workNow()
   if (work === null || state.tree === null || content === work.content) return
   work.content = content
-  // What is broken in front of an audience is no edit of the story, but a challenge is solved there.
+  // Faults injected during a presentation are not edits of the story. A challenge solved during one is still saved.
   if (speaking.get().talk !== null && !isChallenge(state)) return
   if (state.tree.at < work.firstVersion) work.entry = null
   if (work.entry === null && (await isStockSandbox(lab, state))) return
@@ -87,7 +88,7 @@ async function isStockSandbox(lab: Workspace['lab'], { scenario, isOwnStory }: L
 export async function keepRun({ lab, view }: Workspace): Promise<void> {
   const link = await lab.link()
   const state = lab.getState()
-  // Two candidates may differ in nothing but their answer.
+  // Two candidates' runs may differ only in the answer, which only the link contains.
   const content = state.isHanded ? link : contentOf(state)
   view.set({ notice: keep({ ...described(state), link, content }) })
   const work = workNow()

@@ -1,5 +1,5 @@
-// The shelf as data: runs of one's own, each as its link, and the set list that is being put together. The browser's
-// storage and an exported file hold the same text.
+// The data model of My runs (the shelf): saved runs as links, and the draft set list. Browser storage and exported
+// files use the same format.
 
 import * as v from 'valibot'
 import { quoted, type Result } from '../../../kit/util/result.ts'
@@ -11,16 +11,16 @@ const VERSION = 1
 const EntrySchema = v.object({
   id: v.string(),
   title: v.string(),
-  /** Given on the shelf, in the place of the title. */
+  /** A name chosen by the user, shown instead of the title. */
   name: v.optional(v.string()),
   about: v.string(),
   link: PageLink,
-  /** To know the run again when it is opened, at whatever moment. */
+  /** Identifies the run when it is opened again, regardless of the playhead. */
   content: v.string(),
   keptMs: v.number(),
 })
 
-/** `of`: the entry whose edits it follows, or a scenario. */
+/** An item of the draft set list. `of` is the id of the entry whose edits it tracks, or a scenario id. */
 const Pick = v.object({ id: v.string(), of: v.string(), title: v.string(), link: PageLink })
 const Schema = v.object({
   entries: v.array(EntrySchema),
@@ -41,7 +41,7 @@ export function nameOf({ name, title }: Entry): string {
   return name || title
 }
 
-/** In the place of the one with its id, whose name it takes over. The latest stands first. */
+/** Adds the entry, or replaces the one with the same id and retains its name. Entries are sorted newest first. */
 export function withEntry(shelf: Shelf, entry: Entry): Shelf {
   const whole = { ...shelf.entries.find(({ id }) => id === entry.id), ...entry }
   const entries = [whole, ...withoutEntry(shelf, entry.id).entries].sort((a, b) => b.keptMs - a.keptMs)
@@ -51,7 +51,10 @@ export function withEntry(shelf: Shelf, entry: Entry): Shelf {
   return { entries, draft: { ...shelf.draft, picks } }
 }
 
-/** Where an edit based on `baseContent` is saved: its own entry, or a copy if another tab has changed that since. */
+/**
+ * Returns the entry to save for an edit based on `baseContent`: the edit itself, or a copy if another tab has changed
+ * the entry since.
+ */
 export function resolveEdit({ entries }: Shelf, edit: Entry, baseContent: string): Entry {
   const stored = entries.find(({ id }) => id === edit.id)
   if (stored === undefined || [baseContent, edit.content].includes(stored.content)) return edit
@@ -62,7 +65,10 @@ export function withoutEntry(shelf: Shelf, id: string): Shelf {
   return { ...shelf, entries: shelf.entries.filter((entry) => entry.id !== id) }
 }
 
-/** Nothing is overwritten: another version of a run stands beside it, and a set list that was begun stays. */
+/**
+ * Merges two shelves without overwriting anything. Conflicting versions of a run are both retained, and so is a
+ * non-empty draft set list in `shelf`.
+ */
 export function joined(shelf: Shelf, other: Shelf): Shelf {
   let all = shelf.draft.picks.length === 0 ? { ...shelf, draft: other.draft } : shelf
   for (const entry of other.entries) {
@@ -85,7 +91,7 @@ export function listOf({ draft }: Shelf): SetList {
   }
 }
 
-/** A story that is on the shelf follows its edits again. */
+/** Makes `list` the draft set list. Items that match a saved entry track its edits again. */
 export function withList(shelf: Shelf, list: SetList): Shelf {
   const picks = list.items.map(({ title, link }) => {
     const of = shelf.entries.find((entry) => entry.link === link)?.id ?? ''

@@ -1,4 +1,4 @@
-// Keeps the shelf in this browser, for all of its tabs. What the browser does not take lasts as long as the page, and can
+// Persists My runs in localStorage, shared by all tabs. If saving fails, the data lasts until the page closes and can
 // still be exported.
 
 import { counted } from '../../../kit/system/words.ts'
@@ -23,7 +23,7 @@ const KEPT = 'Kept in this browser, under My runs'
 
 interface Shelved {
   readonly shelf: Shelf
-  /** Why the browser does not hold all of it; null when it does. */
+  /** Why the shelf is not fully persisted, or null if it is. */
   readonly problem: string | null
 }
 
@@ -37,10 +37,10 @@ window.addEventListener('storage', ({ key }) => {
 
 export function change(how: (shelf: Shelf) => Shelf): void {
   const there = stored()
-  // Another tab may have changed it since.
+  // Start from the stored shelf if possible, because another tab may have changed it.
   const isCurrent = there.problem === null && shelved.get().problem === null
   const shelf = how((isCurrent ? there : shelved.get()).shelf)
-  // What cannot be read may be of a newer version, and is not written over.
+  // Do not overwrite unreadable data: it may come from a newer version.
   shelved.set({ shelf, problem: there.problem ?? store(shelf) })
 }
 
@@ -48,7 +48,7 @@ export function idOf(content: string): string | null {
   return shelved.get().shelf.entries.find((entry) => entry.content === content)?.id ?? null
 }
 
-/** Gives what to tell the person. */
+/** Saves the entry, and returns the notice to show. */
 export function keep(entry: Omit<Entry, 'id' | 'keptMs'>, id = idOf(entry.content) ?? newId()): string {
   change((shelf) => withEntry(shelf, { ...entry, id, keptMs: Date.now() }))
   return shelved.get().problem ?? KEPT
@@ -65,7 +65,7 @@ export function saveEdit(edit: Omit<Entry, 'keptMs'>, baseContent: string): { id
   return { id: entry.id, notice: shelved.get().problem ?? (entry.id === edit.id ? KEPT : conflict) }
 }
 
-/** Gives what to tell the person. */
+/** Merges an exported file into the shelf, and returns the notice to show. */
 export function importShelf(name: string, text: string): string {
   const read = readShelf(text)
   if (!read.ok) return `${name} cannot be imported: ${read.error}`
